@@ -11,6 +11,7 @@ import asyncio
 import gc
 import os
 import signal
+import sys
 from collections.abc import Callable, Mapping
 from typing import Protocol
 
@@ -19,7 +20,6 @@ import uvloop
 from hypothesis import settings
 
 from tests.support import hang_guard
-from tests.support.costs import Costs
 from tests.support.real_loop import uses_real_loop
 from tests.support.worker_sessions import WorkerSessions
 
@@ -41,13 +41,12 @@ SERVERS = (
     "uwsgi",
 )
 
-NEVER_QUICK = ("alone", "dev_extra", "long", *SERVERS)
+IMPLY_SLOW = ("alone", "dev_extra", "long", *SERVERS)
 VIRTUAL_TIME = tuple(
     f"tests/{folder}/"
     for folder in ("scenarios", "node/simulation", "gossip", "downing", "singleton", "sharding")
 )
 
-_COSTS = pytest.StashKey[Costs]()
 _LOOP_NAME = os.environ.get("TENURE_TEST_LOOP", "uvloop")
 _running: list[pytest.Item] = []
 
@@ -75,12 +74,7 @@ def loop_name() -> str:
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Add the options that select tests, and the time limit."""
     parser.addoption("--long", action="store_true", help="use large seed and round counts")
-    parser.addoption(
-        "--quick", action="store_true", help="leave out slow tests, and enforce the CPU budget"
-    )
-    parser.addoption(
-        "--record-costs", action="store_true", help="update tests/costs.txt from this run"
-    )
+    parser.addoption("--quick", action="store_true", help="leave out the slow tests")
     for server in SERVERS:
         parser.addoption(f"--{server}", action="store_true", help=f"add the tests marked {server}")
     parser.addoption(
@@ -105,8 +99,6 @@ def pytest_configure(config: pytest.Config) -> None:
         # A background job ignores SIGINT, and the tests' child processes would inherit that.
         signal.signal(signal.SIGINT, signal.default_int_handler)
     config.pluginmanager.register(WorkerSessions())
-    config.stash[_COSTS] = Costs(config, NEVER_QUICK)
-    config.pluginmanager.register(config.stash[_COSTS])
     limit_s = config.getoption("--hang-limit")
     if limit_s is None:
         limit_s = hang_guard.LONG_LIMIT_S if config.getoption("--long") else hang_guard.LIMIT_S
@@ -129,7 +121,6 @@ def _unavailable(config: pytest.Config) -> dict[str, str]:
 @pytest.hookimpl(tryfirst=True)  # before `-m` is applied
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Add the automatic markers, and deselect or skip the tests that this run cannot include."""
-    config.stash[_COSTS].mark(items)
     absent = {name for name in ("long", *SERVERS) if not config.getoption(f"--{name}")}
     if config.getoption("--quick"):
         absent.add("slow")
@@ -137,6 +128,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     kept, left_out = [], []
     for item in items:
         markers = {marker.name for marker in item.iter_markers()}
+        if not markers.isdisjoint(IMPLY_SLOW):
+            item.add_marker(pytest.mark.slow)
+            markers.add("slow")
+        if sys.platform != "linux" and (linux := item.get_closest_marker("linux")):
+            item.add_marker(pytest.mark.skip(reason=f"needs Linux: {linux.args[0]}"))
         (left_out if markers & absent else kept).append(item)
         for name in sorted(markers & unavailable.keys()):
             item.add_marker(pytest.mark.skip(reason=f"{name}: {unavailable[name]}"))

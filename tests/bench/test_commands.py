@@ -6,10 +6,14 @@ import json
 import sys
 from pathlib import Path
 
+import pytest
+
 from bench.harness.processes import spawn
 from bench.scale.command import metrics as metrics_of_scale
 from bench.sharding.results import METRICS as METRICS_OF_SHARDING
 from node import Settings
+
+pytestmark = pytest.mark.slow
 
 METRICS = {
     "start_s",

@@ -29,6 +29,7 @@ def test_each_ratio_divides_the_rates_of_its_two_sides(tmp_path):
             assert medians[f"{workload}_vs_{other}"] == pytest.approx(expected, rel=0.02)
 
 
+@pytest.mark.slow
 def test_imports_are_divided_by_those_of_the_dependencies(tmp_path):
     medians = medians_of(tmp_path, "imports")
 

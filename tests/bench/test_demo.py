@@ -7,10 +7,14 @@ import signal
 import sys
 from pathlib import Path
 
+import pytest
+
 from bench.harness.namespaces import can_make_networks
 from bench.harness.processes import Members, spawn
 from node import Settings
 from tests.support.waiting import PATIENCE_S
+
+pytestmark = pytest.mark.slow
 
 
 def left_over(directory: Path) -> list[str]:

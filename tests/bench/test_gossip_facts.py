@@ -8,6 +8,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from bench.harness.facts import FACTS
 from tests.support.waiting import block_until
 
@@ -28,6 +30,7 @@ sys.stdin.read()
 """
 
 
+@pytest.mark.slow
 def test_member_exits_after_its_benchmark_is_killed(tmp_path: Path) -> None:
     file = tmp_path / "facts"
     with subprocess.Popen(

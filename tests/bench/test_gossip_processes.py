@@ -15,6 +15,8 @@ from bench.harness.processes import spawn
 from tests.conftest import loop_name
 from tests.support.waiting import PATIENCE_S
 
+pytestmark = pytest.mark.slow
+
 COUNT = 10
 # A suspicion then lasts at least 6 s, so a stall of a few seconds causes no verdict.
 FLAGS = ("--probe-interval-s", "1.5")

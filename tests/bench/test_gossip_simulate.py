@@ -184,6 +184,7 @@ def test_every_experiment_plans_more_when_asked(name: str) -> None:
     assert {run.seed for run in mine} <= {1, 2, 3}
 
 
+@pytest.mark.slow
 def test_a_failed_run_is_reported_and_the_others_continue() -> None:
     runs = [Run(experiment="S1", members=size, seed=1) for size in (1, 2, 3)]
     for jobs in (1, 2):
@@ -196,6 +197,7 @@ def test_a_failed_run_is_reported_and_the_others_continue() -> None:
         assert "no pair" in str(found[2])
 
 
+@pytest.mark.slow
 def test_further_seeds_are_left_out_when_time_is_up() -> None:
     runs = [Run(experiment="S1", members=1, seed=seed) for seed in (5, 4, 3, 2, 1)]
     for jobs in (1, 2):
@@ -204,6 +206,7 @@ def test_further_seeds_are_left_out_when_time_is_up() -> None:
         assert len(list(run_all(runs, fails_at_two, jobs))) == 5
 
 
+@pytest.mark.slow
 def test_quick_runs_end_to_end(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
     how_many: HowMany,
@@ -248,6 +251,7 @@ def test_a_section_is_replaced_alone(tmp_path: Path) -> None:
     assert re.sub(r"load [\d.]+", "", path.read_text()) == re.sub(r"load [\d.]+", "", page)
 
 
+@pytest.mark.slow
 def test_plots_are_reproducible_and_accept_zeros() -> None:
     groups = {"C=8": {"plain": 120.0, "ours": 0.0}, "C=16": {"plain": 4000.0}}
     first, second = (plots.bars("title", "count", groups, 1.0, log=True) for _ in range(2))

@@ -52,6 +52,7 @@ def bench() -> tuple[Bench, list[rounds.Round]]:
     return run, run.run()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("side", "row", "keys"),
     [
@@ -85,6 +86,7 @@ def test_real_processes_give_figures(
     assert all(value > 0 for key, value in figures.items() if key not in ("unanswered", "mb_per_s"))
 
 
+@pytest.mark.slow
 def test_json_page_and_plot_contain_the_metrics(
     bench: tuple[Bench, list[rounds.Round]], tmp_path: Path
 ) -> None:
@@ -145,6 +147,7 @@ def test_usage_error_exits_with_2(
     assert "usage" in capsys.readouterr().err
 
 
+@pytest.mark.slow
 def test_an_unavailable_peer_is_reported_and_the_run_continues(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

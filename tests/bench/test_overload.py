@@ -5,10 +5,13 @@ import sys
 from array import array
 from types import SimpleNamespace
 
+import pytest
+
 from bench.harness.processes import spawn
 from bench.overload.run import account
 
 
+@pytest.mark.slow
 def test_every_job_has_one_outcome_through_a_restart(tmp_path):
     result, log = tmp_path / "result.json", tmp_path / "log"
     flags = ["--quick", "--for-s=4", f"--json={result}", f"--results={tmp_path}"]

@@ -3,9 +3,13 @@
 import json
 import sys
 
+import pytest
+
 from bench.harness.processes import spawn
 from bench.persistence import applications
 from node.simulation.persistence_checker import ANOMALIES
+
+pytestmark = pytest.mark.slow
 
 
 def medians(directory, *flags):

@@ -20,6 +20,7 @@ def rows_of(directory: Path, *words: str) -> dict[str, dict]:
     return {row["metric"]: row for row in json.loads(result.read_text())["rows"]}
 
 
+@pytest.mark.slow
 def test_simulated_parts_compare_two_sizes(tmp_path: Path) -> None:
     rows = rows_of(tmp_path, "--parts", "cost,join", "--levels", "downing+lease")
     names = ("downing+lease idle", "downing+lease crash", "none join")

@@ -96,5 +96,6 @@ def test_named_classes_are_exported() -> None:
     assert words <= set(node.__all__)
 
 
+@pytest.mark.slow
 def test_examples_type_check(tmp_path: Path) -> None:
     type_check(tmp_path, "\n".join(BLOCKS), *blocks(AUTHORITY, "python"))

@@ -72,6 +72,7 @@ async def test_the_shell_examples_print_what_they_show(seed, capsys):
         assert capsys.readouterr().out == output
 
 
+@pytest.mark.slow
 def test_the_tutorial_prints_what_it_shows(tmp_path):
     """The test's environment replaces the install step. Only the ports differ from the page."""
     ports = dict(zip(PORTS, map(str, free_ports(len(PORTS))), strict=True))
@@ -104,6 +105,7 @@ def test_the_tutorial_prints_what_it_shows(tmp_path):
         assert (tmp_path / f"{step}.txt").read_text() == text(f"{step}-output"), logs
 
 
+@pytest.mark.slow
 def test_the_programs_are_well_typed(tmp_path):
     (tmp_path / "carts.py").write_text(block(TUTORIAL, "carts"))
     (tmp_path / "polls.py").write_text(block(CLIENT, "polls"))

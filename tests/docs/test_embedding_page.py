@@ -7,6 +7,7 @@ import sys
 import time
 
 import httpx
+import pytest
 
 from bench.harness.ports import free_port
 from tests.docs.pages import blocks
@@ -14,6 +15,7 @@ from tests.docs.pages import blocks
 PAGE = "docs/embedding.md"
 
 
+@pytest.mark.slow
 def test_the_service_serves_until_its_member_is_downed(tmp_path):
     (tmp_path / "site_app.py").write_text("\n".join([*blocks(PAGE, "python"), "prepare_process()"]))
     port, web, admin = free_port(), free_port(), f"127.0.0.1:{free_port()}"

@@ -26,6 +26,7 @@ with BlockingClient(seeds=[sys.argv[1]]).topic("news").subscribe(timeout_s=60):
 """
 
 
+@pytest.mark.slow
 def test_the_program_prints_what_is_shown() -> None:
     assert markers(PAGE, "python") == EXAMPLES
     assert output_of(block(PAGE, "chat")) == block(PAGE, "chat-output")
@@ -51,6 +52,7 @@ def test_the_moderator_and_the_topic_get_their_items() -> None:
         assert world.run(announcement, node="web") == "the doors are open"
 
 
+@pytest.mark.slow
 async def test_a_blocking_client_reads_feeds_and_topics(tmp_path) -> None:
     def read(seed: str) -> None:
         with BlockingClient(seeds=[seed], connect_timeout_s=60) as client:
@@ -118,5 +120,6 @@ async def test_the_response_closes_its_generator_with_the_page(is_async, spec_ve
     assert closed == [True]
 
 
+@pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path) -> None:
     type_check(tmp_path, *(block(PAGE, name) for name in EXAMPLES))

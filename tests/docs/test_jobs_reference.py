@@ -69,5 +69,6 @@ def test_the_limits_and_the_reference_are_those_of_the_code():
         assert [n for n in dir(cls) if n[0] != "_" and f"`{owner}.{n}" not in reference] == []
 
 
+@pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
     type_check(tmp_path, "\n\n".join(block(PAGE, name) for name in ONE_PROGRAM))

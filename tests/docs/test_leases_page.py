@@ -60,6 +60,7 @@ class TestTheStoreOfThePage(_CONTRACT):  # type: ignore[misc]
 assert issubclass(TestTheStoreOfThePage, LeaseStoreContract)
 
 
+@pytest.mark.slow
 def test_the_commands_of_the_page(tmp_path: Path) -> None:
     lines = block(LEASES, "commands").replace("python -m", f"{sys.executable} -m").splitlines()
     done = subprocess.run(

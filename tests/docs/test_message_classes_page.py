@@ -20,6 +20,7 @@ def test_every_example_is_covered():
     assert sorted(markers(PAGE, "python")) == sorted(ONE_PROGRAM)
 
 
+@pytest.mark.slow
 def test_the_balance_survives_a_restart(tmp_path):
     program = block(PAGE, "account")
     assert [output_of(program, tmp_path) for _ in range(2)] == ["100\n", "200\n"]
@@ -77,5 +78,6 @@ def test_a_report_goes_on_from_its_last_page(page):
         assert world.run(stored()) == [f"page {number}" for number in range(4)]
 
 
+@pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
     type_check(tmp_path, "\n".join(block(PAGE, name) for name in ONE_PROGRAM))

@@ -54,5 +54,6 @@ def test_named_errors_are_public():
     assert errors <= set(node.__all__)
 
 
+@pytest.mark.slow
 def test_examples_type_check(tmp_path):
     type_check(tmp_path, *("\n".join(blocks(path, "python")) for path in (PAGE, TYPES)))

@@ -44,6 +44,7 @@ def scraped(tmp_path_factory):
     return observed.observe_member(directory, routes, *flags, app="setup_with_journal")["metrics"]
 
 
+@pytest.mark.slow
 def test_gauges_and_their_labels_match_a_real_member(scraped):
     rows = re.findall(r"(?m)^\| `(tenure_\w+)` \|([^|]+)\|", part("Metrics"))
     assert {name: set(re.findall(r"\w+", labels)) for name, labels in rows} == {
@@ -53,6 +54,7 @@ def test_gauges_and_their_labels_match_a_real_member(scraped):
     }
 
 
+@pytest.mark.slow
 def test_counters_of_a_real_member_are_documented(scraped):
     patterns = listed("Counters")
     names = [name for name, family in scraped.items() if family["type"] == "counter"]
@@ -71,6 +73,7 @@ def test_counters_that_appear_on_first_use_are_documented():
     assert names - documented - listed("Counters") == set()
 
 
+@pytest.mark.slow
 def test_documented_counters_exist_in_the_source(scraped):
     literals = {bare(text) for text in re.findall(r'"([\w :-]+)"', SOURCE)}
     known = literals | {prefix + name for prefix in ("downing_", "lease_") for name in literals}
@@ -79,6 +82,7 @@ def test_documented_counters_exist_in_the_source(scraped):
     assert {name for name in listed("Counters") if "*" not in name} - known == set()
 
 
+@pytest.mark.slow
 def test_history_keys_and_events_are_documented(tmp_path, expect_warning):
     expect_warning("downed")
     lines = observed.observe_history(tmp_path)

@@ -11,6 +11,7 @@ import node
 import node.testkit
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page, section, type_check
+from tests.support.marks import slow_after_first
 
 NAMES = ("getting-started", "state", "jobs", "feeds", "testing", "production")
 PATH = [f"docs/{name}.md" for name in NAMES]
@@ -65,6 +66,7 @@ def test_every_example_is_covered():
     assert [(path, marker) for path in PATH[1:-1] for marker in markers(path, "python")] == saved
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", re.findall(r"(?m)^def (test_\w+)", page("docs/testing.md")))
 def test_the_shown_tests_pass(save, name, expect_warning):
     expect_warning(WARNINGS.get(name, ""))
@@ -97,7 +99,7 @@ def test_an_order_is_paid_after_a_restart(save):
         assert world.run(world.system("a").entities(app.Order)["7"].status()) == "paid"
 
 
-@pytest.mark.parametrize("means", ["outbox", "saga"])
+@pytest.mark.parametrize("means", slow_after_first(["outbox", "saga"]))
 def test_refused_points_return(save, means):
     app = save("orders")
     with World(1, "a", setup=[app.Card, app.Exchange]) as world:
@@ -151,6 +153,7 @@ def test_a_websocket_gets_the_scores_until_it_closes(save):
         world.run(browse(), node="web")
 
 
+@pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
     for name, (path, *names) in FILES.items():
         (tmp_path / f"{name}.py").write_text("\n\n".join(block(path, each) for each in names))

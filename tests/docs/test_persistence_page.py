@@ -25,6 +25,7 @@ def test_every_example_is_covered():
     assert sorted(markers(PAGE, "python")) == sorted([*ONE_PROGRAM, "evolved"])
 
 
+@pytest.mark.slow
 def test_the_balance_survives_a_restart_and_a_renamed_field(tmp_path):
     program = block(PAGE, "account")
     assert [output_of(program, tmp_path) for _ in range(2)] == ["100\n", "200\n"]
@@ -67,6 +68,7 @@ def test_every_public_member_is_listed():
     assert {name for name in vars(PersistentActor) if name[0] != "_"} <= listed
 
 
+@pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
     program = "\n".join(block(PAGE, name) for name in ONE_PROGRAM)
     type_check(tmp_path, program, block(PAGE, "evolved"))

@@ -19,6 +19,7 @@ def test_every_example_is_covered():
     assert tuple(markers(PAGE, "python")) == MARKERS
 
 
+@pytest.mark.slow
 def test_the_second_run_continues_the_read_model(tmp_path):
     assert [output_of(block(PAGE, "balances"), tmp_path) for _ in range(2)] == [
         "[('bob', 250), ('alice', 100)]\n",
@@ -54,5 +55,6 @@ def test_the_stated_limits_are_those_of_the_code():
     assert f"`page_size` entries ({api.PAGE_SIZE_MAX:,}, which" in text
 
 
+@pytest.mark.slow
 def test_the_examples_pass_a_strict_type_check(tmp_path):
     type_check(tmp_path, "\n".join(block(PAGE, name) for name in MARKERS))

@@ -131,11 +131,13 @@ def test_every_python_block_has_a_test() -> None:
     assert {path: markers(path, "python") for path in PYTHON_BLOCKS} == PYTHON_BLOCKS
 
 
+@pytest.mark.slow
 def test_the_event_example_prints_what_is_shown() -> None:
     path = "docs/observability.md"
     assert output_of(block(path, "events"), warns="dead letter") == block(path, "events-output")
 
 
+@pytest.mark.slow
 def test_the_registry_and_tracing_examples_print_what_is_shown() -> None:
     assert output_of(block("docs/observability.md", "registry")) == "1.0\n"
     path = "docs/tracing.md"
@@ -172,6 +174,7 @@ def test_the_tutorial_counts_a_repeated_request_once() -> None:
         assert world.run(world.system("a").entities(app.Counter)["home"].visits(), node="a") == 2
 
 
+@pytest.mark.slow
 def test_the_programs_are_well_typed(tmp_path: Path) -> None:
     """Every Python block passes mypy --strict, with the project's configuration."""
     (tmp_path / "app.py").write_text(block("docs/getting-started.md", "app"))

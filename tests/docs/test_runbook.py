@@ -5,12 +5,15 @@ from __future__ import annotations
 import ast
 import re
 
+import pytest
+
 from tests.docs.pages import page
 from tests.style.sources import WHEEL_PACKAGES, files, tree
 
 RUNBOOK = "docs/runbook.md"
 
 
+@pytest.mark.slow
 def test_quoted_texts_are_in_the_code() -> None:
     strings = [
         node.value.replace("_", " ")  # history events are logged with spaces

@@ -10,6 +10,8 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
+import pytest
+
 from bench.harness.ports import free_ports, ports_in_a_row
 from bench.harness.processes import ROOT, clean_environment
 from tests.docs.pages import block, markers
@@ -61,6 +63,7 @@ def run_tutorial(directory: Path, steps: tuple[str, ...]) -> dict[str, str]:
     return outputs
 
 
+@pytest.mark.slow
 def test_the_counts_survive_every_kill(tmp_path: Path) -> None:
     outputs = run_tutorial(tmp_path, STEPS)
     for step in STEPS:
@@ -70,6 +73,7 @@ def test_the_counts_survive_every_kill(tmp_path: Path) -> None:
     assert outputs["grow"].count('"ready":true') == 2
 
 
+@pytest.mark.slow
 def test_members_under_a_supervisor(tmp_path: Path) -> None:
     """On free ports, three members come up, and SIGTERM stops them gracefully."""
     shown = block(OPERATIONS, "supervisor")

@@ -60,6 +60,7 @@ def test_a_failed_expectation_reads_as_shown(examples, expect_warning) -> None:
         assert re.fullmatch(re.escape(pattern).replace("…", ".*"), line), line
 
 
+@pytest.mark.slow
 def test_the_blocks_are_well_typed(tmp_path: Path) -> None:
     type_check(tmp_path, "\n".join(BLOCKS))
 

@@ -1,5 +1,7 @@
 """The example of docs/types.md runs, and is well typed."""
 
+import pytest
+
 from node.testkit import World
 from tests.docs.pages import blocks, load, type_check
 
@@ -13,5 +15,6 @@ def test_the_example_returns_what_is_shown():
         assert world.run(example.buy(client), node="web") == "70 cents left"
 
 
+@pytest.mark.slow
 def test_the_example_is_well_typed(tmp_path):
     type_check(tmp_path, *blocks(PAGE, "python"))

@@ -17,6 +17,7 @@ from tests.downing.cases import (
     strategy_of,
     view_of,
 )
+from tests.support.marks import slow_after_first
 
 GIVEN = load("sbr-cases.json")
 CASES = [*GIVEN, *load("keep-referee-cases.json")]
@@ -71,7 +72,7 @@ def test_decisions_of_all_sides_leave_the_expected_survivors(
     assert sorted(survivors) == scenario["survivors"]
 
 
-@pytest.mark.parametrize("answer", ["denied", "error", "not-called"])
+@pytest.mark.parametrize("answer", slow_after_first(["denied", "error", "not-called"]))
 def test_held_lease_is_not_requested_again(answer: str) -> None:
     for case in (case for case in GIVEN if case["strategy"] == "lease-majority"):
         held = {**case, "lease": {"acquire": answer, "already_held": True}}

@@ -18,6 +18,7 @@ from gossip.events import CongestionChanged
 from gossip.membership import Member, MembershipView, Status
 from tests.downing.cases import node_of
 from tests.downing.net import Net, Peer
+from tests.support.marks import slow_after_first
 
 NAMES = "abcdefghij"
 A, C, D = map(node_of, "acd")
@@ -51,7 +52,9 @@ def test_member_pings_the_hubs_and_one_peer_per_round(sent) -> None:
     assert max(rounds.values()) == 3
 
 
-@pytest.mark.parametrize("fault", [("pause", "ab", "9"), ("cut", "abcdef", "ghijkl")])
+@pytest.mark.parametrize(
+    "fault", slow_after_first([("pause", "ab", "9"), ("cut", "abcdef", "ghijkl")])
+)
 def test_late_replies_do_not_widen_a_round(sent, fault) -> None:
     net = Net("abcdefghijklmnopqr", [(1.0, *fault)])
     net.run_for(0.9)
@@ -135,7 +138,7 @@ def test_members_of_the_previous_release_are_pinged_and_are_no_hubs(sent) -> Non
     assert {s.message.seq for s in pings} == {s.message.seq for s in pings if s.to == A}
 
 
-@pytest.mark.parametrize("lost", ["a", "ab", "abcd"])
+@pytest.mark.parametrize("lost", slow_after_first(["a", "ab", "abcd"]))
 def test_majority_keeps_contact_and_downs_the_hubs(lost: str) -> None:
     rest = NAMES[len(lost) :]
     net = Watched(NAMES, [(1.0, "cut", lost, rest), (2.2, "lose", rest, lost)])
@@ -207,6 +210,7 @@ def test_carried_grants_give_no_grace_period_that_their_grantors_do_not_know_of(
     assert asker.machine._state.contact.has_grace
 
 
+@pytest.mark.slow
 def test_failed_link_between_two_other_members_downs_one_end() -> None:
     net = Net(NAMES, [(1.0, "cut", "e", "h")])
     net.run_for(11.0)

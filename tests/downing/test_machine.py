@@ -879,6 +879,7 @@ def play(steps: list[tuple[str, object]], me: str, strategy: str) -> Driven:
     return side
 
 
+@pytest.mark.slow
 def test_random_events_are_deterministic_and_cause_at_most_one_exit(how_many: HowMany) -> None:
 
     @hypothesis_settings(max_examples=how_many(short=60, long=3000))

@@ -137,6 +137,7 @@ class Schedule:
         self.steps.append((at_s, "find", self.names, self.names))
 
 
+@pytest.mark.slow
 def test_member_marked_down_has_no_contact(how_many: HowMany) -> None:
     """I-88, I-89: A good share of the runs must mark a member down, or nothing was tested."""
     count = how_many(short=200, long=10_000)
@@ -222,6 +223,7 @@ def shares_after_a_promise() -> AbstractContextManager[None]:
     return patched(Hubs, "share", make)
 
 
+@pytest.mark.slow
 def test_member_marked_down_has_no_contact_through_hubs(
     how_many: HowMany, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -231,6 +233,7 @@ def test_member_marked_down_has_no_contact_through_hubs(
     assert marked > count / 4
 
 
+@pytest.mark.slow
 def test_sharing_after_a_promise_is_detected() -> None:
     """The member to be downed is no hub, and never exits."""
     schedule = [(2.0, "down", "a", "k")]

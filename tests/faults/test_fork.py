@@ -6,6 +6,8 @@ import json
 import subprocess
 import sys
 
+import pytest
+
 from tests.conftest import loop_name
 from tests.style.sources import ROOT
 
@@ -74,6 +76,7 @@ with asyncio.Runner(loop_factory=LOOPS[sys.argv[1]]) as runner:
 """
 
 
+@pytest.mark.slow
 def test_forked_child_cannot_use_the_system_and_the_parent_continues() -> None:
     result = subprocess.run(
         [sys.executable, "-c", SCRIPT, loop_name()],

@@ -98,6 +98,7 @@ def dealer(context: zmq.Context[zmq.Socket[bytes]], port: int) -> zmq.Socket[byt
     return socket
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lane", list(Lane))
 async def test_noise_on_a_lane(
     lane: Lane, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch

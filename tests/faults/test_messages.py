@@ -217,6 +217,7 @@ async def test_undeliverable_ask_fails_at_once_with_the_reason() -> None:
         assert time.monotonic() - began_at < AT_ONCE_S
 
 
+@pytest.mark.slow
 async def test_an_ask_that_waits_for_a_node_that_leaves_fails_at_once() -> None:
     class Slow(Actor):
         async def receive(self, message: Any, /) -> None:

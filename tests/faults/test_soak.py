@@ -217,6 +217,7 @@ def run_traffic(world: World, *, s: float) -> Traffic:
     return traffic
 
 
+@pytest.mark.slow
 def test_random_traffic_leaks_nothing(how_many: HowMany) -> None:
     """After two warm-up rounds, a round of any length retains nothing more."""
     s = float(how_many(short=600, long=6 * 3600))

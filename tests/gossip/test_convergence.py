@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+
 from gossip.effects import Paused, Publish
 from gossip.events import (
     ConvergenceBlocked,
@@ -135,6 +137,7 @@ def test_unreachable_member_leaves_joiners_weakly_up() -> None:
     cluster.wait(cluster.all_up("a b c d"), within_s=10)
 
 
+@pytest.mark.slow
 def test_blocked_convergence_is_reported_soon_and_then_every_minute() -> None:
     cluster = formed("a b c")
     cluster.cut("c", "a b")

@@ -10,6 +10,7 @@ import pytest
 
 from gossip.events import LeaveRequested
 from tests.gossip.cluster import Cluster, Node
+from tests.support.marks import slow_after_first
 
 AT_ONE_INSTANT_MAX = 50
 
@@ -56,6 +57,7 @@ def test_blocked_pruning_does_not_spin() -> None:
     assert gone not in view.gone
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_isolated_joiner_does_not_lead_or_spin(seed: int) -> None:
     """c loses all counted members before it is up. It may not remove them, or the joiner d."""
@@ -75,7 +77,7 @@ def test_isolated_joiner_does_not_lead_or_spin(seed: int) -> None:
     cluster.run_for(20)
 
 
-@pytest.mark.parametrize("names", ["a b", "a b c d e"])
+@pytest.mark.parametrize("names", slow_after_first(["a b", "a b c d e"]))
 def test_isolated_member_does_not_spin(names: str) -> None:
     cluster = Patient()
     cluster.form(names)

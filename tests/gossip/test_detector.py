@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+
 from gossip.effects import Paused, Publish, Send
 from gossip.events import Dial, Dialled, DialOutcome, PeerFrame
 from gossip.membership import Member, NodeId, Status
@@ -55,6 +57,7 @@ def test_suspect_that_answers_a_dial_is_unresponsive_and_gets_the_maximum_timeou
     assert busy.state == "dead"
 
 
+@pytest.mark.slow
 def test_late_accuser_still_makes_the_final_checks() -> None:
     """Two peers accuse the member before our probe fails, but it answers our dial."""
     for seed in range(100):
@@ -163,6 +166,7 @@ def test_helper_sends_its_nack_in_time() -> None:
     assert [send for send in subject.sent if send.message == Nack(77)] == [Send(PEER, Nack(77))]
 
 
+@pytest.mark.slow
 def test_unhealthy_node_accuses_only_a_few_members() -> None:
     """One of twenty members receives nothing, and no other node marks a member unreachable for
     it."""

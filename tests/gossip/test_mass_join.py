@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bench.gossip.network import Network
 from gossip.membership import Status
 
@@ -33,5 +35,6 @@ def frames_per_member(members: int) -> float:
     return sum(network.frames_sent) / members
 
 
+@pytest.mark.slow
 def test_a_large_join_costs_each_member_no_more_frames_than_a_small_one() -> None:
     assert frames_per_member(150) < frames_per_member(30)

@@ -6,6 +6,7 @@ import itertools
 import random
 from dataclasses import replace
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -104,6 +105,7 @@ honest = st.lists(
 )
 
 
+@pytest.mark.slow
 @given(items, st.lists(records, max_size=6), st.randoms(use_true_random=False))
 def test_any_order_and_repetition_gives_one_table(
     news: list[Member | Tombstone], facts: list[Record], rng: random.Random
@@ -124,6 +126,7 @@ def test_any_order_and_repetition_gives_one_table(
     assert (one.members_digest, one.reach_digest) == (two.members_digest, two.reach_digest)
 
 
+@pytest.mark.slow
 @given(items, items, st.lists(records, max_size=6))
 def test_digests_are_sums_of_the_items(
     first: list[Member | Tombstone], second: list[Member | Tombstone], facts: list[Record]
@@ -139,6 +142,7 @@ def test_digests_are_sums_of_the_items(
     assert table.reach_digest == reach & digest.MASK
 
 
+@pytest.mark.slow
 @given(honest, honest, st.lists(records, max_size=5), st.lists(records, max_size=5))
 def test_one_exchange_by_versions_makes_two_tables_equal(
     first: list[Member | Tombstone],

@@ -13,6 +13,7 @@ from gossip.membership import MembershipView, Status
 from gossip.messages import Gossip, Suspicion
 from tests.gossip.cluster import Cluster
 from tests.gossip.test_precedence import ME, OTHER, PEER, Subject
+from tests.support.marks import slow_after_first
 
 
 def eventful(seed: int) -> Cluster:
@@ -44,7 +45,7 @@ def snapshots(cluster: Cluster) -> dict[str, object]:
     return found
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", slow_after_first(range(4)))
 def test_replaying_every_frame_changes_nothing(seed: int) -> None:
     """I-77: frames from running and departed members are replayed in any order. No member is
     revived, removed, made older or stopped.

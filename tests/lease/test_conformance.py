@@ -39,6 +39,7 @@ async def contract(store, monkeypatch):
         await contender.lease.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("store", [RefusesRenewals()])
 async def test_a_lease_that_expires_although_it_is_renewed_fails(contract):
     with pytest.raises(AssertionError, match="expired in each of 2 attempts"):

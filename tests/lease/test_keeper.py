@@ -138,6 +138,7 @@ def of_kind(facts: list[object], kind: type) -> list[Any]:
 # -- acquire and release
 
 
+@pytest.mark.slow
 def test_acquired_renewed_and_released(sim: Sim) -> None:
     assert sim.acquire("a") is True
     assert sim.alive("a")
@@ -253,6 +254,7 @@ def test_want_retries_until_the_store_recovers(sim: Sim) -> None:
     assert sim.until(lambda: sim.alive("a")) <= 5.1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["down", "answers_lost", "slow"])
 def test_short_outage_does_not_cost_the_lease(sim: Sim, fault: str) -> None:
     """I-11: any outage shorter than ttl - margin - renewal interval - 1 s."""
@@ -271,6 +273,7 @@ def test_short_outage_does_not_cost_the_lease(sim: Sim, fault: str) -> None:
     assert of_kind(sim.told["a"], LeaseLost) == []
 
 
+@pytest.mark.slow
 def test_at_most_four_requests_per_ttl(sim: Sim) -> None:
     sim.acquire("a")
     before = sim.store.requests
@@ -411,6 +414,7 @@ def real_keeper(
     )
 
 
+@pytest.mark.slow
 async def test_renewal_loss_and_takeover_on_a_real_loop() -> None:
     """Only the lease that is meant to expire is short, because a stall would end it too."""
     store, facts = WeakStore(boot_time_s), list[object]()

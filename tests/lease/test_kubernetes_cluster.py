@@ -19,6 +19,7 @@ from lease.proxies import proxy_for
 from tests.lease import http_stores
 from tests.lease.http_stores import record, renew
 from tests.lease.test_kubernetes import Raw, answering, lease_object
+from tests.support.marks import slow_after_first, slow_after_first_row
 from tests.support.servers import apiserver, fake_apiserver
 from tests.support.servers.certificates import SERVER_NAME, Authority
 from tests.support.waiting import until
@@ -77,6 +78,7 @@ def label(value):
 # -- replies
 
 
+@pytest.mark.slow
 async def test_a_large_object_is_read_whole(api, opened):
     for size in (0, 4_000, 16_000, 200_000):
         body = lease_object(f"large-{size}")
@@ -88,17 +90,25 @@ async def test_a_large_object_is_read_whole(api, opened):
 
 @pytest.mark.parametrize(
     ("status", "body"),
-    [
-        (200, ""),
-        (200, "{}"),
-        (200, "<html>Sign in</html>"),
-        (200, '{"metadata": {"name": "job", "uid": "u", "resourceVersion": "5"}, "spec": {"hol'),
-        (200, '{"metadata": {"name": "job", "uid": "u", "resourceVersion": "5"}, "spec": []}'),
-        (200, '{"metadata": {"name": "other", "uid": "u", "resourceVersion": "5"}, "spec": {}}'),
-        (302, ""),
-        (404, "404 page not found"),
-        (404, '{"kind": "Status", "reason": "NotFound", "details": {}}'),
-    ],
+    slow_after_first_row(
+        [
+            (200, ""),
+            (200, "{}"),
+            (200, "<html>Sign in</html>"),
+            (
+                200,
+                '{"metadata": {"name": "job", "uid": "u", "resourceVersion": "5"}, "spec": {"hol',
+            ),
+            (200, '{"metadata": {"name": "job", "uid": "u", "resourceVersion": "5"}, "spec": []}'),
+            (
+                200,
+                '{"metadata": {"name": "other", "uid": "u", "resourceVersion": "5"}, "spec": {}}',
+            ),
+            (302, ""),
+            (404, "404 page not found"),
+            (404, '{"kind": "Status", "reason": "NotFound", "details": {}}'),
+        ]
+    ),
 )
 async def test_an_unparsable_reply_is_unavailable(fake, opened, status, body):
     store = opened.store(fake.store_url)
@@ -113,6 +123,7 @@ async def test_an_unparsable_reply_is_unavailable(fake, opened, status, body):
 # -- other writers
 
 
+@pytest.mark.slow
 async def test_metadata_edits_change_neither_version_nor_token(api, opened):
     store, reader = opened.store(api.store_url), opened.store(api.store_url)
     created = await store.write(record("labelled"), if_version=None)
@@ -126,7 +137,7 @@ async def test_metadata_edits_change_neither_version_nor_token(api, opened):
     assert (await api.raw("GET", "labelled"))[1]["metadata"]["labels"] == {"team": "two"}
 
 
-@pytest.mark.parametrize("edit", ["label", "wipe"])
+@pytest.mark.parametrize("edit", slow_after_first(["label", "wipe"]))
 async def test_metadata_edits_do_not_end_a_holding(api, opened, edit):
     holder = opened.lease(api.store_url, f"kept-{edit}")
     assert await holder.acquire()
@@ -137,6 +148,7 @@ async def test_metadata_edits_do_not_end_a_holding(api, opened, edit):
     assert (holder.token, opened.losses) == (token, [])
 
 
+@pytest.mark.slow
 async def test_metadata_edits_do_not_prolong_a_holding(api, opened):
     await opened.store(api.store_url).write(record("dead", ttl_s=1.0), if_version=None)
     waiter = opened.lease(api.store_url, "dead")
@@ -191,6 +203,7 @@ async def test_contention_with_release_0_1(server, tmp_path):
     await http_stores.check_contention_with_release_0_1(service_url(server), tmp_path)
 
 
+@pytest.mark.slow
 async def test_stalled_requests_leave_room_for_renewals(fake, opened):
     files = {"token_file": fake.token_file, "ca_file": fake.ca_file}
     store = KubernetesStore("tenure-test", server=fake.url, request_timeout_s=60.0, **files)
@@ -352,6 +365,7 @@ def plugin(folder, status):
     return {"exec": {"apiVersion": version, "command": "./plugin"}}
 
 
+@pytest.mark.slow
 async def test_kubeconfig_is_found_as_kubectl_finds_it(api, opened, tmp_path, monkeypatch):
     home = tmp_path / ".kube" / "config"
     kubeconfig(home, api, {"token": api.token})

@@ -78,6 +78,7 @@ def racer(*arguments: object) -> subprocess.Popen[str]:
     )
 
 
+@pytest.mark.slow
 def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
     """I-18: real processes start on a missing file. Tokens are distinct and increase."""
     file = tmp_path / "leases.db"
@@ -106,6 +107,7 @@ def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
     assert tokens == sorted(set(tokens))
 
 
+@pytest.mark.slow
 async def test_paused_holder_does_not_act_when_it_resumes(tmp_path: Path) -> None:
     """I-8: SIGSTOP for longer than the ttl."""
     file = tmp_path / "leases.db"
@@ -669,6 +671,7 @@ async def given_up(watches: list[asyncio.Task[None]]) -> None:
     await asyncio.wait(watches)
 
 
+@pytest.mark.slow
 async def test_watches_share_one_poller(store: SqliteStore, statements: list[str]) -> None:
     """Records are read only after a write."""
     records, watches = await watch_all(store, 700)  # more names than fit in one query
@@ -763,6 +766,7 @@ async def test_close_waits_for_queued_requests(store: SqliteStore) -> None:
     assert not store._file.is_open
 
 
+@pytest.mark.slow
 async def test_locked_file_allows_read_but_fails_look(store: SqliteStore, tmp_path: Path) -> None:
     """A standby must not appear able to acquire while the file rejects writes."""
     assert await store.look("x") is None

@@ -18,6 +18,7 @@ from lease import LeaseRecord, LeaseUnavailableError, SqliteStore, WriteConflict
 from node.entity_stores.sqlite import SqliteEntityStore
 from tests.lease.test_sqlite import listen_to, thread_busy
 from tests.style.sources import ROOT
+from tests.support.marks import slow_after_first
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="needs OFD locks")
@@ -100,7 +101,9 @@ async def test_copying_the_files_during_a_transaction_admits_no_second_writer(st
     assert "lock" in outcomes[0]
 
 
-@pytest.mark.parametrize("suffixes", [("-wal",), ("-shm",), ("-wal", "-shm")], ids="".join)
+@pytest.mark.parametrize(
+    "suffixes", slow_after_first([("-wal",), ("-shm",), ("-wal", "-shm")]), ids="".join
+)
 async def test_deleting_the_log_loses_no_record(store, suffixes):
     """The store is idle meanwhile, and so is a second one in the same process."""
     idle = SqliteStore(store.path, request_timeout_s=PATIENCE_S)
@@ -142,7 +145,7 @@ async def test_a_log_started_by_another_program_is_joined_and_tokens_still_grow(
     assert in_another_process(READ_WITH_SQLITE, store.path) == taken.version
 
 
-@pytest.mark.parametrize("how", ["deleted", "restored"])
+@pytest.mark.parametrize("how", slow_after_first(["deleted", "restored"]))
 async def test_a_replaced_database_does_not_inherit_the_old_log(store, tmp_path, how):
     first = await store.write(WISH, if_version=None)
     with contextlib.closing(sqlite3.connect(store.path)) as connection:

@@ -33,6 +33,7 @@ class _MemoryContract(LeaseStoreContract):
         self.store.delete(name)
 
 
+@pytest.mark.slow
 class TestMemoryStore(_MemoryContract):
     pass
 
@@ -43,12 +44,9 @@ class TestMemoryStoreWithAClock(_MemoryContract):
         return MemoryStore(boot_time_s, time.time)
 
 
+@pytest.mark.slow
 @small_or_whole
 class TestSqliteStore(LeaseStoreContract):
-    @pytest.mark.slow
-    async def test_processes_that_race_have_one_winner_each_round(self) -> None:
-        await super().test_processes_that_race_have_one_winner_each_round()
-
     async def make_store(self) -> LeaseStore:
         return SqliteStore(self.file, request_timeout_s=PATIENCE_S)
 

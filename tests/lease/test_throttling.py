@@ -10,7 +10,7 @@ import pytest
 from lease import Lease, LeaseSettings, LeaseStore, LeaseUnavailableError, MemoryStore
 from lease.events import StoreAnswers
 from node.testkit import World
-from tests.support.marks import slow_after_first
+from tests.support.marks import slow_after_first, slow_after_first_row
 
 TTL_S = 15.0
 LEASES = 30
@@ -115,7 +115,7 @@ def held(leases):
     return sum(lease.check_alive() for lease in leases)
 
 
-@pytest.mark.parametrize("has_clock", [False, True])
+@pytest.mark.parametrize("has_clock", slow_after_first([False, True]))
 def test_standbys_read_far_less_often_than_holders_renew(world, has_clock):
     server = Server(world, has_clock=has_clock)
     start(server)
@@ -123,8 +123,8 @@ def test_standbys_read_far_less_often_than_holders_renew(world, has_clock):
     assert server.per_second(60, "b") < renewals / 4
 
 
-@pytest.mark.parametrize("has_clock", [False, True])
-@pytest.mark.parametrize("crash_after_s", [0.3, 8.9, 17.0, 24.4])
+@pytest.mark.parametrize("has_clock", slow_after_first([False, True]))
+@pytest.mark.parametrize("crash_after_s", slow_after_first([0.3, 8.9, 17.0, 24.4]))
 def test_takeover_follows_expiry_within_300_ms(world, has_clock, crash_after_s):
     server = Server(world, has_clock=has_clock)
     leases = start(server, 5)
@@ -140,7 +140,7 @@ def test_takeover_follows_expiry_within_300_ms(world, has_clock, crash_after_s):
     assert held(leases["b"]) == 5
 
 
-@pytest.mark.parametrize("retry_after_s", [None, 1.0])
+@pytest.mark.parametrize("retry_after_s", slow_after_first([None, 1.0]))
 def test_holders_keep_their_leases_when_the_store_throttles(world, retry_after_s):
     server = Server(world)
     leases = start(server)
@@ -149,6 +149,7 @@ def test_holders_keep_their_leases_when_the_store_throttles(world, retry_after_s
     assert held(leases["a"]) == LEASES
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", slow_after_first([AskingClient, PollingClient]))
 def test_renewals_go_before_the_requests_of_standbys_in_other_processes(world, kind):
     """The standbys alone would ask for more than the store admits, and it sends no hint."""
@@ -233,7 +234,9 @@ def test_retry_after_pauses_the_reads_of_all_leases_but_no_renewal(world):
     assert held([holder, other]) == 2
 
 
-@pytest.mark.parametrize(("retry_after_s", "attempts"), [(2.0, 4), (3600.0, 2)])
+@pytest.mark.parametrize(
+    ("retry_after_s", "attempts"), slow_after_first_row([(2.0, 4), (3600.0, 2)])
+)
 def test_holder_obeys_retry_after_except_for_one_last_attempt(world, retry_after_s, attempts):
     server = Server(world)
     (lease,) = leases_on(server, "a", 1)

@@ -1,4 +1,4 @@
-"""A pytest plugin that runs cheap tests first, and logs each outcome as soon as it is known.
+"""A pytest plugin that runs slow tests last, and logs each outcome as soon as it is known.
 
 The log must survive a process that a bug crashes, or that the hang guard ends.
 """
@@ -6,8 +6,6 @@ The log must survive a process that a bug crashes, or that the hang guard ends.
 import json
 
 import pytest
-
-from tests.support import costs
 
 # These show that the entry is wrong, and not that a test judges behaviour.
 _INVALID = (ImportError, SyntaxError, NameError)
@@ -18,9 +16,8 @@ def pytest_addoption(parser):
 
 
 @pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config, items):
-    listed = costs.read(config.rootpath / costs.FILE)
-    items.sort(key=lambda item: listed[item.nodeid].elapsed_s if item.nodeid in listed else -1.0)
+def pytest_collection_modifyitems(items):
+    items.sort(key=lambda item: item.get_closest_marker("slow") is not None)
 
 
 def _log(item, outcome):

@@ -43,9 +43,8 @@ def project(tmp_path, monkeypatch):
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(text)
-    for name in ("tests/mutants/plugin.py", "tests/support/costs.py"):
-        (tmp_path / name).parent.mkdir()
-        shutil.copy(CHECKOUT / name, tmp_path / name)
+    (tmp_path / "tests/mutants").mkdir()
+    shutil.copy(CHECKOUT / "tests/mutants/plugin.py", tmp_path / "tests/mutants")
     return tmp_path
 
 
@@ -55,6 +54,7 @@ def run(project, capsys, *arguments):
     return code, {words[2]: words[0] for words in lines}
 
 
+@pytest.mark.slow
 def test_only_a_test_that_passes_without_the_bug_catches_it(project, capsys):
     verdicts = {"off-by-one": "caught", "tripled": "SURVIVED", "shifted": "excused"}
     assert run(project, capsys, *verdicts) == (1, verdicts)
@@ -63,6 +63,7 @@ def test_only_a_test_that_passes_without_the_bug_catches_it(project, capsys):
     assert (project / "product.py").read_text() == SOURCE
 
 
+@pytest.mark.slow
 def test_an_entry_that_cannot_be_judged_fails_the_run(project, capsys):
     verdicts = {"moved": "STALE", "ambiguous": "STALE", "unimportable": "BROKEN"}
     assert run(project, capsys, *verdicts) == (1, verdicts)

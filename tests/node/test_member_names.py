@@ -6,6 +6,8 @@ import io
 import json
 import logging
 
+import pytest
+
 from node import ActorSystem, member_names
 from node.logs import JsonFormatter
 from node.member_names import MemberNames
@@ -44,6 +46,7 @@ def test_names_are_bounded_and_printable(monkeypatch):
     assert names.mentioned(["a:0 a:1 a:2"]) == f"{'x' * 255}@a:1"
 
 
+@pytest.mark.slow
 async def test_the_log_names_peers_until_after_their_removal(caplog):
     caplog.set_level(logging.INFO)
     handler = logging.StreamHandler(io.StringIO())

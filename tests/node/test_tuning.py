@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+import pytest
+
 PROGRAM = """
 import asyncio, gc, types, weakref
 from node import tuning
@@ -39,6 +41,7 @@ asyncio.run(main())
 """
 
 
+@pytest.mark.slow
 def test_many_actors_cause_no_full_collection_until_cycles_leak():
     done = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr

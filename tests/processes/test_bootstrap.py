@@ -7,6 +7,8 @@ import pytest
 from bench.harness.ports import free_ports
 from node.cli.entry import main
 
+pytestmark = pytest.mark.slow
+
 
 def start(members, name, port, seeds, state):
     arguments = ["--protection", "downing", "--state-dir", str(members.directory / state)]

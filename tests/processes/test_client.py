@@ -16,6 +16,8 @@ from tests.compat import release
 from tests.compat.test_rolling_upgrade import old_source  # noqa: F401
 from tests.node.client.app import KeyedWhere, Poison, Where
 
+pytestmark = pytest.mark.slow
+
 APP = "tests.node.client.app:setup"
 LONG_S = 90.0
 BUSY_CLIENTS = """

@@ -79,6 +79,7 @@ def failover_s(members: Members, level: str) -> float:
     return successor.seen("started", singleton=COUNTER)[-1].at_s - killed_at_s
 
 
+@pytest.mark.slow
 def test_the_oldest_member_hosts(members: Members) -> None:
     first = members.start("a", port=free_port())
     members.wait_all_up([first])
@@ -88,6 +89,7 @@ def test_the_oldest_member_hosts(members: Members) -> None:
     assert second.seen("started", singleton=COUNTER) == []
 
 
+@pytest.mark.slow
 def test_simultaneous_starts_form_one_cluster(tmp_path: Path, how_many: HowMany) -> None:
     """I-82: five processes share one seed list."""
     for attempt in range(how_many(short=3, long=20)):
@@ -107,6 +109,7 @@ def test_simultaneous_starts_form_one_cluster(tmp_path: Path, how_many: HowMany)
             assert [m for m in five if m.seen("started", singleton=COUNTER)] == [host]
 
 
+@pytest.mark.slow
 def test_single_member_exits_gracefully_on_sigterm_and_sigint(members: Members) -> None:
     for number in (signal.SIGTERM, signal.SIGINT):
         member = members.start(number.name, port=free_port())
@@ -116,6 +119,7 @@ def test_single_member_exits_gracefully_on_sigterm_and_sigint(members: Members) 
         assert len(member.seen("stopped", singleton=COUNTER)) == 1
 
 
+@pytest.mark.slow
 def test_member_waiting_for_its_seeds_exits_gracefully_on_sigterm(members: Members) -> None:
     mute, port = free_ports(2)
     member = members.start("a", port=port, seeds=[mute])
@@ -125,6 +129,7 @@ def test_member_waiting_for_its_seeds_exits_gracefully_on_sigterm(members: Membe
     assert member.seen("member_up") == []
 
 
+@pytest.mark.slow
 def test_second_signal_exits_without_waiting_for_actors(members: Members) -> None:
     member = members.start("a", port=free_port(), app="tests.processes.apps:stubborn")
     members.wait_all_up([member])
@@ -135,6 +140,7 @@ def test_second_signal_exits_without_waiting_for_actors(members: Members) -> Non
     assert members.wait_end(member) == 128 + signal.SIGTERM
 
 
+@pytest.mark.slow
 def test_member_without_http_imports_no_heavy_packages(members: Members) -> None:
     member = members.start("a", port=free_port(), app="tests.processes.apps:report_modules")
     members.wait_all_up([member])

@@ -17,6 +17,8 @@ from tests.processes import buggy_bank, dashboard_app
 from tests.processes.dashboard_app import MARKUP
 from tests.support.browser import chromium
 
+pytestmark = pytest.mark.slow
+
 WAIT_S = 90.0
 
 

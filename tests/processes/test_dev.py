@@ -48,6 +48,7 @@ def wait_for(what, condition):
         time.sleep(0.2)
 
 
+@pytest.mark.slow
 def test_members_restart_after_a_change_and_wait_out_a_syntax_error(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     app, log, ports = tmp_path / "app.py", tmp_path / "log", ports_in_a_row(6)

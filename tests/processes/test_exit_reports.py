@@ -75,6 +75,7 @@ async def test_report_removes_its_member(kind, tmp_path):
         assert peer.cluster.view.gone[report.member] is Cause.CRASHED
 
 
+@pytest.mark.slow
 async def test_report_for_an_earlier_process_or_another_receiver_removes_no_member(tmp_path):
     async with two_members("node keys", tmp_path) as (peer, member):
         report = exit_report(member.cluster.view)
@@ -94,6 +95,7 @@ async def test_report_with_the_key_of_another_node_is_refused(tmp_path):
         assert [each.cause for each in peer.cluster.view.members] == [Cause.NONE] * 2
 
 
+@pytest.mark.slow
 async def test_unreadable_keys_cost_only_the_report(tmp_path, caplog):
     async with two_members("none", tmp_path) as (_, member):
         await send_exit_report(exit_report(member.cluster.view), Settings(keys=tmp_path / "gone"))
@@ -124,6 +126,7 @@ def hang_in_shutdown(system):
         loop.call_soon(lambda: loop.create_task(system.leave()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("leaves", ["", "by itself"])
 def test_member_that_outlives_its_shutdown_limit_is_killed(leaves, tmp_path):
     with ProcessGroup(tmp_path) as group:
@@ -154,6 +157,7 @@ def postpone_shutdown(system):
     loop.call_soon(lambda: loop.create_task(system.leave()))
 
 
+@pytest.mark.slow
 def test_member_that_postpones_its_shutdown_is_not_killed(tmp_path):
     with ProcessGroup(tmp_path) as group:
         command = (
@@ -174,6 +178,7 @@ def test_members_of_a_supervisor_bind_different_ports():
     }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_sole_member_bootstraps_again_without_waiting_for_its_record(tmp_path):
     with ProcessGroup(tmp_path) as group:
         command = (

@@ -5,9 +5,13 @@ from __future__ import annotations
 import signal
 from pathlib import Path
 
+import pytest
+
 from bench.harness.ports import free_port, free_ports
 from bench.harness.processes import Members
 from tests.processes.apps import FLOOD_BACKLOG, MOVE_COUNT
+
+pytestmark = pytest.mark.slow
 
 
 def numbers(path: Path) -> list[int]:

@@ -9,6 +9,8 @@ import socket
 import threading
 from concurrent.futures import ProcessPoolExecutor
 
+import pytest
+
 from bench.harness.ports import free_port
 from node import Actor, Ask, BlockingClient, message, on
 from node.discovery.state_dir import _is_locked
@@ -52,6 +54,7 @@ def setup(system):
     system.cluster.singleton.start(type_name="computer", actor=Computer)
 
 
+@pytest.mark.slow
 def test_children_end_on_sigterm_and_keep_no_port_connection_or_lock(members, tmp_path):
     port, state = free_port(), tmp_path / "state"
     arguments = ["--state-dir", str(state)]

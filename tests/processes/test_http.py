@@ -7,10 +7,14 @@ import signal
 import subprocess
 import sys
 
+import pytest
+
 from bench.harness.ports import free_port, free_ports
 from bench.harness.processes import ROOT, Member, Members, clean_environment
 from node.cli.admin import Connection, RefusedError
 from tests.support.waiting import PATIENCE_S
+
+pytestmark = pytest.mark.slow
 
 
 def ask(member: Member, method: str, path: str) -> object:

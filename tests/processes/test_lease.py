@@ -13,12 +13,16 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from bench.harness.processes import Member, Members
 from bench.harness.stores import SqliteFile
 from lease.file_locks import FileLocks
 from node.system.history import boottime_s
 from tests.conftest import loop_name
 from tests.support.waiting import PATIENCE_S
+
+pytestmark = pytest.mark.slow
 
 TTL_S = 8.0  # outlasts a stall of the holder on a busy machine
 RETRY_S = 0.5

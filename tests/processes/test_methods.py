@@ -13,6 +13,8 @@ from node.cli.entry import main
 from tests.node.methods.app import Log, OverdrawnError, Purse
 from tests.processes.till_old import Till
 
+pytestmark = pytest.mark.slow
+
 NEW_CLIENT = """
 import sys
 from node import BlockingClient

@@ -13,6 +13,8 @@ from bench.harness import processes
 from bench.harness.ports import free_port, free_ports
 from bench.harness.processes import COUNTER_APP, Member, Members, clean_environment
 
+pytestmark = pytest.mark.slow
+
 
 def ends_with(
     members: Members,

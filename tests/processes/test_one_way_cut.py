@@ -137,6 +137,7 @@ def three(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Three]:
     yield from KINDS[request.param](tmp_path)
 
 
+@pytest.mark.slow
 def test_one_way_link_failure_is_reported_removes_no_member_and_heals(three: Three) -> None:
     """I-86: traffic from A to B is lost, and C reaches both."""
     three.wait("three are up", three.are_healthy)

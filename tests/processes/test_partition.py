@@ -22,6 +22,8 @@ from bench.harness.proxies import OneWayProxies, ProxyNetwork
 from bench.partition.rounds import DOWNED
 from tests.conftest import loop_name
 
+pytestmark = pytest.mark.slow
+
 COUNT = 3
 TIMEOUT_S = 60.0
 DOWN_AFTER_S, CONTACT_S = 5.0, 2.5

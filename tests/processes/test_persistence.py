@@ -16,6 +16,8 @@ from bench.harness.processes import ROOT
 from node.cli import entry as cli
 from tests.support.waiting import PATIENCE_S
 
+pytestmark = pytest.mark.slow
+
 SCHEDULER = "examples.scheduler:setup"
 
 

@@ -137,6 +137,7 @@ def leased(directory: Path) -> list[str]:
     ]
 
 
+@pytest.mark.slow
 def test_supervisor_releases_the_lease_of_a_crashed_member_and_restarts_it(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -155,6 +156,7 @@ def test_supervisor_releases_the_lease_of_a_crashed_member_and_restarts_it(
     assert "released the lease of an exited process" in three.log.read_text()
 
 
+@pytest.mark.slow
 def test_child_processes_of_a_member_exit_before_its_lease_is_released(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -172,6 +174,7 @@ def test_child_processes_of_a_member_exit_before_its_lease_is_released(
     assert three.end() == 0
 
 
+@pytest.mark.slow
 def test_sigterm_makes_all_members_leave_gracefully(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -184,6 +187,7 @@ def test_sigterm_makes_all_members_leave_gracefully(
             os.kill(pid, 0)
 
 
+@pytest.mark.slow
 def test_member_downed_by_an_operator_is_not_restarted(
     supervised: Callable[..., Supervised], tmp_path: Path
 ) -> None:
@@ -209,6 +213,7 @@ def runs(pid: int) -> bool:
         return False
 
 
+@pytest.mark.slow
 def test_members_keep_running_and_warn_when_their_supervisor_is_killed(
     supervised: Callable[..., Supervised],
 ) -> None:
@@ -233,6 +238,7 @@ def test_members_keep_running_and_warn_when_their_supervisor_is_killed(
         time.sleep(0.02)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("flags", "expected"),
     [

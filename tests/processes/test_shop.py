@@ -11,6 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 
 import httpx
+import pytest
 
 from bench.harness.ports import free_port
 from examples.shop.actors import PRICES
@@ -50,6 +51,7 @@ def buy(http, customer, orders, stop):
             return
 
 
+@pytest.mark.slow
 def test_every_order_is_charged_once_although_a_member_is_killed(members, tmp_path, monkeypatch):
     monkeypatch.setenv("GATEWAY_DB", str(tmp_path / "gateway.db"))
     flags = ["--lease", f"sqlite://{tmp_path}/leases.db", "--lease-ttl-s", "5"]

@@ -13,6 +13,8 @@ from tests.compat import release
 from tests.processes.test_dashboard import Shop, get
 from tests.support.browser import chromium
 
+pytestmark = pytest.mark.slow
+
 NO_SUCCESSOR = ("--hand-over-timeout-s", "600")
 OLD_CLIENT = """
 import sys

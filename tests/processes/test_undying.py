@@ -5,6 +5,8 @@ from __future__ import annotations
 import signal
 from pathlib import Path
 
+import pytest
+
 from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node.system.history import boottime_s
@@ -12,6 +14,7 @@ from node.system.history import boottime_s
 APP = "tests.processes.apps:undying"
 
 
+@pytest.mark.slow
 def test_handler_that_ignores_cancellation_is_abandoned_before_the_next_host_starts(
     members: Members, tmp_path: Path
 ) -> None:

@@ -56,6 +56,7 @@ def check_commands(journal, directory, capsys):
         assert logs.count("an operator has changed stored work") == 3
 
 
+@pytest.mark.slow
 @pytest.mark.real_loop
 def test_work_is_listed_retried_cancelled_and_discarded(tmp_path, capsys):
     check_commands(f"sqlite://{tmp_path}/journal.db", tmp_path, capsys)

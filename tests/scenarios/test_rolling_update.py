@@ -76,6 +76,7 @@ def warnings(caplog) -> list[str]:
     return [TextFormatter().format(record) for record in records]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", long_after(1, [1, 2]))
 @pytest.mark.parametrize("level", LEVELS)
 def test_replacing_and_scaling_log_no_warning(level, seed, caplog) -> None:
@@ -96,6 +97,7 @@ def test_replacing_and_scaling_log_no_warning(level, seed, caplog) -> None:
         assert warnings(caplog) == []
 
 
+@pytest.mark.slow
 def test_a_lasting_even_size_is_a_warning(caplog) -> None:
     with Deployment(1, "keep-majority") as world:
         world.until_all_up()
@@ -114,6 +116,7 @@ def test_expired_contact_is_a_warning(caplog) -> None:
         assert any("authority lost" in text for text in warnings(caplog))
 
 
+@pytest.mark.slow
 def test_a_new_member_that_never_grants_contact_is_a_warning(caplog) -> None:
     with Deployment(1, "lease-majority") as world:
         world.until_all_up()

@@ -137,6 +137,7 @@ def test_rendezvous_hash_is_stable_across_releases() -> None:
     assert homes == [A, C, A, B, B, A, A, A]
 
 
+@pytest.mark.slow
 @given(SPREADS, st.integers(1, 300))
 def test_rendezvous_rounds_converge_on_the_hash(counts: list[int], limit: int) -> None:
     owned = spread(counts)

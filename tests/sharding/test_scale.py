@@ -25,6 +25,7 @@ from sharding.region import RegionMachine
 from sharding.settings import SHARDS_MAX, ShardingSettings
 from sharding.waves import STALL_S, WAVE_MIN
 from tests.sharding.worlds import TYPE, A, B, CoordinatorDriver, RegionDriver, node, sent, view
+from tests.support.marks import slow_after_first
 
 
 def lines_run(action):
@@ -132,7 +133,7 @@ class Cluster:
         assert self.counts()[-1] > 0
 
 
-@pytest.mark.parametrize("change", ["allocate", "leave", "crash", "rebalance"])
+@pytest.mark.parametrize("change", slow_after_first(["allocate", "leave", "crash", "rebalance"]))
 def test_work_is_linear_in_the_number_of_shards(change):
     work = []
     for shard_count in (100, 800):
@@ -165,6 +166,7 @@ def test_region_does_not_compare_each_shard_with_all_others():
     assert comparisons < 20 * len(shards)
 
 
+@pytest.mark.slow
 def test_one_step_allocates_a_bounded_number_of_shards():
     driver = CoordinatorDriver("a", shard_count=SHARDS_MAX, eager=True)
     driver.report("a", shard_count=SHARDS_MAX)

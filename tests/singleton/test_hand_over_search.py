@@ -19,7 +19,7 @@ from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk
 from singleton.settings import SingletonSettings
 from tests.singleton.search import Scene, search
 from tests.singleton.worlds import TYPE, member, view
-from tests.support.marks import slow
+from tests.support.marks import slow, slow_after_first_row
 
 A, B, C = member("a"), member("b"), member("c")
 A_NOT, B_NOT = replace(A, types=()), replace(B, types=())  # its record does not show the type
@@ -94,6 +94,7 @@ SLOW = (
 CASES = [slow(scene) if name in SLOW else scene for name, scene in SCENES.items()]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scene", CASES, ids=SCENES.keys())
 def test_never_two_instances(scene: Scene) -> None:
     """Covers I-26."""
@@ -205,7 +206,9 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize(("fault", "scene"), FAULTS.values(), ids=FAULTS.keys())
+@pytest.mark.parametrize(
+    ("fault", "scene"), slow_after_first_row(FAULTS.values()), ids=FAULTS.keys()
+)
 def test_search_finds_an_injected_fault(fault: type[SingletonMachine], scene: str) -> None:
     found = search(replace(SCENES[scene], make=fault))
     assert 2 <= len(found.violation) <= 14, found.violation

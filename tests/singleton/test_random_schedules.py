@@ -135,6 +135,7 @@ def test_restarted_type_recovers_from_a_lost_notice() -> None:
     check(4673)
 
 
+@pytest.mark.slow
 def test_two_instances_only_with_a_warning_and_one_in_the_end(how_many: HowMany) -> None:
     """Some runs must overlap, or nothing was tested."""
     count = how_many(short=150, long=5_000)

@@ -8,7 +8,7 @@ import pytest
 
 
 def slow(*values: object) -> object:
-    """One case that only `make test-all` runs."""
+    """One case that `make test` leaves out."""
     return pytest.param(*values, marks=pytest.mark.slow)
 
 
@@ -16,6 +16,12 @@ def slow_after_first(cases: Iterable[object]) -> list[object]:
     """Cases of one parameter, of which `make test` runs only the first."""
     first, *others = cases
     return [first, *map(slow, others)]
+
+
+def slow_after_first_row(rows: Iterable[tuple[object, ...]]) -> list[object]:
+    """Like `slow_after_first`, for cases of several parameters."""
+    first, *others = rows
+    return [first, *(slow(*row) for row in others)]
 
 
 def long_after(count: int, cases: Iterable[object]) -> list[object]:

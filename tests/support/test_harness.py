@@ -1,4 +1,4 @@
-"""The suite's own plugins: test selection, the CPU budget, loop detection and the hang guard."""
+"""The suite's own plugins: test selection, loop detection and the hang guard."""
 
 from __future__ import annotations
 
@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 
 from bench.harness.processes import ROOT
-from tests.support.costs import Cost, slow_tests
+
+pytestmark = pytest.mark.slow
 
 
 def run_pytest(folder: Path, source: str, *words: str, **environment: str) -> tuple[int, str]:
@@ -117,51 +118,35 @@ def test_a_missing_server_is_an_error_unless_skipping_is_requested(tmp_path: Pat
     assert "install.sh etcd" in output
 
 
-COSTLY = """
-import time, pytest
-from tests.support import costs
+MARKED = """
+import pytest
 
-costs.LIMIT_CPU_S = 0.1
-
-def burn():
-    until = time.process_time() + 0.2 * costs._slowdown() + 0.2
-    while time.process_time() < until: pass
-
-@pytest.fixture(scope="module")
-def shared(): burn()
-
-def test_cheap(): pass
-def test_costly(): burn()
-@pytest.mark.quick
-def test_essential(): burn()
-def test_builds_the_fixture(shared): pass
-def test_reuses_the_fixture(shared): pass
+def test_plain(): pass
+@pytest.mark.slow
+def test_slow(): pass
+@pytest.mark.dev_extra
+def test_implied(): pass
 """
 
 
-def test_a_test_over_the_budget_fails_until_its_cost_is_recorded(tmp_path: Path) -> None:
-    (tmp_path / "tests").mkdir()
-    _, output = run_pytest(tmp_path, COSTLY, "--quick")
-    assert "4 errors" in output
-    assert "pytest --record-costs test_sample.py" in output
-    run_pytest(tmp_path, COSTLY, "--record-costs", "--numprocesses=1")
-    code, output = run_pytest(tmp_path, COSTLY, "--quick", "-rp")
-    assert code == 0, output
-    assert re.findall(r"PASSED \S*::(\w+)", output) == ["test_cheap", "test_essential"]
+@pytest.mark.parametrize(
+    ("option", "selected"), [("--quick", ["plain"]), ("-mslow", ["slow", "implied"])]
+)
+def test_each_test_is_either_quick_or_slow(tmp_path: Path, option, selected) -> None:
+    _, output = run_pytest(tmp_path, MARKED, option, "-rp")
+    assert re.findall(r"PASSED \S*::test_(\w+)", output) == selected
 
 
-def test_the_cheapest_case_of_each_scenario_stays_quick() -> None:
-    listed = {
-        "tests/scenarios/a.py::test_all_listed[0]": Cost(0.9, 0.9),
-        "tests/scenarios/a.py::test_all_listed[1]": Cost(0.3, 0.3),
-        "tests/scenarios/a.py::test_one_cheap[0]": Cost(0.3, 0.3),
-        "tests/scenarios/a.py::test_one_case": Cost(0.9, 0.9),
-        "tests/scenarios/a.py::test_campaign": Cost(5.0, 5.0),
-        "tests/node/a.py::test_no_scenario": Cost(0.3, 0.3),
-    }
-    assert slow_tests([*listed, "tests/scenarios/a.py::test_one_cheap[1]"], listed) == {
-        "tests/scenarios/a.py::test_all_listed[0]",
-        "tests/scenarios/a.py::test_one_cheap[0]",
-        "tests/scenarios/a.py::test_campaign",
-        "tests/node/a.py::test_no_scenario",
-    }
+@pytest.mark.parametrize(
+    ("platform", "shown"), [("linux", "1 passed"), ("darwin", "needs Linux: reads /proc")]
+)
+def test_a_linux_test_is_skipped_elsewhere(tmp_path: Path, platform, shown) -> None:
+    source = f"""
+import sys, pytest
+import tests.support.servers.requirements
+sys.platform = {platform!r}
+@pytest.mark.linux("reads /proc")
+def test_linux(): pass
+"""
+    _, output = run_pytest(tmp_path, source, "-rs")
+    assert shown in output

@@ -372,6 +372,7 @@ Plans: st.SearchStrategy[list[Any]] = st.recursive(
 )
 
 
+@pytest.mark.slow
 @given(plan=Plans, end=st.sampled_from(["stop", "shutdown", "now", "restart", "kill"]))
 def test_children_always_stop_before_their_parents(plan: list[Any], end: str) -> None:
     """I-27: an actor has stopped only when its own and its children's `post_stop` are done."""

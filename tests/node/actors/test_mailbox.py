@@ -320,6 +320,7 @@ def test_send_to_another_node_arrives() -> None:
     assert seen == [Greet("a")]
 
 
+@pytest.mark.slow
 @given(
     bound=st.integers(1, 4),
     counts=st.lists(st.integers(1, 12), min_size=1, max_size=5),

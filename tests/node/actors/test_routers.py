@@ -128,6 +128,7 @@ def test_when_a_routee_ends_only_its_keys_move() -> None:
     assert len(set(after)) == 4
 
 
+@pytest.mark.slow
 @given(st.sets(st.text(max_size=8) | st.binary(max_size=8) | st.integers(), min_size=1))
 def test_every_key_has_one_owner(keys: set[Any]) -> None:
     stage = Stage()

@@ -59,6 +59,7 @@ def test_help_imports_no_heavy_modules() -> None:
     assert not loaded & {*heavy, "difflib", "node.testkit", "node.system.actor_system"}
 
 
+@pytest.mark.slow
 def test_a_member_without_a_lease_loads_no_store() -> None:
     """Stores would cost memory and startup time."""
     words = "import sys, node.system.actor_system, node.environment.real; print(*sys.modules)"

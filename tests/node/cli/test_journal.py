@@ -201,6 +201,7 @@ def test_postgresql_without_asyncpg_says_what_to_install(run, monkeypatch, capsy
         assert "SECRET" not in error
 
 
+@pytest.mark.slow
 def test_a_process_without_the_classes_prints_events_until_its_pipe_closes(recorded):
     command = f'"$0" -m node journal events bank --journal sqlite://{recorded} | head -1'
     done = subprocess.run(

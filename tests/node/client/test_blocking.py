@@ -92,6 +92,7 @@ def test_an_unused_or_failed_client_leaves_no_thread():
     assert client_threads() == []
 
 
+@pytest.mark.slow
 async def test_forked_children_connect_themselves_and_exit_delivers_tells(cluster):
     member = await cluster.member()
     process = await asyncio.create_subprocess_exec(

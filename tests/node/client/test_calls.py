@@ -75,6 +75,7 @@ async def test_a_client_calls_singletons_and_entities_without_joining(cluster):
     assert client.ready() == (True, "connected")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hops", [0, 1])
 async def test_errors_are_those_of_a_member(cluster, hidden_data_ports, hops):
     """The client can reach only its seed, which is the host or another member."""
@@ -192,6 +193,7 @@ async def test_closing_delivers_the_queued_tells(cluster):
     await until(lambda: gateway(member).session_count == 0)
 
 
+@pytest.mark.slow
 async def test_a_lost_connection_fails_a_plain_ask_and_repeats_a_keyed_one(
     cluster, hidden_data_ports, tmp_path
 ):
@@ -234,6 +236,7 @@ async def test_calls_wait_for_a_cluster_that_starts_later(cluster):
     assert await counter.ask(Add(0), LONG_S) == 1
 
 
+@pytest.mark.slow
 async def test_a_copy_that_finds_the_queue_full_does_not_fail_its_ask(cluster, monkeypatch):
     monkeypatch.setattr(retrying, "SILENCE_S", 0.0)
     port = free_port()

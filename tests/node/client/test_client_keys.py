@@ -110,6 +110,7 @@ async def test_a_client_key_cannot_continue_the_connection_of_a_member(
             await asyncio.sleep(0.1)
 
 
+@pytest.mark.slow
 async def test_a_rotation_fails_no_ask_and_revokes_the_old_client_key(cluster, files, tmp_path):
     leaked = tmp_path / "leaked.key"
     assert files.keygen(leaked) == 0

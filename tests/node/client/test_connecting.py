@@ -72,6 +72,7 @@ async def test_dead_seeds_are_named_and_skipped(cluster):
     assert await client.singleton("counter").ask(Add(1), LONG_S) == 1
 
 
+@pytest.mark.slow
 async def test_members_are_found_through_the_store(cluster, tmp_path):
     store = f"sqlite://{tmp_path}/store.db"
     client = Client(store=store, connect_timeout_s=LONG_S)
@@ -82,6 +83,7 @@ async def test_members_are_found_through_the_store(cluster, tmp_path):
     assert await client.singleton("counter").ask(Where(), LONG_S) == address(member)
 
 
+@pytest.mark.slow
 async def test_a_key_directory_admits_only_trusted_keys(cluster, tmp_path):
     own, other = tmp_path / "member", tmp_path / "client"
     member_line, client_line = keys.generate(own), keys.generate(other)
@@ -102,6 +104,7 @@ async def test_a_key_directory_admits_only_trusted_keys(cluster, tmp_path):
     assert gateway(member).session_count == 0
 
 
+@pytest.mark.slow
 async def test_a_cluster_key_admits_only_its_holders_and_can_be_rotated(cluster, tmp_path):
     path, wrong = tmp_path / "cluster.key", tmp_path / "wrong.key"
     old, new = cluster_key.generate_file(path), cluster_key.generate_file(wrong)

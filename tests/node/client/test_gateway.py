@@ -90,6 +90,7 @@ async def test_connections_and_asks_are_limited(cluster, monkeypatch):
     await until(lambda: "limit of 1 client connections" in second.ready()[1])
 
 
+@pytest.mark.slow
 async def test_invalid_input_ends_only_its_session(cluster, raw):
     member = await cluster.member()
     invalid = [
@@ -139,6 +140,7 @@ async def under_load(client, change, seen=None):
     return seen | {await refs[0].ask(Where(), LONG_S)}
 
 
+@pytest.mark.slow
 async def test_the_leave_of_the_only_connected_member_fails_no_ask(cluster):
     first = await cluster.member()
     client = await cluster.client(first)
@@ -148,6 +150,7 @@ async def test_the_leave_of_the_only_connected_member_fails_no_ask(cluster):
     assert address(second) in await under_load(client, first.leave)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_hidden", [False, True], ids=["direct", "behind a balancer"])
 async def test_a_rolling_restart_fails_no_ask(cluster, request, is_hidden):
     ports = free_ports(3)
@@ -166,6 +169,7 @@ async def test_a_rolling_restart_fails_no_ask(cluster, request, is_hidden):
     assert len(await under_load(client, restart_all, seen)) == 3
 
 
+@pytest.mark.slow
 async def test_tells_beyond_the_window_arrive_once_although_their_member_leaves(
     cluster, hidden_data_ports
 ):
@@ -180,6 +184,7 @@ async def test_tells_beyond_the_window_arrive_once_although_their_member_leaves(
     assert sorted(await counter.ask(app.Notes(), LONG_S)) == list(range(30_000))
 
 
+@pytest.mark.slow
 async def test_an_ask_without_a_host_returns_to_its_client_when_the_member_leaves(cluster):
     def proxy(system):
         system.cluster.singleton.start_proxy(type_name="counter")
@@ -193,6 +198,7 @@ async def test_an_ask_without_a_host_returns_to_its_client_when_the_member_leave
     assert await asking == 1
 
 
+@pytest.mark.slow
 async def test_an_ask_that_was_handled_and_forwarded_does_not_return_to_its_client(cluster):
     handled = []
 

@@ -13,6 +13,7 @@ from tests.node.remote.releases import releases
 from tests.scenarios.persistence.test_one_outcome import Busy, Change, NoFundsError, Wallet
 
 
+@pytest.mark.slow
 async def test_a_refused_withdrawal_is_not_debited_by_its_copy(cluster, monkeypatch):
     monkeypatch.setattr(retrying, "SILENCE_S", 0.0)
     notes = mock.Mock(handled=[])

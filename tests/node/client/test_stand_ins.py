@@ -12,6 +12,7 @@ from node import Ask, DurableActor, HostLostError, Settings, message, on
 from node.client.channels import FRESH_S
 from node.client.connection import Connection
 from node.testkit import World
+from tests.support.marks import slow_after_first
 
 HOOKS = {}  # by key, what its handler does first
 
@@ -110,6 +111,7 @@ def start(caplog):
         yield start
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", ["none", "downing", "downing+lease"])
 def test_no_ask_waits_a_second_when_the_only_connection_is_lost_with_the_leader(start, level):
     site = start(level=level)
@@ -125,6 +127,7 @@ def test_no_ask_waits_a_second_when_the_only_connection_is_lost_with_the_leader(
     assert site.stand_ins() >= 2
 
 
+@pytest.mark.slow
 def test_a_gateway_and_the_host_behind_it_are_lost_together(start):
     site = start("a b c d e")
     client = site.client("b")
@@ -135,6 +138,7 @@ def test_a_gateway_and_the_host_behind_it_are_lost_together(start):
     assert took_s < 1
 
 
+@pytest.mark.slow
 def test_both_hosts_of_a_client_are_lost_together_under_a_backlog(start):
     site = start("a b c d e")
     entities = site.client("a").entities("covered")
@@ -147,6 +151,7 @@ def test_both_hosts_of_a_client_are_lost_together_under_a_backlog(start):
     assert took_s < 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", "ab")
 @pytest.mark.parametrize("is_silent", [True, False])
 def test_a_message_that_ends_its_host_still_ends_only_two(start, seed, is_silent):
@@ -174,7 +179,7 @@ def test_a_client_that_cannot_reach_the_host_takes_a_detour_without_a_stand_in(s
     assert took_s < 1
 
 
-@pytest.mark.parametrize("silent", ["a", "b"], ids=["the host", "the gateway"])
+@pytest.mark.parametrize("silent", slow_after_first(["a", "b"]), ids=["the host", "the gateway"])
 def test_tells_keep_their_order_when_an_ask_overtakes_them(start, silent):
     site = start()
     world, ref = site.world, site.client("b").singleton("one")

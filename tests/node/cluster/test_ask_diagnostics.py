@@ -224,6 +224,7 @@ def test_ask_still_times_out_if_the_diagnostic_raises() -> None:
         assert "no answer from " in timeout_text(world, "a", ref)
 
 
+@pytest.mark.slow
 async def test_plain_actor_is_reported_by_its_path() -> None:
     async with ActorSystem() as system:
         ref = system.spawn(Till, name="till")

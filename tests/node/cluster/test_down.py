@@ -14,6 +14,7 @@ from node.settings.model import Settings
 from node.system.actor_system import ActorSystem
 from node.testkit import StepLog, Subject, World
 from node.testkit.stage import Where
+from tests.support.marks import slow_after_first
 
 LEVELS = ("keep-majority", "none")
 
@@ -35,9 +36,9 @@ def start_down(
     return node.call(lambda: node.loop.create_task(work, name="down"))
 
 
-@pytest.mark.parametrize("downing", LEVELS)
-@pytest.mark.parametrize("by", ["a", "b"])
-@pytest.mark.parametrize("target", ["c", "a"])
+@pytest.mark.parametrize("downing", slow_after_first(LEVELS))
+@pytest.mark.parametrize("by", slow_after_first(["a", "b"]))
+@pytest.mark.parametrize("target", slow_after_first(["c", "a"]))
 def test_downed_reachable_member_exits_with_11(downing: str, by: str, target: str) -> None:
     """The request comes from the leader, another member or the target itself."""
     with World(seed=3, nodes="a b c d", settings=Settings(downing=downing)) as world:
@@ -60,7 +61,7 @@ def test_downed_reachable_member_exits_with_11(downing: str, by: str, target: st
         assert world.now - begun_s < 15, "downing waited for a timeout"
 
 
-@pytest.mark.parametrize("by", ["b", "c"])
+@pytest.mark.parametrize("by", slow_after_first(["b", "c"]))
 def test_an_unreachable_member_is_downed_by_promises(by: str) -> None:
     """The request takes effect before the strategy would decide. The member exits on healing."""
     settings = Settings(downing="keep-majority", down_after_s=60.0)

@@ -19,6 +19,7 @@ from node.environment.real import boot_time_s
 from node.testkit import World
 from tests.conftest import HowMany, loop_name
 from tests.node.environment.test_real import state_of
+from tests.support.marks import slow_after_first
 from tests.support.waiting import PATIENCE_S, until
 
 PAUSE_LOG = "this process was paused"
@@ -69,7 +70,7 @@ def check(steps: list[tuple[float, str]], drain_s: float = DRAIN_S) -> None:
     assert steps[tick][0] >= woken_at + drain_s - 0.001
 
 
-@pytest.mark.parametrize("pause_s", [1.0, 5.0, 60.0])
+@pytest.mark.parametrize("pause_s", slow_after_first([1.0, 5.0, 60.0]))
 def test_simulated_pause_reads_frames_before_timers(
     pause_s: float, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -105,6 +106,7 @@ def test_a_pause_that_begins_within_a_step_is_noticed(monkeypatch: pytest.Monkey
         assert daemon.counters["pauses"] == 1
 
 
+@pytest.mark.slow
 async def test_sigstop_pause_reads_frames_before_timers(how_many: HowMany) -> None:
     """The kernel keeps receiving frames while libzmq's threads are stopped."""
     longer_s = how_many(short=0, long=4)

@@ -41,6 +41,7 @@ def test_only_real_names_delay_a_bootstrap(seed, expected):
     assert SeedResolver([seed], "127.0.0.1").has_names is expected
 
 
+@pytest.mark.slow
 async def test_seed_returns_at_a_new_address_and_so_does_the_whole_cluster(names, tmp_path):
     port, founders, running = free_port(), [], {}
 

@@ -34,6 +34,7 @@ def url(request, tmp_path):
         yield f"sqlite://{tmp_path}/store.db"
 
 
+@pytest.mark.slow
 async def test_cluster_starts_stops_and_starts_at_new_addresses(url, monkeypatch):
     for name in ("REQUEST_TIMEOUT_MIN_S", "REQUEST_TIMEOUT_MAX_S", "CLOSE_TIMEOUT_S"):
         monkeypatch.setattr(f"node.discovery.driver.{name}", PATIENCE_S)

@@ -25,6 +25,7 @@ from tests.node.entities.carts import (
     received_from,
     send_numbers,
 )
+from tests.support.marks import slow_after_first
 
 
 def test_each_entity_runs_once_wherever_it_is_asked_from() -> None:
@@ -257,7 +258,7 @@ def test_leaving_node_waits_to_deliver_its_buffered_messages() -> None:
         assert not [each for each in world.dead_letters if isinstance(each.message, Put)]
 
 
-@pytest.mark.parametrize("protection", ["none", "downing"])
+@pytest.mark.parametrize("protection", slow_after_first(["none", "downing"]))
 def test_entities_of_a_crashed_node_restart_elsewhere(protection: str) -> None:
     """The crashed node also hosted the coordinator."""
     with Carts() as world:

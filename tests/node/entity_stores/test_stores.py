@@ -39,6 +39,7 @@ from node.errors import (
 )
 from node.settings.model import Settings
 from tests.conftest import HowMany
+from tests.support.marks import slow_after_first
 from tests.support.patience import open_urls_patiently
 from tests.support.waiting import PATIENCE_S
 
@@ -335,7 +336,7 @@ asyncio.run(main())
 """
 
 
-@pytest.mark.parametrize("turns", range(1, 6))
+@pytest.mark.parametrize("turns", slow_after_first(range(1, 6)))
 def test_a_killed_process_leaves_whole_updates(turns: int, tmp_path: Path) -> None:
     """After SIGKILL each update is applied fully or not at all, and confirmed ones are applied."""
     file = tmp_path / "entities.db"
@@ -533,6 +534,7 @@ async def test_refused_connection_is_unavailable() -> None:
     assert "/shop failed: http://127.0.0.1:" in said
 
 
+@pytest.mark.slow
 async def test_silent_server_times_out() -> None:
     with socket.create_server(("127.0.0.1", 0)) as server:
         endpoint = f"http://127.0.0.1:{server.getsockname()[1]}"

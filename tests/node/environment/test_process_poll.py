@@ -103,6 +103,7 @@ async def test_unwatch_and_close_release_the_fallback(no_pidfd):
     assert open_descriptors() == before
 
 
+@pytest.mark.slow
 async def test_singleton_fails_over_without_pidfd(monkeypatch, caplog):
     """The hand-over timeout outlasts the test, so only an observed exit can end the wait."""
     monkeypatch.delattr(os, "pidfd_open", raising=False)
@@ -150,6 +151,7 @@ def setup(system):
 """
 
 
+@pytest.mark.slow
 def test_python_without_ctypes_can_run_members(tmp_path):
     """The supervisor and its member both import this `ctypes`, which fails."""
     (tmp_path / "ctypes.py").write_text("raise ImportError('built without ctypes')")

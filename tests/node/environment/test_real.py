@@ -397,6 +397,7 @@ async def test_environments_have_independent_random_numbers() -> None:
     assert len(draws) == 20
 
 
+@pytest.mark.slow
 def test_import_loads_no_unneeded_modules() -> None:
     code = (
         "import sys, node.zmq_environment\n"

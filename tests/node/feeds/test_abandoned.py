@@ -7,6 +7,8 @@ import gc
 import time
 from types import SimpleNamespace
 
+import pytest
+
 from node import ActorSystem, BlockingClient
 from node.client import abandoned
 from node.client.blocking_feeds import BlockingSubscription
@@ -27,6 +29,7 @@ def with_close(room):
         lines.close()
 
 
+@pytest.mark.slow
 async def test_a_generator_in_a_cycle_is_closed_without_an_error(monkeypatch) -> None:
     monkeypatch.setattr(abandoned, "UNREAD_S", 0.05)
     monkeypatch.setattr(abandoned, "TIME_SHARE_MAX", 1.0)

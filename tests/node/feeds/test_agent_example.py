@@ -13,6 +13,7 @@ from examples.agent.models import OpenAiCompatible, StandIn
 from examples.agent.sessions import PAGE_TURNS, BusyError, Session
 from node import Settings
 from node.testkit import World
+from tests.support.marks import slow_after_first
 
 ANSWER = f"You asked: why? I can only count: {' '.join(map(str, range(1, 21)))} "
 
@@ -54,7 +55,7 @@ def cluster(can_continue, hosts):
     return world
 
 
-@pytest.mark.parametrize("can_continue", [True, False])
+@pytest.mark.parametrize("can_continue", slow_after_first([True, False]))
 def test_an_answer_continues_or_restarts_after_a_crash(can_continue):
     hosts = []
     with cluster(can_continue, hosts) as world:
@@ -91,6 +92,7 @@ def test_no_token_follows_a_cancellation():
     assert (len(steps), turn.outcome) == (11, "cancelled")
 
 
+@pytest.mark.slow
 def test_a_history_grows_past_the_limit_of_a_state_and_is_read_in_pages():
     async def converse():
         for question in questions:

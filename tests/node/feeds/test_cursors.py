@@ -7,6 +7,7 @@ import pytest
 from node import Ask, FeedGapError, Reset, message, on
 from node.feeds import cursors
 from tests.node.feeds.rooms import Board, Room, Type, chat
+from tests.support.marks import slow_after_first
 
 
 @message("feeds.where")
@@ -51,7 +52,7 @@ def test_a_cursor_continues_after_its_item_whichever_host_wrote_it() -> None:
                 assert room.listen(after=after).until(5 - offset) == list("12345"[offset:])
 
 
-@pytest.mark.parametrize("texts", ["x", "xy", "xyz"])
+@pytest.mark.parametrize("texts", slow_after_first(["x", "xy", "xyz"]))
 def test_a_cursor_notices_a_restore(texts: str) -> None:
     with chat() as room:
         room.say("1")

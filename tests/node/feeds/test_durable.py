@@ -70,6 +70,7 @@ def test_a_subscriber_without_a_host_times_out() -> None:
         assert isinstance(listener.error, FeedTimeoutError)
 
 
+@pytest.mark.slow
 def test_a_subscription_neither_prevents_passivation_nor_restarts_the_entity() -> None:
     with chat(idle_s=2) as room:
         listeners = [room.listen(), room.listen(feed=Room.marks)]
@@ -100,6 +101,7 @@ def test_no_item_is_delivered_before_it_is_durable() -> None:
         assert [each.until(1) for each in listeners] == [["1"], ["t"]]
 
 
+@pytest.mark.slow
 def test_a_paused_subscriber_gets_a_gap_and_delays_no_other() -> None:
     with chat() as room:
         world = room.world
@@ -186,6 +188,7 @@ def test_a_changed_keep_applies_to_the_stored_items(monkeypatch: pytest.MonkeyPa
         assert stored() == [11, 12, 13, 14]
 
 
+@pytest.mark.slow
 def test_an_idle_side_of_a_split_brain_serves_the_items_of_the_other() -> None:
     with chat(settings=Settings(downing="none"), idle_s=1) as room:
         world = room.world
@@ -204,6 +207,7 @@ def test_an_idle_side_of_a_split_brain_serves_the_items_of_the_other() -> None:
         assert [each.until(4) for each in listeners] == [["1", "2", "3", "4"]] * 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["crash", "leave"])
 def test_the_loss_of_a_gateway_neither_ends_a_subscription_nor_starts_its_entity(fault) -> None:
     with chat(idle_s=1) as room:

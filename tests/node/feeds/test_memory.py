@@ -12,6 +12,7 @@ from node.feeds.items import OVERHEAD_BYTES
 from node.feeds.subscriber import pages
 from node.testkit import World
 from tests.node.feeds.rooms import Listener, Room, Say, chat
+from tests.support.marks import slow_after_first
 
 
 def test_the_budget_keeps_the_newest_items_of_all_feeds(monkeypatch) -> None:
@@ -60,7 +61,7 @@ def test_old_topics_give_way_to_a_new_one(monkeypatch) -> None:
         assert emptied.until(1) == ["again"]
 
 
-@pytest.mark.parametrize("read_first", [1, 10])
+@pytest.mark.parametrize("read_first", slow_after_first([1, 10]))
 def test_stalled_readers_stay_within_the_budget_and_miss_nothing(monkeypatch, read_first) -> None:
     monkeypatch.setattr(pages, "CACHE_BYTES_MAX", 50_000)
     texts = [letter * 2000 for letter in "abcdefghij"]

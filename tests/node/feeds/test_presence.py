@@ -17,6 +17,7 @@ from tests.node.feeds.rooms import Board, Room, Say, Who, chat
 KINDS = pytest.mark.parametrize(("actor", "feed"), [(Room, "lines"), (Board, "marks")])
 
 
+@pytest.mark.slow
 @KINDS
 def test_a_name_is_present_from_its_first_subscription_to_its_last(actor: type, feed: str) -> None:
     with chat(actor, idle_s=2) as room:
@@ -86,6 +87,7 @@ def marked(room) -> list[str]:
     return [head.name.entity_id.decode() for head in heads]
 
 
+@pytest.mark.slow
 def test_rooms_report_those_who_were_lost_with_all_members(monkeypatch) -> None:
     monkeypatch.setattr(markers, "PAGE", 2)
     ids = ["a/b%", "r", "s", "t", "\N{GRINNING FACE}" * 256]
@@ -103,6 +105,7 @@ def test_rooms_report_those_who_were_lost_with_all_members(monkeypatch) -> None:
         assert marked(room) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("actor", "feed", "fault"),
     [(Room, "lines", "crash"), (Room, "lines", "leave"), (Board, "marks", "leave")],
@@ -116,6 +119,7 @@ def test_the_only_subscriber_has_left_if_it_ends_with_the_host(actor, feed, faul
         room.world.run_until(lambda: room.changes == ["+ann", "-ann"], within_s=30)
 
 
+@pytest.mark.slow
 @KINDS
 def test_a_subscriber_that_closes_while_the_host_is_lost_has_left(actor, feed) -> None:
     with chat(actor) as room:
@@ -173,6 +177,7 @@ class Lobby(DurableActor[Online]):
         self.context.stop(self.context.self)
 
 
+@pytest.mark.slow
 def test_a_report_whose_handler_has_not_committed_is_repeated_after_a_crash() -> None:
     with chat(Lobby) as room:
         room.listen(feed="lines", name="ann")
@@ -193,6 +198,7 @@ def test_a_change_is_reported_although_the_actor_stops_before_its_turn() -> None
         room.world.run_until(lambda: room.changes == ["-ann"], within_s=10)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("supervision", [Restart(), Resume(), Stop()])
 def test_a_report_whose_handler_fails_is_not_repeated(supervision) -> None:
     with chat(Lobby, supervision=supervision) as room:
@@ -206,6 +212,7 @@ def test_a_report_whose_handler_fails_is_not_repeated(supervision) -> None:
         assert (room.changes, marked(room)) == (["-bad"], [])
 
 
+@pytest.mark.slow
 @KINDS
 def test_a_join_handles_no_other_names(actor: type, feed: str, monkeypatch) -> None:
     with chat(actor) as room:

@@ -182,6 +182,7 @@ def test_a_member_that_does_not_know_feeds_gives_a_clear_error(monkeypatch) -> N
             assert "release without feeds" in str(error)
 
 
+@pytest.mark.slow
 def test_an_item_is_sent_once_per_process_and_idle_feeds_add_no_traffic() -> None:
     def read_bytes() -> int:
         connections = room.clients["web"]._dispatcher._connections.values()

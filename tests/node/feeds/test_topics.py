@@ -47,6 +47,7 @@ def test_a_topic_connects_members_and_clients() -> None:
                 topics["web"].publish(wrong)
 
 
+@pytest.mark.slow
 def test_ending_a_subscription_to_a_lost_host_reports_no_lost_tell(caplog) -> None:
     with chat() as room:
         world, client = room.world, room.clients["web"]

@@ -43,6 +43,7 @@ class TestSqliteToSqlite(CopyContract, RefusalContract):
     pass
 
 
+@pytest.mark.slow
 def test_command_shows_progress_and_leaves_the_source_as_it_was(
     source, target, execute, tmp_path, capsys
 ):
@@ -119,6 +120,7 @@ async def test_damage_is_reported_and_stays_damage(source, target, execute, caps
     assert isinstance(page, JournalDamagedError)
 
 
+@pytest.mark.slow
 def test_copy_of_damaged_rows_does_not_exit_as_a_success(source, target, execute, capsys):
     asyncio.run(fill(source))
     execute("UPDATE tenure_journal_values SET checksum = checksum + 1")
@@ -151,6 +153,7 @@ async def test_journal_of_0_2_is_copied_without_being_upgraded(source, target, e
         assert await new.load(spans) == await old.load(spans) != []
 
 
+@pytest.mark.slow
 async def test_memory_does_not_grow_with_the_journal(source, target, monkeypatch):
     monkeypatch.setattr("node.journal.copying.sqlite.CHUNK_BYTES", 1 << 18)
     async with opened(source) as journal:

@@ -267,6 +267,7 @@ async def test_full_disk_loses_nothing(connect):
         await fill_and_recover(connect(disk / "journal.db"), disk)
 
 
+@pytest.mark.slow
 def test_killed_writer_loses_no_acknowledged_commit(path):
     async def stored():
         journal = SqliteJournal(path)

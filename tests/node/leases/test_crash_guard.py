@@ -56,6 +56,7 @@ async def test_dead_holders_record_is_freed_and_the_next_token_is_greater(
     await store.close()
 
 
+@pytest.mark.slow
 async def test_late_write_of_a_dead_holder_is_freed_too(tmp_path: Path) -> None:
     store = SqliteStore(tmp_path / "leases.db", request_timeout_s=PATIENCE_S)
     dead = lease_of(store)

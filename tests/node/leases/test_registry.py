@@ -188,6 +188,7 @@ class FlakyStore(MemoryStore):
         return await super().write(record, if_version=if_version)
 
 
+@pytest.mark.slow
 async def test_store_outage_and_recovery_are_each_logged_once(
     caplog: pytest.LogCaptureFixture,
 ) -> None:

@@ -42,6 +42,7 @@ def test_a_callers_key_makes_a_second_call_a_repeat(world):
         world.run(keyed(3))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protection", ["downing", "downing+lease"])
 def test_each_call_counts_once_when_a_host_is_lost_between_commit_and_reply(protection):
     settings = Settings(protection=protection, lease="sqlite:leases.db")
@@ -67,6 +68,7 @@ def test_each_call_counts_once_when_a_host_is_lost_between_commit_and_reply(prot
         assert any(world.system(name).counters().get("journal: repeated keys") for name in "bc")
 
 
+@pytest.mark.slow
 def test_a_repeating_reminder_takes_effect_each_time(world):
     purse = world.system("a").entities(Purse)["x"]
     world.run(purse.save(2, every_s=10))
@@ -94,6 +96,7 @@ def test_only_a_query_from_memory_replies_while_the_journal_does_not(world):
         world.run(purse.total.options(timeout_s=1)())
 
 
+@pytest.mark.slow
 def test_a_clients_timeout_applies_to_each_ask_without_its_own(world):
     purse = world.client("web", ask_timeout_s=2).entities(Purse)["x"]
     plain = world.client("web").entities("purse")["x"]

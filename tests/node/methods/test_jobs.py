@@ -7,6 +7,7 @@ import pytest
 from node import Entity, JobEnded, Run, Settings, command, job, on, query
 from node.testkit import World
 from tests.node.methods.app import Log, Purse
+from tests.support.marks import slow_after_first
 
 
 class Payer(Entity[list[str]], name="payer", shard_count=3):
@@ -95,6 +96,7 @@ def outcome(world, client, after_s):
     return notes, world.run(client.entities(Purse)["x"].total(), node="web")
 
 
+@pytest.mark.slow
 def test_loops_branches_and_gather_count_once_through_a_failure_and_a_crash(world, paused):
     client = world.client("web")
     world.run(client.entities(Payer)["p"].begin(list("rst")), node="web")
@@ -104,7 +106,7 @@ def test_loops_branches_and_gather_count_once_through_a_failure_and_a_crash(worl
     assert outcome(world, client, 2) == (["paid", "pay: 1"], 7)
 
 
-@pytest.mark.parametrize("in_task", [False, True])
+@pytest.mark.parametrize("in_task", slow_after_first([False, True]))
 def test_a_command_without_a_key_is_refused_before_it_is_sent(world, in_task):
     client = world.client("web")
     world.run(client.entities(Payer)["p"].begin_careless(in_task), node="web")

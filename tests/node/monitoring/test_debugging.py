@@ -119,6 +119,7 @@ def test_stored_work_and_state_are_shown_when_no_member_runs_them(start, monkeyp
     assert "fees: due in" in operator.run("inspect", "nightly")
 
 
+@pytest.mark.slow
 def test_stream_whose_old_events_were_deleted(start):
     class Trimmed(Account):
         snapshot_every, retain_events = 20, 3

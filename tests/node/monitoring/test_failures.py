@@ -10,6 +10,7 @@ from node import Actor, ActorFailedError, Ask, PersistentActor, Resume, Settings
 from node.monitoring import failures
 from node.testkit import World
 from tests.node.monitoring.test_overview import LEASED, Viewer, Worker, by_name
+from tests.support.marks import slow_after_first
 
 
 @message("failures.divide")
@@ -109,7 +110,7 @@ def test_journal_outage_names_the_members_that_it_affects():
         assert viewer.read(after_s=15)["stores"] == []
 
 
-@pytest.mark.parametrize("settings", [LEASED, Settings(store="sqlite:leases.db")])
+@pytest.mark.parametrize("settings", slow_after_first([LEASED, Settings(store="sqlite:leases.db")]))
 def test_lease_store_outage_is_shown_until_it_ends(settings):
     def setup(system):
         system.cluster.singleton.start(type_name="jobs", actor=Worker)

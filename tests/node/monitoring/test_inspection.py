@@ -17,6 +17,7 @@ from node.monitoring import report
 from node.monitoring.inspection import census
 from node.monitoring.inspection.preview import preview
 from node.testkit import World
+from tests.support.marks import slow_after_first
 
 TOKEN = "sesame"
 CALLS = []
@@ -222,7 +223,7 @@ def test_stopped_entity_is_neither_started_nor_claimed(start):
     assert world.dead_letters == []
 
 
-@pytest.mark.parametrize("effect", ["tell", "task", "timer"])
+@pytest.mark.parametrize("effect", slow_after_first(["tell", "task", "timer"]))
 def test_replay_refuses_the_effects_of_a_constructor(start, effect):
     class Noisy(Account):
         def __init__(self, entity_id, ref):
@@ -249,6 +250,7 @@ def test_replay_refuses_the_effects_of_a_constructor(start, effect):
     assert operator.world.dead_letters == []
 
 
+@pytest.mark.slow
 def test_pages_merge_running_stored_and_failed_entities_in_order(start, monkeypatch):
     monkeypatch.setattr(census, "RUN_MAX", 4)
     operator = start(frame_bytes_max=65536)

@@ -36,6 +36,7 @@ def total(world, name):
     return sum(each.samples[0].value for each in metrics if each.name == f"tenure_stand_ins_{name}")
 
 
+@pytest.mark.slow
 def test_the_commands_and_metrics_show_a_stand_in_until_the_host_is_back(operator):
     world = operator.world
     entity_id, host = Site(world).entity_on("a"), world["a"].address

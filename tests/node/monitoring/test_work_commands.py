@@ -173,6 +173,7 @@ def operator(tmp_path, monkeypatch, capsys, caplog):
         yield Operator(world.until_all_up(), "gate", tmp_path, monkeypatch, capsys)
 
 
+@pytest.mark.slow
 def test_list_has_each_kind_of_trouble_and_starts_nothing(operator):
     for name, what in (("hook", "call"), ("slow", "hang"), ("bill", "once"), ("fine", "later")):
         operator.do(name, what)
@@ -209,6 +210,7 @@ def test_list_has_each_kind_of_trouble_and_starts_nothing(operator):
     assert rows["shop/bill"]["item"] not in public
 
 
+@pytest.mark.slow
 def test_dashboard_names_a_job_that_hangs_and_where_it_awaits(operator):
     for number in range(10):
         operator.do(str(number), "later")
@@ -221,6 +223,7 @@ def test_dashboard_names_a_job_that_hangs_and_where_it_awaits(operator):
     assert row["awaits"][1] in operator.run("inspect", "shop/needle")
 
 
+@pytest.mark.slow
 def test_healthy_waiting_work_costs_no_request(operator, monkeypatch):
     read, read_rows = [], troubles.read_rows
     monkeypatch.setattr(troubles, "read_rows", lambda *a: read.append(a[1]) or read_rows(*a))
@@ -236,6 +239,7 @@ def test_healthy_waiting_work_costs_no_request(operator, monkeypatch):
     assert operator.items("shop") == read == []
 
 
+@pytest.mark.slow
 def test_list_says_when_it_is_incomplete(operator, monkeypatch):
     for number in range(8):
         operator.do(str(number), "call")
@@ -251,6 +255,7 @@ def test_list_says_when_it_is_incomplete(operator, monkeypatch):
     assert text.count("failing") == 8  # another member has read its shards
 
 
+@pytest.mark.slow
 def test_retry_ends_a_stored_backoff_and_is_logged(operator, caplog):
     operator.do(ODD, "call", ODD, then_s=10)
     (row,) = operator.items()
@@ -268,6 +273,7 @@ def test_retry_ends_a_stored_backoff_and_is_logged(operator, caplog):
     assert "has no such item" in operator.act("retry", row, code=66)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("action", "seen"), [("cancel", ["cancelled"]), ("discard", [])])
 def test_job_of_a_stopped_entity_is_ended(operator, action, seen):
     operator.do("hook", "call", then_s=10)
@@ -277,6 +283,7 @@ def test_job_of_a_stopped_entity_is_ended(operator, action, seen):
     assert operator.inspect("shop/hook")["jobs"]["count"] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("action", "seen"), [("cancel", ["cancelled"]), ("discard", [])])
 def test_job_queue_goes_on_without_its_head(operator, action, seen):
     operator.do("hook", "queue", then_s=10)
@@ -286,6 +293,7 @@ def test_job_queue_goes_on_without_its_head(operator, action, seen):
     assert (app.seen, operator.items()) == ([*seen, "done", "done"], [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["slow", "office"])
 def test_hanging_job_is_restarted_once_and_then_cancelled(operator, name):
     operator.do(name, "hang", then_s=31)
@@ -297,6 +305,7 @@ def test_hanging_job_is_restarted_once_and_then_cancelled(operator, name):
     assert sorted(app.seen) == ["cancelled", "interrupted", "interrupted"]
 
 
+@pytest.mark.slow
 def test_parked_job_can_only_be_discarded(operator, monkeypatch):
     def check(self):
         raise MessageError("unknown class")
@@ -312,6 +321,7 @@ def test_parked_job_can_only_be_discarded(operator, monkeypatch):
     assert (operator.items(), app.seen) == ([], ["interrupted"])
 
 
+@pytest.mark.slow
 def test_work_of_an_entity_that_cannot_start_is_listed_and_discarded(operator):
     operator.do("bill", "every", then_s=10)
     app.cannot_start = True
@@ -323,6 +333,7 @@ def test_work_of_an_entity_that_cannot_start_is_listed_and_discarded(operator):
     assert operator.inspect("shop/bill")["reminders"]["count"] == 0
 
 
+@pytest.mark.slow
 def test_postponed_reminder_is_listed_whether_or_not_its_entity_runs(operator):
     operator.do("bill", "once", then_s=1.5)
     host = operator.host_of("shop/bill")
@@ -340,6 +351,7 @@ def test_postponed_reminder_is_listed_whether_or_not_its_entity_runs(operator):
     assert (app.seen, operator.items()) == (["private content"], [])
 
 
+@pytest.mark.slow
 def test_cancel_skips_one_run_of_a_repeating_reminder(operator):
     operator.do("bill", "every", then_s=105)
     (row,) = operator.items()
@@ -353,6 +365,7 @@ def test_cancel_skips_one_run_of_a_repeating_reminder(operator):
     assert app.seen == ["private content"]
 
 
+@pytest.mark.slow
 def test_replaced_reminder_is_left_alone(operator):
     operator.do("bill", "once", then_s=3)
     (row,) = operator.items()
@@ -361,6 +374,7 @@ def test_replaced_reminder_is_left_alone(operator):
     assert len(operator.items()) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("action", ["cancel", "discard"])
 def test_outbox_goes_on_in_order_without_its_head(operator, action):
     operator.do("mail", "send", "inbox", then_s=20)
@@ -373,6 +387,7 @@ def test_outbox_goes_on_in_order_without_its_head(operator, action):
     assert operator.inspect("shop/mail")["outbox"]["count"] == 0
 
 
+@pytest.mark.slow
 def test_message_without_a_reply_is_cancelled_only_by_force(operator):
     operator.do("inbox", "block", then_s=2)
     operator.do("mail", "send", "inbox", then_s=35)
@@ -385,6 +400,7 @@ def test_message_without_a_reply_is_cancelled_only_by_force(operator):
     assert operator.items("--kind", "outbox")[0]["pending"] == 2
 
 
+@pytest.mark.slow
 def test_command_works_while_a_handler_hangs(operator):
     operator.do("slow", "hang")
     operator.do("slow", "block", then_s=35)
@@ -392,6 +408,7 @@ def test_command_works_while_a_handler_hangs(operator):
     assert (operator.items("--kind", "job"), app.seen) == ([], ["interrupted"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delay", ["delay_s", "reply_delay_s"])
 def test_command_can_be_repeated_after_a_failover(operator, delay):
     world = operator.world
@@ -415,6 +432,7 @@ def test_command_can_be_repeated_after_a_failover(operator, delay):
     assert app.seen.count("cancelled") == 1
 
 
+@pytest.mark.slow
 def test_command_that_timed_out_is_not_applied_later(operator):
     operator.do("hook", "call", then_s=10)
     (row,), host = operator.items(), operator.host_of("shop/hook")
@@ -426,6 +444,7 @@ def test_command_that_timed_out_is_not_applied_later(operator):
     assert len(operator.items()) == 1
 
 
+@pytest.mark.slow
 def test_host_of_an_older_release_is_read_from_the_journal_and_gets_no_command(
     operator, monkeypatch
 ):
@@ -441,6 +460,7 @@ def test_host_of_an_older_release_is_read_from_the_journal_and_gets_no_command(
     assert len(operator.items(code=1)) == 1
 
 
+@pytest.mark.slow
 def test_flags_may_stand_between_the_arguments(operator):
     operator.do("hook", "call", then_s=5)
     [row] = operator.items("--kind", "job", "shop/hook")
@@ -471,6 +491,7 @@ def test_mistakes_are_explained_and_start_nothing(operator):
     assert forbidden_in(Inquiry(1, "command", "{}")) == "tenure.inquiry"
 
 
+@pytest.mark.slow
 def test_a_retry_ends_the_wait_of_a_singleton_whose_start_is_postponed(operator, monkeypatch):
     world = operator.world
 

@@ -98,6 +98,7 @@ def test_head_stays_while_a_suspended_handler_has_enqueued_behind_it(operator, a
     assert (app.seen, operator.items()) == ([*seen, "done"], [])
 
 
+@pytest.mark.slow
 def test_reminder_that_is_replaced_during_a_command_is_left_alone(operator, monkeypatch):
     async def read_slowly(*arguments):
         rows = await read_rows(*arguments)
@@ -115,6 +116,7 @@ def test_reminder_that_is_replaced_during_a_command_is_left_alone(operator, monk
     assert app.seen == ["other"]
 
 
+@pytest.mark.slow
 def test_confirmed_retry_survives_a_crash_before_its_attempt(operator):
     operator.do("hook", "call", then_s=10)
     (row,) = operator.items()

@@ -105,6 +105,7 @@ class Rig(World):
 KINDS = ("entity", "singleton", "daemon", "remembered")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("place", ["constructor", "replay", "pre_start"])
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_start_that_ends_its_members_is_postponed_and_then_resumes_by_itself(kind, place):
@@ -120,6 +121,7 @@ def test_a_start_that_ends_its_members_is_postponed_and_then_resumes_by_itself(k
         assert rig.ticks == {"0": 1}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["entity", "daemon"])
 def test_a_message_ends_the_wait_and_a_successful_start_clears_the_count(kind):
     with Rig(kind) as rig:
@@ -144,6 +146,7 @@ def test_a_remembered_entity_stays_remembered_while_its_work_is_postponed():
         assert rig.reached["pre_start"] == 1
 
 
+@pytest.mark.slow
 def test_a_crash_in_a_handler_or_an_error_in_a_start_does_not_postpone_the_start():
     with Rig("singleton") as rig:
         rig.deploy("handler")
@@ -157,6 +160,7 @@ def test_a_crash_in_a_handler_or_an_error_in_a_start_does_not_postpone_the_start
             assert rig.reached[place or "pre_start"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("place", ["constructor", "handler"])
 def test_the_neighbours_of_work_that_ends_its_members_get_their_turn(place):
     with Rig("entity") as rig:
@@ -170,6 +174,7 @@ def test_the_neighbours_of_work_that_ends_its_members_get_their_turn(place):
         assert rig.ticks == {"0": 1}  # the others had been committed
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("place", ["constructor", "pre_start"])
 def test_entities_that_fail_to_start_leave_room_for_the_rest_of_a_backlog(place):
     with Rig("entity", entities_max=4) as rig:
@@ -182,6 +187,7 @@ def test_entities_that_fail_to_start_leave_room_for_the_rest_of_a_backlog(place)
         assert len(rig.ticks) == 12
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["entity", "singleton"])
 def test_a_skip_repeats_a_failing_recovery_as_often_as_a_wait(kind):
     counts = []

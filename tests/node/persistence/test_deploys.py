@@ -311,6 +311,7 @@ def test_a_row_in_an_unknown_form_is_kept_and_blocks_nothing(world, prefix, data
 # A bug in one handler
 
 
+@pytest.mark.slow
 def test_a_job_outlasts_a_reminder_whose_failure_restarts_its_actor(world):
     class Unsaved(Sourced):
         snapshot_every = None

@@ -86,6 +86,7 @@ def test_a_job_can_say_whether_a_commit_is_progress(world, progress, cls, count)
     assert len(runs) == count
 
 
+@pytest.mark.slow
 def test_a_job_that_changes_the_state_in_every_attempt_slows_down(world):
     times = []
 

@@ -115,6 +115,7 @@ def test_a_handler_that_raises_neither_adds_nor_clears(world):
     assert log == [*"abc"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2])
 def test_order_holds_through_crashes_at_any_moment(world, seed, how_many):
     rng, log, confirmed = random.Random(seed), [], []
@@ -151,6 +152,7 @@ def test_a_crash_between_two_jobs_neither_stalls_nor_postpones_the_queue(world, 
     assert log == ended(script) == [*"abcdef"]
 
 
+@pytest.mark.slow
 def test_a_stream_of_new_jobs_does_not_hold_up_the_queue(world, monkeypatch):
     slow_reads(monkeypatch, 0.01)
     log = []
@@ -237,6 +239,7 @@ def test_clear_deletes_the_waiting_jobs_and_start_cannot_overtake_them(world):
     assert (log, stored_work(world), values(world)) == ([*"ax"], [], [])
 
 
+@pytest.mark.slow
 def test_a_recovery_reads_no_waiting_job(world, monkeypatch):
     async def counting(journal, ranges):
         pages = await read(journal, ranges)

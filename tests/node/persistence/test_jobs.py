@@ -226,6 +226,7 @@ def test_a_handler_that_fails_on_progress_uses_the_attempts(world, supervision):
     assert (runs, [each.outcome for each in script.ended]) == ([1, 2, 3], ["failed"])
 
 
+@pytest.mark.slow
 def test_progress_that_is_refused_or_not_handled_raises_in_the_job(world):
     def check(actor, note):
         if note.text == "refused":

@@ -14,6 +14,7 @@ from node.persistence.receipts import known_keys
 from node.persistence.receipts.fingerprints import fingerprint_of, hashes_of
 from node.persistence.receipts.known_keys import KeyFilter
 from tests.node.persistence.accounts import Balance, Ledger, Pay, account, ask, restart, start
+from tests.support.marks import slow_after_first
 
 
 def lookups(world):
@@ -56,7 +57,7 @@ def test_a_refusal_is_known_after_the_keys_are_loaded(world):
     assert ask(world, ref, Pay("unlucky", 1)) == 21
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", slow_after_first(range(4)))
 def test_no_handler_runs_for_a_used_key(world, monkeypatch, seed):
     """The filter fills up, is loaded during commits, fails to load, or has too much to load."""
     monkeypatch.setattr(known_keys, "KEYS_MAX", 256)

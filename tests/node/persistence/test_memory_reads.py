@@ -23,6 +23,7 @@ from tests.node.persistence.accounts import (
 )
 from tests.node.persistence.test_durable import Wallet
 from tests.node.persistence.test_queries import Look, Looking, Slow, cluster, refer
+from tests.support.marks import slow_after_first
 
 
 @message("memory.glance", read_only=True, from_memory=True)
@@ -188,7 +189,7 @@ def test_an_apply_that_changes_another_attribute_does_so_once_and_its_reads_wait
     assert "its reads from memory wait for the journal" in caplog.text
 
 
-@pytest.mark.parametrize("caller", ["b", "client"])
+@pytest.mark.parametrize("caller", slow_after_first(["b", "client"]))
 def test_a_read_works_through_an_outage_and_a_failover(caller):
     refs = {}
     with cluster(Stored, [], refs) as world:

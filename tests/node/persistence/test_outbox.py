@@ -20,6 +20,7 @@ from tests.node.persistence.workers import (
     texts,
     worker,
 )
+from tests.support.marks import slow_after_first
 
 both = pytest.mark.parametrize("cls", [Durable, Sourced])
 
@@ -142,7 +143,7 @@ def test_a_plain_recipient_gets_one_message_at_a_time_however_slow_it_is(world):
     assert (got, texts(world, a), stored_work(world)) == (list("123"), ["x refused"], [])
 
 
-@pytest.mark.parametrize("how", ["raises", "stash", "unhandled"])
+@pytest.mark.parametrize("how", slow_after_first(["raises", "stash", "unhandled"]))
 def test_a_slow_plain_handler_runs_again_only_if_it_has_not_handled_the_message(world, how):
     class Slow(Actor):
         @on(Note)

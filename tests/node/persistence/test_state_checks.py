@@ -16,6 +16,7 @@ from node.serialization.schema import value_schema
 from tests.node.persistence.accounts import Run, RunAsync, account, ask, restart, start
 from tests.node.persistence.test_durable import Holder, Peek
 from tests.node.persistence.test_queries import Slow
+from tests.support.marks import slow_after_first
 
 
 @dataclass(unsafe_hash=True)
@@ -250,7 +251,7 @@ def large(world, count=300):
     return ref
 
 
-@pytest.mark.parametrize("code", ["", "raise DomainError", "overtakes"])
+@pytest.mark.parametrize("code", slow_after_first(["", "raise DomainError", "overtakes"]))
 def test_queries_read_no_more_of_a_large_state_than_of_a_small_one(world, monkeypatch, code):
     ref, reads = large(world, 500), []
     if code == "overtakes":

@@ -23,6 +23,7 @@ async def session(url, *messages, cls=Notebook):
         return [await ref.ask(each, 4 * PATIENCE_S) for each in messages][-1]
 
 
+@pytest.mark.slow
 async def test_a_map_holds_100_000_entries_and_64_mib(url):
     cls = notebook(int, bytes)
     fill = "for n in range({}, 100_000, 100): self.lines[n] = n.to_bytes(4) * 168"

@@ -14,6 +14,7 @@ from node.persistence.receipts.fingerprints import fingerprint_of, is_repeat
 from node.testkit import World
 from tests.node.persistence.accounts import Deposited
 from tests.node.remote.releases import releases
+from tests.support.marks import slow_after_first
 
 MODELS = """
 import pydantic
@@ -105,7 +106,7 @@ CHANGES = {
 }
 
 
-@pytest.mark.parametrize("change", CHANGES)
+@pytest.mark.parametrize("change", slow_after_first(CHANGES))
 def test_a_request_is_recognised_after_an_upgrade_and_after_a_rollback(change):
     old, new, *arguments = CHANGES[change]
     sides = [(old, *arguments[:2]), (new, *arguments[2:])]

@@ -15,6 +15,7 @@ from node.remote.codec import Codec, Envelope, Kind
 from node.remote.death_watch import AT_ONCE, ENDS_RETRY_S
 from node.serialization.messages import message
 from node.transport.interface import LinkMemory
+from tests.support.marks import slow_after_first
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair, Stage
 
 
@@ -163,7 +164,7 @@ def test_termination_is_resent_until_delivered() -> None:
     assert pair.far_letters == []
 
 
-@pytest.mark.parametrize("away_s", [5.0, 60.0, 86_400.0])
+@pytest.mark.parametrize("away_s", slow_after_first([5.0, 60.0, 86_400.0]))
 def test_termination_reaches_a_watcher_after_a_partition_of_any_length(away_s: float) -> None:
     pair = Pair()
     target = pair.far.spawn(Collector, [], name="t")

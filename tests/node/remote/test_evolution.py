@@ -14,6 +14,7 @@ from node.serialization.shapes import describe
 from node.testkit import World
 from node.transport.interface import LinkMemory
 from tests.node.remote.releases import releases
+from tests.support.marks import slow_after_first, slow_after_first_row
 from tests.support.runtimes import A, Collector, Greet, Pair
 
 TEMPLATE = """
@@ -81,8 +82,10 @@ def ref_to(world, source, target, path="/user/bank"):
     return world[source].system.resolve(world[target].address + path)
 
 
-@pytest.mark.parametrize("table_size", [4096, 1, 0], ids=["numbered", "table fills", "inline"])
-@pytest.mark.parametrize(("source", "target"), ["ab", "ba"])
+@pytest.mark.parametrize(
+    "table_size", slow_after_first([4096, 1, 0]), ids=["numbered", "table fills", "inline"]
+)
+@pytest.mark.parametrize(("source", "target"), slow_after_first_row([("a", "b"), ("b", "a")]))
 def test_every_form_of_message_and_reply_is_matched_by_name(
     cluster, monkeypatch, source, target, table_size
 ):
@@ -161,7 +164,9 @@ def start(world, name, kind, *, hosts):
     return world[name].call(begin, type_name="bank", shard_count=1, **options)["1"]
 
 
-@pytest.mark.parametrize("kind", ["singleton", "entity", "actor", "persistent actor"])
+@pytest.mark.parametrize(
+    "kind", slow_after_first(["singleton", "entity", "actor", "persistent actor"])
+)
 def test_member_in_between_forwards_fields_that_it_does_not_know(cluster, kind):
     """For a singleton or an entity, b buffers the message until c hosts it."""
     if kind == "actor":
@@ -183,7 +188,7 @@ def test_member_in_between_forwards_fields_that_it_does_not_know(cluster, kind):
         assert reply == app.Receipt(tip=8, cents=5, blob=bytes(size))
 
 
-@pytest.mark.parametrize("kind", ["singleton", "entity"])
+@pytest.mark.parametrize("kind", slow_after_first(["singleton", "entity"]))
 def test_messages_handed_back_by_a_leaving_host_keep_all_fields(cluster, kind):
     start(cluster, "b", kind, hosts=True)
     ref, app = start(cluster, "a", kind, hosts=False), cluster.apps["a"]

@@ -6,11 +6,14 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 from bench.harness.ports import free_ports
 from tests.compat import release
 from tests.compat.test_rolling_upgrade import old_source  # noqa: F401 - a fixture
 
 
+@pytest.mark.slow
 def test_messages_and_replies_pass_in_both_directions(old_source):  # noqa: F811
     ports = free_ports(2)
     with contextlib.ExitStack() as stack:

@@ -289,6 +289,7 @@ ENVELOPES = st.tuples(
 ).map(list)
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(st.lists(ENVELOPES | st.binary(max_size=40), max_size=4))
 def test_no_frame_raises_or_stops_the_node(parts: list[Any]) -> None:

@@ -88,6 +88,7 @@ def test_definitions_in_a_refused_frame_apply_to_later_frames(*, piece: bool) ->
     assert got == [Greet("ann")], "the refused message itself is not delivered"
 
 
+@pytest.mark.slow
 def test_full_table_is_reset_without_losing_messages() -> None:
     pair, got, _ = connected()
     refs = [pair.to_far(f"/user/{number}") for number in range(NAMES_MAX + 500)]

@@ -325,6 +325,7 @@ def test_a_held_reply_does_not_show_later_changes_of_its_array(actor):
     assert [each[0] for each in replies] == [1, 2]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("actor", [Summing, DurableSumming])
 def test_arrays_and_tuples_survive_keyed_asks_and_a_move(actor):
     def setup(system):

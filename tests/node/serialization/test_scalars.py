@@ -156,6 +156,7 @@ WIRE = st.recursive(
 )
 
 
+@pytest.mark.slow
 @given(EVENTS)
 def test_round_trip(sent: Event) -> None:
     schema = schema_of(Event)
@@ -170,6 +171,7 @@ def _values(event: Event) -> list[object]:
     return [getattr(event, field.name) for field in dataclasses.fields(event)]
 
 
+@pytest.mark.slow
 @given(EVENTS, st.lists(st.tuples(st.integers(0, 18), WIRE), min_size=1, max_size=3), WIRE)
 def test_malformed_input_raises_nothing_but_message_error(
     sent: Event, changes: list[tuple[int, Any]], whole: Any

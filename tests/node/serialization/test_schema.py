@@ -480,6 +480,7 @@ ORDERS = st.builds(
 )
 
 
+@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(ORDERS)
 def test_round_trip(sent: Order) -> None:
@@ -489,6 +490,7 @@ def test_round_trip(sent: Order) -> None:
     assert schema.unpack(through_wire(schema.pack(sent))) == sent
 
 
+@pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(ORDERS, st.lists(st.tuples(st.integers(0, 21), WIRE), min_size=1, max_size=3), WIRE)
 def test_malformed_input_raises_nothing_but_message_error(

@@ -303,6 +303,7 @@ def test_corrupt_shape_or_value_raises_only_message_error(junk):
             assert type(Shape(msgpack.packb(shape)).read(packed, Stored)) is Stored
 
 
+@pytest.mark.slow
 @given(st.binary(max_size=40))
 def test_random_bytes_are_refused_as_a_shape(data):
     with pytest.raises(MessageError):

@@ -25,6 +25,7 @@ FIRST_SEED = {"post-before-commit": 1, "post-before-refusal": 2, "register-befor
 """The search for a bug skips the seeds that are known to miss it."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", SABOTAGES)
 def test_an_effect_before_its_commit_is_found(bug):
     def violations(seed):

@@ -52,6 +52,7 @@ def test_the_checker_counts_each_anomaly_of_presence(items, live, anomalies):
     assert verdict.anomalies == anomalies
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", ["none", "downing+lease"])
 def test_no_level_has_a_violation(level, tmp_path):
     path = tmp_path / "runs.json"
@@ -70,6 +71,7 @@ ANOMALY_OF = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", SABOTAGES)
 def test_an_injected_bug_causes_its_anomaly(bug):
     def anomalies(seed):
@@ -81,6 +83,7 @@ def test_an_injected_bug_causes_its_anomaly(bug):
         assert any(anomalies(seed)[ANOMALY_OF[bug]] for seed in range(30))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [28, 57])
 def test_subscribers_go_on_after_contact_returns_or_all_addresses_change(seed):
     assert simulate.main(["--subject=feeds", "--nodes=3", f"--first={seed}", "--seeds=1"]) == 0

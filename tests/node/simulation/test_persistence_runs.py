@@ -10,6 +10,7 @@ from node.simulation import command as simulate
 from node.simulation.persistence import PersistentWorld
 from node.simulation.persistence_sabotage import SABOTAGES
 from node.simulation.sabotage import sabotage
+from tests.support.marks import slow_after_first
 
 SPLIT_BRAIN = 0
 """A seed in which two instances of one stream compete at level none."""
@@ -20,7 +21,7 @@ def play(seed, nodes=None):
         return world.run_scenario(), world
 
 
-@pytest.mark.parametrize("level", ["none", "downing", "downing+lease"])
+@pytest.mark.parametrize("level", slow_after_first(["none", "downing", "downing+lease"]))
 def test_no_level_has_a_violation(level, tmp_path, how_many):
     path = tmp_path / "runs.json"
     flags = ["--subject=persistence", f"--protection={level}", "--nodes=3", "--jobs=1"]
@@ -30,6 +31,7 @@ def test_no_level_has_a_violation(level, tmp_path, how_many):
     assert result["coverage_reminder"] == result["coverage_snapshot"] == 1.0
 
 
+@pytest.mark.slow
 def test_a_split_brain_keeps_one_history_and_its_seed_reproduces_it():
     (run, world), (_, again) = play(SPLIT_BRAIN), play(SPLIT_BRAIN)
     assert run.violations == []
@@ -41,6 +43,7 @@ def test_a_split_brain_keeps_one_history_and_its_seed_reproduces_it():
     assert world.history.calls == again.history.calls
 
 
+@pytest.mark.slow
 def test_job_that_loses_authority_does_not_count_as_cancelled():
     flags = ["--subject=persistence", "--nodes=3", "--first=294", "--seeds=1", "--jobs=1"]
     assert simulate.main(flags) == 0
@@ -72,6 +75,7 @@ DEPLOY_ANOMALY_OF = {
 DEPLOY_SEEDS = (2, 11, 14, 8, 5, 20)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", [bug for bug in SABOTAGES if bug not in DEPLOY_ANOMALY_OF])
 def test_an_injected_bug_causes_its_anomaly(bug):
     seeds = range(FIRST_SEED.get(bug, 0), 20)
@@ -79,6 +83,7 @@ def test_an_injected_bug_causes_its_anomaly(bug):
         assert any(play(seed, 3)[1].verdict.anomalies[ANOMALY_OF[bug]] for seed in seeds)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("bug", "anomaly"), DEPLOY_ANOMALY_OF.items())
 def test_a_deploy_exposes_an_injected_bug(bug, anomaly, monkeypatch):
     monkeypatch.setattr("node.simulation.persistence.DRAINED_WITHIN_S", 20.0)
@@ -86,17 +91,20 @@ def test_a_deploy_exposes_an_injected_bug(bug, anomaly, monkeypatch):
         assert any(play(seed, 3)[1].verdict.anomalies[anomaly] for seed in DEPLOY_SEEDS)
 
 
+@pytest.mark.slow
 def test_deploys_and_rollbacks_lose_no_stored_work():
     run, _ = play(DEPLOY_SEEDS[0], 3)
     assert run.violations == []
     assert run.covered >= {"mixed releases", "rollback", "parked", "new shard count"}
 
 
+@pytest.mark.slow
 def test_the_command_reports_an_injected_bug(capsys):
     assert simulate.main(["--sabotage=reply-before-commit", "--seeds=1", "--jobs=1"]) == 0
     assert "found by seed 0" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_reminders_that_wake_no_entity_are_reported(monkeypatch):
     async def never_poll(_self):
         pass
@@ -110,6 +118,7 @@ def test_reminders_that_wake_no_entity_are_reported(monkeypatch):
     assert next(each for each in found if each["reminders_lost"]).keys() <= stalls
 
 
+@pytest.mark.slow
 def test_a_journal_that_stays_full_is_reported_as_a_stall(monkeypatch):
     heal = PersistentWorld._heal_journal
 

@@ -21,6 +21,7 @@ def result_of(tmp_path, *flags):
     return json.loads(path.read_text())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("subject", "level"), [("persistence", "none"), ("feeds", "downing+lease")]
 )
@@ -33,6 +34,7 @@ def test_false_alarms_cause_no_violation(subject, level, tmp_path, how_many):
     assert result_of(tmp_path, "--stand-ins", *flags)["coverage_false_alarm"] >= 0.5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", SABOTAGES)
 def test_an_injected_bug_causes_its_violation(bug, tmp_path):
     (found,) = result_of(tmp_path, f"--sabotage={bug}", "--nodes=3", "--seeds=100")["found"]

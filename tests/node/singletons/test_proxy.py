@@ -148,6 +148,7 @@ def test_messages_wait_for_the_first_host_and_keep_their_order(trio: Trio) -> No
     assert trio.letters == []
 
 
+@pytest.mark.slow
 def test_reply_to_a_forwarded_ask_goes_directly_to_the_caller(trio: Trio) -> None:
     """I-57."""
     trio.start(B)
@@ -404,6 +405,7 @@ def test_time_without_a_host_does_not_count_towards_the_drain_timeout(trio: Trio
     assert trio.log == ["c1", "c2"]
 
 
+@pytest.mark.slow
 def test_message_survives_more_hops_than_the_wire_format_can_count(trio: Trio) -> None:
     trio.route(B, A)
     trio.route(A, B)
@@ -523,6 +525,7 @@ def test_asks_without_a_host_fail_at_once_when_the_node_leaves(trio: Trio) -> No
     assert (foreign.result(), answered.result()) == (2, 6)
 
 
+@pytest.mark.slow
 def test_asks_for_a_stopped_local_instance_fail_when_the_node_leaves(trio: Trio) -> None:
     trio.start(A)
     trio.route(A)

@@ -88,6 +88,7 @@ def counted() -> Counter[str]:
     return Counter(type(found).__name__ for found in gc.get_objects() if type(found) in COUNTED)
 
 
+@pytest.mark.slow
 def test_random_traffic_leaks_no_objects(
     how_many: HowMany, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from contextlib import AsyncExitStack
 
+import pytest
+
 from node import ActorSystem
 from node.transport.zeromq import security
 from tests.node.transport.zeromq.secure_stage import NEW, OLD, mount_secret
@@ -12,6 +14,7 @@ from tests.support.waiting import until
 DIFFERS = "cluster key differs"
 
 
+@pytest.mark.slow
 async def test_only_the_refused_member_is_not_ready(tmp_path, monkeypatch):
     monkeypatch.setattr(security, "REREAD_S", 0.01)
     systems = []

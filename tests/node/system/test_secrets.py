@@ -34,6 +34,7 @@ def test_settings_and_join_values_hide_the_password(url):
         assert_clean(f"{shown} {shown!r}")
 
 
+@pytest.mark.slow
 async def test_a_failing_journal_hides_the_password(caplog):
     async with ActorSystem(journal=VALID[1]) as system:
         with pytest.raises(AskTimeoutError, match=r"127\.0\.0\.1:1") as timed_out:

@@ -184,6 +184,7 @@ def test_member_leaves_if_its_setup_ends_early(setup, text):
         world.run_for(s=20)
 
 
+@pytest.mark.slow
 async def test_embedded_member_ends_with_its_setup():
     ended = asyncio.Event()
     with pytest.raises(ExceptionGroup):
@@ -226,6 +227,7 @@ async def setup(system):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("last", "code", "dev"), [("pass", 0, ""), ("yield", 6, "1")])
 def test_member_runs_a_lifespan(tmp_path, last, code, dev):
     (tmp_path / "app.py").write_text(APP.format(last=last))

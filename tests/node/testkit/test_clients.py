@@ -9,6 +9,7 @@ import pytest
 from node import AskTimeoutError, Client, ConnectError, Settings
 from node.testkit import World, WorldError
 from tests.node.client.app import Add, KeyedWhere, Note, Notes, setup
+from tests.support.marks import slow_after_first
 
 
 def cluster(seed=1, **settings):
@@ -33,13 +34,15 @@ def test_tells_and_asks_keep_their_order():
 
 @pytest.mark.parametrize(
     "fault",
-    [
-        lambda world, host: world.crash(host),
-        lambda world, host: world.crash(host, silent=True),
-        lambda world, host: world.pause(host, s=600),
-        lambda world, host: world.cut(host),
-        lambda world, host: world.leave(host),
-    ],
+    slow_after_first(
+        [
+            lambda world, host: world.crash(host),
+            lambda world, host: world.crash(host, silent=True),
+            lambda world, host: world.pause(host, s=600),
+            lambda world, host: world.cut(host),
+            lambda world, host: world.leave(host),
+        ]
+    ),
 )
 def test_a_keyed_ask_follows_a_failover(fault):
     with cluster(protection="downing") as world:

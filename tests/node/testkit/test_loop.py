@@ -262,6 +262,7 @@ def test_unretrieved_error_fails_the_world_unless_handled() -> None:
         one.timeline.run(4.0)
 
 
+@pytest.mark.slow
 def test_garbage_collected_pending_task_fails_the_world() -> None:
     one = One()
 
@@ -323,6 +324,7 @@ def test_paused_loop_reads_input_before_overdue_timers() -> None:
     assert log == ["frame", "timeout at 4.5"]
 
 
+@pytest.mark.slow
 def test_a_killed_loop_takes_no_further_step_and_runs_no_finally() -> None:
     one = One()
     log: list[str] = []

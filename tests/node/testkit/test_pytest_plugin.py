@@ -5,6 +5,8 @@ import re
 import subprocess
 import sys
 
+import pytest
+
 from tests.docs.pages import block
 
 ACTORS = """
@@ -97,6 +99,7 @@ def test_afterwards():
 """
 
 
+@pytest.mark.slow
 def test_setup_may_yield_and_its_warnings_reach_the_summary(tmp_path):
     (tmp_path / "test_lifespan.py").write_text(LIFESPAN)
     output = run_pytest(tmp_path, "-p", "anyio.pytest_plugin")
@@ -104,6 +107,7 @@ def test_setup_may_yield_and_its_warnings_reach_the_summary(tmp_path):
     assert output.count("Cart(limit=") == 1
 
 
+@pytest.mark.slow
 def test_project_that_does_not_use_tenure_is_undisturbed(tmp_path):
     (tmp_path / "node.py").write_text("OWN = True")
     (tmp_path / "test_own.py").write_text(

@@ -107,6 +107,7 @@ class Diaries(World):
         return sum(node.loop.callbacks for node in self)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", LEVELS)
 def test_a_week_passes_for_the_actors_and_not_for_the_cluster(level):
     with Diaries(level).until_all_up() as world:
@@ -130,6 +131,7 @@ def test_a_week_passes_for_the_actors_and_not_for_the_cluster(level):
         assert world.run(client.entities("d")["x"].ask(Count("1")), node="web") == 1
 
 
+@pytest.mark.slow
 def test_an_hourly_reminder_and_a_backoff_keep_their_times():
     with Diaries().until_all_up() as world:
         world.ask("1", Arrange("hourly"))
@@ -143,6 +145,7 @@ def test_an_hourly_reminder_and_a_backoff_keep_their_times():
         assert 7 < attempts[-1] - attempts[0] < 30
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["partition", "scheduled"])
 def test_a_failover_completes_before_time_is_left_out(fault):
     with Diaries("store").until_all_up() as world:
@@ -162,6 +165,7 @@ def test_a_failover_completes_before_time_is_left_out(fault):
         assert second % DAY - first < HOUR + 60
 
 
+@pytest.mark.slow
 def test_time_passes_normally_during_an_outage_of_the_store():
     with Diaries("store").until_all_up() as world:
         world.skip(s=DAY)
@@ -170,6 +174,7 @@ def test_time_passes_normally_during_an_outage_of_the_store():
         assert not any(row["held_by_us"] for row in world.system("a").leases.state())
 
 
+@pytest.mark.slow
 def test_an_entity_is_passivated_when_it_would_be_without_jumps():
     def is_running(world):
         return any(node.system.runtime.cell_at("/sharding/d/1", 0) for node in world)
@@ -183,6 +188,7 @@ def test_an_entity_is_passivated_when_it_would_be_without_jumps():
         assert not is_running(world)
 
 
+@pytest.mark.slow
 def test_receipts_expire_and_a_seed_gives_the_same_run():
     def play():
         with Diaries("none").until_all_up() as world:
@@ -206,6 +212,7 @@ class Ticker(Actor):
         self.seen.append(self.context.now())
 
 
+@pytest.mark.slow
 def test_timers_and_the_timeouts_of_asks_are_exact_without_a_cluster():
     with World(seed=1) as world:
         seen, began_at = [], world[0].loop.time() if world.system() else 0

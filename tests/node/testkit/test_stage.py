@@ -43,6 +43,7 @@ def _scenario(seed: int, hash_seed: str) -> str:
     return run_script(SCENARIO.format(seed=seed), hash_seed)
 
 
+@pytest.mark.slow
 def test_one_seed_gives_one_trace_in_any_process() -> None:
     first = _scenario(1, "0")
     assert int(first.split()[1]) > 1000

@@ -346,6 +346,7 @@ def test_nodes_have_their_own_settings_and_reach_remote_actors() -> None:
         assert world.run(far.ask(Pending()), node="a") == 0
 
 
+@pytest.mark.slow
 def test_until_all_up_reports_view_differences() -> None:
     with World(1, "a b c") as world:
         world.partition("a b | c")
@@ -406,6 +407,7 @@ with world:
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("one_host", [False, True])
 def test_a_cluster_under_faults_has_one_trace_per_seed_in_any_process(one_host: bool) -> None:
     def run(seed: int, hash_seed: str) -> str:
@@ -416,6 +418,7 @@ def test_a_cluster_under_faults_has_one_trace_per_seed_in_any_process(one_host: 
     assert run(2, "0") != first
 
 
+@pytest.mark.slow
 def test_a_cluster_survives_a_fault_right_after_until_all_up():
     for seed in range(15):
         with World(seed, 4, settings=Settings(protection="downing"), seeds="a") as world:

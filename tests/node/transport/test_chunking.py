@@ -32,6 +32,7 @@ def arrive(streams: Streams, envelope: bytes, parts: list[bytes], number: int = 
     return whole
 
 
+@pytest.mark.slow
 @settings(max_examples=50, deadline=None)
 @given(
     envelope_size=st.sampled_from([1, 40, PIECE_BYTES_MAX, PIECE_BYTES_MAX + 1, 3 * MIB]),
@@ -126,6 +127,7 @@ def test_duplicate_number_discards_the_first_message() -> None:
     assert len(streams) == 0
 
 
+@pytest.mark.slow
 @settings(max_examples=300, deadline=None)
 @given(st.lists(st.tuples(st.binary(max_size=40), st.binary(max_size=40)), max_size=12))
 def test_random_bytes_raise_only_stream_error(noise: list[tuple[bytes, bytes]]) -> None:

@@ -13,6 +13,7 @@ from node.errors import SettingsError
 from node.transport.cluster_key import REPLACED_GRACE_S, ClusterKey, derive, hkdf_sha256
 from node.transport.keys import KeyDirectory, generate
 from tests.node.transport.zeromq.secure_stage import NEW, OLD, mount_secret
+from tests.support.marks import slow_after_first
 
 
 def secrets_of(key):
@@ -120,7 +121,7 @@ def test_an_update_of_the_mount_is_loaded(tmp_path):
     assert not reloads(key)
 
 
-@pytest.mark.parametrize("complete", [f"{OLD}\n{NEW}\n", f"{NEW}\n{OLD}\n"])
+@pytest.mark.parametrize("complete", slow_after_first([f"{OLD}\n{NEW}\n", f"{NEW}\n{OLD}\n"]))
 def test_a_file_that_is_cut_anywhere_keeps_the_key_in_use(tmp_path, complete):
     path = tmp_path / "key"
     path.touch(0o600)

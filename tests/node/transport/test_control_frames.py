@@ -121,6 +121,7 @@ def test_control_frame_with_an_invalid_head_is_refused(frame: bytes, reason: str
     assert caught.value.reason == reason
 
 
+@pytest.mark.slow
 @given(st.binary(max_size=200))
 def test_random_bytes_raise_only_wire_error(noise: bytes) -> None:
     for frame in (noise, HEAD_BYTES + noise):

@@ -230,6 +230,7 @@ def test_trusted_keys_are_limited() -> None:
         parse_trusted(f"{KEY}\n" * (TRUSTED_MAX + 1))
 
 
+@pytest.mark.slow
 @given(st.text())
 def test_parsing_any_text_raises_only_value_error(text: str) -> None:
     with contextlib.suppress(ValueError):

@@ -9,6 +9,7 @@ from node.simulation import liveness_sabotage
 from node.simulation.partition import PartitionWorld
 from node.simulation.sharded import ShardedWorld
 from tests.scenarios.membership.test_store_discovery import Replicas
+from tests.support.marks import slow_after_first_row
 
 STAGGERED_LOSS, CRASH_LOOP = 10, 16  # seeds that play these scenarios
 TOO_SLOW = re.compile(r"healthy majority|^0 instances 1\d\.\d s")
@@ -30,7 +31,9 @@ def crash_loop_until_takeover(world, pods, up_s, *, silent):
 
 @pytest.mark.parametrize(
     ("members", "pods", "up_s", "silent"),
-    [("a b c d e", "x", 2.0, False), ("a b c", "x y", 0.5, False), ("a b c", "x", 2.0, True)],
+    slow_after_first_row(
+        [("a b c d e", "x", 2.0, False), ("a b c", "x y", 0.5, False), ("a b c", "x", 2.0, True)]
+    ),
 )
 def test_crash_looping_pods_do_not_block_a_takeover(members, pods, up_s, silent):
     with Replicas(nodes=f"{members} {pods}", absent=pods, hosts=True) as world:
@@ -39,6 +42,7 @@ def test_crash_looping_pods_do_not_block_a_takeover(members, pods, up_s, silent)
         assert world.log.overlaps("subject") == []
 
 
+@pytest.mark.slow
 def test_base_shrinks_although_a_joiner_is_always_unreachable():
     """Under this strategy, only the leader has contact while a downed member is in the base."""
     settings = {"downing": "lease-majority"}
@@ -58,6 +62,7 @@ def test_base_shrinks_although_a_joiner_is_always_unreachable():
         assert world.log.overlaps("subject") == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["keep-majority", "static-quorum:quorum_size=3"])
 def test_minority_exits_although_joiners_keep_crashing(strategy):
     """Until it exits, it runs nothing, and no new cluster can replace it."""
@@ -75,6 +80,7 @@ def test_minority_exits_although_joiners_keep_crashing(strategy):
         assert world.now < end
 
 
+@pytest.mark.slow
 def test_shards_run_again_during_a_crash_loop():
     with ShardedWorld(CRASH_LOOP, Settings(downing="keep-majority"), 3) as world:
         run = world.run_scenario()
@@ -92,6 +98,7 @@ def use_old_rules(monkeypatch, world, names):
             monkeypatch.setattr(owner, name, either(old, getattr(owner, name)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("old", ["acegikm", "bdfhjln"])
 def test_members_with_the_old_rules_never_overlap_with_the_others(old, monkeypatch, how_many):
     """They may still exit or wait, so only uniqueness and converged views are required."""

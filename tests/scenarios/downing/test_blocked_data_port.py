@@ -29,6 +29,7 @@ def block(world, sources, targets):
             world.network.block_port(source, target, port_of(world, target))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("strategy", "sources", "targets", "downed"),
     [
@@ -84,6 +85,7 @@ def test_joiner_stays_outside_until_its_data_lane_works(direction):
         assert is_answered(world, "c")
 
 
+@pytest.mark.slow
 def test_short_blocks_pauses_and_slow_links_down_no_member():
     with ordered("a b c") as world:
         for _ in range(3):

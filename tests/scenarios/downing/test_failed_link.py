@@ -50,6 +50,7 @@ def check_downed(world, name):
     assert all(is_answered(world, each) for each in world.living.split())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", slow_after_first(STRATEGIES))
 def test_the_younger_end_is_downed_and_all_asks_succeed(strategy):
     with Cluster(FIVE, strategy) as world:
@@ -61,6 +62,7 @@ def test_the_younger_end_is_downed_and_all_asks_succeed(strategy):
         assert len(world.log.instances) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", slow_after_first(["keep-majority", LEASE]))
 @pytest.mark.parametrize(
     ("source", "target", "downed"),
@@ -85,12 +87,14 @@ def test_three_members_lose_only_one():
         check_downed(world, "c")
 
 
+@pytest.mark.slow
 def test_the_referee_is_kept_although_it_is_younger():
     with ordered(FIVE, "keep-referee:referee=10.0.0.5:25520") as world:
         world.cut("d", from_="e")
         check_downed(world, "d")
 
 
+@pytest.mark.slow
 def test_a_host_with_several_failed_links_is_downed_instead_of_its_peers():
     with Cluster(FIVE) as world:
         host = world.ready()
@@ -98,6 +102,7 @@ def test_a_host_with_several_failed_links_is_downed_instead_of_its_peers():
         check_downed(world, host)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", slow_after_first(["keep-majority", LEASE]))
 def test_a_restarted_end_is_downed_again_and_never_its_peer(strategy):
     with ordered(FIVE, strategy) as world:
@@ -111,6 +116,7 @@ def test_a_restarted_end_is_downed_again_and_never_its_peer(strategy):
         assert world.living == FIVE
 
 
+@pytest.mark.slow
 def test_a_flapping_link_downs_no_member():
     with ordered(FIVE) as world:
         for cut_s, healed_s in itertools.product([1.0, 18.0], [1.5, 4.0]):
@@ -124,6 +130,7 @@ def test_a_flapping_link_downs_no_member():
         assert is_answered(world, "e")
 
 
+@pytest.mark.slow
 def test_at_level_none_the_link_is_only_reported():
     with ordered(FIVE, "none") as world:
         world.cut("a", from_="e")

@@ -117,6 +117,7 @@ def cut_two_zones(town):
     return 10
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("disturb", [stall_hubs, squeeze, lose_frames, cut_two_zones])
 def test_traffic_stays_bounded_and_returns_to_idle(disturb, how_many):
     with Town(how_many(short=12, long=100)) as town:
@@ -131,6 +132,7 @@ def test_traffic_stays_bounded_and_returns_to_idle(disturb, how_many):
         assert town.suspended == town.gone == set()
 
 
+@pytest.mark.slow
 def test_stall_of_both_hubs_suspends_no_other_member(how_many):
     with Town(how_many(short=15, long=60)) as town:
         town.run_for(s=2)
@@ -139,6 +141,7 @@ def test_stall_of_both_hubs_suspends_no_other_member(how_many):
         assert town.suspended <= set(town.names[:2])
 
 
+@pytest.mark.slow
 def test_only_one_of_two_zones_that_lose_each_other_is_downed(how_many):
     third = how_many(short=5, long=10)
     with Town(3 * third) as town:
@@ -158,6 +161,7 @@ def test_short_pause_loses_no_message(paused):
         assert town.dead_letters == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("count", [7, 12])
 def test_starved_members_are_replaced(count):
     with Town(count) as town:
@@ -169,6 +173,7 @@ def test_starved_members_are_replaced(count):
         assert town.suspended | town.gone <= set(slow)
 
 
+@pytest.mark.slow
 def test_member_whose_replies_are_always_late_is_replaced():
     with Town(5) as town:
         town.shape("c", delay_s=(1.4, 1.5))
@@ -176,6 +181,7 @@ def test_member_whose_replies_are_always_late_is_replaced():
         assert all(town.visit("a"))
 
 
+@pytest.mark.slow
 def test_cluster_that_is_slow_as_a_whole_loses_no_member():
     with Town(5) as town:
         town.shape(delay_s=(1.4, 1.5))
@@ -187,6 +193,7 @@ def test_cluster_that_is_slow_as_a_whole_loses_no_member():
         assert town.gone == set()
 
 
+@pytest.mark.slow
 def test_two_seconds_of_authority_are_available_with_hubs(how_many):
     with Town(how_many(short=12, long=40)) as town:
         town.run_for(s=2)

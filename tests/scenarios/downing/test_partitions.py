@@ -23,7 +23,7 @@ from node.testkit.timeline import WorldError
 from node.testkit.world import World
 from tests.conftest import HowMany
 from tests.scenarios.subject import LedgerWorld
-from tests.support.marks import slow, slow_after_first
+from tests.support.marks import slow, slow_after_first, slow_after_first_row
 
 FIVE = "a b c d e"
 CONTACT_S = 2.5
@@ -157,6 +157,7 @@ LAYOUTS = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("strategy", "layout", "survivors"), LAYOUTS)
 def test_partition_leaves_the_side_that_the_strategy_selects(
     strategy: str, layout: str, survivors: str
@@ -188,6 +189,7 @@ def test_partition_leaves_the_side_that_the_strategy_selects(
         world.check_recovers()
 
 
+@pytest.mark.slow
 def test_quorum_that_two_sides_could_reach_starts_nothing_and_downs_all() -> None:
     """The cluster is too large for its quorum size, which is a configuration error."""
     with Downing(strategy="static-quorum:quorum_size=2") as world:
@@ -213,6 +215,7 @@ def test_cluster_below_its_quorum_waits_until_it_is_reached() -> None:
         world.check_recovers()
 
 
+@pytest.mark.slow
 def test_lease_majority_without_a_store_suspends_the_singleton_and_downs_no_member() -> None:
     """I-96: the same instance resumes after the partition heals."""
     with Downing(strategy="lease-majority") as world:
@@ -233,6 +236,7 @@ def test_lease_majority_without_a_store_suspends_the_singleton_and_downs_no_memb
 # An isolated host
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", slow_after_first([3, 5, 7]))
 def test_isolated_host_is_suspended_before_it_is_replaced(nodes: int) -> None:
     """Its last step is within `contact_s` of the partition, and a successor runs within 10 s."""
@@ -261,6 +265,7 @@ def test_a_host_in_a_losing_side_of_two_is_replaced_within_15_s(seed: int) -> No
         assert world.log.overlaps() == []
 
 
+@pytest.mark.slow
 def test_failed_link_between_host_and_leader_does_not_suspend_the_host() -> None:
     """I-85: for the first 20 s, contact is relayed by members that reach both."""
     with Downing() as world:
@@ -277,6 +282,7 @@ def test_failed_link_between_host_and_leader_does_not_suspend_the_host() -> None
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", slow_after_first([4, 7]))
 def test_host_that_reaches_only_one_member_keeps_running(nodes: int) -> None:
     """That member relays contact until the other links count as failed."""
@@ -293,6 +299,7 @@ def test_host_that_reaches_only_one_member_keeps_running(nodes: int) -> None:
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", slow_after_first([1, 2, 7]))
 def test_leader_that_reaches_most_members_indirectly_still_decides(seed: int) -> None:
     """The host crashes while the leader reaches only one member directly.
@@ -312,6 +319,7 @@ def test_leader_that_reaches_most_members_indirectly_still_decides(seed: int) ->
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["deaf", "mute"])
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_one_way_partition_of_the_host_never_yields_two_instances(way: str, seed: int) -> None:
@@ -331,6 +339,7 @@ def test_one_way_partition_of_the_host_never_yields_two_instances(way: str, seed
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_member_that_receives_nothing_does_not_stop_the_others(seed: int) -> None:
     """The members that it suspects refute its reports."""
@@ -350,6 +359,7 @@ def test_member_that_receives_nothing_does_not_stop_the_others(seed: int) -> Non
 # Pauses
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("s", [slow(3.0), slow(8.0), 15.0])
 def test_paused_host_runs_no_step_after_it_was_replaced(s: float) -> None:
     """I-86, I-87: it runs again only if it regains contact."""
@@ -370,6 +380,7 @@ def test_paused_host_runs_no_step_after_it_was_replaced(s: float) -> None:
         assert world.log.overlaps() == []
 
 
+@pytest.mark.slow
 def test_short_pauses_of_the_host_cause_no_failover() -> None:
     with Downing() as world:
         host = world.ready()
@@ -380,6 +391,7 @@ def test_short_pauses_of_the_host_cause_no_failover() -> None:
         assert len(world.log.instances) == 1
 
 
+@pytest.mark.slow
 def test_member_that_resumes_after_a_long_pause_downs_no_other() -> None:
     """I-86: a resumed member that finds all peers silent is not a majority of one."""
     with Downing() as world:
@@ -396,6 +408,7 @@ def test_member_that_resumes_after_a_long_pause_downs_no_other() -> None:
 # Adversarial schedules
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("into_cut", slow_after_first(["held", "lost"]))
 def test_restarted_isolated_seed_does_not_bootstrap_a_second_cluster(into_cut: str) -> None:
     """It waits for the members that it remembers. Stale joins after the heal merge nothing."""
@@ -412,6 +425,7 @@ def test_restarted_isolated_seed_does_not_bootstrap_a_second_cluster(into_cut: s
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", slow_after_first(range(6)))
 def test_view_that_shrinks_in_two_steps_is_not_a_majority(seed: int) -> None:
     """a pauses, and the partition starts while b waits to down it."""
@@ -504,6 +518,7 @@ def test_seeds_that_cannot_reach_each_other_bootstrap_one_cluster_at_most() -> N
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("delay_s", slow_after_first([0.0, 0.05, 0.3, 1.0]))
 def test_majority_survives_a_partition_right_after_a_promotion(delay_s: float) -> None:
     """Not every member has seen the view converge yet."""
@@ -525,6 +540,7 @@ def test_majority_survives_a_partition_right_after_a_promotion(delay_s: float) -
         assert world.log.overlaps() == []
 
 
+@pytest.mark.slow
 def test_joiner_that_receives_nothing_suspends_no_host_and_joins_after_the_heal() -> None:
     with Downing(absent="e") as world:
         world.until_all_up()
@@ -556,6 +572,7 @@ def test_last_member_keeps_running_after_the_leader_and_another_leave() -> None:
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", slow_after_first([3, 4, 5, 7]))
 def test_single_crash_never_downs_the_cluster(how_many: HowMany, nodes: int) -> None:
     for index in range(min(nodes, how_many(short=3, long=nodes))):
@@ -568,6 +585,7 @@ def test_single_crash_never_downs_the_cluster(how_many: HowMany, nodes: int) -> 
             world.check_recovers()
 
 
+@pytest.mark.slow
 def test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster() -> None:
     """All seeds are looking for a cluster, but the remembered members do not reply."""
     with Downing("a b c d e f g") as world:
@@ -583,6 +601,7 @@ def test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster() -> None:
         world.check_recovers()
 
 
+@pytest.mark.slow
 def test_restarted_seed_is_found_by_non_seed_members() -> None:
     """No seed survives."""
     with Downing("a b c d e", seeds="a b") as world:
@@ -596,6 +615,7 @@ def test_restarted_seed_is_found_by_non_seed_members() -> None:
         world.check_recovers()
 
 
+@pytest.mark.slow
 def test_crash_under_heavy_packet_loss_does_not_down_the_cluster() -> None:
     for seed in range(2):
         with Downing(seed=seed) as world:
@@ -622,6 +642,7 @@ def test_cluster_continues_after_the_referee_leaves() -> None:
         assert len(world.log.steps) > acting + 50
 
 
+@pytest.mark.slow
 def test_three_crashes_seconds_apart_do_not_count_as_an_unstable_cluster() -> None:
     settings = Settings(down_all_when_unstable_s=12.0)
     with Downing(7, settings=settings) as world:
@@ -634,6 +655,7 @@ def test_three_crashes_seconds_apart_do_not_count_as_an_unstable_cluster() -> No
         world.check_recovers()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["a", "b", "c"])
 def test_member_that_leaves_during_a_partition_still_votes(name: str) -> None:
     with Downing() as world:
@@ -650,6 +672,7 @@ def test_member_that_leaves_during_a_partition_still_votes(name: str) -> None:
 # Simultaneous failures
 
 
+@pytest.mark.slow
 def test_several_that_crash_at_once_are_one_decision() -> None:
     """Both for silent crashes and for crashes that the kernel reports."""
     with Downing(7) as world:
@@ -668,6 +691,7 @@ def test_several_that_crash_at_once_are_one_decision() -> None:
         world.check_recovers()
 
 
+@pytest.mark.slow
 def test_ten_of_thirty_members_killed_at_once_are_one_decision() -> None:
     with Downing(30) as world:
         world.until_all_up()
@@ -689,6 +713,7 @@ def staggered(world: Downing, minority: str, seed: int) -> None:
                         one, other)  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("minority", ["a b", "d e"])
 def test_minority_whose_links_fail_one_by_one_never_wins(how_many: HowMany, minority: str) -> None:
     """I-88: the minority downs no majority member, and runs nothing after its contact expires."""
@@ -713,6 +738,7 @@ def test_minority_whose_links_fail_one_by_one_never_wins(how_many: HowMany, mino
             assert rest <= set(world.living.split()), f"seed {seed}"
 
 
+@pytest.mark.slow
 def test_minority_whose_links_failed_one_by_one_eventually_exits() -> None:
     """Rare messages from each other must not count as evidence about the other members."""
     with Downing(seed=52) as world:
@@ -722,6 +748,7 @@ def test_minority_whose_links_failed_one_by_one_eventually_exits() -> None:
         assert world.living == "c d e"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", slow_after_first(range(8)))
 def test_heal_at_the_moment_of_the_decision_never_yields_two_instances(seed: int) -> None:
     """The losing side does not resume while the winning side holds promises."""
@@ -740,6 +767,7 @@ def test_heal_at_the_moment_of_the_decision_never_yields_two_instances(seed: int
         world.check_recovers()
 
 
+@pytest.mark.slow
 def test_repeated_partition_at_the_same_addresses_is_decided_again() -> None:
     """I-91."""
     with Downing() as world:
@@ -755,6 +783,7 @@ def test_repeated_partition_at_the_same_addresses_is_decided_again() -> None:
             world.run_for(s=3)
 
 
+@pytest.mark.slow
 def test_oldest_member_is_chosen_by_join_order_not_by_address() -> None:
     """I-94: a is the youngest after it rejoins."""
     with Downing(strategy="keep-oldest:down_if_alone=false") as world:
@@ -771,6 +800,7 @@ def test_oldest_member_is_chosen_by_join_order_not_by_address() -> None:
         assert world.log.overlaps() == []
 
 
+@pytest.mark.slow
 def test_downed_member_returns_only_as_a_new_process() -> None:
     """I-103."""
     with Downing() as world:
@@ -792,7 +822,7 @@ def test_downed_member_returns_only_as_a_new_process() -> None:
 
 
 @pytest.mark.parametrize("nodes", slow_after_first([3, 5, 7]))
-@pytest.mark.parametrize("trouble", ["none", "stalls", "loss"])
+@pytest.mark.parametrize("trouble", slow_after_first(["none", "stalls", "loss"]))
 def test_a_healthy_host_does_not_flap(how_many: HowMany, nodes: int, trouble: str) -> None:
     """No contact is lost and no member is downed, even with 1 s stalls of a peer or 1% loss."""
     with Downing(nodes) as world:
@@ -810,6 +840,7 @@ def test_a_healthy_host_does_not_flap(how_many: HowMany, nodes: int, trouble: st
         assert len(world.log.instances) == 1
 
 
+@pytest.mark.slow
 def test_join_storm_does_not_suspend_the_host() -> None:
     for seed in range(2):
         with Downing("a b c d e f g", seed=seed, absent="d e f g") as world:
@@ -843,7 +874,7 @@ def test_an_operator_downs_a_reachable_host() -> None:
         world.check_recovers()
 
 
-@pytest.mark.parametrize("downing", ["none", "keep-majority"])
+@pytest.mark.parametrize("downing", slow_after_first(["none", "keep-majority"]))
 def test_member_downed_by_an_operator_while_paused_exits_with_11(downing: str) -> None:
     """Exit code 11 tells its supervisor not to restart it."""
     with Downing(strategy=downing) as world:
@@ -856,6 +887,7 @@ def test_member_downed_by_an_operator_while_paused_exits_with_11(downing: str) -
         assert world.codes(host) == {11}
 
 
+@pytest.mark.slow
 def test_operator_downs_a_host_that_receives_nothing() -> None:
     """The successor waits until the host's last grant has expired."""
     with Downing() as world:
@@ -887,6 +919,7 @@ def test_losing_side_that_is_heard_briefly_before_it_dies_is_replaced(seed: int)
         assert world.log.overlaps() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["keep-majority", "keep-oldest"])
 @pytest.mark.parametrize("hosts", [True, False], ids=["host", "standby"])
 def test_resumed_member_exits_although_all_known_peers_have_crashed(
@@ -921,6 +954,7 @@ class SlowToStop(Actor):
         await asyncio.sleep(4.0)
 
 
+@pytest.mark.slow
 def test_exiting_member_does_not_stop_the_surviving_cluster() -> None:
     """I-88: both sides have one member, and the stale one is older."""
     with Downing("a b c d", one_host=True, absent="d", seeds="a b c") as world:
@@ -936,6 +970,7 @@ def test_exiting_member_does_not_stop_the_surviving_cluster() -> None:
         assert world.living == "d"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("before_s", [3.0, 0.3, 0.001, -1.0])
 def test_exiting_member_admits_no_joiner(before_s: float) -> None:
     """I-88: the joiner would inherit its stale view and form a separate cluster."""
@@ -977,7 +1012,9 @@ INJECTED = [
 ]
 
 
-@pytest.mark.parametrize(("fault", "scenario"), INJECTED, ids=[name for name, _ in INJECTED])
+@pytest.mark.parametrize(
+    ("fault", "scenario"), slow_after_first_row(INJECTED), ids=[name for name, _ in INJECTED]
+)
 def test_injected_fault_is_detected(fault: str, scenario: Callable[[], object]) -> None:
     """Disabling a safety rule makes its scenario fail."""
     with sabotage(fault), pytest.raises((AssertionError, WorldError)):

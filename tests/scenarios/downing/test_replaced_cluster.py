@@ -16,6 +16,7 @@ from node.testkit.checkers import overlaps
 from node.testkit.stores import SimStore
 from node.testkit.subject import Subject, Work
 from tests.scenarios.downing.test_partitions import Downing
+from tests.support.marks import slow_after_first
 
 LEASE = "lease-majority"
 REFEREE_A = "keep-referee:referee=127.0.0.1:25520"
@@ -74,8 +75,10 @@ class Cluster(Downing):
         assert self.now - self.last_step(self.hosts[0]) < 1
 
 
-@pytest.mark.parametrize("sharded", [False, True], ids=["singleton", "entities"])
-@pytest.mark.parametrize("strategy", ["keep-majority", "keep-oldest", REFEREE_A, QUORUM])
+@pytest.mark.parametrize("sharded", slow_after_first([False, True]), ids=["singleton", "entities"])
+@pytest.mark.parametrize(
+    "strategy", slow_after_first(["keep-majority", "keep-oldest", REFEREE_A, QUORUM])
+)
 def test_member_downed_by_an_operator_exits_when_the_others_crash(strategy, sharded):
     with Cluster("a b c d e", strategy, sharded=sharded, one_host=True, absent="c d e") as world:
         world.ready()
@@ -116,8 +119,10 @@ def test_joiner_admitted_by_a_downed_member_exits_with_it():
         world.check_only("e")
 
 
-@pytest.mark.parametrize("one_host", [True, False], ids=["one host", "several hosts"])
-@pytest.mark.parametrize("absence", ["paused", "isolated"])
+@pytest.mark.parametrize(
+    "one_host", slow_after_first([True, False]), ids=["one host", "several hosts"]
+)
+@pytest.mark.parametrize("absence", slow_after_first(["paused", "isolated"]))
 def test_majority_downed_by_a_minority_with_the_lease_exits(absence, one_host):
     with Cluster("a b c d", LEASE, sharded=True, one_host=one_host, absent="d") as world:
         world.ready()
@@ -156,8 +161,10 @@ def test_lease_majority_survives_a_member_that_hangs_and_is_killed(store_down_s)
         world.check_only(" ".join(name for name in "abc" if name != host), after_s=1)
 
 
-@pytest.mark.parametrize("strategy", ["keep-majority", "keep-oldest", REFEREE_A, LEASE, "down-all"])
-@pytest.mark.parametrize("nodes", ["a b", "a b c d"])
+@pytest.mark.parametrize(
+    "strategy", slow_after_first(["keep-majority", "keep-oldest", REFEREE_A, LEASE, "down-all"])
+)
+@pytest.mark.parametrize("nodes", slow_after_first(["a b", "a b c d"]))
 def test_hosts_killed_one_after_another_fail_over_at_once(nodes, strategy):
     with Cluster(nodes, strategy, one_host=True) as world:
         host = world.ready()
@@ -169,6 +176,7 @@ def test_hosts_killed_one_after_another_fail_over_at_once(nodes, strategy):
         world.check_only(host, after_s=1)
 
 
+@pytest.mark.slow
 def test_downed_member_stops_after_a_long_partition_although_it_knows_no_member():
     """At level none, where a member does not exit for being isolated."""
     with Cluster("a b c d e", "none", seeds="a b", absent="d e") as world:
@@ -201,6 +209,7 @@ class LeaseMajorityWorld(PartitionWorld):
         return super().settings_of(where)
 
 
+@pytest.mark.slow
 def test_random_faults_under_lease_majority(how_many):
     for seed in range(50, 50 + how_many(short=15, long=500)):
         with LeaseMajorityWorld(seed) as world:

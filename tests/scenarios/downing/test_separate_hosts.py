@@ -13,7 +13,7 @@ from node import Actor, message, on
 from node.settings.model import Settings
 from node.testkit import StepLog, World
 from node.testkit.subject import PlainSubject, Work
-from tests.support.marks import slow_after_first
+from tests.support.marks import slow_after_first, slow_after_first_row
 
 TICK_S = 0.05
 STORE = "sqlite:leases.db"
@@ -140,6 +140,7 @@ def test_member_that_hosts_nothing_outlives_the_other_of_two():
         assert world.host == world.others[0]
 
 
+@pytest.mark.slow
 def test_gossip_spreads_a_report_to_members_that_did_not_get_it():
     with Hosts(DOWNING, nodes=12, supervised=True) as world:
         world.crash(world.victim)
@@ -233,7 +234,7 @@ def test_refused_port_shortens_downing_to_the_life_of_a_grant(seed):
         assert max(world.gaps_s().values()) < 3.0
 
 
-@pytest.mark.parametrize("fault", ["killed", "restarted", "lost"])
+@pytest.mark.parametrize("fault", slow_after_first(["killed", "restarted", "lost"]))
 def test_entities_wait_for_one_hand_over_timeout_like_singletons(fault):
     with Hosts(NONE, entities=True) as world:
         world.crash(world.victim, silent=fault == "lost")
@@ -304,7 +305,9 @@ def test_brief_rejection_downs_no_member():
 
 @pytest.mark.parametrize("seed", slow_after_first(range(4)))
 @pytest.mark.parametrize(
-    ("settings", "limit_s"), [(DOWNING, 3.0), (LEASED, 5.0)], ids=["downing", "lease"]
+    ("settings", "limit_s"),
+    slow_after_first_row([(DOWNING, 3.0), (LEASED, 5.0)]),
+    ids=["downing", "lease"],
 )
 def test_fast_preset_replaces_a_lost_machine(settings, limit_s, seed):
     with Hosts(dataclasses.replace(settings, preset="fast"), seed=seed, entities=True) as world:

@@ -29,6 +29,7 @@ def keep_telling(world, node, ref, *, backlog, later):
     return asks
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("kind", KINDS)
 def test_leave_hands_over_more_than_the_buffers_hold_in_order(kind, seed, monkeypatch):
@@ -44,6 +45,7 @@ def test_leave_hands_over_more_than_the_buffers_hold_in_order(kind, seed, monkey
         assert {ask.result() for each in asks for ask in each} <= set("abc")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_order_survives_a_transfer_that_outlasts_the_drain_markers(kind, monkeypatch):
     monkeypatch.setattr("node.singletons.proxy.FORWARD_PAUSE_S", 0.05)

@@ -200,6 +200,7 @@ def test_growing_mailbox_is_logged_and_counted_as_it_doubles(caplog):
         assert world.count("a", "long mailboxes") == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_overloaded_recipient_stays_useful_through_a_rolling_restart(kind):
     async def load():

@@ -270,6 +270,7 @@ def test_retry_interval_of_a_built_in_lease_counts_from_termination():
         assert rig.times("start")[1] == pytest.approx(rig.times("stop")[0] + RETRY_S, abs=0.05)
 
 
+@pytest.mark.slow
 def test_store_outage_in_a_world_is_repeatable_and_touches_no_file(tmp_path):
     def play():
         settings = {"protection": "downing+lease", "lease": f"sqlite:{tmp_path}/leases.db"}

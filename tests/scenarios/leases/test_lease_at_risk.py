@@ -179,6 +179,7 @@ def test_messages_left_by_a_lost_lease_go_to_the_next_instance() -> None:
         assert all(each.held for each in shop.done)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lost_to", ["the same", "another"])
 def test_order_per_sender_survives_a_lost_lease(lost_to: str) -> None:
     with Shop(4, strategy="keep-majority") as shop:
@@ -269,6 +270,7 @@ def test_drain_is_refused_after_a_deadline_that_passed_unnoticed() -> None:
         assert sorted(numbers(shop.done)) == [each for each in range(20) if each != begun]
 
 
+@pytest.mark.slow
 def test_drain_stops_when_contact_is_lost() -> None:
     """The other side of the partition starts its own instance."""
     with Shop(5, on_lease_lost="drain", strategy="keep-majority") as shop:
@@ -284,6 +286,7 @@ def test_drain_stops_when_contact_is_lost() -> None:
         assert max(each.at_s for each in theirs) <= cut_at + 2.5 + 0.1
 
 
+@pytest.mark.slow
 def test_host_that_alone_cannot_reach_the_store_yields_to_another() -> None:
     """The former host becomes eligible again once it reaches the store."""
     with Shop(4, strategy="keep-majority") as shop:
@@ -306,6 +309,7 @@ def test_host_that_alone_cannot_reach_the_store_yields_to_another() -> None:
         assert shop.until_one() == host
 
 
+@pytest.mark.slow
 def test_no_member_is_unfit_when_the_store_fails_for_all() -> None:
     with Shop(4) as shop:
         host = shop.ready()

@@ -12,6 +12,7 @@ from node.settings.model import Settings
 from node.testkit.stores import SimStore
 from singleton.events import UniquenessNotProven
 from tests.scenarios.subject import SUBJECT, Entry, Ledger, LedgerWorld
+from tests.support.marks import slow_after_first
 
 TTL_S = 6.0
 MARGIN_S = TTL_S / 6
@@ -84,6 +85,7 @@ def test_graceful_leave_hands_the_lease_over() -> None:
         assert grows(world.tokens)
 
 
+@pytest.mark.slow
 def test_only_the_lease_holder_runs_in_a_partition() -> None:
     """At level none; both sides reach the store."""
     with Leased(4) as world:
@@ -166,7 +168,7 @@ def test_short_store_outage_causes_no_restart() -> None:
         assert len(world.log.instances) == 1
 
 
-@pytest.mark.parametrize("strategy", ["none", "keep-majority"])
+@pytest.mark.parametrize("strategy", slow_after_first(["none", "keep-majority"]))
 def test_host_paused_beyond_its_ttl_runs_no_further_step(strategy: str) -> None:
     with Leased(3, strategy) as world:
         host = world.ready()
@@ -221,6 +223,7 @@ def test_leased_world_is_deterministic() -> None:
     assert trace() == trace()
 
 
+@pytest.mark.slow
 def test_isolated_host_stops_renewing_its_lease() -> None:
     """It still reaches the store, but the lease expires one TTL after it lost contact."""
     with Leased(5, "keep-majority") as world:

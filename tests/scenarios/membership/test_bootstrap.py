@@ -12,6 +12,7 @@ from gossip.lineage import Lineage
 from node import BootstrapRefusedError, Settings
 from node.testkit import World
 from node.testkit.checkers import view_differences
+from tests.support.marks import slow_after_first
 
 SERVICE = "members.test"
 
@@ -83,8 +84,8 @@ def is_member(node):
 # A seed returns
 
 
-@pytest.mark.parametrize("how", ["leave", "crash", "power"])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("how", slow_after_first(["leave", "crash", "power"]))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_only_seed_rejoins_from_a_new_address(how, seed):
     with Pods(seed, seeds="a") as world:
         world.settle()
@@ -108,6 +109,7 @@ def test_members_follow_the_seed_name_and_invite_a_seed_without_state(seed):
         assert world.founders == ["a"]
 
 
+@pytest.mark.slow
 def test_seed_rejoins_after_all_others_have_moved():
     with Pods(seeds="a") as world:
         world.settle()
@@ -164,7 +166,7 @@ def test_invitation_during_setup_is_followed_after_the_setup():
         assert (views, world.founders) == ([None], ["a"])
 
 
-@pytest.mark.parametrize("protection", ["none", "downing"])
+@pytest.mark.parametrize("protection", slow_after_first(["none", "downing"]))
 def test_closed_ports_do_not_prove_that_a_replaced_cluster_has_stopped(protection):
     options = {"one_host": True, "seeds": "a", "absent": "d e", "protection": protection}
     with Pods(1, "a b c d e", **options) as world:
@@ -187,8 +189,8 @@ def test_closed_ports_do_not_prove_that_a_replaced_cluster_has_stopped(protectio
 # The whole cluster restarts
 
 
-@pytest.mark.parametrize("seeds", ["a", "c", "a b c", "service"])
-@pytest.mark.parametrize("how", ["leave", "power"])
+@pytest.mark.parametrize("seeds", slow_after_first(["a", "c", "a b c", "service"]))
+@pytest.mark.parametrize("how", slow_after_first(["leave", "power"]))
 def test_cold_start_at_new_addresses(seeds, how):
     options = {"service": "a b c"} if seeds == "service" else {"seeds": seeds}
     with Pods(3, **options) as world:
@@ -211,6 +213,7 @@ def test_cold_start_on_one_host():
         assert len(world.founders) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_majority_is_lost_and_returns_at_new_addresses(seed):
     with Pods(seed) as world:
@@ -222,6 +225,7 @@ def test_majority_is_lost_and_returns_at_new_addresses(seed):
         assert len(world.founders) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 def test_paused_member_learns_quickly_that_all_others_have_moved(seed):
     with Pods(seed, "a b c d e f g", seeds="a") as world:
@@ -427,6 +431,7 @@ def play(seed):
         world.run_until(lambda: len(world.running) == len(names) and world.is_whole(), within_s=90)
 
 
+@pytest.mark.slow
 def test_random_restarts_and_moves_end_in_one_cluster(how_many):
     for seed in range(how_many(short=8, long=1000)):
         play(seed)

@@ -20,7 +20,7 @@ from node.testkit.network import UNACKED_S
 from tests.conftest import HowMany
 from tests.scenarios.subject import Entry, LedgerWorld
 from tests.scenarios.witness import Witness
-from tests.support.marks import long_after
+from tests.support.marks import long_after, slow_after_first
 
 NAMES = "abcde"
 PARTS = 8
@@ -210,6 +210,7 @@ def run_seed(seed: int) -> Counter[str]:
         return world.did
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("part", long_after(1, range(PARTS)))
 def test_campaign(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
@@ -226,7 +227,7 @@ def test_campaign(part: int, how_many: HowMany) -> None:
     assert len(absent) <= (0 if len(seeds) >= 100 else 4), absent
 
 
-@pytest.mark.parametrize("seed", [204, 776, 1660, 1691])
+@pytest.mark.parametrize("seed", slow_after_first([204, 776, 1660, 1691]))
 def test_regression_seeds(seed: int) -> None:
     """A paused leader that stayed unconfirmed after convergence; a restart of all up members; the
     first message on a path that had failed long before.

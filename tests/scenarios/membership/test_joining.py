@@ -13,6 +13,7 @@ from node import Settings
 from node.testkit import check_one_view
 from node.testkit.stage import Where
 from tests.scenarios.subject import LedgerWorld
+from tests.support.marks import slow_after_first
 
 
 class TwoFounders(LedgerWorld):
@@ -35,13 +36,14 @@ def clusters(world: LedgerWorld) -> set[int]:
     return {view.cluster_id for view in world.views().values() if view is not None}
 
 
-@pytest.mark.parametrize("seed", range(10))
+@pytest.mark.parametrize("seed", slow_after_first(range(10)))
 def test_symmetric_seeds_form_exactly_one_cluster(seed: int) -> None:
     with LedgerWorld(seed, nodes=5, seeds="a b c d e", start_spread_s=0.3) as world:
         world.until_all_up(within_s=10)
         assert len(clusters(world)) == 1
 
 
+@pytest.mark.slow
 def test_views_merge_after_a_partition_heals() -> None:
     with LedgerWorld(nodes=5) as world:
         world.ready()
@@ -55,6 +57,7 @@ def test_views_merge_after_a_partition_heals() -> None:
         assert len(clusters(world)) == 1
 
 
+@pytest.mark.slow
 def test_a_partition_of_any_length_heals() -> None:
     """I-74: unreachable members are redialled indefinitely."""
     with LedgerWorld(nodes=3, watch=False) as world:
@@ -95,6 +98,7 @@ def test_restarted_seed_behind_a_partition_does_not_bootstrap() -> None:
         world.until_all_up(within_s=10)
 
 
+@pytest.mark.slow
 def test_seeds_restarted_on_one_side_of_a_partition_do_not_bootstrap() -> None:
     """All seeds are looking for a cluster, but the remembered members do not reply."""
     with LedgerWorld(nodes=5, seeds="a b") as world:
@@ -155,7 +159,7 @@ def test_a_one_way_joiner_never_enters_the_view() -> None:
         world.until_all_up(within_s=10)
 
 
-@pytest.mark.parametrize("step", range(16))
+@pytest.mark.parametrize("step", slow_after_first(range(16)))
 def test_joiner_isolated_during_its_admission_joins_later(step: int) -> None:
     """The request, challenge, echo or welcome is lost.
 
@@ -278,8 +282,8 @@ def test_two_joiners_meet_after_their_admitters_crash(seed: int) -> None:
         assert clusters(world) == before
 
 
-@pytest.mark.parametrize("silent", [True, False])
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("silent", slow_after_first([True, False]))
+@pytest.mark.parametrize("seed", slow_after_first(range(2)))
 def test_resumed_member_continues_the_cluster_after_all_peers_restarted(
     seed: int, silent: bool
 ) -> None:

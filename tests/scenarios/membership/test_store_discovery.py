@@ -153,6 +153,7 @@ def test_start_after_a_graceful_stop_does_not_wait(groups, seed):
         world.assert_undisturbed(founders=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("returning", ["b c", slow("c"), slow("a b c")])
 def test_power_loss_after_which_some_hosts_return(returning, caplog):
     with Replicas() as world:
@@ -367,6 +368,7 @@ def test_two_replicas_survive_the_loss_of_either(victim, is_host_lost, then):
         world.assert_undisturbed()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("gap_s", [0.0, slow(3.0), slow(45.0)])
 @pytest.mark.parametrize("seed", [0, slow(1), slow(2)])
 def test_two_replicas_survive_alternating_losses(seed, gap_s):
@@ -470,6 +472,7 @@ def play(seed, *, may_isolate):
         assert may_isolate or world.rivals == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("may_isolate", [False, True])
 @pytest.mark.parametrize("first", [0, slow(1000), slow(2000), slow(3000), slow(4000)])
 def test_random_faults_end_in_one_cluster(first, may_isolate, how_many):

@@ -9,6 +9,7 @@ from node import Ask, DurableActor, JobEnded, Settings, job, message, on
 from node.entities import waking
 from node.persistence.work import backlog, poller, turns
 from node.testkit import World
+from tests.support.marks import slow_after_first
 
 LIMIT, DUE_S = 40, 3600.0
 
@@ -154,7 +155,7 @@ def _small_pages(monkeypatch):
     monkeypatch.setattr(poller, "PAGE", 50)
 
 
-@pytest.mark.parametrize("kind", ["reminder", "job", "outbox"])
+@pytest.mark.parametrize("kind", slow_after_first(["reminder", "job", "outbox"]))
 def test_a_backlog_stays_within_the_limit_and_starts_each_entity_once(kind, how_many):
     count = how_many(short=160, long=20_000)
     with Herd(kind, count) as herd:
@@ -164,6 +165,7 @@ def test_a_backlog_stays_within_the_limit_and_starts_each_entity_once(kind, how_
         assert herd.starts == count * (2 if kind == "outbox" else 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("type_name", "limit"), [("cart", None), ("subscription", LIMIT)])
 def test_a_query_waits_for_one_window_at_most(type_name, limit, monkeypatch):
     monkeypatch.setattr(backlog, "WINDOW", 16)
@@ -187,6 +189,7 @@ def test_the_timers_of_running_entities_take_turns_and_can_be_cancelled_meanwhil
         assert (cancelling.result(), herd.done) == (None, Counter(herd.names))
 
 
+@pytest.mark.slow
 def test_the_survivor_of_a_failover_finishes_the_backlog_within_the_limit():
     with Herd("reminder", 300, "a b") as herd:
         herd.run_until(lambda: len(herd.done) > 50)
@@ -195,6 +198,7 @@ def test_the_survivor_of_a_failover_finishes_the_backlog_within_the_limit():
         assert herd.peak <= LIMIT
 
 
+@pytest.mark.slow
 def test_callers_that_keep_the_limit_busy_do_not_starve_the_backlog():
     with Herd("reminder", 100, limit=10) as herd:
         herd.system()

@@ -23,6 +23,7 @@ from tests.node.persistence.accounts import (
     start,
     stored,
 )
+from tests.support.marks import slow_after_first
 
 LEVELS = {
     "none": Settings(),
@@ -71,8 +72,8 @@ kinds = pytest.mark.parametrize("kind", ["singleton", "entity"])
 
 
 @kinds
-@pytest.mark.parametrize("level", LEVELS)
-@pytest.mark.parametrize("is_stored", [False, True])
+@pytest.mark.parametrize("level", slow_after_first(LEVELS))
+@pytest.mark.parametrize("is_stored", slow_after_first([False, True]))
 def test_a_keyed_ask_takes_effect_once_across_a_crash(kind, level, is_stored):
     with Bank(level).until_all_up() as world:
         assert world.ask("a", kind, Deposit(5)) == 5
@@ -134,6 +135,7 @@ def test_two_instances_in_a_split_brain_share_one_history(kind):
         assert len(world.events(kind)) == 8
 
 
+@pytest.mark.slow
 def test_reminders_wake_passivated_entities_wherever_their_shards_are():
     with Bank().until_all_up() as world:
         for number in range(12):
@@ -160,8 +162,8 @@ def test_a_reminder_set_by_a_vanished_twin_still_fires():
         assert world.ask(old, "singleton", GetState()).rings == 1
 
 
-@pytest.mark.parametrize("own", ["a", "c", "abc"])
-@pytest.mark.parametrize("seed", [1, 2, 3])
+@pytest.mark.parametrize("own", slow_after_first(["a", "c", "abc"]))
+@pytest.mark.parametrize("seed", slow_after_first([1, 2, 3]))
 def test_only_one_journal_is_ever_used(own, seed):
     with Bank("none", seed, own).until_all_up() as world:
         for number in range(6):
@@ -280,7 +282,7 @@ def test_daemons_run_the_reminders_that_another_writer_set():
         assert sorted(key for what, key in log if what == "ring") == list("012345")
 
 
-@pytest.mark.parametrize("lost", ["a", "b", "abc"])
+@pytest.mark.parametrize("lost", slow_after_first(["a", "b", "abc"]))
 def test_reminders_fire_without_any_message_after_members_are_lost(lost):
     with Bank("none", one_host=True).until_all_up() as world:
         for number in range(12):

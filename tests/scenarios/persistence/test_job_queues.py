@@ -3,6 +3,8 @@
 import asyncio
 import itertools
 
+import pytest
+
 from node import Settings, job
 from node.testkit import World
 from tests.node.monitoring.test_inspection import Operator
@@ -32,6 +34,7 @@ def cluster(work, nodes="a b", **options):
     return World(1, nodes, settings=Settings(downing="none"), setup=setup)
 
 
+@pytest.mark.slow
 def test_queues_finish_in_order_and_uncalled_through_a_crash_and_a_leave():
     async def work(actor, request, _run):
         started[actor.context.entity_id].append(request.name)

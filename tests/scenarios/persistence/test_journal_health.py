@@ -175,6 +175,7 @@ def test_a_store_that_moves_with_the_journal_keeps_its_name():
     assert name("sqlite:///a/l", "sqlite:///a/j") != name("sqlite:///b/l", "sqlite:///a/j")
 
 
+@pytest.mark.slow
 def test_the_steps_in_the_message_replace_a_lost_journal_without_stopping_the_cluster():
     with Site("a b c", absent="c") as world:
         world.ask("a", "1", Deposit(5))

@@ -3,6 +3,8 @@
 import asyncio
 import random
 
+import pytest
+
 from node import Settings
 from node.testkit import World
 from tests.node.monitoring.test_inspection import Operator
@@ -20,6 +22,7 @@ def cluster(classes, seed=1, **settings):
     return World(seed, " ".join(classes), setup=setup, settings=Settings(**settings))
 
 
+@pytest.mark.slow
 def test_through_random_faults_every_read_is_a_prefix_of_one_history(how_many):
     for seed in range(how_many(short=3, long=200)):
         with cluster(dict.fromkeys("abc", notebook(int, str)), seed) as world:

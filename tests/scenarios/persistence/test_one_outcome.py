@@ -23,6 +23,7 @@ from node import (
 from node.actors.retrying import ask_with_retries
 from node.testkit import World
 from tests.node.persistence.accounts import ask, start
+from tests.support.marks import slow_after_first
 
 
 class NoFundsError(DomainError, name="outcome.no-funds"):
@@ -175,7 +176,7 @@ DECLINED = {
 }
 
 
-@pytest.mark.parametrize("how", DECLINED)
+@pytest.mark.parametrize("how", slow_after_first(DECLINED))
 def test_the_copy_of_a_declined_ask_is_declined_and_a_new_call_runs_again(how):
     with Cluster() as world:
         _, caller, ref = world.begin("entity")
@@ -293,6 +294,7 @@ def test_an_ask_that_never_left_is_routed_to_the_successor(kind):
         assert sorted(each.result() for each in asks) == list(range(1, 61))
 
 
+@pytest.mark.slow
 @kinds
 @pytest.mark.parametrize("how", ["crash", pytest.param("block", marks=pytest.mark.slow)])
 def test_an_ask_that_ends_its_hosts_ends_two(kind, how):
@@ -309,6 +311,7 @@ def test_an_ask_that_ends_its_hosts_ends_two(kind, how):
         assert ask(world, ref, Change(1, "next"), caller, 30) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["entity", pytest.param("singleton", marks=pytest.mark.slow)])
 def test_a_reminder_that_ends_its_hosts_is_postponed_and_reported(kind, caplog):
     with Cluster(4) as world:

@@ -152,6 +152,7 @@ class Fatal(Bank):
         self.is_fatal = is_fatal
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", ["a", pytest.param("a b c", marks=pytest.mark.slow)])
 def test_an_entry_that_ends_its_hosts_is_postponed_named_and_skipped(nodes):
     with Fatal(nodes, lambda amounts: POISON in amounts).until_all_up() as bank:

@@ -24,6 +24,7 @@ from node.projections import runner
 from node.testkit import World
 from tests.node.persistence.accounts import Account, Deposit, Ledger, Pay
 from tests.node.projections import views
+from tests.support.marks import slow_after_first_row
 
 STORE = "postgresql://app@db.invalid/views"
 
@@ -63,6 +64,7 @@ class Bank(World):
         return self.run(self.journal.readers("tenure", "account"))
 
 
+@pytest.mark.slow
 def test_a_commit_on_any_member_wakes_an_idle_projection_that_hardly_polls():
     seen = []
     with Bank("a b", store=None, reset=None, handler=seen.extend).until_all_up() as bank:
@@ -97,6 +99,7 @@ async def slowly(page, database):
     await asyncio.sleep(0.2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, *(pytest.param(n, marks=pytest.mark.slow) for n in (2, 3))])
 def test_each_entry_counts_once_through_crashes_and_two_instances(seed):
     rng, expected = random.Random(seed), {}
@@ -129,6 +132,7 @@ def test_each_entry_counts_once_through_crashes_and_two_instances(seed):
         assert bank.until_all_up(within_s=90).totals() == expected
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", ["none", "downing"])
 def test_the_totals_are_right_after_random_faults_and_rebuilds(level, how_many):
     for seed in range(how_many(short=1, long=50)):
@@ -190,16 +194,18 @@ async def commits(database):
 
 @pytest.mark.parametrize(
     ("flaw", "text"),
-    [
-        (views.raises, "ValueError: on purpose"),
-        (is_cancelled, "CancelledError"),
-        (exits, "SystemExit"),
-        (views.hangs, "more than timeout_s=2"),
-        (views.rolls_back, "tried to end its transaction"),
-        (commits, "tried to end its transaction"),
-        (views.hides_an_error, "rolled the transaction back"),
-        (forgets_to_await, "did not await"),
-    ],
+    slow_after_first_row(
+        [
+            (views.raises, "ValueError: on purpose"),
+            (is_cancelled, "CancelledError"),
+            (exits, "SystemExit"),
+            (views.hangs, "more than timeout_s=2"),
+            (views.rolls_back, "tried to end its transaction"),
+            (commits, "tried to end its transaction"),
+            (views.hides_an_error, "rolled the transaction back"),
+            (forgets_to_await, "did not await"),
+        ]
+    ),
 )
 def test_a_failing_page_is_reported_and_repeated(flaw, text):
     handler = views.Flawed(*[flaw] * 100)
@@ -215,6 +221,7 @@ def test_a_failing_page_is_reported_and_repeated(flaw, text):
         assert (bank.totals(), bank.status().error) == ({"1": 5}, "")
 
 
+@pytest.mark.slow
 def test_without_a_store_each_entry_comes_at_least_once():
     seen = []
 
@@ -357,6 +364,7 @@ def test_retention_waits_for_a_projection_and_then_bars_its_rebuild():
         assert [entry.seq for entry in seen] == [5, 6]
 
 
+@pytest.mark.slow
 def test_retention_ignores_a_lost_position_so_that_an_older_read_model_can_continue():
     with Bank(actor=Forgetting).until_all_up() as bank:
         database = bank.database(STORE)

@@ -206,6 +206,7 @@ class Cluster(World):
 # A lost machine
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "level"),
     [("singleton", "none"), ("singleton", "downing+lease"), ("entity", "downing")],
@@ -243,6 +244,7 @@ def test_a_proxy_that_starts_after_the_loss_knows_a_host_that_is_not_the_oldest(
         assert world.ask(Add("second"), "c") == "a"
 
 
+@pytest.mark.slow
 def test_a_message_that_ends_its_host_ends_only_two_members():
     with Cluster(nodes=5, classes={"e": None}) as world:
         with pytest.raises(HostLostError):
@@ -250,6 +252,7 @@ def test_a_message_that_ends_its_host_ends_only_two_members():
         assert len(world.running) == 3
 
 
+@pytest.mark.slow
 def test_a_backlog_longer_than_one_check_moves_to_the_stand_in():
     with Cluster() as world:
         world.lose(world.host)
@@ -287,6 +290,7 @@ def test_a_minority_starts_none_even_without_downing():
         assert world.count("started") == 0
 
 
+@pytest.mark.slow
 @both_kinds
 def test_a_type_has_them_only_between_the_end_of_a_deploy_and_the_start_of_a_rollback(kind):
     with Cluster(kind, classes={"b": PlainDiary}) as world:
@@ -416,6 +420,7 @@ def test_an_idle_host_learns_of_a_stand_in_even_if_that_is_lost(is_lost):
         world.run_until(lambda: "cancel" in items and not world.jobs, within_s=7)
 
 
+@pytest.mark.slow
 def test_false_alarms_use_no_attempt_of_a_job_and_lengthen_the_threshold():
     with Cluster() as world:
         world.ask(Add("long job"))

@@ -48,6 +48,7 @@ def call_throughout(world):
     assert max(waits) < 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("level", "leaver", "lost", "after_s"),
     [
@@ -64,6 +65,7 @@ def test_loss_during_a_deploy(level, leaver, lost, after_s):
         call_throughout(world)
 
 
+@pytest.mark.slow
 def test_rebalance_towards_a_lost_member():
     def setup(system):
         system.host(Total)

@@ -61,6 +61,7 @@ def test_events_arrive_once_in_order_and_at_the_configured_rate(service):
     assert all(0.5 <= each < 0.6 for each in gaps_s)
 
 
+@pytest.mark.slow
 def test_an_outage_of_hours_holds_up_only_its_endpoint_and_needs_no_memory(service):
     world = service.world
     service.down.add("shop")

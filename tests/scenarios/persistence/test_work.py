@@ -21,6 +21,7 @@ from node.management import metrics
 from node.testkit import World
 from sharding.settings import shard_of
 from tests.node.persistence.workers import Do, Durable, Endless, Note, Script, Task
+from tests.support.marks import slow_after_first
 
 WORKER = EntityType("worker", shard_count=8)
 IDS = [str(number) for number in range(24)]
@@ -132,8 +133,8 @@ def test_a_rebalance_moves_the_shards_without_jobs(host):
         assert len(runs) == 2
 
 
-@pytest.mark.parametrize("allocation", ["least-shard", "rendezvous"])
-@pytest.mark.parametrize("steps", [7, 30])
+@pytest.mark.parametrize("allocation", slow_after_first(["least-shard", "rendezvous"]))
+@pytest.mark.parametrize("steps", slow_after_first([7, 30]))
 def test_a_rebalance_waits_for_drain_s_if_every_shard_has_a_job(allocation, steps):
     runs = []
     with cluster(Script(ticking(runs, steps)), absent="b", allocation=allocation) as world:
@@ -148,6 +149,7 @@ def test_a_rebalance_waits_for_drain_s_if_every_shard_has_a_job(allocation, step
         assert {attempt for _, attempt in runs} == {1}
 
 
+@pytest.mark.slow
 def test_a_job_is_suspended_without_authority_and_never_runs_twice_at_once():
     ticks = []
 
@@ -243,6 +245,7 @@ def test_the_rows_of_running_jobs_are_not_read_at_every_poll(monkeypatch):
         assert len(rows) <= 2
 
 
+@pytest.mark.slow
 def test_entities_that_pay_each_other_neither_deadlock_nor_lose_a_message_in_a_crash():
     """The handlers of a cycle wait for nothing, and an acknowledged message arrives once."""
     dice, sent, acknowledged = random.Random(1), [], []

@@ -8,6 +8,7 @@ import pytest
 from node import EntityType, Settings, SingletonType, job
 from node.testkit import World
 from tests.node.persistence.workers import Do, Durable, Endless, Note, Script, Task
+from tests.support.marks import slow_after_first_row
 
 
 async def wait_forever(*_):
@@ -29,11 +30,16 @@ def step(world, name, entity_id="w", node="a", type_name="worker"):
 
 @pytest.mark.parametrize(
     ("work", "waiting"),
-    [
-        (lambda actor: actor.reminders.every("r", 2, Note("rang")), 0),
-        (lambda actor: actor.jobs.start("k", Endless()), 1),  # its start waits, without an instance
-        (lambda actor: actor.jobs.start("k", Task()), 1),
-    ],
+    slow_after_first_row(
+        [
+            (lambda actor: actor.reminders.every("r", 2, Note("rang")), 0),
+            (
+                lambda actor: actor.jobs.start("k", Endless()),
+                1,
+            ),  # its start waits, without an instance
+            (lambda actor: actor.jobs.start("k", Task()), 1),
+        ]
+    ),
 )
 def test_a_start_that_ends_its_member_is_postponed_with_the_work_behind_it(work, waiting):
     poison, starts = [], []

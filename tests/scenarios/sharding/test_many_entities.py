@@ -14,6 +14,7 @@ from node.entity_stores.store import MemoryEntityStore
 from node.system.shutdown import STOP_ALLOWANCE_S, ShutdownPostponed
 from node.testkit import World
 from sharding.settings import shard_of
+from tests.support.marks import slow_after_first
 
 STEPS = 16  # in place of the product's batch, so that a few hundred entities count as many
 COUNT = 400
@@ -91,8 +92,8 @@ def calls_per_turn(monkeypatch, name):
     return calls
 
 
-@pytest.mark.parametrize("shard_count", [1, 200])
-@pytest.mark.parametrize("cause", ["leave", "idleness"])
+@pytest.mark.parametrize("shard_count", slow_after_first([1, 200]))
+@pytest.mark.parametrize("cause", slow_after_first(["leave", "idleness"]))
 def test_entities_stop_in_batches(monkeypatch, cause, shard_count):
     with Items(shard_count=shard_count, idle_s=8.0) as world:
         world.fill()

@@ -58,6 +58,7 @@ class Storm(PartitionWorld):
                 self.try_pause(one, dice.choice([0.6, 2.0, 4.0, 8.0]))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["keep-majority", "keep-oldest"])
 def test_after_overlapping_faults_one_instance_runs_or_all_members_have_exited(
     strategy: str, how_many: HowMany

@@ -166,6 +166,7 @@ class Office(World):
         return self.violations
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_sharded", [False, True], ids=["singleton", "sharding"])
 def test_one_instance_handles_each_message_once_and_in_order(
     is_sharded: bool, how_many: HowMany

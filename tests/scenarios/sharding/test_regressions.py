@@ -110,6 +110,7 @@ class Shop(World):
         return {cart: self.ask("a", cart) for cart in IDS}
 
 
+@pytest.mark.slow
 def test_refused_allocation_is_not_accepted_when_it_is_repeated() -> None:
     """I-109: a region refuses a shard and restarts the type while its refusal is delayed.
 
@@ -161,6 +162,7 @@ def test_unsendable_home_does_not_cause_a_busy_loop(
         assert shop.taken[-3:] == [(cart, 1), (cart, 2), (cart, 3)]
 
 
+@pytest.mark.slow
 def test_entity_limit_without_contact_does_not_cause_a_busy_loop() -> None:
     """A passivated entity without authority would return its messages and be restarted for them."""
     with Shop("a b c", start={"entities_max": 1}) as shop:
@@ -179,6 +181,7 @@ def test_entity_limit_without_contact_does_not_cause_a_busy_loop() -> None:
         assert all(shop.state(node.name)["entities_here"] <= 1 for node in shop.running)
 
 
+@pytest.mark.slow
 def test_shard_requested_before_its_owner_has_reported_is_not_reallocated() -> None:
     """The coordinator moves during a hand-off. The new one gets requests before the owner's
     report."""
@@ -200,6 +203,7 @@ def test_shard_requested_before_its_owner_has_reported_is_not_reallocated() -> N
         assert twice == []
 
 
+@pytest.mark.slow
 def test_region_that_missed_the_end_of_a_move_asks_for_the_new_home() -> None:
     """Its request must name the shards that it is buffering messages for."""
     with Shop("a b c d", absent="d") as shop:
@@ -245,6 +249,7 @@ def test_home_before_a_move_is_forgotten_when_the_coordinator_changes() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_region_that_restarts_its_type_gets_shards_again() -> None:
     """The coordinator must stop treating it as leaving, even within the same term."""
     with Shop() as shop:
@@ -280,6 +285,7 @@ def test_shard_with_two_owners_is_not_reallocated_before_both_have_stopped() -> 
     assert sum("HostShards" in str(effect) for effect in after) == 1
 
 
+@pytest.mark.slow
 def test_region_that_missed_a_new_home_eventually_learns_it() -> None:
     """Otherwise it would send through the former home for the rest of the term."""
     with Shop("a b c d", absent="d") as shop:

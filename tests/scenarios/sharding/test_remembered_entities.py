@@ -123,6 +123,7 @@ class Meters(World):
         }
 
 
+@pytest.mark.slow
 def test_remembered_entities_restart_after_a_crash_without_a_message() -> None:
     """I-115."""
     with Meters() as world:
@@ -270,6 +271,7 @@ def test_losing_owner_of_a_duplicate_shard_does_not_write_to_the_store() -> None
         assert world.stored() == {*names}
 
 
+@pytest.mark.slow
 def test_remembered_entity_is_not_passivated_when_idle() -> None:
     with Meters() as world:
         world.ready(4)
@@ -589,6 +591,7 @@ class Apart(Meters):
         )
 
 
+@pytest.mark.slow
 def test_node_with_a_different_store_hosts_nothing_and_reports_why() -> None:
     """I-104: otherwise the entities that the others remember would not be restored."""
     with Apart() as world:

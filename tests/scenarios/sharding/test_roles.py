@@ -15,6 +15,7 @@ from node.settings.model import Settings
 from node.testkit import StepLog, World, acting_max
 from node.testkit.stage import Where
 from tests.scenarios.subject import SUBJECT, Entry, Ledger
+from tests.support.marks import slow_after_first
 
 LEVELS = ["none", "keep-majority"]
 
@@ -80,8 +81,8 @@ class Mixed(World):
         return explanation
 
 
-@pytest.mark.parametrize("downing", LEVELS)
-@pytest.mark.parametrize("odd", ["d", "a"])
+@pytest.mark.parametrize("downing", slow_after_first(LEVELS))
+@pytest.mark.parametrize("odd", slow_after_first(["d", "a"]))
 def test_member_started_with_a_different_role_does_not_host_a_second_instance(
     downing: str, odd: str
 ) -> None:
@@ -102,6 +103,7 @@ def test_member_started_with_a_different_role_does_not_host_a_second_instance(
         assert acting_max(world.log.steps) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("downing", LEVELS)
 def test_rolling_role_change_never_yields_two_instances(downing: str) -> None:
     """Members with the role replace those without it, and asks succeed throughout."""
@@ -119,9 +121,9 @@ def test_rolling_role_change_never_yields_two_instances(downing: str) -> None:
         assert acting_max(world.log.steps) == 1
 
 
-@pytest.mark.parametrize("downing", LEVELS)
-@pytest.mark.parametrize("ends", ["crash", "leave"])
-@pytest.mark.parametrize("by", ["proxy", "start"])
+@pytest.mark.parametrize("downing", slow_after_first(LEVELS))
+@pytest.mark.parametrize("ends", slow_after_first(["crash", "leave"]))
+@pytest.mark.parametrize("by", slow_after_first(["proxy", "start"]))
 def test_unknown_role_on_one_member_does_not_delay_failover(
     downing: str, ends: str, by: str
 ) -> None:
@@ -142,7 +144,7 @@ def test_unknown_role_on_one_member_does_not_delay_failover(
         assert acting_max(world.log.steps) == 1
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", slow_after_first(range(6)))
 def test_simultaneous_starts_with_different_roles_yield_one_instance(seed: int) -> None:
     """Neither member has seen the other's record yet."""
     roles = {"a": "x", "b": "y"}

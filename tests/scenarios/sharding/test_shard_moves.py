@@ -20,6 +20,7 @@ from node.testkit import World
 from sharding.settings import shard_of
 from tests.node.entities.carts import COUNT, TYPE, Carts, an_id, start
 from tests.scenarios.sharding.test_remembered_entities import SHARDS, Meters, Read
+from tests.support.marks import slow_after_first
 
 
 @message("moving.work")
@@ -165,6 +166,7 @@ def test_other_asks_to_a_stopping_shard_wait_for_the_new_home() -> None:
         assert task.result() != "b"
 
 
+@pytest.mark.slow
 def test_member_whose_report_was_lost_still_gets_shards() -> None:
     """I-112."""
     with Workers() as world:
@@ -283,7 +285,7 @@ class FailingStore(MemoryEntityStore):
         await super().update(*args, **named)
 
 
-@pytest.mark.parametrize("how", ["raises", "hangs"])
+@pytest.mark.parametrize("how", slow_after_first(["raises", "hangs"]))
 def test_leave_fails_and_logs_if_the_entity_store_cannot_be_written(
     how: str, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -10,6 +10,7 @@ from gossip.membership import Cause
 from node.testkit import acting_max
 from singleton.events import UniquenessNotProven
 from tests.scenarios.subject import Entry, Grind, LedgerWorld
+from tests.support.marks import slow_after_first
 
 HAND_OVER_TIMEOUT_S = 10.0
 
@@ -64,6 +65,7 @@ def test_host_paused_for_three_seconds_keeps_the_singleton() -> None:
         world.until_all_up(within_s=20)
 
 
+@pytest.mark.slow
 def test_partition_yields_two_hosts_and_the_younger_stops_after_the_heal() -> None:
     with LedgerWorld() as world:
         host = world.ready()
@@ -80,6 +82,7 @@ def test_partition_yields_two_hosts_and_the_younger_stops_after_the_heal() -> No
         world.until_all_up(within_s=10)
 
 
+@pytest.mark.slow
 def test_running_handler_does_not_prolong_a_split_brain() -> None:
     """The younger instance cancels its handler and returns its queued messages."""
     with LedgerWorld() as world:
@@ -99,6 +102,7 @@ def test_running_handler_does_not_prolong_a_split_brain() -> None:
         world.run_until(lambda: 77 in world.taken, within_s=100)
 
 
+@pytest.mark.slow
 def test_two_hosts_without_a_direct_link_both_keep_running() -> None:
     """A limit of level none: both are reachable through other members, but cannot talk.
 
@@ -222,7 +226,7 @@ def test_a_silent_restart_elsewhere_supersedes_without_proof() -> None:
         assert view.gone[old.self_id] is Cause.SUPERSEDED
 
 
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", slow_after_first(range(5)))
 def test_killing_every_host_in_turn(seed: int) -> None:
     with LedgerWorld(seed, nodes=5, one_host=True) as world:
         world.ready()
@@ -233,6 +237,7 @@ def test_killing_every_host_in_turn(seed: int) -> None:
         assert world.log.overlaps() == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_split_brain_ends_soon_after_a_heal_even_during_quarantine(seed: int) -> None:
     """A flapping member is quarantined for up to 20 s, but its own hosting claim is still

@@ -10,6 +10,7 @@ from node import ActorSystem
 from node.settings.model import Settings
 from node.testkit.stores import SimStore
 from tests.scenarios.subject import SUBJECT, Entry, Ledger, LedgerWorld
+from tests.support.marks import slow_after_first
 
 LEVELS = ("none", "downing", "downing+lease")
 
@@ -45,6 +46,7 @@ class Moving(LedgerWorld):
         return next(node.name for node in self.running if node.address == there)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", LEVELS)
 def test_move_requested_from_any_member_reaches_its_target_and_stays(level: str) -> None:
     with Moving(level) as world:
@@ -86,6 +88,7 @@ def test_move_to_an_ineligible_member_is_refused_with_the_alternatives() -> None
         assert world.move("e", to) == to, "a proxy-only member can request a move"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", LEVELS)
 def test_no_message_is_lost_or_overtaken_by_moves(level: str) -> None:
     with Moving(level) as world:
@@ -114,7 +117,7 @@ def test_no_message_is_lost_or_overtaken_by_moves(level: str) -> None:
         assert world.dead_letters == []
 
 
-@pytest.mark.parametrize("level", LEVELS)
+@pytest.mark.parametrize("level", slow_after_first(LEVELS))
 def test_crashed_move_target_still_leaves_one_instance(level: str) -> None:
     with Moving(level) as world:
         host = world.ready()

@@ -61,6 +61,7 @@ class Moves(World):
         self[name].call(self.begin, system)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pause_s", [(0.003, 0.02, 0.05, 0.1), (0.3,), (0.6,)])
 @pytest.mark.parametrize("first", long_after(5, range(0, 40, 2)))
 def test_order_is_kept_over_moves_that_follow_one_another(

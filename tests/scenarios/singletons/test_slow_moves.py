@@ -12,6 +12,7 @@ from node import Actor, ActorRef, ActorSystem, message, on
 from node.actors.supervision import StopReason
 from node.settings.model import Settings
 from node.testkit import World
+from tests.support.marks import slow_after_first
 
 NAME = "busy"
 JOB_S = 0.5
@@ -154,8 +155,8 @@ class Shop(World):
         return self[by].call(lambda: asyncio.create_task(order))
 
 
-@pytest.mark.parametrize("level", ["none", "downing"])
-@pytest.mark.parametrize("how", ["move", "stop"])
+@pytest.mark.parametrize("level", slow_after_first(["none", "downing"]))
+@pytest.mark.parametrize("how", slow_after_first(["move", "stop"]))
 def test_no_successor_starts_while_a_long_mailbox_drains(level: str, how: str) -> None:
     """I-26: a host that replies that it is stopping is not silent, however long it takes."""
     with Shop(level) as shop:
@@ -185,6 +186,7 @@ def test_leaving_host_forwards_the_messages_it_has_no_time_for(is_moving: bool) 
         assert shop.began_with == [0, shop.steps.count("a") - 1]
 
 
+@pytest.mark.slow
 def test_leaving_host_passes_on_more_than_fits_the_proxies() -> None:
     with Shop(job_s=0.0025) as shop:
         shop.pile_up(5500)
@@ -250,6 +252,7 @@ def test_draining_instance_stops_when_it_learns_of_its_successor() -> None:
         assert (shop.hosts, shop.began_with) == ("a", [0, 0, 0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("do_both_stop", [False, True])
 def test_split_brain_ends_after_the_heal_even_if_an_instance_is_draining(
     do_both_stop: bool,
@@ -306,6 +309,7 @@ def test_draining_entity_stops_at_once_when_another_node_owns_its_shard() -> Non
         assert len(shop.acting_after_a_heal()) == 1
 
 
+@pytest.mark.slow
 def test_a_shard_that_moves_waits_for_the_mailboxes_of_children() -> None:
     """Children have no successors. The entity still gets its full time for `post_stop`."""
     with Shop() as shop:
@@ -330,6 +334,7 @@ def test_a_shard_does_not_wait_for_each_message_of_a_child_that_hangs() -> None:
         assert (len(shop.dead_letters), shop.foremen_ended) == (120, 1)
 
 
+@pytest.mark.slow
 def test_one_slow_message_does_not_make_a_leaver_give_up() -> None:
     with Shop(job_s=0.02) as shop:
         shop.clean_up_s = 0.1
@@ -352,6 +357,7 @@ def test_failed_move_is_not_retried(by: str) -> None:
         assert isinstance(move.exception(), LookupError)
 
 
+@pytest.mark.slow
 def test_slow_leaving_host_reserves_time_for_its_stop() -> None:
     """I-48: handling one more message would cost the state and the clean exit code."""
     with Shop(job_s=2.7) as shop:
@@ -363,8 +369,8 @@ def test_slow_leaving_host_reserves_time_for_its_stop() -> None:
         assert (shop.done, shop.began_with) == (list(range(700)), [0, 4])
 
 
-@pytest.mark.parametrize("sender", ["b", "c"])
-@pytest.mark.parametrize("is_sent_on_stop", [False, True])
+@pytest.mark.parametrize("sender", slow_after_first(["b", "c"]))
+@pytest.mark.parametrize("is_sent_on_stop", slow_after_first([False, True]))
 def test_member_that_leaves_during_a_move_delivers_its_messages(
     sender: str, is_sent_on_stop: bool
 ) -> None:
@@ -382,7 +388,7 @@ def test_member_that_leaves_during_a_move_delivers_its_messages(
         assert shop.done == list(range(5))
 
 
-@pytest.mark.parametrize("delay_s", [0.001, 0.02, 0.04])
+@pytest.mark.parametrize("delay_s", slow_after_first([0.001, 0.02, 0.04]))
 def test_host_that_leaves_right_after_a_move_forwards_late_messages(delay_s: float) -> None:
     with Shop(job_s=0.0) as shop:
         shop.pile_up(1)
@@ -408,8 +414,8 @@ def test_move_whose_target_leaves_fails_and_keeps_the_state() -> None:
         assert (shop.hosts, shop.began_with) == ("a", [0, 4])
 
 
-@pytest.mark.parametrize("lead_s", [-0.1, 0.0, 0.01])
-@pytest.mark.parametrize("does_leave", [False, True])
+@pytest.mark.parametrize("lead_s", slow_after_first([-0.1, 0.0, 0.01]))
+@pytest.mark.parametrize("does_leave", slow_after_first([False, True]))
 def test_move_does_not_wait_for_a_target_that_stopped_the_type(
     lead_s: float, does_leave: bool
 ) -> None:
@@ -428,8 +434,8 @@ def test_move_does_not_wait_for_a_target_that_stopped_the_type(
         assert isinstance(move.exception(), LookupError)
 
 
-@pytest.mark.parametrize("level", ["none", "downing"])
-@pytest.mark.parametrize("does_join", [False, True])
+@pytest.mark.parametrize("level", slow_after_first(["none", "downing"]))
+@pytest.mark.parametrize("does_join", slow_after_first([False, True]))
 def test_no_message_is_routed_to_a_leaving_host_while_its_successor_waits(
     level: str, does_join: bool
 ) -> None:
@@ -461,6 +467,7 @@ def test_move_requested_before_the_next_host_has_started_succeeds() -> None:
         assert shop.began_with == [0, 2, 2]
 
 
+@pytest.mark.slow
 def test_state_from_a_split_brain_is_not_handed_over() -> None:
     """The other instance kept running, so the state is stale."""
     with Shop() as shop:

@@ -12,6 +12,7 @@ from node.settings.model import Settings
 from node.testkit import World
 from node.testkit.stores import SimStore
 from singleton.machine import STATE_BYTES_MAX
+from tests.support.marks import slow_after_first
 
 NAME = "warm"
 LEVELS = ("none", "downing", "downing+lease")
@@ -128,6 +129,7 @@ def test_a_crash_hands_nothing_over() -> None:
         assert room.count("b" if host != "b" else "c") == 1
 
 
+@pytest.mark.slow
 def test_a_lost_lease_hands_nothing_over() -> None:
     """Another instance may have run since."""
     with Room("downing+lease") as room:
@@ -151,7 +153,7 @@ def test_handed_over_state_is_used_once() -> None:
         assert room.count(third) == 1
 
 
-@pytest.mark.parametrize("fault", ["raise", "text", "large"])
+@pytest.mark.parametrize("fault", slow_after_first(["raise", "text", "large"]))
 def test_failed_hand_over_is_reported_and_the_successor_starts_without_state(
     fault: str, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -1312,6 +1312,7 @@ with asyncio.Runner(loop_factory=LOOPS[sys.argv[1]]) as runner:
 """
 
 
+@pytest.mark.slow
 def test_paused_process_starts_no_step_when_it_resumes() -> None:
     """The same with a real SIGSTOP, on a real loop."""
     with subprocess.Popen(
@@ -1442,6 +1443,7 @@ def _pipe(actor: Counting) -> None:
     actor.context.pipe_to_self(actor.fetch(), Note, lambda _error: None)
 
 
+@pytest.mark.slow
 @given(plans())
 def test_random_gate_changes_start_no_step_while_closed_and_lose_no_message(
     plan: list[tuple[str, float]],
@@ -1474,6 +1476,7 @@ def _every(interval_s: float, actor: Actor) -> None:
     actor.context.timers.every("t", interval_s, Note("tick"))
 
 
+@pytest.mark.slow
 async def test_no_step_starts_after_the_deadline_on_a_real_loop() -> None:
     """Resumes 2,000 times a second against a 0.1 s gate, while callbacks block the loop."""
     clock = time.monotonic

@@ -237,6 +237,7 @@ async def lose_authority(pool, loss, rounds):
 losses = pytest.mark.parametrize("loss", ["brief", pytest.param("long", marks=pytest.mark.slow)])
 
 
+@pytest.mark.slow
 @losses
 @pytest.mark.parametrize(
     "pool",

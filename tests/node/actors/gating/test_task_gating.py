@@ -17,6 +17,7 @@ from node.simulation.sabotage import sabotage
 from node.testkit import World
 from node.testkit.stores import SimStore
 from tests.node.actors.gating.test_authority import Do, Doer, DoLater, Gated, letters
+from tests.support.marks import slow_after_first
 from tests.support.runtimes import Add
 
 pytestmark = pytest.mark.asyncio_versions
@@ -705,6 +706,7 @@ def run_cluster(way, protection, subject, fault):
         return [(kind, at) for node, kind, at in events if node == host], took_over
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", [task_group, wait])
 @pytest.mark.parametrize(
     ("protection", "subject"),
@@ -716,12 +718,13 @@ def test_cleanup_is_over_before_the_successor_starts(way, protection, subject):
     assert events[-1][1] < took_over
 
 
+@pytest.mark.slow
 def test_unstored_task_of_a_decorated_method_takes_no_step_beside_the_successor():
     events, took_over = run_cluster(forgotten, "downing", "singleton", "partition")
     assert max(at for kind, at in events if kind == "step") < took_over
 
 
-@pytest.mark.parametrize("subject", ["singleton", "entity"])
+@pytest.mark.parametrize("subject", slow_after_first(["singleton", "entity"]))
 def test_manual_down_waits_for_the_cleanup_of_an_isolated_host(subject):
     events, took_over = run_cluster(task_group, "downing", subject, "down")
     assert events[-1][0] == "cleaned"
@@ -733,7 +736,7 @@ def test_only_cleanup_runs_after_a_long_pause():
     assert [kind for kind, at in events if at >= took_over] == ["cleaned"]
 
 
-@pytest.mark.parametrize("pause_s", [2.6, 3.0, 4.0, 4.5])
+@pytest.mark.parametrize("pause_s", slow_after_first([2.6, 3.0, 4.0, 4.5]))
 def test_pause_that_downs_no_member_fails_no_handler(pause_s):
     with World(seed=1, nodes="a b c", settings=Settings(protection="downing")) as world:
         log = []
@@ -761,6 +764,7 @@ def test_ungated_children_are_detected():
     assert [kind for kind, at in events if at >= took_over].count("step") > 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", [task_group, wait])
 def test_lost_lease_cancels_the_work_within_its_margin(way):
     events, took_over = run_cluster(way, "lease", "singleton", "store")

@@ -197,6 +197,7 @@ def test_task_in_an_attribute_is_owned(hold):
     assert_owned(rig)
 
 
+@pytest.mark.slow
 def test_walk_of_large_state_is_bounded(monkeypatch):
     visited, contents = [], held_tasks._contents
     monkeypatch.setattr(held_tasks, "_contents", lambda *a: visited.append(1) or contents(*a))

@@ -15,6 +15,7 @@ from node.settings.model import Settings
 from node.transport.zeromq.binding import Bind, bind_number, listens_at
 from tests.node.transport.zeromq.secure_stage import OLD, mount_secret
 from tests.node.transport.zeromq.stage import HOST, on_both_loops
+from tests.support.marks import slow_after_first_row
 from tests.support.waiting import until
 
 ELSEWHERE = "192.0.2.1"  # reserved for documentation; nothing is sent to it
@@ -53,6 +54,7 @@ async def assert_all_reply(systems):
             assert await ref.ask(Where(), timeout_s=UP_S) == address
 
 
+@pytest.mark.slow
 @on_both_loops
 async def test_members_talk_through_mapped_ports(tmp_path):
     key = mount_secret(tmp_path, OLD)
@@ -81,6 +83,7 @@ async def test_members_talk_through_mapped_ports(tmp_path):
         assert len({member.net_ns for member in members}) == 2
 
 
+@pytest.mark.slow
 async def test_a_joiner_gets_past_a_virtual_seed_that_first_leads_to_itself(tmp_path):
     key, (virtual, own) = mount_secret(tmp_path, OLD), free_ports(2)
 
@@ -111,7 +114,8 @@ def has_ipv6():
 
 
 @pytest.mark.parametrize(
-    ("host", "bind_host"), [(HOST, "0.0.0.0"), ("127.0.0.2", "*"), (HOST, "::"), ("::1", "[::]")]
+    ("host", "bind_host"),
+    slow_after_first_row([(HOST, "0.0.0.0"), ("127.0.0.2", "*"), (HOST, "::"), ("::1", "[::]")]),
 )
 async def test_a_wildcard_is_bound_and_never_advertised(tmp_path, host, bind_host):
     if ":" in bind_host and not has_ipv6():

@@ -29,6 +29,7 @@ from tests.node.transport.zeromq.secure_stage import (
     trust,
 )
 from tests.node.transport.zeromq.stage import HOST, RecordingInbox, on_both_loops, send_data
+from tests.support.marks import slow_after_first
 from tests.support.patience import PATIENT_LIMITS, PATIENT_TIMING
 from tests.support.waiting import PATIENCE_S, until
 
@@ -111,7 +112,9 @@ async def peers(tmp_path):
 
 @pytest.mark.parametrize(
     "steps",
-    [[(OLD, NEW), (NEW, OLD), (NEW,)], [(OLD, NEW), (NEW,)], [(NEW, OLD), (NEW,)]],
+    slow_after_first(
+        [[(OLD, NEW), (NEW, OLD), (NEW,)], [(OLD, NEW), (NEW,)], [(NEW, OLD), (NEW,)]]
+    ),
     ids=["documented", "append", "prepend"],
 )
 @on_both_loops
@@ -196,6 +199,7 @@ async def test_another_cluster_key_is_reported_on_both_sides(tmp_path):
         assert not a.inbox.control
 
 
+@pytest.mark.slow
 async def test_a_forwarder_without_a_process_behind_it_is_not_a_refusal(tmp_path):
     async with peers(tmp_path) as start, Proxy(*free_ports(1)) as proxy:
         a, gone = await start(OLD), NodeId(HOST, proxy.port, 9)
@@ -208,6 +212,7 @@ async def test_a_forwarder_without_a_process_behind_it_is_not_a_refusal(tmp_path
         await until(has_retried)
 
 
+@pytest.mark.slow
 async def test_a_restart_at_the_same_ports_is_not_a_refusal(tmp_path):
     """The new process has another data key, and the old one is still a member."""
     async with peers(tmp_path) as start:

@@ -31,6 +31,7 @@ from tests.node.transport.zeromq.secure_stage import (
     trust_each_other,
 )
 from tests.node.transport.zeromq.stage import HOST, on_both_loops
+from tests.support.marks import slow_after_first
 from tests.support.patience import PATIENT_TIMING
 from tests.support.waiting import until
 
@@ -116,7 +117,7 @@ def many_descriptors() -> Iterator[None]:
     resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
 
 
-@pytest.mark.parametrize("keyed", [True, False], ids=["keys", "no keys"])
+@pytest.mark.parametrize("keyed", slow_after_first([True, False]), ids=["keys", "no keys"])
 @on_both_loops
 async def test_half_open_connections_are_limited(tmp_path: Path, keyed: bool) -> None:
     """The oldest silent ones are closed immediately, and a real peer still connects."""
@@ -222,6 +223,7 @@ def _memory_bytes(member: Member) -> int:
     return pages * resource.getpagesize()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 @pytest.mark.parametrize("keyed", [True, False], ids=["keys", "no keys"])
 def test_2000_silent_connections_do_not_block_joins(tmp_path: Path, keyed: bool) -> None:
@@ -267,6 +269,7 @@ def _peak_bytes(member: Member) -> int:
     return int(re.search(r"VmHWM:\s+(\d+)", status)[1]) * 1024
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 def test_connections_without_a_key_cost_less_than_64_mb(tmp_path: Path) -> None:
     """They begin commands above the frame limit, below the handshake limit, and in between."""

@@ -127,6 +127,7 @@ async def test_small_payloads_are_batched_and_large_ones_are_sent_alone() -> Non
         ]
 
 
+@pytest.mark.slow
 @on_both_loops
 @pytest.mark.parametrize("seed", [1, 2])
 async def test_a_million_envelopes_arrive_once_and_in_order(seed: int, how_many: HowMany) -> None:
@@ -310,6 +311,7 @@ async def test_only_a_recent_failure_rejects_messages_immediately(is_recent: boo
         assert link.is_full is is_recent
 
 
+@pytest.mark.slow
 @on_both_loops
 async def test_failing_dials_back_off() -> None:
     """However much is sent, the fifth dial comes after 50 + 100 + 200 + 400 ms."""
@@ -684,6 +686,7 @@ async def test_http_client_is_refused_and_counted() -> None:
         await assert_alive(stage, b)
 
 
+@pytest.mark.slow
 @on_both_loops
 async def test_silent_connection_is_closed_and_counted() -> None:
     async with Stage() as stage:
@@ -723,6 +726,7 @@ async def test_a_thousand_foreign_connections_leave_nothing_behind() -> None:
         await descriptors_fall_to(before + 50)  # those of the visitor
 
 
+@pytest.mark.slow
 @on_both_loops
 async def test_twenty_thousand_random_frames_per_lane_break_nothing_and_are_not_logged(
     caplog: pytest.LogCaptureFixture,
