@@ -65,6 +65,8 @@ def main(argv: Sequence[str]) -> int:
         return USAGE
     arguments.command = command
     try:
+        if command:
+            kill_with_parent()  # fail before the lease is acquired
         store = from_url(arguments.url)
         if isinstance(store, SqliteStore) and arguments.run is not _acquire:
             _check_exists(store)

@@ -21,6 +21,9 @@ from collections.abc import Iterator
 Inode = tuple[int, int]
 Range = tuple[int, int]  # start and length in bytes
 
+# From <asm-generic/fcntl.h>. `fcntl` lacks the names if Python was built against an old C library.
+_F_OFD_GETLK = 36
+_F_OFD_SETLK = 37
 _FLOCK = struct.Struct("hhqqi4x")  # type, whence, start, length, pid
 _RETRY_S = 0.001
 
@@ -39,13 +42,13 @@ class FileLocks:
     def share(self, where: Range) -> None:
         """Take a read lock. Raises `BlockingIOError` if there is a write lock on the range."""
         if self._fd is not None:
-            _lock(self._fd, "F_OFD_SETLK", fcntl.F_RDLCK, where)
+            _lock(self._fd, _F_OFD_SETLK, fcntl.F_RDLCK, where)
 
     def is_locked_by_others(self, where: Range) -> bool:
         """Return whether any lock but this object's covers the range, in any process."""
         if self._fd is None:
             return False
-        return _lock(self._fd, "F_OFD_GETLK", fcntl.F_WRLCK, where) != fcntl.F_UNLCK
+        return _lock(self._fd, _F_OFD_GETLK, fcntl.F_WRLCK, where) != fcntl.F_UNLCK
 
     @contextlib.contextmanager
     def exclusive(self, timeout_s: float) -> Iterator[None]:
@@ -71,8 +74,8 @@ class FileLocks:
         self._finalizer()
 
 
-def _lock(fd: int, command: str, kind: int, where: Range) -> int:
-    reply = fcntl.fcntl(fd, getattr(fcntl, command), _FLOCK.pack(kind, os.SEEK_SET, *where, 0))
+def _lock(fd: int, command: int, kind: int, where: Range) -> int:
+    reply = fcntl.fcntl(fd, command, _FLOCK.pack(kind, os.SEEK_SET, *where, 0))
     return int(_FLOCK.unpack(reply)[0])
 
 
@@ -101,7 +104,7 @@ def _release(fd: int | None, pid: int) -> None:
     with _registry:
         with contextlib.suppress(OSError):
             fcntl.flock(fd, fcntl.LOCK_UN)
-            _lock(fd, "F_OFD_SETLK", fcntl.F_UNLCK, (0, 0))
+            _lock(fd, _F_OFD_SETLK, fcntl.F_UNLCK, (0, 0))
         _in_use.discard(fd)
         _unused[fd] = _inode(fd)
 

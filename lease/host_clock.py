@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import functools
+import sys
 import time
 from collections.abc import Callable
 from pathlib import Path
 
-# CLOCK_BOOTTIME counts system suspend. macOS lacks it, so use the monotonic clock there.
-_CLOCK: int = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
+# CLOCK_BOOTTIME counts system suspend. `time` lacks the name if Python was built against an old C
+# library, so its number is from <linux/time.h>. On macOS the monotonic clock counts suspend.
+_CLOCK: int = (
+    7 if sys.platform == "linux" else getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
+)
 
 # Seconds since boot. Every ask reads it, so it has no Python wrapper.
 boot_time_s: Callable[[], float] = functools.partial(time.clock_gettime, _CLOCK)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import ctypes
 import os
 import signal
 import sys
@@ -19,11 +18,22 @@ def signal_group(group: int, number: signal.Signals) -> None:
 
 
 def kill_with_parent() -> Callable[[], object] | None:
-    """Return a `preexec_fn` that makes Linux kill the child when this process dies."""
+    """Return a `preexec_fn` that makes Linux kill the child when this process dies.
+
+    Raises ValueError if this Python cannot call the C library.
+    """
     if sys.platform != "linux":
         return None
-    library = ctypes.CDLL(None)  # load before the fork: the child must not take a lock
-    return lambda: library.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+    try:
+        import ctypes
+
+        prctl = ctypes.CDLL(None).prctl  # load before the fork: the child must not take a lock
+    except (ImportError, OSError, AttributeError) as error:
+        raise ValueError(
+            f"this Python cannot call prctl ({error}), so the command could outlive the lease: "
+            "use a dynamically linked Python with ctypes"
+        ) from None
+    return lambda: prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
 
 
 def lend_terminal(group: int) -> int | None:

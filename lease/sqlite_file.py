@@ -31,6 +31,7 @@ from lease.file_locks import FileLocks, Inode, close_unused
 
 _OPEN_RETRY_S = 0.005
 IDLE_CHECK_S = 0.2
+UPSERT_VERSION_MIN = (3, 24)
 
 # The bytes on which every open WAL connection holds a read lock. They are part of the file format.
 _DATABASE_IN_USE = (0x40000002, 510)
@@ -45,6 +46,15 @@ NETWORK_FILE_SYSTEMS = frozenset(
         *("vboxsf", "virtiofs", "vmhgfs"),
     ]
 )
+
+
+def check_sqlite_version(least: tuple[int, int], what: str) -> None:
+    """Raise ValueError if Python's SQLite is older than `least`. `what` names the store."""
+    if sqlite3.sqlite_version_info < least:
+        raise ValueError(
+            f"the {what} needs SQLite {least[0]}.{least[1]} or later, and Python uses "
+            f"{sqlite3.sqlite_version}: upgrade SQLite or use PostgreSQL"
+        )
 
 
 def checked_place(path: str | os.PathLike[str], what: str) -> Path:

@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import functools
+import logging
 import sys
 from collections.abc import Callable
+
+logger = logging.getLogger(__name__)
 
 
 def linux_function(name: str) -> Callable[..., int] | None:
@@ -20,3 +24,15 @@ def linux_function(name: str) -> Callable[..., int] | None:
     except (ImportError, OSError, AttributeError):
         return None
     return function
+
+
+@functools.cache
+def load_prctl() -> Callable[..., int] | None:
+    """Return `prctl`, or None if it is unavailable, which on Linux is logged once."""
+    prctl = linux_function("prctl")
+    if prctl is None and sys.platform == "linux":
+        logger.warning(
+            "this Python cannot call prctl, so a killed process may leave children behind; use a "
+            "dynamically linked Python with ctypes"
+        )
+    return prctl

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import sys
 import time
 from collections.abc import Sequence
 from pathlib import Path
@@ -16,10 +17,15 @@ FACTS, GO = "BENCH_FACTS", "BENCH_GO"
 
 ORPHANS_END_AFTER_S = 2.0
 
+# The clock of `lease.host_clock`, which the environments of other libraries cannot import.
+_CLOCK: int = (
+    7 if sys.platform == "linux" else getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
+)
+
 
 def boottime_s() -> float:
     """Return CLOCK_BOOTTIME (CLOCK_MONOTONIC on macOS), which a host's processes share."""
-    return time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
+    return time.clock_gettime(_CLOCK)
 
 
 def exit_with_parent(loop: asyncio.AbstractEventLoop, parent: int) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import ctypes
 import fcntl
 import os
 import shutil
@@ -13,6 +12,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple, Self
+
+from node.libc import linux_function
 
 CLONE_NEWNET = 0x40000000
 SIOCGIFFLAGS, SIOCSIFFLAGS, IFF_UP = 0x8913, 0x8914, 0x1
@@ -32,8 +33,8 @@ class Traffic(NamedTuple):
 
 
 def can_make_networks() -> bool:
-    """Return whether this process is root and `ip` is installed."""
-    return hasattr(os, "geteuid") and os.geteuid() == 0 and shutil.which("ip") is not None
+    """Return whether this process is root, `ip` is installed and Python can call `setns`."""
+    return bool(linux_function("setns") and os.geteuid() == 0 and shutil.which("ip"))
 
 
 @contextmanager
@@ -42,6 +43,11 @@ def own_network() -> Iterator[bool]:
 
     Yields False and changes nothing if that is not permitted.
     """
+    if linux_function("setns") is None:
+        yield False
+        return
+    import ctypes
+
     try:
         before = os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
     except OSError:
@@ -126,6 +132,8 @@ class Hosts:
     @contextmanager
     def inside(self, host: int) -> Iterator[None]:
         """Move this thread into a host's namespace for the duration of the block."""
+        import ctypes
+
         libc = ctypes.CDLL(None, use_errno=True)
         before = os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
         there = os.open(f"/run/netns/{self._names[host]}", os.O_RDONLY | os.O_CLOEXEC)

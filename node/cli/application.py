@@ -124,9 +124,10 @@ def _application_error(
     logger.debug("the application failed", exc_info=error)
     text = f"{type(error).__name__}: {failure_text(error)}".removesuffix(": ")
     where = _raised_at(error) or _defined_at(application)
-    return ApplicationError(
-        f"app={spec!r} {what}: {text}{where}; --log-level debug shows the traceback"
-    )
+    advice = "--log-level debug shows the traceback"
+    if isinstance(error, ModuleNotFoundError) and error.name in sys.stdlib_module_names:
+        advice = f"this Python was built without {error.name}: use one that has it"
+    return ApplicationError(f"app={spec!r} {what}: {text}{where}; {advice}")
 
 
 def _raised_at(error: BaseException) -> str:

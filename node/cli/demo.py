@@ -21,7 +21,7 @@ from node.cli.usage import Parser, fail
 from node.client.blocking import BlockingClient
 from node.errors import TenureError
 from node.exit_codes import FAILED, INTERRUPTED, OK
-from node.libc import linux_function
+from node.libc import load_prctl
 
 MEMBERS = 3
 QUEUES = 50
@@ -83,7 +83,7 @@ def _cluster(port: int) -> Iterator[None]:
             *("--app", "node.cli.demo_app:setup", "--protection", "downing+lease"),
             *("--lease", "sqlite:leases.db", "--log-level", "warning"),
         ]
-        prctl = linux_function("prctl")
+        prctl = load_prctl()
         with log.open("w") as output:
             supervisor = subprocess.Popen(
                 command,

@@ -28,7 +28,7 @@ from node.cli.usage import Parser, fail
 from node.cli.watching import Watcher
 from node.errors import AddressInUseError, SettingsError
 from node.exit_codes import ADDRESS_IN_USE, APPLICATION_FAILED, OK, USAGE
-from node.libc import linux_function
+from node.libc import load_prctl
 from node.logs import TextFormatter
 from node.management.auth import read_token
 from node.settings.loader import load_settings
@@ -237,7 +237,7 @@ class _Session:
         self, number: int | None, command: Sequence[str], descriptors: Sequence[int]
     ) -> asyncio.subprocess.Process:
         """Start a process whose output is labelled, and that stops if this one is killed."""
-        prctl = linux_function("prctl")
+        prctl = load_prctl()
         # Not `PIPE`: `wait` would then also wait for a child that has inherited the output.
         reads, writes = os.pipe()
         name = self._settings.name

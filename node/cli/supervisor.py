@@ -24,7 +24,7 @@ from node.control.exit_report import SHUTDOWN_LINE, ExitReport, parse_exit_repor
 from node.errors import SettingsError
 from node.exit_codes import BUG, DOWNED_BY_STRATEGY, REMOVED
 from node.leases.crash_guard import Guard, Reported, parse
-from node.libc import linux_function
+from node.libc import load_prctl
 from node.settings.loader import flag_name
 from node.settings.model import Settings
 
@@ -378,6 +378,6 @@ def _kill_group(member: Member) -> None:
 
 def _become_subreaper() -> None:
     """Adopt the members' orphans, so that their exit can be observed (Linux only)."""
-    prctl = linux_function("prctl")
+    prctl = load_prctl()
     if prctl is not None:
         prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)

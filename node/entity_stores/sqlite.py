@@ -14,7 +14,14 @@ import sqlite3
 from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 
-from lease.sqlite_file import SqliteFile, checked_place, inode_of, write_ahead
+from lease.sqlite_file import (
+    UPSERT_VERSION_MIN,
+    SqliteFile,
+    check_sqlite_version,
+    checked_place,
+    inode_of,
+    write_ahead,
+)
 from lease.store_thread import StoreThread
 from node.entity_stores.store import (
     IDS_MAX,
@@ -79,6 +86,7 @@ class SqliteEntityStore(EntityStore):
     def __init__(
         self, path: str | os.PathLike[str], *, request_timeout_s: float = REQUEST_TIMEOUT_S
     ) -> None:
+        check_sqlite_version(UPSERT_VERSION_MIN, "entity store")
         self.path = checked_place(path, "entity store")
         self._timeout_s = request_timeout_s
         self._closed = False

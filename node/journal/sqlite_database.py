@@ -18,7 +18,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, TypeVar
 
-from lease.sqlite_file import SqliteFile, inode_of, write_ahead
+from lease.sqlite_file import SqliteFile, check_sqlite_version, inode_of, write_ahead
 from node.journal import errors
 from node.journal import sqlite_statements as sql
 from node.journal import sqlite_tables as tables
@@ -35,14 +35,10 @@ _log = logging.getLogger(__name__)
 
 
 class Database:
-    """What a journal's operations use in a transaction. Raises ValueError if SQLite is too old."""
+    """What a journal's operations use in a transaction. Raises ValueError for an unfit SQLite."""
 
     def __init__(self) -> None:
-        if sqlite3.sqlite_version_info < VERSION_MIN:
-            raise ValueError(
-                "the journal needs SQLite 3.35 or later, and Python uses "
-                f"{sqlite3.sqlite_version}: upgrade SQLite or use PostgreSQL"
-            )
+        _check_library()
         self.identity = ""
         self.newest = 0
         """The highest position that this connection knows of."""
@@ -154,7 +150,7 @@ class FileDatabase(Database):
             raise errors.not_found_error(self._location)
         # A connection with mode=ro would leave -wal and -shm files behind.
         uri = f"file:{urllib.parse.quote(os.fsencode(self._path))}?mode=rw"
-        connection = sqlite3.connect(uri, self._timeout_s, isolation_level=None, uri=True)
+        connection = sqlite3.connect(uri, timeout=self._timeout_s, isolation_level=None, uri=True)
         try:
             if not connection.execute(tables.IS_UPGRADED).fetchall():
                 connection.execute("ATTACH ':memory:' AS blank")
@@ -221,6 +217,18 @@ class FileDatabase(Database):
             self._replaced = str(error)
             return errors.replaced_error(self._location, self._replaced)
         return storage_error(self._location, error)
+
+
+def _check_library() -> None:
+    check_sqlite_version(VERSION_MIN, "journal")
+    with contextlib.closing(sqlite3.connect(":memory:")) as probe:
+        try:
+            probe.execute("SELECT value FROM json_each('[]')")
+        except sqlite3.OperationalError:
+            raise ValueError(
+                f"the journal needs JSON functions, and Python's SQLite {sqlite3.sqlite_version} "
+                "was built without them: use another build of SQLite, or PostgreSQL"
+            ) from None
 
 
 def storage_error(location: str, error: sqlite3.Error | OSError) -> errors.JournalError:

@@ -10,7 +10,13 @@ import sqlite3
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
 from typing import Any, TypeVar
 
-from lease.sqlite_file import SqliteFile, checked_place, write_ahead
+from lease.sqlite_file import (
+    UPSERT_VERSION_MIN,
+    SqliteFile,
+    check_sqlite_version,
+    checked_place,
+    write_ahead,
+)
 from lease.store_thread import StoreThread
 from node.projections.errors import ProjectionError
 from node.projections.handlers import Callback, call, is_async
@@ -175,6 +181,7 @@ class SqliteFileDatabase(SqliteDatabase):
 
     def __init__(self, path: str) -> None:
         super().__init__(self._locked)
+        check_sqlite_version(UPSERT_VERSION_MIN, "projection's store")
         place = checked_place(path, "projection's store")
         self._file = SqliteFile(place, _prepare, timeout_s=BUSY_TIMEOUT_S)
         self._thread = StoreThread("tenure-projection")

@@ -9,9 +9,9 @@ from __future__ import annotations
 import json
 import logging
 import os
-import time
 from collections.abc import Callable
 
+from lease.host_clock import boot_time_s
 from node.errors import SettingsError
 
 logger = logging.getLogger(__name__)
@@ -24,7 +24,7 @@ def boottime_s() -> float:
 
     It is CLOCK_BOOTTIME, or CLOCK_MONOTONIC on macOS, where that includes suspends.
     """
-    return time.clock_gettime(getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC))
+    return boot_time_s()
 
 
 class History:
