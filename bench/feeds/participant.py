@@ -52,7 +52,7 @@ class Heads:
     def stored(self, feed: str) -> int | None:
         """Return None if the file cannot be read now. Only the singleton has an empty id."""
         try:
-            self._connection = self._connection or sqlite3.connect(self._uri, 0.0, uri=True)
+            self._connection = self._connection or sqlite3.connect(self._uri, timeout=0.0, uri=True)
             query = "SELECT seq FROM tenure_journal_streams WHERE entity_id = ? AND seq > 0"
             rows = self._connection.execute(query, [feed.partition("/")[2].encode()]).fetchall()
         except sqlite3.OperationalError:

@@ -108,7 +108,8 @@ class SqliteOperations(Journal):
         rows.check_shards(shards, shard_count)
         type_id = rows.type_id(cluster, type_name)
         start = (-rows.INT_MAX, 0) if after is None else after[:2]
-        selection = (None if shards is None else json.dumps(list(shards)), shard_count, limit)
+        wanted = None if shards is None else json.dumps(list(shards))
+        selection = (wanted, shard_count, wanted, limit)
         found = await self._run(
             "due",
             lambda: self._db.execute(
@@ -242,7 +243,7 @@ class SqliteOperations(Journal):
             floors = db.execute(sql.FLOORS, limit - count).fetchall()
             db.execute(sql.TRIM, limit - count)
             for type_id, floor, examined in floors:
-                db.execute(sql.SET_FLOOR, type_id, floor)
+                db.execute(sql.SET_FLOOR, floor, type_id, type_id, type_id, floor)
                 count += examined
             for statement in sql.SETTLE_MARKS:
                 db.execute(statement)
@@ -259,14 +260,14 @@ class SqliteOperations(Journal):
 
         def work() -> Page:
             db = self._db
-            valid, floor = db.execute(sql.BOUNDS, type_id, after).fetchone()
+            valid, floor = db.execute(sql.BOUNDS, after, after, type_id).fetchone()
             if valid is not None or after > db.newest:
                 raise errors.went_back_error(
                     type_name, after, db.newest if valid is None else valid
                 )
             if is_whole and after < (floor or 0):
                 raise errors.trimmed_error(type_name, after, floor)
-            found = self._page(sql.READ, type_id, after, limit)
+            found = self._page(sql.READ, type_id, after, type_id, limit)
             self._learn_kinds({row[4] for row in found})
             end = rows.end_of_page(found, limit)
             erasures = db.execute(sql.ERASURES, type_id, after, end).fetchall()
@@ -325,7 +326,7 @@ class SqliteOperations(Journal):
         if batch.unused and (used := set(db.for_rows(sql.USED_KEYS, batch.unused))):
             # With an impossible seq, such a commit can only match as a repeat.
             heads = [(*row[:3], -1, row[4]) if row[:1] in used else row for row in heads]
-        if len(heads) == 1 and db.execute(sql.ADVANCE_ONE, *heads[0]).rowcount:
+        if len(heads) == 1 and db.execute(sql.ADVANCE_ONE, heads[0][4], *heads[0][:4]).rowcount:
             heads = []
         is_repeat = dict(db.for_rows(sql.MISMATCHES, heads))
         fenced.update(stream for stream in is_repeat if not is_repeat[stream])

@@ -3,6 +3,8 @@
 `{values}` stands for a multi-row VALUES list, whose columns SQLite names column1, column2 and so
 on. The list is padded with rows of zeros, which match no stream. `OR FAIL` saves SQLite a statement
 journal; the whole transaction is rolled back after any error.
+
+Placeholders have no numbers, because Python 3.12.0 to 3.12.3 mistake those for names and warn.
 """
 
 from __future__ import annotations
@@ -26,16 +28,16 @@ MISMATCHES = """SELECT column1, (epoch, version, seq) = (column2, column3 + 1, c
 ADVANCE = """UPDATE OR FAIL tenure_journal_streams SET version = version + 1, seq = column5
     FROM ({values}) WHERE id = column1"""
 # A shortcut for a lone commit that is neither fenced nor a repeat.
-ADVANCE_ONE = """UPDATE OR FAIL tenure_journal_streams SET version = version + 1, seq = ?5
-    WHERE id = ?1 AND epoch = ?2 AND version = ?3 AND seq = ?4"""
+ADVANCE_ONE = """UPDATE OR FAIL tenure_journal_streams SET version = version + 1, seq = ?
+    WHERE id = ? AND epoch = ? AND version = ? AND seq = ?"""
 ADD_KINDS = """INSERT OR IGNORE INTO tenure_journal_kinds
     SELECT * FROM ({values}) WHERE column1"""
 ADD_EVENTS = """INSERT OR FAIL INTO tenure_journal_events (type, stream, seq, kind, checksum, data)
     SELECT type, v.* FROM ({values}) v CROSS JOIN tenure_journal_streams ON id = column1"""
 SET_RECEIPTS = """INSERT OR REPLACE INTO tenure_journal_receipts
-    SELECT column1, column2, ?1, column3, column4, column5 FROM ({values}) WHERE column1"""
+    SELECT column1, column2, ?, column3, column4, column5 FROM ({values}) WHERE column1"""
 SET_REMINDERS = """INSERT OR REPLACE INTO tenure_journal_reminders
-    SELECT column1, column2, type, ?1 + column3, column4, column5, column6, column7
+    SELECT column1, column2, type, ? + column3, column4, column5, column6, column7
     FROM ({values}) CROSS JOIN tenure_journal_streams ON id = column1"""
 CANCEL_REMINDERS = """DELETE FROM tenure_journal_reminders WHERE rowid IN (
     SELECT r.rowid FROM ({values})
@@ -62,14 +64,14 @@ EXPIRE = """DELETE FROM tenure_journal_receipts WHERE rowid IN (
 DUE = """SELECT DISTINCT due_us, stream,
         (SELECT entity_id FROM tenure_journal_streams WHERE id = stream)
     FROM tenure_journal_reminders
-    WHERE type = ?1 AND due_us <= ?2 AND (due_us, stream) > (?3, ?4) AND (
-        ?5 IS NULL OR coalesce(shard % ?6, shard) IN (SELECT value FROM json_each(?5)))
-    ORDER BY due_us, stream LIMIT ?7"""
+    WHERE type = ? AND due_us <= ? AND (due_us, stream) > (?, ?) AND (
+        ? IS NULL OR coalesce(shard % ?, shard) IN (SELECT value FROM json_each(?)))
+    ORDER BY due_us, stream LIMIT ?"""
 READ = """SELECT position, entity_id, stream, e.seq, kind, checksum, data
     FROM tenure_journal_events e LEFT JOIN tenure_journal_streams ON id = stream
-    WHERE e.type = ?1 AND position > ?2 AND stream IS NOT -?1
+    WHERE e.type = ? AND position > ? AND stream IS NOT -?
         AND (e.seq BETWEEN 1 AND erased) IS NOT TRUE
-    ORDER BY position LIMIT ?3"""
+    ORDER BY position LIMIT ?"""
 
 EPOCHS = "SELECT epoch, erased_by FROM tenure_journal_streams WHERE id = ?"
 ERASE_HEAD = """UPDATE tenure_journal_streams
@@ -87,12 +89,12 @@ STREAMS = """SELECT entity_id, id, epoch, version, seq, erased FROM tenure_journ
 
 # A restored file looks like any other. So after each opening the positions jump to the clock, past
 # those of any lost history, and a reader whose position is in such a gap has read that history.
-ADD_GAP = """INSERT INTO tenure_journal_gaps VALUES (?1, ?2)"""
+ADD_GAP = """INSERT INTO tenure_journal_gaps VALUES (?, ?)"""
 JUMP = "INSERT OR REPLACE INTO tenure_journal_events VALUES (?, 0, 0, 0, 0, 0, x'')"
 # The start of the gap that contains a position, and the last released event that was deleted.
-BOUNDS = """SELECT (SELECT CASE WHEN last < ?2 THEN last END FROM tenure_journal_gaps
-        WHERE following > ?2 ORDER BY following LIMIT 1),
-    (SELECT position FROM tenure_journal_events WHERE stream = -?1 AND seq = 0)"""
+BOUNDS = """SELECT (SELECT CASE WHEN last < ? THEN last END FROM tenure_journal_gaps
+        WHERE following > ? ORDER BY following LIMIT 1),
+    (SELECT position FROM tenure_journal_events WHERE stream = -? AND seq = 0)"""
 ERASURES = """SELECT position, entity_id, e.seq
     FROM tenure_journal_erasures e CROSS JOIN tenure_journal_streams ON id = stream
     WHERE e.type = ? AND position > ? AND position <= ? ORDER BY position"""
@@ -116,15 +118,15 @@ USED_KEYS = """SELECT stream FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
 # One row per stream, because each row of a result releases the GIL.
 RECEIPT_KEYS = """SELECT column1, (SELECT group_concat(hex(key)) FROM (
-        SELECT key FROM tenure_journal_receipts WHERE stream = column1 LIMIT ?1))
+        SELECT key FROM tenure_journal_receipts WHERE stream = column1 LIMIT ?))
     FROM ({values}) WHERE column1"""
 SET_HOLDS = """INSERT OR REPLACE INTO tenure_journal_holds
-    SELECT column1, column2, ?1, column3, column4 FROM ({values}) WHERE column1"""
+    SELECT column1, column2, ?, column3, column4 FROM ({values}) WHERE column1"""
 HOLD_RECEIPTS = f"""UPDATE OR FAIL tenure_journal_receipts SET at_us = {HELD_US}
     FROM ({{values}}) WHERE stream = column1 AND key = column2"""
-_ENDED_HOLDS = """SELECT stream, key FROM tenure_journal_holds h WHERE at_us <= ?1 AND NOT EXISTS (
+_ENDED_HOLDS = """SELECT stream, key FROM tenure_journal_holds h WHERE at_us <= ? AND NOT EXISTS (
         SELECT 1 FROM tenure_journal_reminders r WHERE r.stream = holder AND r.key = holder_key)
-    ORDER BY at_us LIMIT ?2"""
+    ORDER BY at_us LIMIT ?"""
 EXPIRE_HELD = f"""DELETE FROM tenure_journal_receipts WHERE rowid IN (
     SELECT r.rowid FROM ({_ENDED_HOLDS}) CROSS JOIN tenure_journal_receipts r USING (stream, key)
     WHERE +at_us = {HELD_US})"""
@@ -177,9 +179,9 @@ FLOORS = f"""SELECT type, max(position) FILTER (WHERE is_free), count(*) FROM ({
 TRIM = f"""DELETE FROM tenure_journal_events WHERE position IN (
     SELECT position FROM ({_RELEASED}) WHERE is_free)"""
 # An invalid event in the place of a type's last deleted one. It also stops readers of release 0.2.
-SET_FLOOR = """INSERT OR REPLACE INTO tenure_journal_events SELECT ?2, ?1, -?1, 0, 0, 0, x''
+SET_FLOOR = """INSERT OR REPLACE INTO tenure_journal_events SELECT ?, ?, -?, 0, 0, 0, x''
     WHERE NOT EXISTS (SELECT 1 FROM tenure_journal_events
-        WHERE stream = -?1 AND seq = 0 AND +position > ?2)"""
+        WHERE stream = -? AND seq = 0 AND +position > ?)"""
 _SETTLED = f"""SELECT m.stream FROM {_PENDING} WHERE is_pending AND NOT EXISTS (
     SELECT 1 FROM tenure_journal_events e
     WHERE e.stream = m.stream AND e.seq <= max(erased, released))"""

@@ -48,7 +48,7 @@ _SELECT = {
     "entities": "SELECT type, shard, id FROM tenure_entities",
 }
 
-# Each statement runs for each row, and uses its last parameter.
+# Each statement runs for each row, and has one placeholder for each column.
 _INSERT = {
     table: (
         f"INSERT INTO {PREFIX}{table} ({', '.join(names_of(table))}) "
@@ -59,16 +59,21 @@ _INSERT = {
     "types": ("INSERT INTO tenure_journal_types VALUES (?, CAST(? AS TEXT), CAST(? AS TEXT))",),
     "marks": ("INSERT INTO tenure_journal_marks VALUES (?, ?, ?, 1)",),
     "readers": ("INSERT INTO tenure_journal_readers VALUES (?, CAST(? AS TEXT), ?)",),
-    "gaps": ("INSERT OR IGNORE INTO tenure_journal_gaps VALUES (?2, ?3)",),
+    "gaps": (
+        """INSERT OR IGNORE INTO tenure_journal_gaps
+            SELECT column2, column3 FROM (VALUES (?, ?, ?))""",
+    ),
     # The placeholders of `SET_FLOOR` and `JUMP` in `node.journal.sqlite_statements`.
     "bounds": (
-        "INSERT OR REPLACE INTO tenure_journal_events SELECT ?3, ?1, -?1, 0, 0, 0, x'' WHERE ?3",
+        """INSERT OR REPLACE INTO tenure_journal_events
+            SELECT column3, column1, -column1, 0, 0, 0, x'' FROM (VALUES (?, ?, ?))
+            WHERE column3""",
         """INSERT OR IGNORE INTO tenure_journal_events
-            SELECT ?2, 0, 0, 0, 0, 0, x'' WHERE ?2 > ?3""",
+            SELECT column2, 0, 0, 0, 0, 0, x'' FROM (VALUES (?, ?, ?)) WHERE column2 > column3""",
     ),
     "entities": (
         "INSERT INTO tenure_entities VALUES (?, ?, ?)",
-        """INSERT INTO tenure_entities_counts SELECT ?1, ?2, 1 WHERE ?3 NOT NULL
+        """INSERT INTO tenure_entities_counts SELECT ?, ?, 1 WHERE ? NOT NULL
             ON CONFLICT DO UPDATE SET ids = ids + 1""",
     ),
 }
@@ -202,7 +207,7 @@ class SqliteRows(RowStore):
     def _connect(self, mode: str, timeout_s: float) -> sqlite3.Connection:
         # A connection with mode=ro would leave -wal and -shm files behind.
         uri = f"file:{urllib.parse.quote(os.fsencode(self._path))}?mode={mode}"
-        return sqlite3.connect(uri, timeout_s, isolation_level=None, uri=True)
+        return sqlite3.connect(uri, timeout=timeout_s, isolation_level=None, uri=True)
 
     def _open(self, mode: str) -> sqlite3.Connection:
         self._connection = self._connect(mode, REQUEST_TIMEOUT_S)
