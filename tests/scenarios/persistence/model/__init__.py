@@ -1,0 +1,1 @@
+"""Random programs on entities, compared with a plain Python model."""
