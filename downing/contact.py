@@ -240,13 +240,20 @@ class Contact:
             del self._sent_at[oldest]
             oldest = next(iter(self._sent_at))
         self._is_full = False
-        self.given.update(dict.fromkeys(self.hubs.share(self._seq, self._promised(), now), now))
+        if self.hubs.chosen:
+            self._grant_through(self.hubs.begin_round(self._seq, now), now)
         self._asked = tuple(self._beside_hubs(now) if self.hubs.chosen else self._chosen())
         for node in [n for n, at in self._granted.items() if self._is_over(at, now)]:
             del self._granted[node]
         ping = ContactPing(self._seq, self.base_digest, self._wants_grace)
         for node in self._asked:
             self._send(Send(node, ping))
+
+    def _grant_through(self, hubs: list[NodeId], now: float) -> None:
+        """Every grant through a hub or a spare starts here. A takeover is safe only if no grant
+        follows a promise, and if `given` has the last one, because it waits for that to expire."""
+        grantees = self.hubs.share(hubs, self._seq, self._promised(), now)
+        self.given.update(dict.fromkeys(grantees, now))
 
     @property
     def _uid(self) -> int:
@@ -292,8 +299,7 @@ class Contact:
         seq, sent_at = self._seq, self._sent_at[self._seq]
         wait_s = 2 * self._settings.ping_interval_s if self.is_congested else 0.0
         if self.hubs.are_silent(now - wait_s) and self.hubs.need_spares(now):
-            grantees = self.hubs.share_with_spares(seq, self._promised(), now)
-            self.given.update(dict.fromkeys(grantees, now))
+            self._grant_through(self.hubs.spares(now), now)
         silent = [node for node in self._asked if not self.has_answered(node, sent_at)]
         helpers = []
         if len(silent) < len(self._asked):  # otherwise this member is late or isolated itself

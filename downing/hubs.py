@@ -110,7 +110,8 @@ class Hubs:
         self._spares_until = now + self._settings.contact_s
         return were_unused
 
-    def _spares(self, now: float) -> list[NodeId]:
+    def spares(self, now: float) -> list[NodeId]:
+        """The spare hubs that are in use."""
         assert self._view is not None
         if self._spares_until <= now:
             return []
@@ -119,10 +120,9 @@ class Hubs:
         usable = (node for node in in_order if node not in self._silent_until)
         return [node for node in islice(usable, SPARES) if node != self._view.self_id]
 
-    def share(self, seq: int, promised: Collection[NodeId], now: float) -> frozenset[NodeId]:
-        """Grant contact through the hubs, and return the members to which it was granted."""
-        if self._view is None or not self.chosen:
-            return frozenset()
+    def begin_round(self, seq: int, now: float) -> list[NodeId]:
+        """Note which hubs missed the last round, and return the hubs and spares of this one."""
+        assert self._view is not None
         for spare in self._asked.difference(self._answered, self.chosen):
             self._silent_until[spare] = now + 2 * self._settings.contact_s
         self._misses = {
@@ -134,17 +134,12 @@ class Hubs:
         self._seq = seq
         self._asked.clear()
         self._answered.clear()
-        return self._grant([*hubs, *self._spares(now)], seq, promised, now)
+        return [*hubs, *self.spares(now)]
 
-    def share_with_spares(
-        self, seq: int, promised: Collection[NodeId], now: float
-    ) -> frozenset[NodeId]:
-        """Like `share`, for spares that were not needed when the round began."""
-        return self._grant(self._spares(now), seq, promised, now)
-
-    def _grant(
+    def share(
         self, hubs: list[NodeId], seq: int, promised: Collection[NodeId], now: float
     ) -> frozenset[NodeId]:
+        """Grant contact through `hubs`, and return the members to which it was granted."""
         assert self._view is not None
         digest = self._note_roster(self._view)
         refused = tuple(sorted({*self._view.unreachable, *promised}))

@@ -30,11 +30,12 @@ class Asking:
     def __init__(
         self, picture: str = "a b c d e", strategy: str = "keep-majority", **settings: float
     ) -> None:
+        self.promised = []
         self.sent: list[Send] = []
         chosen = parse(strategy)
         assert chosen is not None
         self.settings = DowningSettings(**settings)  # type: ignore[arg-type]
-        self.contact = Contact(chosen, self.settings, self.sent.append)
+        self.contact = Contact(chosen, self.settings, self.sent.append, promised=self.promised.copy)
         self.see(picture, agreed=True)
         self.contact.ask(0.0, wanted=True, all_members=False)
 

@@ -18,6 +18,7 @@ from gossip.events import CongestionChanged
 from gossip.membership import Member, MembershipView, Status
 from tests.downing.cases import node_of
 from tests.downing.net import Net, Peer
+from tests.downing.test_contact import Asking
 from tests.support.marks import slow_after_first
 
 NAMES = "abcdefghij"
@@ -100,11 +101,27 @@ def test_spare_hubs_keep_contact_for_more_members_than_can_be_pinged(monkeypatch
     net.run_for(2.0)
 
 
+@pytest.mark.parametrize("through", ["hubs", "spares"])
+def test_grants_are_recorded_and_none_follows_a_promise(through) -> None:
+    asking = Asking()
+    members = tuple(Member(node_of(each), status=Status.UP, protocol_max=5) for each in NAMES)
+    asking.show(members, agreed=True)
+    asking.round(1.0)
+    asking.promised.append(D)
+    now = 1.3 if through == "spares" else 2.0  # no hub has answered the round of 1 s
+    asking.round(now)
+    shared = [each.message for each in asking.sent if isinstance(each.message, GrantsShared)]
+    assert any(each.hub in asking.contact.hubs.chosen for each in shared) == (through == "hubs")
+    assert {each.refused for each in shared} == {(D,)}
+    given = {name: asking.contact.given[node_of(name)] for name in NAMES[1:]}
+    assert given == dict.fromkeys(NAMES[1:], now) | {"d": 1.0}
+
+
 def test_hub_counts_no_grant_that_it_holds_for_others() -> None:
     sent: list[Send] = []
     hub, grantor, refuser = (hubs_of(name, sent) for name in "acd")
     for now in (0.0, 0.5):
-        hub.share(1, (), now)
+        share(hub, now)
         exchange(grantor, hub, sent, now, now)
         exchange(refuser, hub, sent, now, now, promised=[A])
     assert hub.held_for_us() == {C: pytest.approx(0.49)}
@@ -155,9 +172,13 @@ def hubs_of(name: str, sent: list[Send]) -> Hubs:
     return hubs
 
 
+def share(member: Hubs, now: float, promised=()) -> None:
+    member.share(member.begin_round(1, now), 1, promised, now)
+
+
 def exchange(member: Hubs, hub: Hubs, sent: list[Send], now: float, hub_now: float, promised=()):
     sent.clear()
-    member.share(1, promised, now)
+    share(member, now, promised)
     hub.serve(member._view.self_id, sent[0].message, hub_now)
     return member.received(A, sent[-1].message, now, now)
 
@@ -186,8 +207,8 @@ def test_hub_carries_no_grant_that_was_refused_or_has_expired() -> None:
 def test_invalid_times_and_other_processes_are_ignored() -> None:
     sent: list[Send] = []
     hub, grantor, holder = (hubs_of(name, sent) for name in "acd")
-    grantor.share(1, (), 0.0)
-    holder.share(1, (), 0.0)
+    share(grantor, 0.0)
+    share(holder, 0.0)
     shared = sent[0].message
     hub.serve(C, replace(shared, hub=A._replace(uid=A.uid + 1), hub_at=0.0), 0.1)
     for at in (math.nan, math.inf, -math.inf):

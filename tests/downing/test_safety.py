@@ -218,7 +218,7 @@ def shares_after_a_promise() -> AbstractContextManager[None]:
     """Fault: a member keeps granting through the hubs after its promise."""
 
     def make(share: Callable[..., object]) -> Callable[..., object]:
-        return lambda self, seq, promised, now: share(self, seq, (), now)
+        return lambda self, hubs, seq, promised, now: share(self, hubs, seq, (), now)
 
     return patched(Hubs, "share", make)
 
