@@ -9,6 +9,7 @@ import pytest
 from node.cli import entry as cli
 from node.cli.journal_copy import copy
 from node.entity_stores.urls import entity_store_of
+from node.errors import EntityStoreFullError
 from node.journal import errors
 from node.journal.conformance import (
     DONE,
@@ -165,12 +166,16 @@ class CopyContract:
         assert await journal.append([commit(second, b"x"), commit(fresh, b"x")]) == [DONE] * 2
         assert [entry.data for entry in await read_all(journal, end)] == [b"x"] * 2
 
-    async def test_remembered_entities_are_copied_and_counted(self, source, target):
+    async def test_remembered_entities_are_copied_and_counted(self, source, target, monkeypatch):
+        for kind in ("sqlite", "postgresql"):
+            monkeypatch.setattr(f"node.entity_stores.{kind}.IDS_MAX", 2)
         async with opened(source) as journal, closing(entity_store_of(source)) as store:
             await claim(journal)
             await store.update("cart", 3, add=["a", "\udc80"])
         assert (await copy(source, target))["rows"]["entities"] == 2
         async with closing(entity_store_of(target)) as store:
+            with pytest.raises(EntityStoreFullError):
+                await store.update("cart", 3, add=["b"])
             await store.update("cart", 3, add=["b"], remove=["a"])
             assert await store.load("cart", 3) == {"b", "\udc80"}
 

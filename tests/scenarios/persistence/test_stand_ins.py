@@ -8,6 +8,7 @@ import pytest
 
 from node import (
     Actor,
+    ActorFailedError,
     Ask,
     DomainError,
     DurableActor,
@@ -16,8 +17,10 @@ from node import (
     Feed,
     HostLostError,
     JobEnded,
+    Resume,
     Settings,
     SettingsError,
+    Singleton,
     command,
     job,
     message,
@@ -379,6 +382,17 @@ def test_a_tell_whose_commit_had_no_outcome_takes_effect_once(is_stored):
         assert world.ask(Get()) == ["first", *lines]
 
 
+def test_tells_that_share_a_commit_without_an_outcome_take_effect_once():
+    with Cluster() as world:
+        faults = world.journal_faults(world.host)
+        faults.lost_replies = 100
+        world.tell(Note("one"), Note("two"), name=world.host)
+        world.run_for(s=0.01)
+        with world.false_alarm():
+            faults.lost_replies = 0
+        assert world.ask(Get()) == ["first", "one", "two", "second"]
+
+
 def test_a_tell_whose_commit_had_no_outcome_survives_the_stop_of_its_entity():
     with Cluster("entity") as world:
         faults = world.journal_faults(world.host)
@@ -436,6 +450,33 @@ def test_false_alarms_use_no_attempt_of_a_job_and_lengthen_the_threshold():
         world.run_for(s=12)
         assert world.ask(Get())[-1] == "done"
         assert set(world.seen) == {("attempt 1", world.host)}
+
+
+class Fragile(Singleton[int], name="stand-ins-fragile"):
+    stand_in = True
+    __transient__ = ("calls",)
+    calls = 0
+
+    @command
+    def count(self, fails: bool = False) -> int:
+        self.calls += 1
+        if fails:
+            raise RuntimeError("planned")
+        return self.calls
+
+
+def test_a_stand_in_has_the_supervision_of_its_type():
+    def setup(system):
+        system.host(Fragile, supervision=Resume())
+
+    with World(1, "a b c", settings=Settings(protection="downing"), setup=setup) as world:
+        world.until_all_up().run_for(s=3)
+        fragile = world["c"].call(world.system("c").singleton, Fragile)
+        world.crash("a", silent=True)
+        assert world.run(fragile.count.options(timeout_s=LIMIT_S)(), node="c") == 1
+        with pytest.raises(ActorFailedError):
+            world.run(fragile.count(fails=True), node="c")
+        assert world.run(fragile.count(), node="c") == 3  # a restart would reset the count
 
 
 class Shelf(Entity[int], name="stand-ins-shelf", shard_count=1):
