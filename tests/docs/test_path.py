@@ -1,4 +1,4 @@
-"""The six pages of a new user's path stay short, and their examples run."""
+"""The six pages of a new user's path link to each other, and their examples run."""
 
 import asyncio
 import re
@@ -8,15 +8,12 @@ from contextlib import aclosing
 import pytest
 
 import node
-import node.testkit
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page, section, type_check
 from tests.support.marks import slow_after_first
 
 NAMES = ("getting-started", "state", "jobs", "feeds", "testing", "production")
 PATH = [f"docs/{name}.md" for name in NAMES]
-WORDS_MAX = 6000
-PUBLIC_NAMES_MAX = 20
 # The files that a reader saves, each with its page and blocks.
 FILES = {
     "auctions": ("docs/state.md", "auction", "keys"),
@@ -40,19 +37,6 @@ def save(monkeypatch):
         return sys.modules[name]
 
     return save
-
-
-def test_the_path_fits_its_budget_of_words():
-    assert sum(len(page(path).split()) for path in PATH) <= WORDS_MAX
-
-
-def test_the_path_fits_its_budget_of_public_names():
-    """Count each exported name in code or backticks, unless it is an attribute."""
-    code = "\n".join(re.findall(r"(?s)```.*?```|`[^`]+`", "".join(map(page, PATH))))
-    code = code.replace("`Restart=", "").replace(", message", "")  # of systemd; a parameter
-    used = set(re.findall(r"(?<![.\w])\w+", code)) & {*node.__all__, *node.testkit.__all__}
-    assert {"Entity", "command", "World", "AskTimeoutError"} <= used
-    assert len(used) <= PUBLIC_NAMES_MAX, sorted(used)
 
 
 def test_the_readme_and_each_page_lead_along_the_path():

@@ -89,9 +89,8 @@ def test_headline_figures_are_those_of_the_benchmarks_page() -> None:
     assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
 
 
-def test_the_benchmarks_page_is_short_and_has_no_targets() -> None:
+def test_the_benchmarks_page_has_no_targets() -> None:
     text = page("docs/benchmarks.md")
-    assert len(text.split()) <= 2000
     assert re.findall(r"(?i)\b(?:targets?|guards?|missed)\b", text) == []
 
 

@@ -62,17 +62,21 @@ def imported(module: ast.AST) -> Iterator[tuple[str, int]]:
 
 def imported_at_start(module: ast.Module) -> Iterator[tuple[str, int]]:
     """Like `imported`, but skip imports inside functions and under `if TYPE_CHECKING`."""
+    for node in runtime_imports(module, skipping=(ast.FunctionDef, ast.AsyncFunctionDef)):
+        yield from imported(node)
+
+
+def runtime_imports(module: ast.Module, skipping: tuple[type, ...] = ()) -> Iterator[ast.stmt]:
+    """Yield the import statements outside `if TYPE_CHECKING` and the nodes of `skipping`."""
     waiting: list[ast.AST] = [module]
     while waiting:
         node = waiting.pop()
-        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)):
-            continue
-        if isinstance(node, ast.If) and _is_type_checking(node.test):
-            waiting.extend(node.orelse)
-            continue
         if isinstance(node, (ast.Import, ast.ImportFrom)):
-            yield from imported(node)
-        waiting.extend(ast.iter_child_nodes(node))
+            yield node
+        elif isinstance(node, ast.If) and _is_type_checking(node.test):
+            waiting.extend(node.orelse)
+        elif not isinstance(node, (ast.expr, *skipping)):
+            waiting.extend(ast.iter_child_nodes(node))
 
 
 def _is_type_checking(test: ast.expr) -> bool:

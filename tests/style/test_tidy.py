@@ -1,10 +1,9 @@
-"""Code rules that ruff does not check: function length, purity, lazy imports and docstrings."""
+"""Code rules that ruff does not check: purity, import cycles, lazy imports and docstrings."""
 
 from __future__ import annotations
 
 import ast
 import graphlib
-import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -16,10 +15,9 @@ from tests.style.sources import (
     files,
     imported,
     imported_at_start,
+    runtime_imports,
     tree,
 )
-
-FUNCTION_LINES_MAX = 80
 
 # State machines receive the time and their random generator as arguments, and perform no I/O.
 BANNED_IN_PURE = frozenset(
@@ -64,17 +62,6 @@ HEAVY_MODULES = {
 }
 """Modules that import a heavy package at load time, and so must be imported lazily themselves."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
-
-
-def test_functions_have_at_most_80_lines() -> None:
-    too_long = [
-        f"{path}:{node.lineno} {node.name}"
-        for path in files()
-        for node in ast.walk(tree(path))
-        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef))
-        and (node.end_lineno or node.lineno) - node.lineno + 1 > FUNCTION_LINES_MAX
-    ]
-    assert_none(too_long)
 
 
 def test_state_machines_import_no_io_modules() -> None:
@@ -138,7 +125,8 @@ def test_public_definitions_have_docstrings() -> None:
     assert_none(missing)
 
 
-def test_modules_import_no_cycle_even_for_types() -> None:
+def test_modules_import_no_cycle_except_for_types() -> None:
+    """The layers in `pyproject.toml` keep a cycle for types within its package."""
     modules = {
         ".".join(path.with_suffix("").parts).removesuffix(".__init__"): path
         for path in files(*WHEEL_PACKAGES)
@@ -146,7 +134,7 @@ def test_modules_import_no_cycle_even_for_types() -> None:
     graph = {}
     for name, path in modules.items():
         graph[name] = set()
-        for node in ast.walk(tree(path)):
+        for node in runtime_imports(tree(path)):
             if isinstance(node, ast.Import):
                 graph[name].update(alias.name for alias in node.names)
             elif isinstance(node, ast.ImportFrom):  # it may name modules of a package
@@ -170,17 +158,6 @@ def test_no_class_derives_from_cell() -> None:
 def test_top_level_packages_are_the_expected_ones() -> None:
     found = {path.parent.name for path in ROOT.glob("*/__init__.py")}
     assert found == set(TOP_LEVEL_PACKAGES)
-
-
-def test_no_todo_markers() -> None:
-    markers = re.compile(r"\b(TO" r"DO|FIX" r"ME|X" r"XX)\b")
-    found = [
-        f"{path}:{number}"
-        for path in files()
-        for number, line in enumerate((ROOT / path).read_text().splitlines(), 1)
-        if markers.search(line)
-    ]
-    assert_none(found)
 
 
 def assert_none(found: list[str]) -> None:

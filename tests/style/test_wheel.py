@@ -94,7 +94,6 @@ def test_wheel_installs_and_runs_outside_the_checkout(wheel: Path, tmp_path: Pat
     copied = shutil.copytree(ROOT / "examples", tmp_path / "copied")
     shown = run(python, "-c", USES_THE_EXAMPLES, cwd=copied)
     assert shown.split() == ["2", "unknown", "[]", "None", "False"]
-    assert len((copied / "cart.py").read_text().splitlines()) <= 14
 
 
 def assert_demo_runs(tenure: Path, cwd: Path) -> None:

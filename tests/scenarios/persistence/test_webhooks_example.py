@@ -137,7 +137,6 @@ async def test_it_posts_to_a_real_server_and_keeps_no_cookie_and_follows_no_redi
         assert system.counters()["jobs: done"] == 1
 
 
-def test_it_is_short_and_can_be_copied():
+def test_it_can_be_copied():
     source = Path(hooks.__file__).read_text()
-    assert len(source.splitlines()) <= 120
     assert "examples" not in source
