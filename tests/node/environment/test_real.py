@@ -18,6 +18,7 @@ from gossip.lineage import Lineage
 from gossip.membership import NodeId
 from node.environment import real as zmq_environment
 from node.environment.interface import StateStore
+from node.environment.process_poll import PollingWatch
 from node.environment.real import (
     FileStateStore,
     MemoryStateStore,
@@ -131,6 +132,12 @@ def ticks(process: subprocess.Popen[bytes]) -> int:
     return found
 
 
+def process_watch() -> PidfdWatch:
+    """Poll only if this Python has no pidfds, so that the fallback hides no fault of theirs."""
+    loop = asyncio.get_running_loop()
+    return PidfdWatch(loop, None if hasattr(os, "pidfd_open") else PollingWatch(loop))
+
+
 def state_of(process: subprocess.Popen[bytes]) -> bytes:
     """Return the process state; Z is a zombie."""
     return Path(f"/proc/{process.pid}/stat").read_bytes().rpartition(b")")[2].split()[0]
@@ -138,7 +145,7 @@ def state_of(process: subprocess.Popen[bytes]) -> bytes:
 
 @on_both_loops
 async def test_killed_process_is_reported_once_even_as_a_zombie() -> None:
-    watch, ended = PidfdWatch(asyncio.get_running_loop()), Ends()
+    watch, ended = process_watch(), Ends()
     before = open_descriptors()
     with child() as process:
         assert watch.watch(PEER, process.pid, ticks(process), ended)
@@ -157,7 +164,7 @@ async def test_killed_process_is_reported_once_even_as_a_zombie() -> None:
 
 @on_both_loops
 async def test_missing_process_or_reused_pid_counts_as_exited() -> None:
-    watch = PidfdWatch(asyncio.get_running_loop())
+    watch = process_watch()
     before = open_descriptors()
     with child() as gone:
         gone_ticks = ticks(gone)
@@ -173,8 +180,7 @@ async def test_missing_process_or_reused_pid_counts_as_exited() -> None:
 
 @on_both_loops
 async def test_unwatched_process_is_not_reported() -> None:
-    loop = asyncio.get_running_loop()
-    watch, ended, reported = PidfdWatch(loop), Ends(), Ends()
+    watch, ended, reported = process_watch(), Ends(), Ends()
     before = open_descriptors()
     with child() as process:
         start_ticks = ticks(process)
@@ -217,7 +223,7 @@ async def test_unobservable_process_cannot_be_watched(
     before = open_descriptors()
     with child() as process:
         start_ticks = ticks(process)
-        monkeypatch.setattr(module, name, replacement)
+        monkeypatch.setattr(module, name, replacement, raising=module is not os)
         assert not watch.watch(PEER, process.pid, start_ticks, ended)
         monkeypatch.undo()
         await asyncio.sleep(0)
