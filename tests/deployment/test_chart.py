@@ -48,6 +48,17 @@ def test_the_chart_passes_lint(tmp_path) -> None:
     assert "0 chart(s) failed" in helm(tmp_path, "lint", "--strict", CHART, values={"image": IMAGE})
 
 
+@pytest.mark.parametrize("app", ["app", "shop.actors", "app:setup", "shop.actors:setup", "my-app"])
+def test_every_form_of_app_reaches_the_members(render, app) -> None:
+    assert variables(render(app=app))["TENURE_APP"] == app
+
+
+@pytest.mark.parametrize("app", ["", "app:", ":setup", "a:b:c", "app.py", "shop/actors"])
+def test_an_app_that_no_member_could_load_is_refused(render, app) -> None:
+    with pytest.raises(RuntimeError, match=r"\bapp'?:"):
+        render(app=app)
+
+
 def test_every_value_is_documented() -> None:
     table = section("docs/kubernetes.md", "Values")
     documented = set(re.findall(r"`(\w+)[\w.]*`", "".join(re.findall(r"(?m)^\|[^|]+", table))))

@@ -10,7 +10,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# MODULE:FUNCTION of the application's setup.
+# The application, as for --app: MODULE or MODULE:FUNCTION.
 app: examples.counter:setup
 
 # The default is the release's name. It is part of the names of leases and journal streams.
