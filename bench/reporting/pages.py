@@ -84,7 +84,8 @@ class Page:
 
 def machine() -> str:
     """Describe the machine, the versions and the date in one line."""
-    model = re.search(r"(?m)^model name\s*: (.+)", Path("/proc/cpuinfo").read_text())
+    cpus = Path("/proc/cpuinfo")
+    model = re.search(r"(?m)^model name\s*: (.+)", cpus.read_text()) if cpus.exists() else None
     return (
         f"{model[1] if model else platform.machine()}, "
         f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}; tenure {version_of('tenure')} on "

@@ -13,7 +13,7 @@ from bench.scale.command import metrics as metrics_of_scale
 from bench.sharding.results import METRICS as METRICS_OF_SHARDING
 from node import Settings
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.linux("the benchmarks read /proc")]
 
 METRICS = {
     "start_s",

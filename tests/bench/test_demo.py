@@ -30,6 +30,7 @@ def left_over(directory: Path) -> list[str]:
     return found
 
 
+@pytest.mark.linux("reads /proc")
 def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
     log = tmp_path / "demo.log"
     files = tmp_path / "files"
@@ -62,6 +63,7 @@ def test_the_demo_shows_both_gaps_and_leaves_no_process(tmp_path: Path) -> None:
     assert list(files.iterdir()) == []
 
 
+@pytest.mark.linux("reads /proc")
 def test_ctrl_c_ends_the_demo_and_its_members(tmp_path: Path) -> None:
     log = tmp_path / "demo.log"
     files = tmp_path / "files"
@@ -76,6 +78,7 @@ def test_ctrl_c_ends_the_demo_and_its_members(tmp_path: Path) -> None:
     assert list(files.iterdir()) == []
 
 
+@pytest.mark.linux("reads /proc")
 def test_sharding_demo_loses_no_ask_on_graceful_moves(tmp_path: Path) -> None:
     log = tmp_path / "demo.log"
     files = tmp_path / "files"

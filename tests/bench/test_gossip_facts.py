@@ -30,6 +30,7 @@ sys.stdin.read()
 """
 
 
+@pytest.mark.linux("reads /proc")
 @pytest.mark.slow
 def test_member_exits_after_its_benchmark_is_killed(tmp_path: Path) -> None:
     file = tmp_path / "facts"

@@ -15,7 +15,7 @@ from bench.harness.processes import spawn
 from tests.conftest import loop_name
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.linux("the benchmarks read /proc")]
 
 COUNT = 10
 # A suspicion then lasts at least 6 s, so a stall of a few seconds causes no verdict.

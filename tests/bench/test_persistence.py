@@ -9,7 +9,7 @@ from bench.harness.processes import spawn
 from bench.persistence import applications
 from node.simulation.persistence_checker import ANOMALIES
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.linux("the benchmarks read /proc")]
 
 
 def medians(directory, *flags):

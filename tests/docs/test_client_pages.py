@@ -72,6 +72,7 @@ async def test_the_shell_examples_print_what_they_show(seed, capsys):
         assert capsys.readouterr().out == output
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.slow
 def test_the_tutorial_prints_what_it_shows(tmp_path):
     """The test's environment replaces the install step. Only the ports differ from the page."""

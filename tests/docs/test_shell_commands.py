@@ -63,6 +63,7 @@ def run_tutorial(directory: Path, steps: tuple[str, ...]) -> dict[str, str]:
     return outputs
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.slow
 def test_the_counts_survive_every_kill(tmp_path: Path) -> None:
     outputs = run_tutorial(tmp_path, STEPS)

@@ -266,6 +266,7 @@ def test_failed_release_keeps_the_commands_exit_code(shell: Shell, tmp_path: Pat
     assert "could not be released: others wait for its ttl of 9 s" in err
 
 
+@pytest.mark.linux("reads /proc")
 def test_signal_while_waiting_runs_no_command(shell: Shell, tmp_path: Path) -> None:
     holder = shell.start("acquire", "demo")
     line(holder)

@@ -107,6 +107,7 @@ def test_processes_that_race_have_one_winner_each_round(tmp_path: Path) -> None:
     assert tokens == sorted(set(tokens))
 
 
+@pytest.mark.linux("calls waitid")
 @pytest.mark.slow
 async def test_paused_holder_does_not_act_when_it_resumes(tmp_path: Path) -> None:
     """I-8: SIGSTOP for longer than the ttl."""
@@ -397,7 +398,7 @@ def test_checking_a_file_keeps_the_locks_of_this_process(tmp_path: Path) -> None
         assert Path(f"{file}-wal").exists()
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="only Linux has a table of mounts")
+@pytest.mark.linux("reads the table of mounts")
 def test_the_file_system_is_read_from_the_kernel(tmp_path: Path) -> None:
     assert sqlite_file.file_system_of(Path("/proc/self/status")) == "proc"
     assert sqlite_file.file_system_of(tmp_path) not in (None, "proc")

@@ -21,7 +21,7 @@ from tests.style.sources import ROOT
 from tests.support.marks import slow_after_first
 from tests.support.waiting import PATIENCE_S
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="needs OFD locks")
+pytestmark = pytest.mark.linux("uses OFD locks")
 
 WISH = LeaseRecord(name="job", holder="a#1", token=None, ttl_s=15.0, write_id="1")
 SUFFIXES = ("", "-wal", "-shm")

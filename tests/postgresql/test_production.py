@@ -93,6 +93,7 @@ def shell(tmp_path, monkeypatch):
         process.wait(PATIENCE_S)
 
 
+@pytest.mark.linux("binds a second loopback address")
 def test_a_leader_deployed_as_documented_loses_no_trade(
     shell, url, database_url, sql, monkeypatch, capsys
 ):

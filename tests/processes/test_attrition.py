@@ -39,6 +39,7 @@ def test_four_of_seven_outlast_three_losses_in_turn(members):
     assert all(each.running for each in healthy)
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_singleton_moves_while_a_joiner_keeps_crashing(members):
     host, healthy = start(members, 5)
     seeds = [each.address for each in healthy]

@@ -20,6 +20,7 @@ def stop(members, member, number):
     members.wait_end(member)
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.parametrize("is_shared", [False, True])
 def test_seed_does_not_bootstrap_beside_the_successors_of_its_peers(members, is_shared, capsys):
     ports = dict(zip("abc", free_ports(3), strict=True))
@@ -49,6 +50,7 @@ def test_seed_does_not_bootstrap_beside_the_successors_of_its_peers(members, is_
     assert members.host_of("counter") is again
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_seed_alone_restarts_a_stopped_cluster_that_shares_its_directory(members):
     first, second = free_ports(2)
     both = [start(members, f"m{port}", port, [first], "state") for port in (first, second)]

@@ -43,6 +43,7 @@ asyncio.run(main())
 """
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_keyed_asks_survive_a_killed_and_a_paused_member(members):
     started = members.start_three(app=APP, arguments=["--hand-over-timeout-s", "2"])
     members.wait_all_up(started)
@@ -85,6 +86,7 @@ def known_members(client):
     return client._worker.client._dispatcher._channels._members
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_fifty_killed_or_paused_clients_do_not_affect_the_cluster(members):
     started = members.start_three(app=APP)
     members.wait_all_up(started)

@@ -29,6 +29,7 @@ def instances(members: Sequence[Member], ends: dict[str, float]) -> list[tuple[f
     return sorted(spans)
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_singleton_fails_over_after_sigkill_and_after_a_leave(members: Members) -> None:
     """I-152: two instances never overlap, and neither failover waits for a timeout."""
     endless = [f"--{name}-timeout-s=600" for name in ("hand-over", "leave", "shutdown")]
@@ -50,6 +51,7 @@ def test_singleton_fails_over_after_sigkill_and_after_a_leave(members: Members) 
         assert stopped_at_s <= started_at_s
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.slow
 @pytest.mark.alone
 @pytest.mark.parametrize("level", ["none", "downing"])

@@ -72,6 +72,7 @@ class Shop:
         return int(re.search(r"left (\d+)", row)[1])
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.chromium
 def test_dashboard_follows_a_failover_and_marks_stale_data(tmp_path):
     with Members(tmp_path) as members, chromium(tmp_path) as page:

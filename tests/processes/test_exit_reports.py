@@ -27,7 +27,7 @@ from node.system.shutdown import ShutdownPostponed, ShutdownStarted
 from node.transport import cluster_key, keys
 from tests.support.waiting import until
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="children are found in /proc")
+pytestmark = pytest.mark.linux("finds children in /proc")
 
 WAIT_S = 60.0
 

@@ -67,6 +67,7 @@ def submit(members, page, text):
     page.evaluate("document.querySelector('button').click()")
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_the_chat_shows_every_line_once_although_its_room_is_killed(members, tmp_path):
     site = served(members, tmp_path, "examples.chat.rooms", "examples.chat.web:app", 2)
     with site as (started, address), chromium(tmp_path) as page:
@@ -103,6 +104,7 @@ def test_the_chat_shows_every_line_once_although_its_room_is_killed(members, tmp
         assert page.seen("Runtime.exceptionThrown") == []
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_the_agents_answer_survives_a_reload_and_a_crash(members, tmp_path):
     site = served(members, tmp_path, "examples.agent.sessions:setup", "examples.agent.web:app", 1)
     with site as (started, address), chromium(tmp_path) as page:

@@ -54,6 +54,7 @@ def setup(system):
     system.cluster.singleton.start(type_name="computer", actor=Computer)
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.slow
 def test_children_end_on_sigterm_and_keep_no_port_connection_or_lock(members, tmp_path):
     port, state = free_port(), tmp_path / "state"

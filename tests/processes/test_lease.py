@@ -75,6 +75,7 @@ def pause_outside_a_write(member: Member, store: Path) -> None:
         os.waitid(os.P_PID, member.process.pid, os.WSTOPPED)
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_successor_waits_for_the_ttl_of_a_killed_host_and_no_longer(tmp_path: Path) -> None:
     """The best of three counts, because a stall can delay any one."""
     late_s = []
@@ -146,6 +147,7 @@ def test_store_outage_stops_the_singleton_until_the_store_returns(
     assert all(member.running for member in three)
 
 
+@pytest.mark.linux("calls waitid")
 def test_host_paused_beyond_its_ttl_is_replaced_and_stops(members: Members, tmp_path: Path) -> None:
     three = start(members, tmp_path)
     host = members.host_of(SINGLETON)

@@ -111,6 +111,7 @@ def test_paused_host_runs_no_step_before_it_exits(tmp_path: Path) -> None:
         assert cluster.steps.overlap_s(at_s) == 0.0
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_crash_proven_by_the_kernel_fails_over_at_once(tmp_path: Path) -> None:
     """The successor starts before `contact_s` and `down_after_s`, and no other member exits."""
     network = LoopbackNetwork(free_ports(COUNT))
@@ -131,6 +132,7 @@ def test_crash_proven_by_the_kernel_fails_over_at_once(tmp_path: Path) -> None:
         assert [life.host for life in cluster.lives if not life.running] == [victim.host]
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_lease_majority_waits_for_the_store_without_hosting_or_exiting(tmp_path: Path) -> None:
     """The host is killed during a store outage. A successor starts when the store returns."""
     store = tmp_path / "leases.db"
@@ -164,6 +166,7 @@ def test_lease_majority_waits_for_the_store_without_hosting_or_exiting(tmp_path:
         assert cluster.steps.overlap_s(at_s) == 0.0
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.namespaces
 def test_between_namespaces_no_crash_is_proven(tmp_path: Path) -> None:
     """Namespaces share a kernel, but its proof of a crash must not be used between them.

@@ -57,6 +57,7 @@ def wait_for_charges(members, journal, capsys):
     members.wait("five charges", charged, 90)
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_a_kill_between_charge_and_commit_charges_once(members, lease, tmp_path, capsys):
     journal = f"sqlite://{tmp_path}/journal.db"
     app = "tests.processes.crashing_scheduler:setup"
@@ -110,6 +111,7 @@ def test_a_member_with_another_journal_is_not_ready(members, lease, tmp_path, ca
     assert "a.db: 1 persistent actors here" in capsys.readouterr().out
 
 
+@pytest.mark.linux("reads /proc")
 def test_an_outage_is_reported_everywhere_without_the_password(members, lease, capsys):
     address, port = f"127.0.0.1:{free_port()}", free_port()
     flags = ["--port", str(port), "--seed", f"127.0.0.1:{port}", "--log-level", "debug", *lease]

@@ -127,7 +127,7 @@ def supervised(tmp_path: Path) -> Iterator[Callable[..., Supervised]]:
                 each.process.wait()
 
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="children are found in /proc")
+pytestmark = pytest.mark.linux("finds children in /proc")
 
 
 def leased(directory: Path) -> list[str]:

@@ -89,6 +89,7 @@ def get(listener):
         return connection.getresponse().read().decode()
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.parametrize("options", ["-k gevent", "-k gevent --preload", "-k gthread --preload"])
 def test_django_keeps_its_database_under_gunicorn(cluster, seed, listener, tmp_path, options):
     command = [sys.executable, "-m", "gunicorn", f"{APPS}:django_site()", *options.split()]
@@ -102,6 +103,7 @@ def test_django_keeps_its_database_under_gunicorn(cluster, seed, listener, tmp_p
             assert [get(listener) for _ in range(3)] == ["2", "3", "4"]
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.uwsgi
 @pytest.mark.parametrize("options", ["--master --processes 2", "--processes 2 --threads 2"])
 def test_uwsgi_workers_use_a_client_that_was_used_before_the_fork(
@@ -113,6 +115,7 @@ def test_uwsgi_workers_use_a_client_that_was_used_before_the_fork(
         assert [get(listener) for _ in range(6)] == list("123456")
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_recycled_celery_children_lose_no_tell(cluster, seed, tmp_path):
     (tmp_path / "broker").mkdir()
     variables = {"SEED": seed, "BROKER": str(tmp_path / "broker")}
@@ -193,6 +196,7 @@ SCRIPTS = {
 }
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.parametrize("name", SCRIPTS)
 def test_a_script_ends_and_its_last_tell_arrives(cluster, seed, tmp_path, name):
     command = [sys.executable, "-W", "ignore", "-c", START + textwrap.dedent(SCRIPTS[name]), name]
@@ -260,6 +264,7 @@ if __name__ == "__main__":
 """
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.parametrize("how", ["by name", "as an object"])
 def test_a_script_that_is_imported_again_receives_its_own_classes(listener, tmp_path, how):
     (tmp_path / "app.py").write_text(ONE_FILE)
@@ -303,11 +308,13 @@ manager.shutdown_kernel(now=True)
 """
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 def test_a_notebook_runs_a_cell_again(tmp_path):
     with running([sys.executable, "-c", NOTEBOOK], tmp_path) as (script, _):
         assert script.wait(2 * LONG_S) == 0
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.parametrize(
     ("hiding", "code"),
     [

@@ -51,6 +51,7 @@ def buy(http, customer, orders, stop):
             return
 
 
+@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.slow
 def test_every_order_is_charged_once_although_a_member_is_killed(members, tmp_path, monkeypatch):
     monkeypatch.setenv("GATEWAY_DB", str(tmp_path / "gateway.db"))

@@ -1,10 +1,12 @@
-"""Mark the expensive cases of a parametrized test as `slow`, keeping the rest in `make test`."""
+"""Marks for single cases of a parametrized test, such as the expensive ones."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 
 import pytest
+
+SECOND_LOOPBACK = pytest.mark.linux("binds a second loopback address")
 
 
 def slow(*values: object) -> object:

@@ -33,6 +33,7 @@ def no_pidfd(request, monkeypatch):
         monkeypatch.setattr(os, "pidfd_open", refuse, raising=False)
 
 
+@pytest.mark.linux("reads /proc")
 @pytest.mark.parametrize("reaped", [False, True])
 async def test_exit_is_reported_once_without_pidfd(no_pidfd, reaped):
     watch, ended = real_environment(loop=asyncio.get_running_loop()).processes, Ends()
@@ -50,6 +51,7 @@ async def test_exit_is_reported_once_without_pidfd(no_pidfd, reaped):
     assert open_descriptors() == before
 
 
+@pytest.mark.linux("reads /proc")
 async def test_missing_process_and_reused_pid_count_as_exits():
     watch = PollingWatch(asyncio.get_running_loop())
     with child() as gone:
@@ -62,6 +64,7 @@ async def test_missing_process_and_reused_pid_count_as_exits():
             await ended.wait()
 
 
+@pytest.mark.linux("reads /proc")
 async def test_process_whose_main_thread_exited_is_still_alive():
     code = (
         "import ctypes, sys, threading; threading.Thread(target=sys.stdin.read).start();"
@@ -79,6 +82,7 @@ async def test_process_whose_main_thread_exited_is_still_alive():
         await ended.wait()
 
 
+@pytest.mark.linux("reads /proc")
 async def test_process_hidden_from_proc_is_not_taken_for_dead(monkeypatch):
     def hidden(path, _flags):
         raise FileNotFoundError(path)
@@ -90,6 +94,7 @@ async def test_process_hidden_from_proc_is_not_taken_for_dead(monkeypatch):
         assert not watch.watch(PEER, process.pid, start_ticks, Ends())
 
 
+@pytest.mark.linux("reads /proc")
 async def test_unwatch_and_close_release_the_fallback(no_pidfd):
     watch, ended = real_environment(loop=asyncio.get_running_loop()).processes, Ends()
     before = open_descriptors()
@@ -103,6 +108,7 @@ async def test_unwatch_and_close_release_the_fallback(no_pidfd):
     assert open_descriptors() == before
 
 
+@pytest.mark.linux("reads /proc")
 @pytest.mark.slow
 async def test_singleton_fails_over_without_pidfd(monkeypatch, caplog):
     """The hand-over timeout outlasts the test, so only an observed exit can end the wait."""

@@ -39,6 +39,7 @@ PEER = NodeId("127.0.0.1", 25520, 7)
 # Clock and host facts
 
 
+@pytest.mark.linux("reads /proc")
 def test_clock_counts_seconds_since_boot() -> None:
     before_s = boot_time_s()
     uptime_s = float(Path("/proc/uptime").read_text().split()[0])
@@ -50,6 +51,7 @@ def test_clock_is_monotonic() -> None:
     assert instants == sorted(instants)
 
 
+@pytest.mark.linux("reads /proc")
 def test_host_facts_describe_this_process() -> None:
     facts = host_facts()
     assert facts.pid == os.getpid()
@@ -85,6 +87,7 @@ def child(code: str = "import sys; sys.stdin.read()") -> Iterator[subprocess.Pop
             process.kill()
 
 
+@pytest.mark.linux("reads /proc")
 def test_start_time_is_parsed_despite_parentheses_in_the_process_name() -> None:
     name = "a) R (1 2 3"
     code = (
@@ -143,6 +146,7 @@ def state_of(process: subprocess.Popen[bytes]) -> bytes:
     return Path(f"/proc/{process.pid}/stat").read_bytes().rpartition(b")")[2].split()[0]
 
 
+@pytest.mark.linux("reads /proc")
 @on_both_loops
 async def test_killed_process_is_reported_once_even_as_a_zombie() -> None:
     watch, ended = process_watch(), Ends()
@@ -162,6 +166,7 @@ async def test_killed_process_is_reported_once_even_as_a_zombie() -> None:
     assert open_descriptors() == before
 
 
+@pytest.mark.linux("reads /proc")
 @on_both_loops
 async def test_missing_process_or_reused_pid_counts_as_exited() -> None:
     watch = process_watch()
@@ -178,6 +183,7 @@ async def test_missing_process_or_reused_pid_counts_as_exited() -> None:
     assert open_descriptors() == before
 
 
+@pytest.mark.linux("reads /proc")
 @on_both_loops
 async def test_unwatched_process_is_not_reported() -> None:
     watch, ended, reported = process_watch(), Ends(), Ends()
@@ -210,6 +216,7 @@ def no_start(_pid: int) -> None:
     return None
 
 
+@pytest.mark.linux("reads /proc")
 @on_both_loops
 @pytest.mark.parametrize(
     ("module", "name", "replacement"),
@@ -384,6 +391,7 @@ async def test_real_environment_uses_the_real_components(tmp_path: Path) -> None
     await environment.transport.close()
 
 
+@pytest.mark.linux("reads /proc")
 @on_both_loops
 async def test_without_a_port_there_are_no_sockets() -> None:
     before = open_descriptors()

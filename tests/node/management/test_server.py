@@ -241,6 +241,7 @@ async def test_leave_through_a_local_proxy_is_refused(api: Api, header: str) -> 
     assert (await api.ask("GET", "/health/live", **{header: "x"})).status == 200
 
 
+@pytest.mark.linux("binds a second loopback address")
 async def test_leave_from_the_address_of_a_sidecar_is_refused(api: Api) -> None:
     reader, writer = await api.connect(local_addr=("127.0.0.6", 0))
     writer.write(b"POST /cluster/leave HTTP/1.0\r\n\r\n")

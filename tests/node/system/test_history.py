@@ -107,6 +107,7 @@ def test_unopenable_file_raises_with_the_setting_and_a_fix(tmp_path: Path) -> No
         History(missing)
 
 
+@pytest.mark.linux("writes to /dev/full")
 def test_a_lost_line_is_counted_and_logged_once(caplog: pytest.LogCaptureFixture) -> None:
     """A full disk neither stops the node nor floods its log."""
     history = History("/dev/full")

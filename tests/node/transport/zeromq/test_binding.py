@@ -15,7 +15,7 @@ from node.settings.model import Settings
 from node.transport.zeromq.binding import Bind, bind_number, listens_at
 from tests.node.transport.zeromq.secure_stage import OLD, mount_secret
 from tests.node.transport.zeromq.stage import HOST, on_both_loops
-from tests.support.marks import slow_after_first_row
+from tests.support.marks import SECOND_LOOPBACK
 from tests.support.waiting import until
 
 ELSEWHERE = "192.0.2.1"  # reserved for documentation; nothing is sent to it
@@ -115,7 +115,12 @@ def has_ipv6():
 
 @pytest.mark.parametrize(
     ("host", "bind_host"),
-    slow_after_first_row([(HOST, "0.0.0.0"), ("127.0.0.2", "*"), (HOST, "::"), ("::1", "[::]")]),
+    [
+        (HOST, "0.0.0.0"),
+        pytest.param("127.0.0.2", "*", marks=SECOND_LOOPBACK),
+        (HOST, "::"),
+        ("::1", "[::]"),
+    ],
 )
 async def test_a_wildcard_is_bound_and_never_advertised(tmp_path, host, bind_host):
     if ":" in bind_host and not has_ipv6():

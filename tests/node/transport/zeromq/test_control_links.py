@@ -219,6 +219,7 @@ async def test_link_with_queued_data_is_not_closed() -> None:
             assert a.transport.control_dropped_count == dropped_count
 
 
+@pytest.mark.linux("counts descriptors in /proc")
 @on_both_loops
 async def test_closed_connections_are_forgotten() -> None:
     async with Stage() as stage:

@@ -117,6 +117,7 @@ def many_descriptors() -> Iterator[None]:
     resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
 
 
+@pytest.mark.linux("reads TCP_INFO")
 @pytest.mark.parametrize("keyed", slow_after_first([True, False]), ids=["keys", "no keys"])
 @on_both_loops
 async def test_half_open_connections_are_limited(tmp_path: Path, keyed: bool) -> None:
@@ -140,6 +141,7 @@ async def test_half_open_connections_are_limited(tmp_path: Path, keyed: bool) ->
         assert {reason for _, reason in a.inbox.refused} == {"half-open"}
 
 
+@pytest.mark.linux("reads TCP_INFO")
 @on_both_loops
 async def test_long_handshakes_are_closed_but_not_a_peer_that_sends_at_once(tmp_path: Path) -> None:
     bounds = TransportLimits(timing=replace(PATIENT_TIMING, handshake_s=600.0))
@@ -161,6 +163,7 @@ async def test_long_handshakes_are_closed_but_not_a_peer_that_sends_at_once(tmp_
         await a.inbox.until_control(10)
 
 
+@pytest.mark.linux("reads TCP_INFO")
 async def test_long_request_is_not_a_long_handshake_before_libzmq_has_read_it() -> None:
     """The test plays libzmq's thread, which is late for the first of two connections."""
     refusals = []
@@ -185,6 +188,7 @@ async def test_long_request_is_not_a_long_handshake_before_libzmq_has_read_it() 
         assert refusals == ["handshake", "foreign"]
 
 
+@pytest.mark.linux("reads TCP_INFO")
 @pytest.mark.usefixtures("many_descriptors")
 @pytest.mark.parametrize("at_most", [32, 512])
 @on_both_loops
@@ -223,6 +227,7 @@ def _memory_bytes(member: Member) -> int:
     return pages * resource.getpagesize()
 
 
+@pytest.mark.linux("reads /proc")
 @pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 @pytest.mark.parametrize("keyed", [True, False], ids=["keys", "no keys"])
@@ -269,6 +274,7 @@ def _peak_bytes(member: Member) -> int:
     return int(re.search(r"VmHWM:\s+(\d+)", status)[1]) * 1024
 
 
+@pytest.mark.linux("reads /proc")
 @pytest.mark.slow
 @pytest.mark.usefixtures("many_descriptors")
 def test_connections_without_a_key_cost_less_than_64_mb(tmp_path: Path) -> None:
@@ -295,6 +301,7 @@ def test_connections_without_a_key_cost_less_than_64_mb(tmp_path: Path) -> None:
         assert _peak_bytes(a) - before_bytes < 64_000_000
 
 
+@pytest.mark.linux("reads TCP_INFO")
 def test_reused_descriptor_is_not_shut_down() -> None:
     with socket.create_server((HOST, 0)) as listener:
         port = listener.getsockname()[1]

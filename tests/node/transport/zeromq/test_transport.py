@@ -42,6 +42,7 @@ from tests.node.transport.zeromq.stage import (
     send_data,
     turn_away_one,
 )
+from tests.support.marks import SECOND_LOOPBACK
 from tests.support.patience import NEVER_S
 
 STRANGER = NodeId(HOST, 1234, 77)
@@ -709,6 +710,7 @@ async def test_tcp_probe_is_not_counted_as_a_refusal() -> None:
         assert b.inbox.refused == {(Lane.CONTROL, "foreign"): 1}
 
 
+@pytest.mark.linux("counts descriptors in /proc")
 @on_both_loops
 async def test_a_thousand_foreign_connections_leave_nothing_behind() -> None:
     async with Stage() as stage:
@@ -895,6 +897,7 @@ async def test_a_host_that_does_not_resolve_is_named() -> None:
         await ZmqTransport("no..such", 0, loop=loop).bind()
 
 
+@pytest.mark.linux("counts descriptors in /proc")
 @on_both_loops
 async def test_port_in_use_is_reported_and_nothing_stays_open() -> None:
     async with Stage() as stage:
@@ -913,7 +916,9 @@ async def test_port_in_use_is_reported_and_nothing_stays_open() -> None:
 
 
 @on_both_loops
-@pytest.mark.parametrize("host", ["localhost", "127.0.0.2", "::1", "[::1]"])
+@pytest.mark.parametrize(
+    "host", ["localhost", pytest.param("127.0.0.2", marks=SECOND_LOOPBACK), "::1", "[::1]"]
+)
 async def test_names_and_both_families_work(host: str) -> None:
     async with Stage() as stage:
         a, b = await stage.node(1, host=host), await stage.node(2, host=host)
@@ -1072,6 +1077,7 @@ async def test_the_control_listener_is_the_last_to_close() -> None:
             assert not await outlived
 
 
+@pytest.mark.linux("reads /proc")
 @on_both_loops
 async def test_child_process_inherits_no_socket() -> None:
     """All sockets are close-on-exec: a child that outlives us must not keep our ports open."""
@@ -1090,6 +1096,7 @@ async def test_child_process_inherits_no_socket() -> None:
             assert await a.transport.dial(HOST, b.id.port, WAIT_S) is DialOutcome.REFUSED
 
 
+@pytest.mark.linux("counts descriptors in /proc")
 @on_both_loops
 async def test_two_hundred_links_leave_no_descriptor_behind() -> None:
     async with Stage() as stage:
@@ -1111,6 +1118,7 @@ async def test_two_hundred_links_leave_no_descriptor_behind() -> None:
         await descriptors_fall_to(before)
 
 
+@pytest.mark.linux("counts descriptors in /proc")
 @on_both_loops
 async def test_closed_transports_leave_no_descriptor_behind() -> None:
     before = open_descriptors()
