@@ -10,7 +10,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from examples import carts, counter
-from node import Actor, BlockingClient, PersistentActor, Settings
+from node import Actor, BlockingClient, Entity, PersistentActor, Run, Settings, command, job
 from node.testkit import World
 from tests.api.surface import json_keys
 
@@ -105,6 +105,14 @@ class _Exposed(Actor):
         self.contexts.append(self.context)
 
 
+class _Called(Entity[None], name="api-called"):
+    @command
+    def change(self) -> None: ...
+
+    @job
+    async def work(self, run: Run) -> None: ...
+
+
 def reachable_classes():
     """Classes that programs use without importing them, keyed by the expression that yields one."""
     contexts = []
@@ -130,5 +138,8 @@ def reachable_classes():
             "blocking_client.topic(…)": blocking.topic("news"),
             "blocking_ref.subscribe(…)": blocking.singleton("one").subscribe("feed"),
             "world.journal_faults(…)": world.journal_faults("a"),
+            "blocking_client.entities(cls)": blocking.entities(_Called),
+            "proxy.method": blocking.entities(_Called)["one"].change,
+            "self.job_method": object.__new__(_Called).work,
         }
         return {expression: type(value) for expression, value in objects.items()}

@@ -17,19 +17,24 @@ import node
 from tests.api import observed, surface
 from tests.api import test_public_api as api
 from tests.compat import release
+from tests.docs.pages import blocks
 
 COUNTER_TABLES = ("counters", "counts", "ignored")
 COUNTING_CALLS = ("count", "_count", "refuse", "_refuse", "_refused", "refused", "_count_refused")
 KUBERNETES_VERBS = ("create", "get", "update")  # arguments of an unrelated `_refused`
+COPIED_TABLES = ("entities", "streams")  # `tenure journal copy` counts their rows
 
 # The manual uses these words for something else.
 INTERNAL = {
     "begin", "build", "daemon", "ended", "environment", "follow", "forget", "link", "of", "post",
     "pytestmark", "reporter", "route", "runtime", "take", "target", "transport", "where",
     "ActorRef.names", "EntityRef.names", "Feed.schema", "Feed.stored", "Timers.end",
+    "accept", "leader", "views",
 }  # fmt: skip
 # The manual asks a custom journal to implement all of their members, without naming each.
 CONTRACTS = ("Journal", "Commit")
+# `test_snippets.py` runs the examples of these pages, as the release published them.
+PAGES = ("methods", "maps", "reads", "jobs-reference")
 
 
 def counter_strings():
@@ -47,7 +52,7 @@ def counter_strings():
             for key in keys:
                 if isinstance(key, ast.Constant | ast.JoinedStr):
                     text = next(surface.string_literals(key), "")
-                    if re.search("[a-z]", text) and text not in KUBERNETES_VERBS:
+                    if re.search("[a-z]", text) and text not in KUBERNETES_VERBS + COPIED_TABLES:
                         yield text
 
 
@@ -107,6 +112,10 @@ def record(source):
         "json_keys": member["json_keys"],
         "metrics": member["metrics"],
         "counters": {text: metric_name(text) for text in sorted(counter_strings())},
+        "examples": [
+            [page, "\n\n".join(blocks(f"{source}/docs/{page}.md", "python")).splitlines()]
+            for page in PAGES
+        ],
     }
     assert release.loaded_sources() == {source}
     # One line for each member, flag or metric keeps the file short enough to read.

@@ -19,6 +19,7 @@ from tests.compat.release import PRODUCT
 PROTOCOL_METHODS = {
     *("__aenter__", "__aexit__", "__enter__", "__exit__", "__await__", "__call__"),
     *("__getitem__", "__iter__", "__len__", "__contains__", "__aiter__", "__anext__", "__next__"),
+    *("__setitem__", "__delitem__", "__reversed__", "__init_subclass__"),
 }
 POSITIONAL = ("positional_only", "positional_or_keyword")
 VARIADIC = ("var_positional", "var_keyword")

@@ -20,6 +20,7 @@ def test_released_module_offers_its_names(path):
     assert [name for name in RELEASED[path].split() if not hasattr(module, name)] == []
 
 
+@pytest.mark.slow
 def test_old_and_new_paths_share_their_objects():
     program = (
         "import node.actor, node.testkit.simulate, node.actors.actor, node.settings.model\n"

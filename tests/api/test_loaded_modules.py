@@ -5,6 +5,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from node import Actor, ActorSystem, Ask, message, on
 
 ROOT = Path(__file__).parents[2]
@@ -62,6 +64,7 @@ def printed_modules(program, *arguments):
     return [set(line.split()) for line in output.splitlines()]
 
 
+@pytest.mark.slow
 async def test_client_loads_no_part_of_a_member_and_defers_nothing_to_its_first_call():
     async with ActorSystem(port=0, found=True) as system:
         system.cluster.sharding.start(type_name="echo", actor=Echo, shard_count=1)
@@ -73,6 +76,7 @@ async def test_client_loads_no_part_of_a_member_and_defers_nothing_to_its_first_
     assert not {name for name in used - imported if name.startswith(ours)}
 
 
+@pytest.mark.slow
 def test_member_without_persistent_actors_loads_neither_them_nor_the_command_line():
     [loaded] = printed_modules("import sys; from node import ActorSystem; print(*sys.modules)")
 
@@ -80,6 +84,7 @@ def test_member_without_persistent_actors_loads_neither_them_nor_the_command_lin
     assert not loaded & set(OPTIONAL)
 
 
+@pytest.mark.slow
 def test_declaring_methods_loads_nothing_that_runs_them():
     names = "Client, Entity, Feed, JobEnded, Run, command, job"
     [loaded] = printed_modules(f"import sys; from node import {names}; print(*sys.modules)")

@@ -52,6 +52,8 @@ EXPORTS = {
         "FeedTimeoutError", "HostLostError", "InstanceEndedError", "JobEnded", "Jobs", "Joined",
         "Left", "Outbox", "Page", "Projection", "ProjectionError", "Publisher", "Reset", "Run",
         "SingletonType", "Subscription", "Topic", "Undeliverable", "job",
+        "DurableMap", "Entity", "MapEntries", "PersistentEntity", "PersistentSingleton", "Proxies",
+        "Singleton", "command", "query", "ref_of",
     ),
     "node.testkit": (
         "CheckFailedError", "LivelockError", "Probe", "SimNode", "Stage", "StepLog", "Subject",
@@ -94,7 +96,7 @@ NAMES = (
     "node.entity_stores.postgresql.SCHEMA", "node.journal.postgresql_tables.SCHEMA",
     "node.journal.conformance.JournalContract", "node.journal.sqlite.SqliteJournal",
     "node.journal.urls.journal_from_url", "node.journal.conformance_2.JournalContract2",
-    "node.journal.memory.MemoryJournal",
+    "node.journal.memory.MemoryJournal", "node.journal.conformance_full.FullJournalContract",
     *(f"node.journal.store.{name}" for name in JOURNAL_NAMES),
     *(f"node.journal.errors.{name}" for name in JOURNAL_ERRORS),
 )  # fmt: skip
@@ -102,13 +104,13 @@ NAMES = (
 RECEIVED = (
     "node.ActorRef", "node.Context", "node.Entities", "node.EntityRef", "node.Reminders",
     "node.Jobs", "node.Outbox", "node.Projection", "node.Publisher", "node.Run",
-    "node.Subscription", "node.Topic",
+    "node.Subscription", "node.Topic", "node.MapEntries", "node.Proxies",
 )  # fmt: skip
 COMMANDS = (
     "node", "node status", "node members", "node shards", "node leave", "node down", "node move",
     "node rebalance", "node keygen", "node simulate", "lease",
     "node ask", "node bootstrap", "node demo", "node journal", "node dev", "node entities",
-    "node inspect",
+    "node inspect", "node check", "node projection", "node work",
 )  # fmt: skip
 EXIT_CODES = {
     "node.cli.LEFT_IN_ORDER": 0,
@@ -128,7 +130,7 @@ EXIT_CODES = {
     "node.exit_codes.INTERRUPTED": 130,
     "node.exit_codes.OUTPUT_CLOSED": 141,
 }
-# The status of a request without a body. Leaving comes last, because the member then exits.
+# The status of a request without a body or token. Leaving comes last, because the member exits.
 ROUTES = {
     "GET /health/live": 200,
     "GET /health/ready": 200,
@@ -144,6 +146,13 @@ ROUTES = {
     "GET /entities/find?id=counter": 200,
     "GET /entities/inspect?name=counter": 200,
     "GET /entities/inspect?name=/user/observed": 200,
+    "GET /work": 200,
+    "GET /check": 200,
+    "POST /work/retry": 403,
+    "POST /work/cancel": 403,
+    "POST /work/discard": 403,
+    "POST /projections/retry": 403,
+    "POST /projections/skip": 403,
     "POST /cluster/bootstrap": 409,
     "POST /cluster/down": 400,
     "POST /singletons/move": 400,
@@ -249,6 +258,7 @@ def test_exit_codes_keep_their_values():
     assert {name: surface.resolve(name) for name in EXIT_CODES} == EXIT_CODES
 
 
+@pytest.mark.slow
 def test_processes_exit_with_the_released_codes(tmp_path):
     def exit_code(command):
         return subprocess.run(
@@ -277,6 +287,7 @@ def test_processes_exit_with_the_released_codes(tmp_path):
         assert members.wait_end(seed) == 0
 
 
+@pytest.mark.slow
 def test_http_routes_keep_their_statuses_and_json_keys(member, released):
     assert member["statuses"] == ROUTES
     assert member["exit_code"] == 0
@@ -284,18 +295,21 @@ def test_http_routes_keep_their_statuses_and_json_keys(member, released):
         assert set(keys) - set(member["json_keys"][route]) == set(), route
 
 
+@pytest.mark.slow
 def test_scraped_metrics_keep_their_names_types_and_labels(member, released):
     assert {name: member["metrics"].get(name) for name in released["metrics"]} == (
         released["metrics"]
     )
 
 
+@pytest.mark.slow
 def test_counters_that_appear_on_first_use_keep_their_names(literals, released):
     """A healthy member exports none of these, so the test looks for them in the source."""
     assert set(released["counters"]) - literals == set()
     assert {text: metric_name(text) for text in released["counters"]} == released["counters"]
 
 
+@pytest.mark.slow
 def test_history_keeps_its_keys_and_event_names(tmp_path, literals):
     lines = observed.observe_history(tmp_path)
     assert all(line.keys() >= HISTORY_KEYS for line in lines)

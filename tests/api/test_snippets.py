@@ -1,8 +1,11 @@
-"""The programs in `snippets.py` run as written."""
+"""The programs in `snippets.py`, and the examples of each release's manual, run as written."""
 
 from __future__ import annotations
 
 import asyncio
+import json
+import sys
+import types
 from pathlib import Path
 from typing import Any
 
@@ -26,6 +29,7 @@ from node import (
     SettingsError,
     UnhandledMessageError,
 )
+from node.serialization import definitions
 from node.testkit import World
 from tests.api.snippets import (
     Add,
@@ -40,6 +44,7 @@ from tests.api.snippets import (
     RemindIn,
     Schedule,
 )
+from tests.api.test_public_api import RECORDS
 from tests.support.patience import patient_members
 from tests.support.waiting import PATIENCE_S
 
@@ -261,3 +266,55 @@ async def test_concurrent_leave_calls_all_complete() -> None:
     await asyncio.gather(system.leave(), system.leave())
     ended = await system.terminated
     assert ended.exit_code == 0
+
+
+@pytest.fixture(params=list(RECORDS)[3:])
+def manual(request, monkeypatch):
+    """A release's recorded examples as one module. It has their wire names only for this test."""
+    module = types.ModuleType("released_manual")
+    monkeypatch.setitem(sys.modules, module.__name__, module)
+    with pytest.MonkeyPatch.context() as patch:
+        register = definitions.register
+
+        def borrow(table, name, cls):
+            is_example = cls.__module__ == module.__name__
+            (monkeypatch.setitem if is_example else register)(table, name, cls)
+
+        patch.setattr(definitions, "register", borrow)
+        for page, lines in json.loads(RECORDS[request.param].read_text())["examples"]:
+            exec(compile("\n".join(lines), page, "exec", dont_inherit=True), vars(module))
+    return module
+
+
+def test_released_examples_of_method_calls_run(manual) -> None:
+    with World(1, "a", setup=manual) as world:
+        client, system = world.until_all_up().client("web"), world.system("a")
+        assert world.run(manual.pay_in(client), node="web") == 5
+        world.run(system.singleton(manual.Payroll).close("may", {"alice": 100}))
+        world.run_for(s=1)
+        assert world.run(system.entities(manual.Account)["alice"].balance()) == 105
+        world.run(system.entities(manual.Allowance)["alice"].begin(10))
+        world.skip(8 * 86_400)
+        assert world.run(system.entities(manual.Account)["alice"].balance()) == 115
+    with World(1, "a", setup=[manual.Wallet, manual.LoudTranslator]) as world:
+        entities = world.until_all_up().system("a").entities
+        assert world.run(entities(manual.Wallet)["w"].pay_in(amount=3)) == 3
+        assert world.run(entities(manual.Translator)["t"].translate("hi")) == "HI"
+
+
+def test_released_examples_of_maps_reads_and_job_queues_run(manual, capsys) -> None:
+    classes = [manual.Board, manual.Stock, manual.Newsletter, manual.Approval]
+    with World(1, "a", setup=classes) as world:
+        system = world.until_all_up().system("a")
+        board, stock, newsletter, approval = (system.entities(each)["x"] for each in classes)
+        for text in "ab":
+            world.run(board.say(text))
+            world.run(newsletter.add(text))
+        world.run(board.like(2))
+        assert world.run(board.latest(1)) == [(2, manual.Line("b", 1))]
+        world.run(stock.add(3))
+        assert world.run(stock.available()) == 3
+        world.run(approval.request(7))
+        world.run(approval.decide(is_approved=True))
+        world.run_for(s=1)
+    assert capsys.readouterr().out.splitlines() == ["sending a", "sending b", "building 7"]

@@ -22,7 +22,7 @@ ENTITY_IDS = [f"id-{number}" for number in range(6)]
 SUBJECTS = ["singleton", *(f"{kind}/{each}" for kind in ("cart", "device") for each in ENTITY_IDS)]
 CLIENT_SUBJECTS = ["singleton", "cart/id-0", "cart/id-1", "device/id-2"]
 ASK_INTERVAL_S = 0.02
-ASK_TIMEOUT_S = 20.0
+ASK_TIMEOUT_S = 60.0
 ASKS_MAX = 30_000  # per subject, about ten minutes
 
 

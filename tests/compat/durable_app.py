@@ -21,6 +21,7 @@ RELAY = EntityType("relay", shard_count=6)
 SINK = SingletonType("sink")
 RELAY_IDS = app.ENTITY_IDS[:2]
 SUBJECTS = [*persistent_app.SUBJECTS, *(f"relay/{each}" for each in RELAY_IDS)]
+WORK = ("job", "at", "cron", "outbox")
 ROUND_INTERVAL_S = 0.3
 WORK_S = 0.5  # long enough for some jobs and reminders to be pending in each hand-over
 
@@ -134,9 +135,10 @@ def callers(relays):
     return [(start_until, f"relay/{each}", relays[each]) for each in RELAY_IDS]
 
 
-def setup(system):
+def setup(system, more_callers=()):
     system.cluster.singleton.start(SINK, actor=Sink)
-    persistent_app.setup(system, callers(system.cluster.sharding.start(RELAY, actor=Relay)))
+    relays = system.cluster.sharding.start(RELAY, actor=Relay)
+    persistent_app.setup(system, [*callers(relays), *more_callers])
 
 
 if __name__ == "__main__":

@@ -1,21 +1,36 @@
 """Write a journal with unfinished work, and a read model, on both databases, for `record.py`.
 
-They are copied while the member runs, so they are what a crash leaves behind.
+They are copied while the member runs, so they are what a crash leaves behind. Before that, the
+members of `calls_app` run this module as a program, and crash one after another.
 """
 
 from __future__ import annotations
 
 import asyncio
+import os
+import subprocess
+import sys
 import tempfile
 from unittest import mock
 
-from node import ActorSystem
+from node import ActorSystem, ref_of
 from node.journal.urls import journal_from_url
+from tests.compat import calls_app, release
 from tests.compat import work_app as app
+from tests.compat.journal_app import SAMPLE, Noted
 from tests.compat.record_journal import copy_sqlite, dump
 from tests.compat.work_app import Add, Begin, Count, Look, Pay, Publish
+from tests.support.waiting import until
 
 SCHEMA = "stored_work"
+# For each member that crashes: the clerks that begin their work on it, and those that hang on it.
+# A job is postponed after three crashes, and a reminder after two. The last member is rolled back.
+CRASHES = [
+    ("postponed-job", "postponed-job"),
+    ("postponed-reminder", "postponed-job postponed-reminder"),
+    ("parked", "postponed-job postponed-reminder parked"),
+    ("reminders outbox job failing spent", "job queue"),
+]
 
 
 async def ask_until(ref, query, condition):
@@ -28,6 +43,11 @@ async def ask_until(ref, query, condition):
     except TimeoutError:
         raise AssertionError(f"{ref.path} still replies {reply}") from None
     return reply
+
+
+async def look_until(proxy, condition):
+    """The same for the query `look` of a proxy."""
+    return await ask_until(ref_of(proxy), proxy.look.message(), condition)
 
 
 def start_projections(system, store, handler, *, reset=app.create_table):
@@ -75,13 +95,59 @@ async def write_work(offices, tills):
     await asyncio.sleep(2)  # for the refusal, the ends of the jobs, and the deletion of rows
 
     # The sender's row outlives the delivery, as in a crash between the two commits.
-    with mock.patch("node.persistence.work.DELETE_AFTER_S", 3600):
+    with mock.patch("node.persistence.work.pending.DELETE_AFTER_S", 3600):
         await offices["repeat"].ask(Pay("once", Add(8)), 60)
         await ask_until(tills["once"], Count(), bool)
         await asyncio.sleep(1)
 
 
+async def write_maps_and_cursors(system):
+    shelves, diary = system.entities(calls_app.Shelf), system.entities(calls_app.Diary)["d"]
+    for key, value in [*reversed(calls_app.ENTRIES), (calls_app.OTHER_KEY, None)]:
+        await shelves["full"].put(key, Noted("replaced"))
+        await shelves["full"].put(key, value)
+        await shelves["cleared"].put(key, Noted("cleared"))
+    await shelves["cleared"].clear()
+    await shelves["cleared"].put(*calls_app.ENTRIES[1])
+
+    async with diary.subscribe(calls_app.Diary.news) as news:
+        for text in "abcde":
+            await diary.write(text)
+            await anext(news)
+            await diary.keep(None if text == "e" else news.cursor)
+
+
+async def write_calls(system):
+    clerks = system.entities(calls_app.Clerk)
+    await clerks["receipts"].note.options(key="own")("keyed", SAMPLE)
+    await clerks["receipts"].order(7)
+    for text in ("first", "running", "third", "fourth"):
+        await clerks["queue"].add_job(text)
+    await until(lambda: system.counters().get("journal: reminders postponed") == 2)
+    await until(lambda: system.counters().get("journal: work parked", 0) >= 2)
+
+
+async def run_and_crash(journal_url, number):
+    beginning, hanging = map(str.split, CRASHES[number])
+    settings = {"port": 0, "found": True, "journal": journal_url, "cluster_name": app.CLUSTER}
+    async with ActorSystem(**settings) as system:
+        calls_app.setup(system, is_stuck=True)
+        for each in beginning:
+            await system.entities(calls_app.Clerk)[each].begin()
+        if number == len(CRASHES) - 1:
+            await write_maps_and_cursors(system)
+            await write_calls(system)
+        await until(lambda: calls_app.hanging == set(hanging))
+        await asyncio.sleep(2)  # for the commits that store each status
+        assert str(release.ROOT) not in release.loaded_sources()
+        os._exit(0)
+
+
 async def write(journal_url, store, copy):
+    for number in range(len(CRASHES)):
+        command = [sys.executable, "-m", __name__, journal_url, str(number)]
+        variables = os.environ | ({"ROLLED_BACK": "1"} if number == len(CRASHES) - 1 else {})
+        await asyncio.to_thread(subprocess.run, command, env=variables, check=True, timeout=300)
     settings = {"port": 0, "found": True, "journal": journal_url, "cluster_name": app.CLUSTER}
     async with ActorSystem(**settings) as system:
         offices, tills, meters, _ = app.setup(system, is_stuck=True)
@@ -104,3 +170,7 @@ def record(server, directory):
         asyncio.run(write(f"sqlite://{folder}/work.db", f"sqlite://{folder}/view.db", copy))
     url = server.url(f"schema={SCHEMA}")
     asyncio.run(write(url, url, lambda: dump(server, SCHEMA, directory / "work.sql")))
+
+
+if __name__ == "__main__":
+    asyncio.run(run_and_crash(sys.argv[1], int(sys.argv[2])))

@@ -13,6 +13,7 @@ from tests.compat import release
 @pytest.mark.parametrize(
     ("first", "second", "subscriber"), [("old", "new", "old"), ("new", "old", "new")]
 )
+@pytest.mark.slow
 def test_items_and_presence_continue_on_the_other_release(tmp_path, first, second, subscriber):
     sources = {"old": release.extract(tmp_path, "0.3"), "new": release.ROOT}
     journal = f"sqlite:///{tmp_path}/journal.db"

@@ -4,6 +4,8 @@ import asyncio
 import os
 from unittest import mock
 
+import pytest
+
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from node import ActorSystem
@@ -29,6 +31,7 @@ async def exchange(address):
         return counts, system.counters()
 
 
+@pytest.mark.slow
 def test_old_member_gets_and_sends_more_than_a_window(old_source, tmp_path):
     with Members(tmp_path) as members:
         with mock.patch.dict(os.environ, release.environment(old_source)):

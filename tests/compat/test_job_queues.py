@@ -5,10 +5,13 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 from node.cli.journal_copy import copy
 from tests.compat import release
 
 
+@pytest.mark.slow
 def test_release_0_3_leaves_a_queue_alone_and_hosts_its_actor_once_it_is_empty(tmp_path):
     (tmp_path / "old").mkdir()
     old = release.extract(tmp_path / "old", "0.3")

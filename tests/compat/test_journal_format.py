@@ -18,12 +18,8 @@ from node.cli import entry as cli
 from tests.compat import journal_app as app
 from tests.compat.journal_app import EVENTS, KEYED, Archive, Inspect, Note, Noted, Rang
 from tests.compat.record_journal import SCHEMA, restore
-from tests.postgresql.conftest import server
-from tests.support.marks import slow_after_first
 
-__all__ = ["server"]
-
-FOLDERS = slow_after_first(["v0.3", "v0.2", "journal-1"])
+FOLDERS = ["v0.4", "v0.3", "v0.2", "journal-1"]
 
 
 class Stored(NamedTuple):
@@ -63,25 +59,25 @@ def stored(request, folder, tmp_path):
 async def test_state_recovers_with_and_without_the_snapshot(stored, actor, replayed):
     async with stored.system() as system:
         archive = system.spawn(actor, persistence_id=app.STREAM)
-        assert await archive.ask(Inspect(), 20) == (EVENTS, 4, ["once", "every"])
+        assert await archive.ask(Inspect(), 60) == (EVENTS, 4, ["once", "every"])
         assert system.counters()["journal: events replayed"] == replayed
 
 
 async def test_repeats_are_answered_from_each_kind_of_receipt(stored):
     async with stored.system() as system:
         archive = system.spawn(Archive, persistence_id=app.STREAM)
-        assert await archive.ask(KEYED[0], 20) == app.SAMPLE.points
-        assert await archive.ask(KEYED[1]) == Noted("keyed")
+        assert await archive.ask(KEYED[0], 60) == app.SAMPLE.points
+        assert await archive.ask(KEYED[1], 60) == Noted("keyed")
         with pytest.raises(ActorFailedError, match="took effect before"):
-            await archive.ask(KEYED[2])
-        assert (await archive.ask(Inspect()))[0] == EVENTS
+            await archive.ask(KEYED[2], 60)
+        assert (await archive.ask(Inspect(), 60))[0] == EVENTS
 
 
 async def test_both_reminders_fire_and_only_the_repeating_one_remains(stored):
     stored.execute("UPDATE tenure_journal_reminders SET due_us = 0")  # recorded centuries ahead
-    async with stored.system() as system, asyncio.timeout(20):
+    async with stored.system() as system, asyncio.timeout(60):
         archive = system.spawn(Archive, persistence_id=app.STREAM)
-        while (found := await archive.ask(Inspect(), 20))[1] < 6:
+        while (found := await archive.ask(Inspect(), 60))[1] < 6:
             await asyncio.sleep(0.01)
         assert found == ([*EVENTS, Rang("every"), Rang("once")], 6, ["every"])
 
@@ -90,7 +86,7 @@ async def test_a_reader_gets_the_old_events_and_then_new_ones(stored):
     async with stored.system() as system:
         page = await system.journal.read("archive")
         assert page.entries == [(app.ENTITY_ID, seq, e) for seq, e in enumerate(EVENTS, 1)]
-        await system.spawn(Archive, persistence_id=app.STREAM).ask(Note(None, "new"), 20)
+        await system.spawn(Archive, persistence_id=app.STREAM).ask(Note(None, "new"), 60)
         page = await system.journal.read("archive", page.position)
         assert page.entries == [(app.ENTITY_ID, 5, Noted("new"))]
 
@@ -98,7 +94,7 @@ async def test_a_reader_gets_the_old_events_and_then_new_ones(stored):
 async def test_an_erased_stream_is_empty_and_keeps_its_sequence_number(stored):
     async with stored.system() as system:
         erased = system.spawn(Archive, persistence_id="erased")
-        assert await erased.ask(Inspect(), 20) == ([], 1, [])
+        assert await erased.ask(Inspect(), 60) == ([], 1, [])
 
 
 def test_the_command_prints_every_field_type(stored, capsys):

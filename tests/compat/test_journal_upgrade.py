@@ -57,6 +57,7 @@ async def new(url):
 
 
 @pytest.mark.parametrize("creator", ["old", "new"])
+@pytest.mark.slow
 async def test_both_releases_write_read_and_erase(old, new, creator):
     if creator == "new":
         await new.identity()
@@ -78,6 +79,7 @@ async def test_both_releases_write_read_and_erase(old, new, creator):
 
 
 @pytest.mark.parametrize("feature", ["superseded", "released", "job"])
+@pytest.mark.slow
 async def test_release_0_2_refuses_a_stream_that_it_would_misread(old, new, feature):
     head = await claim(new)
     if feature == "superseded":

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 
+import pytest
+
 from bench.harness.processes import Members
 from node.transport.cluster_key import derive, fingerprints
 from tests.compat.test_rolling_upgrade import Deployment, overlaps
@@ -18,6 +20,7 @@ from tests.node.transport.zeromq.secure_stage import (
 )
 
 
+@pytest.mark.slow
 def test_migration_and_rotation_fail_no_ask(old_source, tmp_path):
     with Members(tmp_path) as members:
         cluster = Deployment(members, old_source, [])

@@ -5,6 +5,8 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 from tests.compat import release
 from tests.node.persistence.notebooks import FILL, FILLED, See
 from tests.node.persistence.test_stored_maps import session
@@ -32,6 +34,7 @@ asyncio.run(main())
 """
 
 
+@pytest.mark.slow
 async def test_a_map_outlasts_a_rollback_but_not_an_erasure(tmp_path):
     async def run_release(*arguments):
         command = [sys.executable, *arguments]

@@ -1,6 +1,7 @@
 """Real members of each release are upgraded and rolled back one at a time, under ask load.
 
-Each release has one scenario that runs on every submission. Its variations are marked `long`.
+Each release has one scenario, whose variations are marked `long`. That of the latest release runs
+on every submission.
 """
 
 from __future__ import annotations
@@ -20,17 +21,24 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node import ActorSystem
 from node.transport.cluster_key import generate_file
-from tests.compat import app, durable_app, persistent_app, release
+from tests.compat import app, durable_app, methods_app, persistent_app, release
 from tests.postgresql.conftest import schema, server, url
 
 __all__ = ["schema", "server", "url"]
 
 ANSWERS = ("answered", "deposited", "relayed")
 ANSWERS_PER_STEP = 3
-TIMEOUT_S = 60.0
+TIMEOUT_S = 120.0
 LONG, POSTGRESQL = pytest.mark.long, pytest.mark.postgresql
 # No member fails here, so a stall on a busy machine must not cancel a handler or down a member.
 TIMINGS = ["--contact-s=10", "--down-after-s=15"]
+# From release 0.4 on, a stall must not make a member unreachable or cut its shutdown short either.
+PATIENT_TIMINGS = [
+    "--probe-interval-s=4", "--ack-timeout-s=2", "--contact-s=30", "--down-after-s=45",
+    "--lease-ttl-s=60", "--hand-over-timeout-s=60", "--stop-timeout-s=30", "--leave-timeout-s=30",
+    "--shutdown-timeout-s=100",
+]  # fmt: skip
+APPLICATIONS = {"0.2": persistent_app, "0.3": durable_app, "0.4": methods_app}
 
 # Each step restarts one member. The oldest member hosts the singleton and the coordinators, so the
 # steps hand them over from old to old, old to new, new to old and old to new code, in that order.
@@ -101,7 +109,7 @@ class Deployment:
                 seeds=self.seeds,
                 app=f"{self.application.__name__}:setup",
                 arguments=[
-                    *TIMINGS,
+                    *(PATIENT_TIMINGS if self.application is methods_app else TIMINGS),
                     *self.flags,
                     *self.own_flags[version],
                     "--state-dir",
@@ -155,6 +163,13 @@ class Deployment:
 
         self.wait("every caller gets answers from every actor", answered)
 
+    def wait_for_work(self, version):
+        def has_run():
+            ran = {(each["work"], version_of(each["member"])) for each in self.named("worked")}
+            return all((work, version) in ran for work in self.application.WORK)
+
+        self.wait(f"{version} members run each kind of stored work", has_run)
+
     def roll(self):
         self.wait_for_answers()
         for slot, version in STEPS:
@@ -181,6 +196,7 @@ def overlaps(events):
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "level", [*(pytest.param(each, marks=LONG) for each in ("none", "downing")), "downing+lease"]
 )
@@ -198,8 +214,9 @@ def test_rolling_upgrade_and_rollback_under_load(level, old_source, tmp_path):
     check_roll(cluster, level)
 
 
+@pytest.mark.slow
 @pytest.mark.long
-@pytest.mark.parametrize("old_source", ["0.2", "0.3"], indirect=True)
+@pytest.mark.parametrize("old_source", APPLICATIONS, indirect=True)
 def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, tmp_path):
     slots = "abcdefghijkl"
     with Members(tmp_path) as members:
@@ -213,6 +230,7 @@ def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, 
         assert overlaps(cluster.read_events()) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old_source", "level", "store"),
     [
@@ -222,6 +240,9 @@ def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, 
         pytest.param("0.3", "none", None, marks=LONG),
         pytest.param("0.3", "downing", "sqlite", marks=LONG),
         pytest.param("0.3", "downing+lease", "postgresql", marks=POSTGRESQL),
+        pytest.param("0.4", "none", None, marks=LONG),
+        pytest.param("0.4", "downing", "sqlite", marks=LONG),
+        pytest.param("0.4", "downing+lease", "postgresql", marks=POSTGRESQL),
     ],
     indirect=["old_source"],
 )
@@ -229,8 +250,8 @@ def test_rolling_upgrade_with_persistence_and_clients(
     level, store, old_source, tmp_path, request, monkeypatch
 ):
     """A client of each version stays connected, so both meet members of both versions."""
-    has_work = request.node.callspec.params["old_source"] != "0.2"
-    application = durable_app if has_work else persistent_app
+    application = APPLICATIONS[request.node.callspec.params["old_source"]]
+    has_work = application is not persistent_app
     journal = f"sqlite://{tmp_path}/journal.db"
     shared = {}
     if store == "sqlite":
@@ -254,7 +275,11 @@ def test_rolling_upgrade_with_persistence_and_clients(
         cluster.wait_for_answers()
         for version in ("old", "new"):
             cluster.start_client(version, shared or {"seeds": seeds})
+        if has_work:
+            cluster.wait_for_work("old")
         cluster.roll()
+        if has_work:
+            cluster.wait_for_work("new")
         cluster.stop_clients()
         for member in cluster.running.values():
             cluster.drain(member)
@@ -296,17 +321,29 @@ def wait_until_settled(cluster, journal):
 
 
 def check_stored_work(cluster, journal):
-    """Every command counted once, its work finishes, and both versions ran each kind of work."""
+    """All work finishes, and both versions ran each kind of it."""
+    check_relays(cluster, journal, "relay", "sink")
+    if cluster.application is methods_app:
+        check_relays(cluster, journal, "compat-courier", "compat-depot")
+    assert {(each["work"], version_of(each["member"])) for each in cluster.named("worked")} == {
+        (work, version) for work in cluster.application.WORK for version in ("old", "new")
+    }
+
+
+def check_relays(cluster, journal, relay_type, sink_type):
+    """Every command to an entity of this type counted once, and its work finishes."""
     replies = {each: [] for each in durable_app.RELAY_IDS}
     for each in cluster.named("relayed"):
-        replies[each["subject"].removeprefix("relay/")].append(each["number"])
+        type_name, entity_id = each["subject"].split("/")
+        if type_name == relay_type:
+            replies[entity_id].append(each["number"])
     counts = {relay: len(numbers) for relay, numbers in replies.items()}
     assert all(sorted(each) == list(range(1, len(each) + 1)) for each in replies.values())
 
     async def is_finished():
         async with ActorSystem(journal=journal) as system:
             relays, sinks = [
-                (await system.journal.read(each)).entries for each in ("relay", "sink")
+                (await system.journal.read(each)).entries for each in (relay_type, sink_type)
             ]
         states = {each.entity_id: each.event.state for each in relays}
         assert {relay: state.started for relay, state in states.items()} == counts
@@ -314,9 +351,6 @@ def check_stored_work(cluster, journal):
         return is_idle and sinks[-1].event.state == counts
 
     cluster.wait("all stored work finishes", lambda: asyncio.run(is_finished()))
-    assert {(each["work"], version_of(each["member"])) for each in cluster.named("worked")} == {
-        (work, version) for work in ("job", "at", "cron", "outbox") for version in ("old", "new")
-    }
 
 
 def check_roll(cluster, level):

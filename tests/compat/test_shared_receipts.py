@@ -4,9 +4,12 @@ import os
 import subprocess
 import sys
 
+import pytest
+
 from tests.compat import release
 
 
+@pytest.mark.slow
 def test_each_release_reads_the_events_and_matches_the_receipts_of_the_other(tmp_path):
     (tmp_path / "old").mkdir()
     old = release.extract(tmp_path / "old", "0.2")

@@ -13,6 +13,7 @@ from tests.compat import release
 
 
 @pytest.mark.parametrize("version", ["0.2", "0.3"])
+@pytest.mark.slow
 def test_an_older_member_is_a_witness_and_reads_what_a_stand_in_wrote(tmp_path, version):
     path = tmp_path / "journal.db"
     with contextlib.ExitStack() as stack:

@@ -25,10 +25,7 @@ from node.transport.keys import KeyDirectory
 from sharding.settings import shard_of
 from tests.compat.record import ENTITIES, FOLDERS, PORTS, SCHEMA, etcd_call
 from tests.compat.record_journal import restore
-from tests.postgresql.conftest import server
 from tests.support.servers.fake_apiserver import FakeApiServer
-
-__all__ = ["server"]
 
 since_0_2 = pytest.mark.parametrize("data", list(FOLDERS)[1:], indirect=True)
 since_0_3 = pytest.mark.parametrize("data", list(FOLDERS)[2:], indirect=True)
@@ -208,6 +205,7 @@ async def test_etcd_encodings_without_a_server(data):
         await runner.cleanup()
 
 
+@pytest.mark.slow
 @pytest.mark.etcd
 def test_etcd_leases_and_remembered_entities(data, tmp_path):
     keys = recorded(data, "etcd")

@@ -26,12 +26,12 @@ from tests.compat.record import FOLDERS
 from tests.compat.record_journal import restore
 from tests.compat.record_work import SCHEMA, ask_until, start_projections
 from tests.compat.work_app import Add, Count, Look, Pay, Publish
-from tests.postgresql.conftest import server
 
-__all__ = ["server"]
 
-# The schedules lie in the future, and so does all work if this machine's clock is behind.
-MAKE_DUE = "UPDATE tenure_journal_reminders SET due_us = 0"
+@pytest.fixture
+def due_us():
+    """The schedules lie in the future, and so does all work if this machine's clock is behind."""
+    return 0
 
 
 @pytest.fixture(params=list(FOLDERS)[2:])
@@ -46,8 +46,9 @@ def folder(request):
         pytest.param("copied to postgresql", marks=pytest.mark.postgresql),
     ]
 )
-def stored(request, folder, tmp_path):
+def stored(request, folder, due_us, tmp_path):
     """The URLs of a copy of the journal and the read model, and a way to read the latter."""
+    set_due = f"UPDATE tenure_journal_reminders SET due_us = {due_us}"
     if request.param == "postgresql":
         running = request.getfixturevalue("server")
         url = restore(running, SCHEMA, folder / "work.sql")
@@ -55,7 +56,7 @@ def stored(request, folder, tmp_path):
         def execute(sql):
             return running.ask(f"\\connect app\nSET search_path = {SCHEMA};\n{sql}")
 
-        execute(MAKE_DUE)
+        execute(set_due)
         return SimpleNamespace(journal=url, view=url, select=execute)
 
     def execute(path, sql):
@@ -63,7 +64,7 @@ def stored(request, folder, tmp_path):
             return [value for (value,) in database.execute(sql)]
 
     journal, view = (shutil.copy(folder / f"{name}.sqlite", tmp_path) for name in ("work", "view"))
-    execute(journal, MAKE_DUE)
+    execute(journal, set_due)
     url = f"sqlite://{journal}"
     if request.param != "sqlite":
         source, url = url, request.getfixturevalue("server").url(f"schema=c{secrets.token_hex(4)}")
