@@ -8,6 +8,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+from lease.paths import exists
+
 # CLOCK_BOOTTIME counts system suspend. `time` lacks the name if Python was built against an old C
 # library, so its number is from <linux/time.h>. On macOS the monotonic clock counts suspend.
 _CLOCK: int = (
@@ -26,7 +28,7 @@ def clock_identity() -> str:
     try:
         boot_id = Path("/proc/sys/kernel/random/boot_id").read_text("ascii").strip()
         time_ns = Path("/proc/self/ns/time")
-        inode = time_ns.stat().st_ino if time_ns.exists() else 0
+        inode = time_ns.stat().st_ino if exists(time_ns) else 0
     except (OSError, UnicodeError):
         return ""
     return f"{boot_id}/{inode}" if boot_id else ""

@@ -27,3 +27,12 @@ def expand_home(path: str) -> str:
     if expanded.startswith("~/") or expanded == "~":
         raise ValueError(f"{path!r} starts with ~, but this user has no home: use an absolute path")
     return expanded
+
+
+def exists(path: os.PathLike[str]) -> bool:
+    """Raises `OSError` if that is unknown, whereas `Path.exists` says False from Python 3.14 on."""
+    try:
+        os.stat(path)
+    except (FileNotFoundError, NotADirectoryError):
+        return False
+    return True

@@ -28,6 +28,7 @@ from concurrent.futures import Executor
 from pathlib import Path
 
 from lease.file_locks import FileLocks, Inode, close_unused
+from lease.paths import exists
 
 _OPEN_RETRY_S = 0.005
 IDLE_CHECK_S = 0.2
@@ -71,7 +72,7 @@ def checked_place(path: str | os.PathLike[str], what: str) -> Path:
 
 
 def _checked(place: Path, what: str) -> Path:
-    if not place.parent.is_dir():
+    if not exists(place.parent) or not place.parent.is_dir():
         raise ValueError(
             f"the {what} {place} cannot be created: there is no folder {place.parent}; create it "
             "first"
@@ -95,9 +96,9 @@ def _why_unusable(place: Path) -> str | None:
             return f"this process may not write {each}; grant the permission or use another file"
     if place.is_dir():
         return f"it is a folder; name a file in it, such as {place / 'tenure.db'}"
-    if place.exists() and not place.is_file():
+    if exists(place) and not place.is_file():
         return "it is not a regular file; use another path"
-    if place.exists() and not _may_be_database(place):
+    if exists(place) and not _may_be_database(place):
         return "it is not an SQLite database; use another file, or move this one away"
     return None
 

@@ -23,6 +23,7 @@ from typing import BinaryIO
 
 from gossip.lineage import NO_LINEAGE, Lineage, Memory, combine, is_same_member
 from gossip.membership import NodeId
+from lease.paths import exists
 from node.discovery import state_file
 from node.errors import SettingsError
 from node.forks import keep_file, stop_keeping
@@ -295,7 +296,7 @@ def _read(directory: Path, key: str) -> _File:
         is_locked = is_locked or path.stat().st_ino != status.st_ino
     except (OSError, ValueError) as error:
         return _File(path, key, _INCOMPLETE, error=str(error))
-    if path.with_suffix(".stale").exists():
+    if exists(path.with_suffix(".stale")):
         memory = Memory(memory.addresses, replace(memory.lineage, is_incomplete=True))
         return _File(path, key, memory, is_locked, error="the last update could not be written")
     return _File(path, key, memory, is_locked, status.st_mtime_ns)

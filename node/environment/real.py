@@ -13,6 +13,7 @@ from pathlib import Path
 
 from gossip.membership import NodeId
 from lease.host_clock import boot_time_s as boot_time_s
+from lease.paths import exists
 from node.discovery.state_dir import FileStateStore as FileStateStore
 from node.discovery.state_dir import MemoryStateStore as MemoryStateStore
 from node.discovery.state_dir import check_state_dir as check_state_dir
@@ -42,7 +43,7 @@ def host_facts() -> HostFacts:
         # Process start times depend on the reader's time namespace and cannot be compared across
         # namespaces, so treat each namespace as a separate kernel.
         time_ns = Path("/proc/self/ns/time")
-        if time_ns.exists():
+        if exists(time_ns):
             boot_id = f"{boot_id}/{time_ns.stat().st_ino}"
         net_ns = os.stat("/proc/self/ns/net").st_ino
         pid_ns = os.stat("/proc/self/ns/pid").st_ino

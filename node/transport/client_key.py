@@ -15,6 +15,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from lease.paths import exists
 from node.errors import SettingsError
 from node.transport.cluster_key import SECRETS_MAX, KeyFile, SharedKey
 from node.transport.keys import KeyPair, pair_of, read_secret_file
@@ -58,7 +59,7 @@ def write_client_key(path: str | Path, keys: Sequence[SharedKey]) -> None:
 
     target = Path(os.path.realpath(path))
     try:
-        before = target.stat() if target.exists() else None
+        before = target.stat() if exists(target) else None
         if before is not None:
             _check_replaceable(target)
         descriptor, draft = tempfile.mkstemp(dir=target.parent)  # with mode 0600

@@ -10,6 +10,7 @@ import urllib.parse
 from collections.abc import AsyncIterator, Iterator, Sequence
 from pathlib import Path
 
+from lease.paths import exists
 from lease.sqlite_file import write_ahead
 from node.journal import errors, sqlite_tables
 from node.journal.copying.tables import (
@@ -94,7 +95,7 @@ class SqliteRows(RowStore):
 
     async def users(self) -> str:
         """Try for the exclusive lock, which any connection to a file in WAL mode prevents."""
-        if not self._path.exists():
+        if not exists(self._path):
             return ""
         with self._translated(), contextlib.closing(self._connect("rw", 0.0)) as probe:
             try:
@@ -110,7 +111,7 @@ class SqliteRows(RowStore):
     async def begin_reading(self) -> Header:
         """Empty tables stand in for those that a file of release 0.2 lacks."""
         self._header = Header(frozenset())
-        if self._path.exists():
+        if exists(self._path):
             with self._translated():
                 db = self._open("rw")
                 if not db.execute(sqlite_tables.IS_UPGRADED).fetchall():
