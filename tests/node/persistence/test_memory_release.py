@@ -7,7 +7,7 @@ from tests.node.persistence.accounts import Deposit, Remind, account, ask
 
 
 def cells():
-    return sum(isinstance(each, PersistentExecutor) for each in gc.get_objects())
+    return sum(issubclass(type(each), PersistentExecutor) for each in gc.get_objects())
 
 
 def run_and_stop(world, number):

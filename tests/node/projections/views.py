@@ -24,7 +24,7 @@ async def add(page, database):
 
 def add_plainly(page, database):
     rows = [(each.entity_id, each.event.amount) for each in page]
-    database.executemany(ADD.replace("$", "?"), rows)
+    database.executemany(ADD.replace("$1, $2", "?, ?"), rows)
 
 
 class Flawed:

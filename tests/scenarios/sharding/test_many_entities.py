@@ -190,7 +190,7 @@ class Restless(Item):
 
 def test_stopped_entities_are_freed_without_the_cycle_collector():
     def cells():
-        return sum(isinstance(each, Cell) for each in gc.get_objects())
+        return sum(type(each) is Cell for each in gc.get_objects())
 
     with Items(idle_s=4.0) as world:
         world.until_all_up()
