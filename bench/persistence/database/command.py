@@ -52,7 +52,7 @@ COMPARISONS = {  # by the other side
     "messages": Comparison(
         "Methods against keyed messages", "methods", dict.fromkeys(WRITES, 0.95)
     ),
-    "release": Comparison("Against the latest release", "messages", dict.fromkeys(WRITES, 1.0)),
+    "release": Comparison("Against the previous release", "messages", dict.fromkeys(WRITES, 1.0)),
     "dbos": Comparison("Jobs against DBOS workflows", "jobs", {"job_one": None, "job_many": None}),
 }
 
