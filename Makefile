@@ -18,8 +18,8 @@ PEERS ?=
 RESULTS ?=
 PAGE := $(if $(RESULTS),--results $(RESULTS))
 
-# One worker more than two cores fills the time in which tests wait. More would cause stalls.
-WORKERS ?= 3
+# More workers than cores would stall the tests that run in real time.
+WORKERS ?= 2
 # `make check` runs the style tests, so the other targets leave them out.
 PYTEST := $(BIN)/python -m pytest --ignore tests/style
 PARALLEL := --numprocesses $(WORKERS) --dist worksteal
@@ -29,16 +29,20 @@ LOOP_TESTS := tests/node/transport tests/node/client tests/node/actors tests/nod
 	tests/node/environment tests/node/management tests/node/test_embedding.py tests/faults \
 	tests/lease/test_keeper.py tests/lease/test_sqlite.py tests/processes/test_cluster.py
 INSTALL := tests/support/install.sh
+VERSIONS := 3.11 3.12 3.13 3.14
 # `make test-python VERSION=3.12` picks another version than the newest supported one.
-VERSION := 3.14
+VERSION := $(lastword $(VERSIONS))
 OTHER_VENV := $(VENV)/python$(VERSION)
+LOWEST_VENV := $(VENV)/lowest
+QUICK_TESTS := -m pytest --ignore tests/style --quick $(PARALLEL)
+TUTORIAL_TESTS := -m pytest tests/docs/test_shell_commands.py
 
 # `make test-all` skips what needs root or a missing program. With REQUIRE_ALL=1 it fails instead.
 REQUIRE_ALL ?=
 IF_AVAILABLE := $(if $(REQUIRE_ALL),,--skip-unavailable) -rfEs
 WITH_SERVERS := --postgresql --namespaces --chromium --promtool --nodejs --uwsgi $(IF_AVAILABLE)
-# etcd tests get fewer workers and whole modules, because each module starts its own servers.
-ETCD_TESTS := --etcd -m etcd --numprocesses 3 --dist loadscope
+# A worker gets whole modules of the etcd tests, because each module starts its own servers.
+ETCD_TESTS := --etcd -m etcd --numprocesses $(WORKERS) --dist loadscope
 KUBERNETES_TESTS := --kubernetes -m kubernetes --numprocesses 2 --dist loadfile
 DEPLOYMENT_TESTS := --deployment tests/deployment
 
@@ -47,10 +51,10 @@ unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help setup setup-all setup-python demo demo-sharding check docs clean \
+.PHONY: help setup setup-all demo demo-sharding check docs clean \
 	test test-all test-rest test-uvloop test-slow test-virtual-time test-real-time test-alone \
-	test-stock-loop test-python test-long test-costs test-style test-etcd test-kubernetes \
-	test-deployment mutants \
+	test-stock-loop test-pythons test-python test-lowest test-long test-style test-etcd \
+	test-kubernetes test-deployment test-core-simulations test-core-processes mutants \
 	bench bench-messaging bench-gossip bench-partition bench-lease bench-failover bench-sharding \
 	bench-scale bench-overload bench-persistence-faults bench-persistence-speed bench-feeds
 
@@ -61,14 +65,14 @@ help:
 	@echo 'make check            lint, format, types, import layers and style tests'
 	@echo 'make docs             the manual as a searchable site, in build/site'
 	@echo 'make test             the fast tests; needs no root and no server'
-	@echo 'make test-all         also slow tests, the stock event loop, servers and Python $(VERSION)'
+	@echo 'make test-all         also slow tests, the stock event loop, servers and other Pythons'
 	@echo 'make test-long        large seed and round counts'
 	@echo 'make mutants          plant bugs and report those that no test catches; ONLY=names'
-	@echo 'make test-costs       measure which tests are quick, and write tests/costs.txt'
 	@echo 'make test-etcd        install etcd if needed and run its tests'
 	@echo 'make test-kubernetes  install an API server if needed and run its tests'
 	@echo 'make test-deployment  run the Helm chart, Compose file and systemd unit; needs root'
-	@echo 'make test-python      install Python $(VERSION) if needed and run the asyncio tests on it'
+	@echo 'make test-python      install Python $(VERSION) if needed and run the fast tests on it'
+	@echo 'make test-lowest      the fast tests with the lowest versions that are allowed'
 	@echo 'make bench            start, join, failover and memory, written to $$(JSON)'
 	@echo 'make bench-gossip     membership, simulated and with processes'
 	@echo 'make bench-partition  partitions, pauses and crashes; uses network namespaces as root'
@@ -128,11 +132,16 @@ demo-sharding: $(DEMO_STAMP)
 	$(BIN)/python -m bench.demo_sharding
 
 test: $(TEST_STAMP)
-	$(PYTEST) --quick $(PARALLEL)
+	$(BIN)/python $(QUICK_TESTS)
 
-test-costs: $(STAMP)
-	rm -f tests/costs.txt
-	$(PYTEST) --record-costs $(PARALLEL) -m 'not alone'
+# These two are the slow tests that `.ci/run` runs. Both are subsets of test-all.
+test-core-simulations: $(STAMP)
+	$(PYTEST) $(PARALLEL) -m 'core and slow and virtual_time'
+
+# A worker gets whole classes, because each worker starts its own servers for a class.
+test-core-processes: $(STAMP)
+	$(PYTEST) --numprocesses 2 --dist loadscope --postgresql --etcd --kubernetes $(IF_AVAILABLE) \
+	  -m 'core and slow and not virtual_time and not alone'
 
 mutants: $(STAMP)
 	$(BIN)/python -m tests.mutants $(ONLY)
@@ -142,11 +151,8 @@ test-all: test test-style test-rest
 test-style: $(STAMP)
 	$(BIN)/python -m pytest tests/style
 
-# Everything in test-all that neither `make check` nor `make test` runs.
-test-rest: test-slow test-stock-loop
-	@if [ -n "$(REQUIRE_ALL)" ] || $(INSTALL) --find python$(VERSION) >/dev/null; \
-	then $(MAKE) test-python; \
-	else echo 'SKIPPED: Python $(VERSION) is not installed: run `make test-python`'; fi
+# Everything in test-all but the quick tests and the style tests.
+test-rest: test-slow test-stock-loop test-pythons
 	$(PYTEST) $(KUBERNETES_TESTS) $(IF_AVAILABLE)
 	$(PYTEST) $(DEPLOYMENT_TESTS) $(IF_AVAILABLE)
 	$(PYTEST) $(ETCD_TESTS) $(IF_AVAILABLE)
@@ -156,7 +162,7 @@ test-uvloop: test test-slow
 test-slow: test-virtual-time test-real-time test-alone
 
 test-virtual-time: $(STAMP)
-	$(PYTEST) --numprocesses 2 --dist worksteal -m 'slow and virtual_time'
+	$(PYTEST) $(PARALLEL) -m 'slow and virtual_time'
 
 test-real-time: $(STAMP)
 	$(PYTEST) $(PARALLEL) $(WITH_SERVERS) -m 'slow and not virtual_time and not alone'
@@ -167,15 +173,32 @@ test-alone: $(STAMP)
 test-stock-loop: $(STAMP)
 	$(STOCK_LOOP) $(PYTEST) $(WITH_SERVERS) -m 'real_loop and not alone' $(LOOP_TESTS)
 
-setup-python: $(OTHER_VENV)/.set-up
+# The arguments are a version of Python and the target that needs it.
+with_python = if [ -n "$(REQUIRE_ALL)" ] || $(INSTALL) --find python$(1) >/dev/null; \
+	then $(MAKE) $(2); else echo 'SKIPPED: Python $(1) is not installed: run `make $(2)`'; fi
 
-$(OTHER_VENV)/.set-up: pyproject.toml
-	python="$$($(INSTALL) python$(VERSION))" && "$$python" -m venv $(OTHER_VENV)
-	$(OTHER_VENV)/bin/python -m pip install --quiet --no-compile --editable '.[dev]'
+test-pythons:
+	@$(foreach each,$(VERSIONS),$(call with_python,$(each),test-python VERSION=$(each)) &&) \
+	  $(call with_python,$(firstword $(VERSIONS)),test-lowest)
+
+$(OTHER_VENV)/.set-up: $(STAMP)
+	python="$$($(INSTALL) python$(VERSION))" && "$$python" -m venv --clear $(@D)
+	$(BIN)/uv pip install --quiet --python $(@D) --editable '.[dev]'
 	touch $@
 
+$(LOWEST_VENV)/.set-up: $(STAMP)
+	python="$$($(INSTALL) python$(firstword $(VERSIONS)))" && "$$python" -m venv --clear $(@D)
+	$(BIN)/uv pip install --quiet --python $(@D) --resolution lowest-direct --editable '.[test]'
+	touch $@
+
+test-lowest: $(LOWEST_VENV)/.set-up
+	$(LOWEST_VENV)/bin/python $(QUICK_TESTS)
+	$(LOWEST_VENV)/bin/python $(TUTORIAL_TESTS)
+
 test-python: $(OTHER_VENV)/.set-up
-	$(OTHER_VENV)/bin/python -m pytest $(WITH_SERVERS) -m asyncio_versions
+	$(OTHER_VENV)/bin/python $(QUICK_TESTS)
+	$(OTHER_VENV)/bin/python $(TUTORIAL_TESTS)
+	$(OTHER_VENV)/bin/python -m pytest $(WITH_SERVERS) -m 'asyncio_versions and slow'
 	$(STOCK_LOOP) $(OTHER_VENV)/bin/python -m pytest $(WITH_SERVERS) \
 	  -m 'asyncio_versions and real_loop' tests/node/actors
 
@@ -203,9 +226,9 @@ test-deployment: $(STAMP)
 check: $(STAMP)
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
-	$(BIN)/mypy
 	$(BIN)/lint-imports
-	$(MAKE) test-style
+	$(BIN)/mypy
+	$(BIN)/python -m pytest --quick tests/style
 
 bench: $(STAMP)
 	$(BIN)/python -m bench smoke --json $(JSON)

@@ -46,6 +46,14 @@ VIRTUAL_TIME = tuple(
     f"tests/{folder}/"
     for folder in ("scenarios", "node/simulation", "gossip", "downing", "singleton", "sharding")
 )
+CORE_SIMULATIONS = (
+    "tests/downing/",
+    "tests/scenarios/downing/",
+    "tests/scenarios/leases/",
+    "tests/scenarios/persistence/",
+    "tests/scenarios/sharding/",
+    "tests/scenarios/singletons/",
+)
 
 _LOOP_NAME = os.environ.get("TENURE_TEST_LOOP", "uvloop")
 _running: list[pytest.Item] = []
@@ -140,6 +148,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             item.add_marker(pytest.mark.real_loop)
         elif item.nodeid.startswith(VIRTUAL_TIME) and markers.isdisjoint(("alone", *SERVERS)):
             item.add_marker(pytest.mark.virtual_time)
+            if item.nodeid.startswith(CORE_SIMULATIONS):
+                item.add_marker(pytest.mark.core)
     if left_out:
         config.hook.pytest_deselected(items=left_out)
         items[:] = kept

@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.core
+
 RELEASED = json.loads(Path(__file__).with_name("released_modules.json").read_text())
 
 

@@ -9,6 +9,8 @@ import pytest
 
 from node import Actor, ActorSystem, Ask, message, on
 
+pytestmark = pytest.mark.core
+
 ROOT = Path(__file__).parents[2]
 OPTIONAL = ("argparse", "asyncpg", "node.cli", "node.persistence.executor", "node.testkit")
 OF_MEMBERS = (

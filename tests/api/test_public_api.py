@@ -30,6 +30,8 @@ from bench.harness.processes import ROOT, Members, clean_environment
 from tests.api import observed, surface
 from tests.compat.release import COMMITS
 
+pytestmark = pytest.mark.core
+
 RECORDS = {version: Path(__file__).with_name(f"released-{version}.json") for version in COMMITS}
 
 EXPORTS = {

@@ -48,6 +48,8 @@ from tests.api.test_public_api import RECORDS
 from tests.support.patience import patient_members
 from tests.support.waiting import PATIENCE_S
 
+pytestmark = pytest.mark.core
+
 __all__ = ["patient_members"]
 
 

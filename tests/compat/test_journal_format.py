@@ -19,6 +19,8 @@ from tests.compat import journal_app as app
 from tests.compat.journal_app import EVENTS, KEYED, Archive, Inspect, Note, Noted, Rang
 from tests.compat.record_journal import SCHEMA, restore
 
+pytestmark = pytest.mark.core
+
 FOLDERS = ["v0.4", "v0.3", "v0.2", "journal-1"]
 
 

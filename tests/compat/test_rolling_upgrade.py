@@ -242,7 +242,7 @@ def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, 
         pytest.param("0.3", "downing+lease", "postgresql", marks=POSTGRESQL),
         pytest.param("0.4", "none", None, marks=LONG),
         pytest.param("0.4", "downing", "sqlite", marks=LONG),
-        pytest.param("0.4", "downing+lease", "postgresql", marks=POSTGRESQL),
+        pytest.param("0.4", "downing+lease", "postgresql", marks=[POSTGRESQL, pytest.mark.core]),
     ],
     indirect=["old_source"],
 )

@@ -22,6 +22,8 @@ from tests.compat.test_stored_work import due_us, stored
 from tests.compat.work_app import CLUSTER
 from tests.support.waiting import PATIENCE_S
 
+pytestmark = pytest.mark.core
+
 __all__ = ["due_us", "stored"]
 
 TOKEN = "not-a-real-token-only-for-the-tests"

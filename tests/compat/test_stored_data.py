@@ -27,6 +27,8 @@ from tests.compat.record import ENTITIES, FOLDERS, PORTS, SCHEMA, etcd_call
 from tests.compat.record_journal import restore
 from tests.support.servers.fake_apiserver import FakeApiServer
 
+pytestmark = pytest.mark.core
+
 since_0_2 = pytest.mark.parametrize("data", list(FOLDERS)[1:], indirect=True)
 since_0_3 = pytest.mark.parametrize("data", list(FOLDERS)[2:], indirect=True)
 

@@ -27,6 +27,8 @@ from tests.compat.record_journal import restore
 from tests.compat.record_work import SCHEMA, ask_until, start_projections
 from tests.compat.work_app import Add, Count, Look, Pay, Publish
 
+pytestmark = pytest.mark.core
+
 
 @pytest.fixture
 def due_us():

@@ -38,6 +38,7 @@ def etcd(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EtcdCluster]:
 
 
 @small_or_whole
+@pytest.mark.core
 class TestEtcdStore(LeaseStoreContract):
     cluster: EtcdCluster
 

@@ -41,6 +41,7 @@ class _Contract(LeaseStoreContract):
 
 @small_or_whole
 @pytest.mark.kubernetes
+@pytest.mark.core
 class TestKubernetesStore(_Contract):
     server: ApiServer
 

@@ -46,6 +46,7 @@ class TestMemoryStoreWithAClock(_MemoryContract):
 
 @pytest.mark.slow
 @small_or_whole
+@pytest.mark.core
 class TestSqliteStore(LeaseStoreContract):
     async def make_store(self) -> LeaseStore:
         return SqliteStore(self.file, request_timeout_s=PATIENCE_S)

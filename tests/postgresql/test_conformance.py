@@ -39,6 +39,7 @@ class Connected:
 
 
 @small_or_whole
+@pytest.mark.core
 class TestLeaseStore(Connected, LeaseStoreContract):
     async def make_store(self):
         return from_url((self.folder / "url").read_text())

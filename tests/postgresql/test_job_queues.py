@@ -10,7 +10,7 @@ from tests.node.persistence.test_job_queues import adding, ended
 from tests.node.persistence.workers import Durable, Script
 from tests.support.waiting import PATIENCE_S, until
 
-pytestmark = pytest.mark.postgresql
+pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 
 
 async def test_a_queue_goes_on_in_order_in_the_next_process_and_leaves_no_value(url, sql):

@@ -9,7 +9,7 @@ from node.journal.urls import journal_from_url
 from tests.node.journal.test_conformance import DAMAGE
 from tests.support.servers.postgresql import find_programs
 
-pytestmark = pytest.mark.postgresql
+pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 
 
 class TestDirect(FullJournalContract):

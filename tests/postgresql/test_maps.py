@@ -7,4 +7,4 @@ from tests.node.persistence.test_stored_maps import (  # noqa: F401 - pytest col
     test_the_commands_copy_print_and_erase_a_map,
 )
 
-pytestmark = pytest.mark.postgresql
+pytestmark = [pytest.mark.postgresql, pytest.mark.core]

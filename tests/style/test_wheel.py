@@ -80,6 +80,8 @@ def test_wheel_contains_only_the_six_packages_and_the_licence(wheel: Path) -> No
     assert page <= set(names)
 
 
+@pytest.mark.slow
+@pytest.mark.linux("the kernel must prove a crash")
 def test_wheel_installs_and_runs_outside_the_checkout(wheel: Path, tmp_path: Path) -> None:
     """The dependencies are borrowed from this environment, so no package index is needed."""
     python = fresh_environment(tmp_path)

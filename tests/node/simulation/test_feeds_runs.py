@@ -54,6 +54,7 @@ def test_the_checker_counts_each_anomaly_of_presence(items, live, anomalies):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("level", ["none", "downing+lease"])
+@pytest.mark.core
 def test_no_level_has_a_violation(level, tmp_path):
     path = tmp_path / "runs.json"
     flags = ["--subject=feeds", f"--protection={level}", "--nodes=3", "--seeds=2", "--jobs=1"]

@@ -19,6 +19,7 @@ PARTS = 8
 
 
 @pytest.mark.parametrize("part", long_after(1, range(PARTS)))
+@pytest.mark.core
 def test_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
     seeds = range(part, how_many(short=100, long=5_000), PARTS)
@@ -49,6 +50,7 @@ def test_size_that_a_static_quorum_excludes_is_refused(capsys):
 
 
 @pytest.mark.parametrize("part", long_after(3, range(PARTS)))
+@pytest.mark.core
 def test_lease_store_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     seeds = range(part, how_many(short=40, long=10_000), PARTS)
     settings = Settings(downing="keep-majority")

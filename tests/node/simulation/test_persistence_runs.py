@@ -22,6 +22,7 @@ def play(seed, nodes=None):
 
 
 @pytest.mark.parametrize("level", slow_after_first(["none", "downing", "downing+lease"]))
+@pytest.mark.core
 def test_no_level_has_a_violation(level, tmp_path, how_many):
     path = tmp_path / "runs.json"
     flags = ["--subject=persistence", f"--protection={level}", "--nodes=3", "--jobs=1"]
@@ -92,6 +93,7 @@ def test_a_deploy_exposes_an_injected_bug(bug, anomaly, monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.core
 def test_deploys_and_rollbacks_lose_no_stored_work():
     run, _ = play(DEPLOY_SEEDS[0], 3)
     assert run.violations == []

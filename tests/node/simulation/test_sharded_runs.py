@@ -20,6 +20,7 @@ DOWNING = Settings(downing="keep-majority")
 
 
 @pytest.mark.parametrize("part", long_after(8, range(3 * PARTS)))
+@pytest.mark.core
 def test_sharding_faults_cause_no_violation(part: int, how_many: HowMany) -> None:
     """The seeds are split into parts so that they can run in parallel."""
     seeds = range(part, how_many(short=24, long=5_000), 3 * PARTS)

@@ -25,6 +25,7 @@ def result_of(tmp_path, *flags):
 @pytest.mark.parametrize(
     ("subject", "level"), [("persistence", "none"), ("feeds", "downing+lease")]
 )
+@pytest.mark.core
 def test_false_alarms_cause_no_violation(subject, level, tmp_path, how_many):
     flags = (
         f"--subject={subject}",
