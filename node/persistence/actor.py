@@ -100,7 +100,7 @@ class StoredActor(Actor, Generic[S]):
     @property
     def sequence_number(self) -> int:
         """The sequence number of the last event that was applied, or 0 for a new stream."""
-        return self._tenure_executor.sequence_number
+        return self._tenure_executor.visible_sequence_number
 
     @property
     def _tenure_executor(self) -> PersistentExecutor:

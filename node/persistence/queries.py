@@ -8,40 +8,28 @@ A read from memory waits for neither, so it also overtakes a message that waits 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Protocol
+from typing import TYPE_CHECKING
 
 from node.actors.cell import Cell
 from node.actors.mailbox import BATCH, Delivery
 from node.actors.parts import State
 from node.persistence.commits.transaction import Transaction
-from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError
 from node.persistence.state.policies import CHANGED_ELSEWHERE
 from node.serialization.messages import FROM_MEMORY, READ_ONLY
 
+if TYPE_CHECKING:
+    from node.persistence.executor import PersistentExecutor
+
 FULL_S = 0.01  # the pause while too many commits are unconfirmed
-
-
-class Runner(Protocol):
-    """`node.persistence.executor` implements and documents it."""
-
-    transaction: Transaction | None
-    writer: StreamWriter
-
-    @property
-    def is_reliable(self) -> bool: ...
-    @property
-    def reads_from_memory(self) -> bool: ...
-    def may_be_overtaken(self, transaction: Transaction) -> bool: ...
-    def run(self, item: object) -> object: ...
 
 
 @dataclass(slots=True, eq=False, repr=False)
 class QueryLane:
     """Exists from the first query that has to wait until the mailbox is empty."""
 
-    _cell: Cell
-    _runner: Runner
+    _executor: PersistentExecutor
+    _cell: Cell = field(init=False)
     path: str = field(init=False)  # the pump logs it if a turn raises
     is_overtaking: bool = False  # a query runs while a handler is suspended
     _count: int = 0  # at least the number of queries in the mailbox
@@ -50,6 +38,7 @@ class QueryLane:
     _is_retrying: bool = False
 
     def __post_init__(self) -> None:
+        self._cell = self._executor.cell
         self.path = self._cell.path
 
     def add(self, kind: type) -> None:
@@ -66,19 +55,19 @@ class QueryLane:
             self._cell.runtime.ready(self._turn)
 
     def _is_held_up(self) -> bool:
-        if self._runner.transaction is not None:
+        if self._executor.transaction is not None:
             return self._count > 0
-        return self._memory_count > 0 and self._runner.writer.is_paused
+        return self._memory_count > 0 and self._executor.writer.is_paused
 
     def _turn(self) -> None:
-        cell, runner = self._cell, self._runner
-        outer, claim = runner.transaction, runner.writer.claim
+        cell, executor = self._cell, self._executor
+        outer, claim = executor.transaction, executor.writer.claim
         self._is_scheduled = False
         if cell.state is not State.RUNNING or claim is None or claim.is_fenced:
             return
         if not self._is_held_up():
             return
-        if outer is not None and (outer.error is not None or not runner.may_be_overtaken(outer)):
+        if outer is not None and (outer.error is not None or not executor.may_be_overtaken(outer)):
             return
         if cell.gate is not None and not cell.gate.authority.is_open:
             self._is_scheduled = True
@@ -88,7 +77,7 @@ class QueryLane:
         is_suspended = outer is not None and outer.coroutine.cr_suspended
         if is_suspended and not claim.is_full:
             queries, self._count = self._take(READ_ONLY, self._count)
-        elif self._memory_count and runner.reads_from_memory:
+        elif self._memory_count and executor.reads_from_memory:
             queries, self._memory_count = self._take(FROM_MEMORY, self._memory_count)
         else:
             if is_suspended and not self._is_retrying:
@@ -105,14 +94,14 @@ class QueryLane:
         self.wake()
 
     def _overtake(self, outer: Transaction | None, queries: list[Delivery]) -> None:
-        cell, runner = self._cell, self._runner
+        cell, executor = self._cell, self._executor
         current, reply_to, state = cell.current, cell.reply_to, getattr(cell.actor, "state", None)
         self.is_overtaking = outer is not None
-        runner.transaction = None
+        executor.transaction = None
         try:
             while queries and cell.state is State.RUNNING:
-                runner.run(queries.pop())
-                is_same = getattr(cell.actor, "state", None) is state and runner.is_reliable
+                executor.run(queries.pop())
+                is_same = getattr(cell.actor, "state", None) is state and executor.is_reliable
                 if outer is not None and not is_same:
                     outer.error = PersistError(CHANGED_ELSEWHERE)  # it may hold the old object
                     break
@@ -122,7 +111,7 @@ class QueryLane:
             self.is_overtaking = False
             # Without `outer`, a read may have begun a restart, whose hook now owns these.
             if outer is not None or cell.state is State.RUNNING:
-                runner.transaction = outer
+                executor.transaction = outer
                 cell.current = current
                 cell.reply_to = reply_to
             cell.ensure_mailbox().extendleft(queries)

@@ -234,7 +234,7 @@ class Persistence:
         source.actors += 1
         always_runs = source.start is None or source.start.remembers
         if persistence_id is None and (always_runs or name in self.poller.suspects):
-            executor.guard_start()
+            executor.start.guard_start()
         self._run_background()
         return executor
 

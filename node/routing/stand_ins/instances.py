@@ -109,7 +109,7 @@ class Instances:
         )
         cell = runtime.cell_at(path, 0)
         assert cell is not None
-        cast("PersistentExecutor", cell.executor).become_stand_in()
+        cast("PersistentExecutor", cell.executor).start.become_stand_in()
         runtime.count("stand-ins: started")
         self.running[path] = _StandIn(cell, host)
         self._ticker.start()

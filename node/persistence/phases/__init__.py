@@ -1,0 +1,1 @@
+"""The parts of a `PersistentExecutor`: the start of an instance, admission, and running."""

@@ -1,0 +1,133 @@
+"""Decide when the next message of a persistent actor may start.
+
+It waits in the mailbox for backpressure, for its receipt, or because an async handler must not act
+on events that are not durable yet. A fenced instance is replaced at its next message.
+"""
+
+from __future__ import annotations
+
+import functools
+import inspect
+from collections.abc import Iterable
+from dataclasses import dataclass
+from itertools import chain
+from typing import TYPE_CHECKING, Any
+
+from node.actors.mailbox import (
+    ChildFailed,
+    Delivery,
+    SiblingFailed,
+    StopMark,
+    TimerTick,
+)
+from node.actors.pipe import Pipe
+from node.actors.posts import Post
+from node.actors.supervision import StopCause, StopReason
+from node.persistence.queries import QueryLane
+from node.persistence.receipts.keys import Receipts
+from node.persistence.work.inbox import Inbox, keyed_content
+from node.persistence.work.reminders import ReminderEntry
+from node.persistence.work.runs import Progress
+from node.persistence.work.state_watch import WatchedPipe
+from node.serialization.messages import KEYED, READ_ONLY
+
+if TYPE_CHECKING:
+    from node.persistence.executor import PersistentExecutor
+
+_URGENT = frozenset({StopMark, ChildFailed, SiblingFailed})
+_FENCED_STAND_IN = StopReason(StopCause.HANDED_OVER, "it was a stand-in, and was fenced")
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Admission:
+    """Holds what it has looked up for the waiting messages."""
+
+    _executor: PersistentExecutor
+    receipts: Receipts | None = None  # of this instance, from its first keyed message
+    _queries: QueryLane | None = None
+
+    def admit(self, item: Any) -> bool:
+        """Return whether the next item may start. If not, the cell gets another turn later."""
+        executor = self._executor
+        writer, client, kind = executor.writer, executor.persistence.client, type(item)
+        claim, lifecycle = writer.claim, executor.lifecycle
+        assert claim is not None
+        if kind in _URGENT:
+            return True
+        if claim.is_fenced:
+            if lifecycle.stop_reason is not None and lifecycle.hand_over is not None:
+                lifecycle.begin_stop(lifecycle.stop_reason)  # its successor handles the rest
+            elif writer.is_stand_in:
+                lifecycle.begin_stop(_FENCED_STAND_IN)
+            else:
+                lifecycle.replace("it was fenced", writer.reclaim_delay_s())
+            return False
+        if executor.reads is not None and executor.reads.serves(item):
+            return True
+        message = item.message if kind is Delivery or kind is TimerTick else item
+        is_waiting = bool(claim.waiting or claim.sent) and (
+            claim.is_full
+            or ((claim.size > 0 or writer.holds_messages) and self._may_await(type(message)))
+        )
+        if not is_waiting and client.queue.is_full:
+            is_waiting = True
+            client.when_space(writer.resume)
+        mailbox: Iterable[object] = executor.cell.mailbox or ()
+        if not is_waiting and (type(message) is Post or kind is Progress):
+            if kind is Delivery:
+                inbox = executor.work.inbox = executor.work.inbox or Inbox(
+                    client, writer, claim.head
+                )
+                is_waiting = not inbox.prepare(message, mailbox)
+            item = message = keyed_content(message) if type(message) is Post else item.message
+            mailbox = chain([item], mailbox)
+        if not is_waiting and type(message) in KEYED and kind is not TimerTick:
+            receipts = self.receipts = self.receipts or Receipts(client, claim)
+            is_waiting = not receipts.prepare(item, mailbox, writer.resume)
+        if is_waiting:
+            writer.pause()
+            self.wake_queries()
+        return not is_waiting
+
+    def _may_await(self, kind: type) -> bool:
+        executor = self._executor
+        if kind is Pipe or kind is WatchedPipe or kind is ReminderEntry:
+            return True
+        if kind is Post:
+            return False  # if its handler is async, `_after_commits` delays that
+        if executor.cell.behaviour is not None:  # not cached, because it may refer to the instance
+            return inspect.iscoroutinefunction(executor.cell.behaviour)
+        return _is_async(executor.cell.handler_for(kind))
+
+    def ask_waits(self, delivery: Delivery) -> None:
+        """Let a query overtake a message that waits."""
+        if type(delivery.message) in READ_ONLY:
+            queries = self._queries = self._queries or QueryLane(self._executor)
+            queries.add(type(delivery.message))
+
+    def rest(self) -> None:
+        """Free the receipts that were looked up."""
+        self._queries = None
+        if self.receipts is not None:
+            self.receipts.trim()
+
+    def wake_queries(self) -> None:
+        """Let the queries in the mailbox overtake, if they may."""
+        if self._queries is not None:
+            self._queries.wake()
+
+    @property
+    def is_overtaking(self) -> bool:
+        """Whether a query runs while a handler is suspended."""
+        return self._queries is not None and self._queries.is_overtaking
+
+    def instance_ends(self) -> None:
+        """Withdraw the lookups of an instance."""
+        if self.receipts is not None:
+            self.receipts.cancel()
+            self.receipts = None
+
+
+@functools.lru_cache(maxsize=4096)
+def _is_async(handler: object) -> bool:
+    return inspect.iscoroutinefunction(handler)

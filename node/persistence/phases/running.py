@@ -1,0 +1,292 @@
+"""Run a message of a persistent actor as a `Transaction`, and commit it or roll it back."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from types import CoroutineType
+from typing import TYPE_CHECKING
+
+from node.actors.call import CHILDREN
+from node.actors.driving import Driven, Failed, Owner, drive
+from node.actors.mailbox import (
+    Delivery,
+    SiblingFailed,
+    Signal,
+    message_of,
+)
+from node.actors.outcomes import Repeat
+from node.actors.parts import State
+from node.actors.posts import Post
+from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
+from node.errors import TenureError
+from node.persistence.commits.repeats import keep_message
+from node.persistence.commits.transaction import (
+    StoredMessage,
+    Transaction,
+)
+from node.persistence.errors import ASYNC_QUERY, PersistError
+from node.persistence.state.policies import (
+    StatePolicy,
+)
+from node.persistence.state.savepoints import Savepoints
+from node.persistence.work.jobs import has_running_job
+from node.persistence.work.pending import WorkItem
+from node.serialization.domain_errors import DomainError
+from node.serialization.messages import READ_ONLY
+from node.serialization.schema import ANSWERS
+
+if TYPE_CHECKING:
+    from node.persistence.executor import PersistentExecutor
+
+_RUNNING = State.RUNNING
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Running:
+    """`node.actors.parts.Executor` documents what the cell calls."""
+
+    _executor: PersistentExecutor
+    _savepoints: Savepoints | None = None
+
+    def run(self, item: object) -> Driven | None:
+        """Handle a dequeued item, or return the coroutine of its async handler."""
+        executor, stored = self._executor, None
+        if executor.reads is not None and executor.reads.answers(item):
+            return None
+        if type(item) is not Delivery:
+            stored = item if isinstance(item, StoredMessage) else None
+        elif type(item.message) is Post and item.asker is not None:
+            assert executor.work.inbox is not None
+            if (stored := executor.work.inbox.accept(item.message, item.asker)) is None:
+                return None
+        if stored is not None and (item := stored.open()) is None:
+            return None
+        return self._handle(Transaction(executor.cell, item, policy=executor.policy), stored)
+
+    def read(self, item: object, policy: StatePolicy) -> None:
+        """Answer a read from memory. `policy` is that of the state that the actor has now."""
+        cell = self._executor.cell
+        self._handle(Transaction(cell, item, policy=policy, is_from_memory=True), None)
+
+    def _handle(self, transaction: Transaction, stored: StoredMessage | None) -> Driven | None:
+        executor, cell, item = self._executor, transaction.cell, transaction.item
+        runtime, receipts, result = cell.runtime, executor.admission.receipts, None
+        message, handler = cell.open(item)
+        if handler is None:
+            if stored is not None:
+                stored.put_back(None, "the actor has no handler for it")
+            return None
+        runtime.meters.handled += 1
+        is_query = type(message) in READ_ONLY
+        if not (is_query and transaction.policy.trusts(cell.actor, type(message))):
+            executor.undo_stray_change(transaction.policy)
+        transaction.asker = item.asker if type(item) is Delivery else None
+        transaction.owes_reply = True
+        transaction.is_query = is_query
+        if executor.writer.has_stand_ins and stored is None:
+            keep_message(transaction, message)
+        if self._savepoints is not None and not is_query:
+            self._save(self._savepoints, transaction, type(message))
+        cell.current = item
+        cell.reply_to = executor.transaction = transaction
+        thread = runtime.hold_output(transaction)
+        try:
+            if stored is not None:
+                transaction.stored = stored
+                stored.begin(transaction)
+            if (
+                receipts
+                and (stored is None or transaction.asker is not None)
+                and not isinstance(item, Signal)
+                and not isinstance(handler, Repeat)
+                and receipts.replay(transaction, message, item)
+            ):
+                handler = None
+            if handler is not None:
+                result = handler(cell.actor, message)
+        except BaseException as error:  # noqa: BLE001 - user code; supervision decides
+            transaction.error = error
+        finally:
+            runtime.release_output(thread)
+        if type(result) is CoroutineType and transaction.is_query:
+            result.close()
+            transaction.error = PersistError(f"{result.__qualname__} {ASYNC_QUERY}")
+        elif type(result) is CoroutineType:
+            transaction.coroutine = result
+            claim = executor.writer.claim
+            is_early = executor.writer.holds_messages or (claim is not None and claim.size > 0)
+            return self._after_commits(result) if is_early else result
+        if (failure := self.commit(transaction, message, result)) is not None:
+            executor.lifecycle.fail(failure, message)
+        return None
+
+    def _save(self, savepoints: Savepoints, transaction: Transaction, kind: type) -> None:
+        executor = self._executor
+        savepoints.drop()
+        if kind in savepoints.failed and has_running_job(executor.loaded_work):
+            savepoints.take(executor.cell.actor, transaction, executor.sequence_number)
+
+    async def _after_commits(self, coroutine: Driven) -> object:
+        """Delay the coroutine of a handler that admission took for a plain function."""
+        executor = self._executor
+        try:
+            settled = executor.cell.runtime.loop.create_future()
+            executor.writer.when_settled(
+                lambda: None if settled.done() else settled.set_result(None)
+            )
+            await settled
+            claim = executor.writer.claim
+            return None if claim is None or claim.is_fenced else await coroutine
+        finally:
+            coroutine.close()
+
+    async def drive(
+        self, owner: Owner, coroutine: Driven, begin: Callable[[], None], end: Callable[[], object]
+    ) -> object:
+        """Hold the output of each step of an async handler or hook, and commit a handler."""
+        executor = self._executor
+        cell, runtime, transaction = executor.cell, executor.cell.runtime, executor.transaction
+        if transaction is None:
+            return await drive(owner, coroutine, begin, end)
+        thread = runtime.hold_output(transaction)
+
+        def begin_step() -> None:
+            nonlocal thread
+            begin()
+            executor.undo_stray_change()
+            thread = runtime.hold_output(transaction)
+
+        def end_step() -> None:
+            runtime.release_output(thread)
+            end()
+            if transaction.coroutine.cr_frame is None:
+                return
+            if why := executor.why_cannot_await(transaction):
+                executor.policy.restore(cell.actor)  # before any other task can read it
+                if transaction.error is None:
+                    transaction.error = PersistError(why)
+                    executor.lifecycle.runner.cancel_now()
+                return
+            if transaction.actions:
+                transaction.run_now(CHILDREN)  # the handler may be waiting for one
+            executor.admission.wake_queries()
+
+        result = await drive(owner, coroutine, begin_step, end_step)
+        if transaction.error is not None:
+            return Failed(transaction.error)
+        if (
+            cell.state is _RUNNING
+            and executor.transaction is transaction
+            and type(result) is not Failed
+        ):
+            failure = self.commit(transaction, message_of(transaction.item), result)
+            return None if failure is None else Failed(failure)
+        return result
+
+    # The end of a transaction
+
+    def commit(
+        self, transaction: Transaction, message: object, result: object
+    ) -> BaseException | None:
+        """Submit the transaction of a handler that returned, or return why it has failed."""
+        executor = self._executor
+        if transaction.error is not None:
+            return transaction.error
+        actor, state = executor.cell.actor, transaction.policy
+        try:
+            state.change(actor, transaction, executor.sequence_number)
+            if transaction.asker is not None or transaction.key is not None:
+                transaction.answer(result)
+            if executor.admission.receipts is not None and transaction.key is not None:
+                executor.admission.receipts.record(transaction, type(message))
+            elif transaction.has_reply and transaction.failure is None:
+                schema = ANSWERS[type(message)]
+                if not schema.takes_any or (transaction.asker and transaction.asker.is_remote):
+                    transaction.value = schema.accept(transaction.value)
+        except (TenureError, RecursionError) as error:
+            return error
+        if transaction.stored is not None:
+            transaction.stored.end(transaction, has_returned=True)
+        if transaction.work_changes is not None:
+            executor.work.commit(transaction)
+        executor.sequence_number = state.committed(actor, transaction, executor.sequence_number)
+        if executor.reads is not None and transaction.size:
+            executor.reads.follow(transaction, is_start=executor.cell.state is State.STARTING)
+        executor.cell.reply_to = executor.transaction = None
+        if transaction.size or transaction.has_reply or transaction.actions:
+            executor.writer.submit(transaction)
+        elif transaction.to_repeat is not None:
+            executor.writer.submit(transaction)  # a stale state may be why it has changed nothing
+        return None
+
+    def fail(self, error: BaseException, message: object, during: str) -> bool:
+        """Roll back, and send the failure behind the earlier commits. See `Executor`."""
+        executor = self._executor
+        transaction = executor.transaction
+        if transaction is None:
+            return False
+        stored = transaction.stored
+        if transaction.asker is None:
+            transaction.put_back(describe(error))
+        transaction.stored = None
+        is_dirty = self.roll_back(transaction)
+        has_jobs = executor.cell.state is _RUNNING and has_running_job(executor.loaded_work)
+        if is_dirty and has_jobs:
+            self._savepoints = self._savepoints or Savepoints()
+            self._savepoints.failed.add(type(message))
+            if isinstance(stored, WorkItem):
+                executor.work.yield_to_jobs(stored)
+        spares_jobs = has_jobs and not is_dirty and executor.lifecycle.restarts_alone
+        if transaction.asker is not None:
+            transaction.owes_reply = True  # a held reply or forward has been rolled back too
+            transaction.fail(failure_for_asker(error))
+            if executor.admission.receipts is not None and transaction.key is not None:
+                executor.admission.receipts.record(transaction, type(message))
+            if stored is not None:
+                stored.end(transaction, has_returned=False)
+            executor.writer.submit(transaction)
+        elif transaction.to_repeat is not None:
+            executor.writer.submit(transaction)  # a stale state may be why it has failed
+        if transaction.asker is not None and isinstance(error, DomainError):
+            executor.cell.runtime.count("domain errors")
+        elif transaction.is_query or (spares_jobs and not isinstance(error, DomainError)):
+            # A restart would let a reader, or one message that keeps failing, interrupt its work.
+            executor.cell.runtime.actor_failed(
+                executor.cell, error, type(message).__name__, "resume"
+            )
+        else:
+            executor.lifecycle.fail(error, message, during)
+        is_overtaking = executor.admission.is_overtaking
+        if is_dirty and executor.cell.state is _RUNNING and not is_overtaking:
+            executor.lifecycle.replace("its handler failed after persist()")
+        return True
+
+    def discard(self) -> None:
+        """Undo the transaction of an interrupted handler."""
+        executor = self._executor
+        cell, transaction = executor.cell, executor.transaction
+        if transaction is None:
+            return
+        if self.roll_back(transaction):
+            # The caller may go on to stop the actor, so the restart is only queued.
+            error = PersistError("its handler was interrupted after persist()")
+            reason = StopReason(StopCause.RESTARTED, str(error))
+            cell.ensure_mailbox().appendleft(SiblingFailed(error, 0.0, reason, cell.actor))
+        cell.reply_to = transaction.asker
+
+    def roll_back(self, transaction: Transaction) -> bool:
+        """Discard a transaction, and return whether it has left the state changed."""
+        executor = self._executor
+        is_dirty = not transaction.policy.roll_back(executor.cell.actor, transaction)
+        if is_dirty and self._savepoints is not None:
+            seq = self._savepoints.restore(executor.cell.actor, transaction)
+            if seq is not None:
+                executor.policy.applied(executor.cell.actor)
+                executor.sequence_number = seq
+                is_dirty = False
+        executor.cell.reply_to = executor.transaction = None
+        executor.is_unreliable |= is_dirty
+        transaction.put_back("its handler was interrupted")
+        transaction.roll_back()
+        return is_dirty
