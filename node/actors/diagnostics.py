@@ -35,6 +35,7 @@ class Diagnostics:
         show_fields()
         self.events = EventStream()
         self.counters: dict[str, int] = {}
+        self.warnings: dict[tuple[str, str], None] = {}  # the arguments of `warn`, oldest first
         self.internal_messages: set[type] = set()  # their dead letters are only counted
         self.record_failure: Callable[[ActorFailed, BaseException], None] | None = None
         self.limiter = LogLimiter(_log, loop, clock)
@@ -59,6 +60,16 @@ class Diagnostics:
     ) -> None:
         """Log a rate-limited line about the actor at `path`."""
         self.limiter.log(level, text, path, exc_info=exc_info, **fields)
+
+    def warn(self, subject: str, text: str) -> None:
+        """Report once that a method or class may give wrong results. `text` names the remedy.
+
+        Both come from the application's code and never from its data, so their number is bounded.
+        """
+        if (subject, text) not in self.warnings:
+            self.warnings[subject, text] = None
+            self.count("code warnings")
+            _log.warning("%s %s", subject, text)  # the rate limit could drop its only line
 
     def refused(self, reason: str, detail: str) -> None:
         """Report invalid input."""

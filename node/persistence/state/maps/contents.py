@@ -76,6 +76,11 @@ class Contents:
         """Whether the running handler has changed the map."""
         return bool(self._replaced) or self._cleared is not None
 
+    def changes(self) -> list[tuple[bytes, bytes | None, bytes | None]]:
+        """Return each key that the running handler has changed, with its old and new record."""
+        before = self._replaced if self._cleared is None else self._replaced | self._cleared.records
+        return [(key, old, self.table.records.get(key)) for key, old in before.items()]
+
     def assign(self, transaction: Transaction, key: bytes, value: object) -> None:
         """Set an entry. Raises `PersistError`, and then changes nothing."""
         try:
