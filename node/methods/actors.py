@@ -21,6 +21,9 @@ if TYPE_CHECKING:
 
 S = TypeVar("S")
 
+# Attributes that the base classes gained after release 0.4, whose methods could have these names.
+_NOT_RESERVED = frozenset({"erase", "exists", "migrations", "table", "upgrades"})
+
 
 class MethodActor(Actor):
     """An actor class that is also the declaration of its type."""
@@ -106,7 +109,7 @@ def _declare(cls: type[MethodActor], kind: type, name: str | None, **options: ob
 def _marked_in(cls: type) -> dict[str, Marked]:
     """Return the declared methods. Raises `TypeError` for one that would never be called."""
     runtime_base = PersistentActor if issubclass(cls, PersistentActor) else DurableActor
-    reserved = {"state", "context", *dir(runtime_base)}
+    reserved = {"state", "context", *dir(runtime_base)} - _NOT_RESERVED
     found: dict[str, Marked] = {}
     for base in reversed(cls.__mro__):
         for name, value in vars(base).items():
