@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeVar, cast
 from node.actors.actor import Actor
 from node.entities.declaration import EntityType
 from node.methods import json_calls
+from node.methods.annotations import Annotations
 from node.methods.decorators import Marked
 from node.methods.messages import Generated, Options, generate, handler_of
 from node.methods.proxies import Proxies, Proxy, declaration_of
@@ -94,8 +95,10 @@ def _declare(cls: type[MethodActor], kind: type, name: str | None, **options: ob
         if attribute in methods:
             _check_override(where, marked, methods[attribute])
         else:
+            owner = next(base for base in cls.__mro__ if attribute in vars(base))
+            hints = Annotations(marked.function, owner, cls, scope)
             methods[attribute] = generate(
-                marked.function, marked.options, where, declared.name, scope
+                marked.function, marked.options, where, declared.name, hints
             )
         handler = handler_of(marked.function, methods[attribute])
         setattr(cls, f"_tenure_on_{attribute}", marked.register(methods[attribute].cls)(handler))

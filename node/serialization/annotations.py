@@ -27,6 +27,17 @@ _COLLECTIONS: dict[object, tuple[type, ...]] = {
 }
 
 
+class Deferred:
+    """An annotation that is computed when its class is compiled, which may raise `NameError`."""
+
+    def __init__(self, compute: Callable[[], Any], where: str) -> None:
+        self._where = where
+        self.compute = compute
+
+    def __repr__(self) -> str:
+        return f"{self._where}: an annotation"
+
+
 def expanded(
     annotation: Any,
     bindings: Bindings,
@@ -42,6 +53,8 @@ def expanded(
     def expand(part: Any) -> Any:
         return expanded(part, bindings, resolve, within)
 
+    if isinstance(annotation, Deferred):
+        return expand(annotation.compute())
     origin, args = get_origin(annotation) or annotation, get_args(annotation)
     if origin in within or isinstance(annotation, typing.ForwardRef) or annotation is Final:
         return Any

@@ -37,7 +37,8 @@ M_co = TypeVar("M_co", covariant=True)
 
 logger = logging.getLogger(__name__)
 
-_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.:/-]{0,127}")
+WIRE_NAME_MAX = 128
+_NAME = re.compile(rf"[A-Za-z0-9_][A-Za-z0-9_.:/-]{{0,{WIRE_NAME_MAX - 1}}}")
 
 
 class AskOf(Protocol[M_co, T_co]):

@@ -105,6 +105,11 @@ def check_types(cls: type) -> None:
     compiler.answer_kind(cls)
 
 
+def check_value_type(annotation: Any) -> None:
+    """Raise `MessageError` if a resolved annotation is an unsupported type."""
+    _Compiler(None, only_checks=True).value_kind(annotation, "value", "")
+
+
 def answer_schema(cls: type) -> ValueSchema:
     """Return the schema of the reply to an `Ask` class, or of `Any` for other classes."""
     return ANSWERS[cls]
