@@ -15,6 +15,7 @@ from node.journal.store import Head, Journal, Loaded, Span
 from node.monitoring.inspection.target import Target
 from node.persistence import records
 from node.persistence.state import retention
+from node.persistence.state.ownership import own_state
 from node.persistence.state.recovery import reader_for
 from node.persistence.state.snapshots import snapshots_of
 
@@ -74,6 +75,7 @@ async def replay(
     actor, until = object.__new__(cls), runtime.clock() + LIMIT_S
     cursor = actor.context = _Detached(target)
     _construct(runtime, actor, args)
+    own_state(actor, keeps_aliases=True)
     snapshots = snapshots_of(actor)
     shape = retention.RETAINED if isinstance(snapshots, str) else snapshots.shape
     span = Span(head, shape=shape, reminders=False, limit=PAGE_EVENTS)

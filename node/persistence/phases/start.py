@@ -20,9 +20,8 @@ from node.persistence.commits.transaction import (
 )
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.memory_reads import MemoryReads, has_memory_reads
-from node.persistence.state.policies import (
-    UNRECOVERED,
-)
+from node.persistence.state.ownership import own_state
+from node.persistence.state.policies import UNRECOVERED
 from node.persistence.state.recovery import StreamErasedError, recover
 from node.persistence.work.commands import apply_at_start
 from node.persistence.work.reminders import find_postponed
@@ -172,6 +171,10 @@ class Start:
 
         def started(error: BaseException | None) -> None:
             if error is None and executor.transaction is transaction:
+                if cell.cls.pre_start is not Actor.pre_start and executor.policy.is_changed(
+                    cell.actor
+                ):
+                    own_state(cell.actor, keeps_aliases=False)
                 if transaction.size:
                     transaction.emit(lambda: None)  # so that a fenced start is repeated
                 error = executor.running.commit(transaction, None, None)

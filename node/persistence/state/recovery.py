@@ -20,6 +20,7 @@ from node.persistence.state import retention
 from node.persistence.state.event_sourced import EventSourced
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.loading import MapLoad
+from node.persistence.state.ownership import own_state
 from node.persistence.state.policies import DurableState, EventState, StatePolicy, WatchedState
 from node.persistence.state.snapshots import snapshots_of
 from node.persistence.state_forms import CHANGED, DURABLE_CLASSES
@@ -111,6 +112,7 @@ async def recover(
         if type(actor).retain_events is not None:
             _require(client, "retain_events")
             retention.check_policy(actor)
+        own_state(actor, keeps_aliases=True)
         policy = WatchedState() if is_simulated else EventState()
         head = await _claim(client, name, actor, claimed)
         return await _replay(client, head, actor, cursor, policy)
