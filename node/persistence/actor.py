@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import inspect
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar, cast
 
 from node.actors.actor import Actor
@@ -116,15 +117,21 @@ class DurableActor(StoredActor[S]):
 
     Start it as a singleton or sharded type, or spawn it with `persistence_id=`. The initial state
     is `S()`, unless the constructor sets `self.state`. docs/state-reference.md has the exact rules.
+    The class statement takes `upgrades=`, the migrations of docs/stored-data.md.
     """
 
     _tenure_map: ClassVar[object] = None
+    _tenure_upgrades: ClassVar[Sequence[object]] = ()
 
     def __init__(self, entity_id: str = "") -> None:
         """Accept the id that an entity is given, so that a subclass needs no constructor."""
 
-    def __init_subclass__(cls, **kwargs: Any) -> None:
+    def __init_subclass__(
+        cls, *, upgrades: Sequence[Callable[[Any], object] | None] | None = None, **kwargs: Any
+    ) -> None:
         super().__init_subclass__(**kwargs)
+        if upgrades is not None:
+            cls._tenure_upgrades = upgrades
         if issubclass(cls, PersistentActor):
             raise TypeError(
                 f"{cls.__qualname__} is both a DurableActor and a PersistentActor: choose one"
@@ -156,6 +163,11 @@ class PersistentActor(StoredActor[S]):
     """
 
     def __init_subclass__(cls, **kwargs: Any) -> None:
+        if "upgrades" in kwargs:
+            raise TypeError(
+                f"{cls.__qualname__} stores events, which are never migrated: remove upgrades=, "
+                f"and let apply() handle the old and the new event classes"
+            )
         super().__init_subclass__(**kwargs)
         collect_map(cls, is_durable=False)
         name, every = cls.__qualname__, cls.snapshot_every

@@ -308,9 +308,9 @@ class ClusterNode:
         """Return the current view of the membership."""
         return self.cluster.view
 
-    def advertise(self, label: str) -> None:
-        """Show the journal's label in this member's record."""
-        self.feed(LabelChanged("the journal", label))
+    def advertise(self, label: str, key: str = "the journal") -> None:
+        """Show a label of persistence in this member's record."""
+        self.feed(LabelChanged(key, label))
 
     async def join(self) -> None:
         """Resolve the seeds and start looking for the cluster."""

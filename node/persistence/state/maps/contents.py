@@ -12,6 +12,7 @@ from typing import Any
 
 import msgpack
 
+from node.actors.parts import State
 from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
@@ -21,6 +22,7 @@ from node.persistence.state.maps.table import Table, size_of
 
 ENTRIES_MAX = 250_000
 BYTES_MAX = 128 << 20
+START_BYTES_MAX = 32 << 20  # of the entries that `pre_start` or a migration writes
 ROW_BYTES = 64  # what a commit is charged for an entry besides its key and record
 
 _SCALARS = frozenset({type(None), bool, int, float, str, bytes})
@@ -150,6 +152,8 @@ class Contents:
         if not self.has_format:
             rows[stored.FORMATS + self.form.tag] = self.form.format.encode()
         size = sum(ROW_BYTES + len(key) + len(data or b"") for key, data in rows.items())
+        if transaction.cell.state is State.STARTING:
+            transaction.limit += START_BYTES_MAX
         if transaction.size + size > transaction.limit:
             raise PersistError(
                 f"this message would write {transaction.size + size} bytes with its "
