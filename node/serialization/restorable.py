@@ -62,8 +62,8 @@ and of its flaws. Two states that serialize alike differ if their outlines do.""
 _Parts = Callable[[list[Any], list[Flaw]], Iterable[Any]]
 
 
-def survey(state: object, *, skips_deques: bool = False) -> Survey:
-    """Walk a state."""
+def survey(state: object, *, skips_deques: bool = False, drops_caches: bool = False) -> Survey:
+    """Walk a state. `drops_caches` resets each `cached_property` of a model, as a recovery does."""
     if type(state) in _SCALARS:
         return hash(()), []
     outline: list[object] = []
@@ -93,6 +93,9 @@ def survey(state: object, *, skips_deques: bool = False) -> Survey:
                 seen |= ids
             if cls is dict and not _SCALARS.issuperset(map(type, _flatten(group))):
                 outline.append(tuple(map(type, _flatten(group))))  # of the keys
+            for name in _cached_by_model(cls) if drops_caches else ():
+                for model in group:
+                    vars(model).pop(name, None)
             below += parts_of(group, flaws)
         level = below
     return hash((*map(_describe, flaws), *outline)), flaws
@@ -222,6 +225,12 @@ def _not_a_field(record: object, name: str) -> Flaw:
 
 def _is_cached(cls: type, name: str) -> bool:
     return isinstance(inspect.getattr_static(cls, name, None), functools.cached_property)
+
+
+@functools.lru_cache(maxsize=4096)
+def _cached_by_model(cls: Any) -> list[str]:
+    names = dir(cls) if is_model(cls) else ()
+    return [name for name in names if _is_cached(cls, name) and name not in cls.model_fields]
 
 
 def _dataclass_parts(cls: Any) -> _Parts:
