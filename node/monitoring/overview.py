@@ -63,6 +63,7 @@ class Overview:
         silent = {row["address"]: row["report"] for row in rows if row["report"] != "fresh"}
         singletons = _singletons(fresh, silent)
         failing = sorted(_rows(fresh, "failing_work"), key=lambda row: -row["failures"])
+        warnings = _warnings(fresh)
         level = 2 if settings.leases_singletons else int(settings.strategy() is not None)
         return {
             **{key: state[key] for key in ("cluster", "self", "leader", "converged", "explain")},
@@ -79,6 +80,9 @@ class Overview:
             ],
             "dead_letters": _latest(fresh, "dead_letters"),
             "blocks": _latest(fresh, "blocks"),
+            "warnings": warnings[:ROWS_MAX],
+            "has_more_warnings": len(warnings) > ROWS_MAX
+            or any(report.warning_count > len(report.warnings) for _, report in fresh.values()),
             "failovers": sorted(self._failovers(now), key=lambda row: row["ago_s"]),
             "failures": _failures(fresh)[:FAILURES_MAX],
             "work": _work(fresh),
@@ -231,6 +235,16 @@ def _rows(fresh: Fresh, field: str) -> Iterator[Json]:
     for address, (_, report) in fresh.items():
         for row in getattr(report, field):
             yield {**row._asdict(), "member": address}
+
+
+def _warnings(fresh: Fresh) -> list[Json]:
+    members: dict[tuple[str, str], list[str]] = {}
+    for row in _rows(fresh, "warnings"):
+        members.setdefault((row["subject"], row["text"]), []).append(row["member"])
+    return [
+        {"subject": subject, "advice": text, "members": sorted(addresses)}
+        for (subject, text), addresses in sorted(members.items())
+    ]
 
 
 def _work(fresh: Fresh) -> dict[str, Json]:

@@ -6,6 +6,7 @@ needs a default, as in any message.
 
 from __future__ import annotations
 
+from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from node.control.core import COORDINATOR_PREFIX
@@ -21,6 +22,7 @@ ROWS_MAX = 250  # singletons, and sharded types
 ROW_BYTES = 8_192  # the share of a frame that each row gets, so that a report always fits
 MAILBOXES_MAX = 10
 FAILURES_MAX = 10
+WARNING_TEXT_MAX = 600  # the remedy comes last
 REVISION = 2  # from which a member reports failures and can be inspected
 WORK_REVISION = 3  # from which it lists its stored work, and takes commands for it
 
@@ -110,6 +112,13 @@ class BlockRow(NamedTuple):
     ago_s: float
 
 
+class WarningRow(NamedTuple):
+    """A method or class that may give wrong results, and the remedy."""
+
+    subject: str
+    text: str
+
+
 class ProjectionRow(NamedTuple):
     """A projection that runs on the member. `error` is the class of its current exception."""
 
@@ -148,6 +157,8 @@ class Report:
     failing_work: tuple[FailingRow, ...] = ()
     projections: tuple[ProjectionRow, ...] = ()
     blocks: tuple[BlockRow, ...] = ()
+    warnings: tuple[WarningRow, ...] = ()
+    warning_count: int = 0
 
 
 def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report:
@@ -193,6 +204,11 @@ def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report
             BlockRow(short(handler), short(path, PATH_MAX), repeats, longest_s, now - at)
             for (_, handler), (path, repeats, longest_s, at) in monitor.blocks.items()
         )[-max(1, rows_max // 4) :],
+        warnings=tuple(
+            WarningRow(short(subject), short(text, WARNING_TEXT_MAX))
+            for subject, text in islice(runtime.diagnostics.warnings, max(1, rows_max // 2))
+        ),
+        warning_count=len(runtime.diagnostics.warnings),
     )
 
 

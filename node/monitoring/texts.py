@@ -11,6 +11,7 @@ _QUOTE = re.compile(r"(?:\b(?=_*[A-Z])|^|(?<=[:;,] )|(?<=\()|(?<=raised ))(\w+)(
 _LAST_FAILURE = re.compile(r"last: (\w+): ")  # names a class that this process may not have
 _IDENTIFIERS = frozenset(
     {"actors", "awaits", "id", "key", "last", "name", "names", "next", "path", "paths", "recipient"}
+    | {"advice"}  # a warning about code, which quotes no data
 )
 
 

@@ -245,6 +245,16 @@ function drawFailures({ failures }) {
   if (failures.length && isOverview()) drawLatestTraceback(failures[0].examples[0]);
 }
 
+function drawWarnings({ warnings = [], has_more_warnings: hasMore }) {
+  const columns = [
+    ["Method or class", "", (row) => code(row.subject)],
+    ["Warning", "wrap", (row) => row.advice],
+    ["Members", "number", (row) => count(row.members.length)],
+  ];
+  byId("warnings-panel").hidden = !warnings.length;
+  show("warnings", [table(columns, warnings), ...(hasMore ? [empty("The members' logs have further warnings.")] : [])]);
+}
+
 function drawBlocks({ blocks = [] }) {
   const columns = [
     ["Handler", "wrap", (row) => code(row.handler)],
@@ -320,7 +330,7 @@ function drawDeadLetters({ dead_letters: rows }) {
 
 function draw(state) {
   learnMembers(state.members);
-  const panels = [drawHeader, drawNotices, drawSummary, drawFailures, drawBlocks, drawWork,
+  const panels = [drawHeader, drawNotices, drawSummary, drawFailures, drawWarnings, drawBlocks, drawWork,
     drawProjections, drawMembers, drawSingletons, drawMailboxes, drawDeadLetters];
   for (const panel of panels) panel(state);
   show("sharded", state.sharded.length ? state.sharded.map(shardedType) : empty("No member has started a sharded type."));
