@@ -29,7 +29,7 @@ from node.remote.links import invalid_sender
 from node.remote.replies import failure_body, packed_reply, read_failure, read_reply
 from node.serialization.payloads import message_parts
 from node.serialization.schema import ValueSchema
-from node.serialization.shapes import SHAPES, Shape
+from node.serialization.shapes import MESSAGE_SHAPES, Shape
 
 _cached_shape = functools.lru_cache(maxsize=256)(Shape)
 _CACHED_BYTES_MAX = 16 * 1024
@@ -55,7 +55,7 @@ def encode_request(codec: Codec, kind: Kind, delivery: Delivery, corr: int) -> b
     if sender is not None and not isinstance(sender, ActorRef):
         raise invalid_sender(sender)
     tag, body = message_parts(message)
-    shape = SHAPES[type(message)]
+    shape = MESSAGE_SHAPES[type(message)]
     envelope = Envelope(kind, delivery.path, 0, sender, corr, tag, body, 0)
     extras: Extras = {}
     if asker is not None and asker.trace is not None:

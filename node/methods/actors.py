@@ -6,14 +6,17 @@ import inspect
 import sys
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeVar, cast
 
-from node.actors.actor import Actor
+from node.actors.actor import Actor, on
 from node.entities.declaration import EntityType
 from node.methods import json_calls
-from node.methods.annotations import Annotations
 from node.methods.decorators import Marked
-from node.methods.messages import Generated, Options, generate, handler_of
+from node.methods.handlers import handler_of
+from node.methods.inheritance import declarations_of, options_of, rules_of
+from node.methods.messages import Generated, Options, generate
+from node.methods.notices import share_ends
 from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.persistence.actor import DurableActor, PersistentActor
+from node.persistence.work import runs
 from node.singletons.declaration import SingletonType
 
 if TYPE_CHECKING:
@@ -33,6 +36,12 @@ class MethodActor(Actor):
     _tenure_type: ClassVar[Any] = None
     _tenure_methods: ClassVar[dict[str, Generated]] = {}
     _tenure_calls: ClassVar[dict[str, Generated]] = {}  # those that are not jobs
+    _tenure_options: ClassVar[dict[str, object]] = {}  # of the class statement with the name
+    _tenure_scope: ClassVar[dict[str, Any]] = {}
+
+    def __init_subclass__(cls, **kwargs: Any) -> None:
+        super().__init_subclass__(**kwargs)
+        share_ends(cls)
 
     if TYPE_CHECKING:  # only a proxy has these
         subscribe = Subscribe()
@@ -83,25 +92,26 @@ def _declare(cls: type[MethodActor], kind: type, name: str | None, **options: ob
     given = {key: value for key, value in options.items() if value is not None}
     if name is not None:
         cls._tenure_type = kind(name, **given)
+        cls._tenure_options = given
         cls._tenure_methods = {}
     elif given:
         raise TypeError(f"{cls.__qualname__}: {' and '.join(given)} needs a type: also pass name=")
+    cls._tenure_scope = _scope_of(cls)
     declared = cls._tenure_type
     if declared is None:
         return
-    methods, scope = dict(cls._tenure_methods), _scope_of(cls)
+    methods = dict(cls._tenure_methods)
     for attribute, marked in _marked_in(cls).items():
-        where = f"{cls.__qualname__}.{attribute}"
+        where, declarations = f"{cls.__qualname__}.{attribute}", declarations_of(cls, attribute)
         if attribute in methods:
             _check_override(where, marked, methods[attribute])
         else:
-            owner = next(base for base in cls.__mro__ if attribute in vars(base))
-            hints = Annotations(marked.function, owner, cls, scope)
-            methods[attribute] = generate(
-                marked.function, marked.options, where, declared.name, hints
-            )
-        handler = handler_of(marked.function, methods[attribute])
-        setattr(cls, f"_tenure_on_{attribute}", marked.register(methods[attribute].cls)(handler))
+            merged, hints = options_of(declarations), declarations[0].hints
+            methods[attribute] = generate(marked.function, merged, where, declared.name, hints)
+        request, is_job = methods[attribute].cls, marked.options.kind == "job"
+        register: Any = runs.job(request, **rules_of(declarations)) if is_job else on(request)
+        handler = handler_of(declarations, methods[attribute])
+        setattr(cls, f"_tenure_on_{attribute}", register(handler))
     cls._tenure_methods = methods
     cls._tenure_calls = {key: each for key, each in methods.items() if each.options.kind != "job"}
     json_calls.METHODS.setdefault(declared._tenure_prefix + declared.name, {}).update(
@@ -131,11 +141,12 @@ def _marked_in(cls: type) -> dict[str, Marked]:
 
 def _check_override(where: str, marked: Marked, inherited: Generated) -> None:
     """Callers may know only the base class, so its declaration decides what is sent."""
+    allowed = inherited.options.written, Options(inherited.options.kind)
     own, theirs = (
         [(each.name, each.kind, each.default) for each in method.parameters]
         for method in (marked, inherited)
     )
-    if own != theirs or marked.options not in (inherited.options, Options(inherited.options.kind)):
+    if own != theirs or marked.options not in allowed:
         raise TypeError(
             f"{where} differs from {inherited.cls.__name__}, which its callers use: give it the "
             f"same decorator, parameters and defaults, and declare options in the base class"

@@ -31,12 +31,9 @@ class Annotations:
         variables = {each.__name__: each for each in getattr(owner, "__type_params__", ())}
         self._scope = {**scope, **variables}
 
-    def resolve(self, annotation: Any) -> Any:
-        """Return the type with its metadata, and with the class's type arguments.
-
-        Raises what its evaluation raises, which is `NameError` for an undefined name.
-        """
-        return self._bound(self._evaluate(annotation, self._globals))
+    def declared(self, annotation: Any) -> Any:
+        """Return the type with its metadata and type arguments; `Any` if it cannot be sent."""
+        return self._serializable(annotation, otherwise=Any)
 
     def sent(self, annotation: Any) -> Any:
         """Return the annotation for a field or the reply of a message."""
@@ -48,7 +45,7 @@ class Annotations:
 
     def result(self, annotation: Any) -> Any:
         """Return the type of a job's result, which is `Any` unless it can be serialized."""
-        return Deferred(lambda: self._serializable(annotation, otherwise=Any), self._where)
+        return Deferred(lambda: self.declared(annotation), self._where)
 
     def _sent(self, annotation: Any) -> Any:
         """A variable whose argument cannot be serialized still takes plain values."""
@@ -56,7 +53,7 @@ class Annotations:
 
     def _serializable(self, annotation: Any, *, otherwise: Any) -> Any:
         try:
-            resolved = self.resolve(annotation)
+            resolved = self._bound(self._evaluate(annotation, self._globals))
             check_value_type(resolved)
         except (MessageError, NameError, AttributeError, SyntaxError, TypeError, ValueError):
             return otherwise

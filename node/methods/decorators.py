@@ -6,7 +6,6 @@ instance of the actor's class, a blocking proxy is the class itself, and `__get_
 
 from __future__ import annotations
 
-import functools
 import inspect
 from collections.abc import Callable, Mapping, Sequence
 from typing import (
@@ -22,7 +21,7 @@ from typing import (
     overload,
 )
 
-from node.actors.actor import Actor, on
+from node.actors.actor import Actor
 from node.actors.delays import Delay
 from node.actors.signatures import Async
 from node.methods.calls import BoundJob, BoundMethod
@@ -38,9 +37,16 @@ R_co = TypeVar("R_co", covariant=True)
 
 
 class Marked:
-    """A decorated method. `register(message class)` is the decorator for its handler."""
+    """A decorated method. `rules` has those that a `@job` states, without their defaults."""
 
-    def __init__(self, function: Any, options: Options, register: Callable[..., Any] = on) -> None:
+    def __init__(
+        self,
+        function: Any,
+        options: Options,
+        rules: Mapping[str, Any] | None = None,
+        *,
+        is_bare: bool = False,
+    ) -> None:
         if not inspect.isfunction(function):
             raise TypeError(
                 f"@{options.kind} takes a method and keyword options, got {function!r:.80}: write "
@@ -56,7 +62,8 @@ class Marked:
             )
         self.function = function
         self.options = options
-        self.register = register
+        self.rules = rules or {}
+        self.is_bare = is_bare  # its decorator has no options
         self.parameters = parameters_of(function, options)
         self.__doc__ = function.__doc__
 
@@ -128,9 +135,11 @@ class _MarksJob(Protocol):
     def __call__(self, method: Callable[Concatenate[Any, Run, P], object], /) -> JobMethod[P]: ...
 
 
-def _decorate(method: Any, cls: type[Marked], *arguments: Any) -> Any:
+def _decorate(method: Any, cls: type[Marked], options: Options, rules: _Rules | None = None) -> Any:
     """A decorator is written with or without parentheses."""
-    return (lambda later: cls(later, *arguments)) if method is None else cls(method, *arguments)
+    if method is None:
+        return lambda later: cls(later, options, rules)
+    return cls(method, options, rules, is_bare=options == Options(options.kind))
 
 
 @overload
@@ -195,14 +204,10 @@ def job(**options: Unpack[_JobOptions]) -> _MarksJob: ...
 def job(
     request: Any = None,
     *,
-    attempts: int | None = 3,
-    drain_s: Delay = 5.0,
-    backoff_s: Delay | Sequence[Delay] = 1.0,
-    timeout_s: Delay | None = None,
-    running_max: int | None = None,
     name: str | None = None,
     former: Mapping[str, str | None] | None = None,
     former_defaults: Mapping[str, object] | None = None,
+    **rules: Unpack[_Rules],
 ) -> Any:
     """Declare a job: stored work that resumes on the actor's next host.
 
@@ -224,17 +229,21 @@ def job(
         running_max: How many attempts of this method run at once on a member. The others wait,
             which uses neither attempts nor `timeout_s`.
     """
-    register = functools.partial(
-        runs.job,
-        attempts=attempts,
-        drain_s=drain_s,
-        backoff_s=backoff_s,
-        timeout_s=timeout_s,
-        running_max=running_max,
-    )
+    if unknown := rules.keys() - _Rules.__optional_keys__:
+        raise TypeError(f"job() got an unexpected keyword argument {min(unknown)!r}")
     options = Options("job", name, former, former_defaults)
     if request is None or inspect.isfunction(request):
-        return _decorate(request, JobMethod, options, register)
+        return _decorate(request, JobMethod, options, rules)
     if options != Options("job"):
         raise TypeError("@job(Request) takes no name= or former=: declare them on the class")
-    return register(request)
+    return runs.job(request, **rules)
+
+
+def _with_rules(signature: inspect.Signature) -> inspect.Signature:
+    """Show the rules with their defaults. `job` itself must see which of them were passed."""
+    request, *names, _ = signature.parameters.values()
+    _, *rules = inspect.signature(runs.job).parameters.values()
+    return signature.replace(parameters=[request, *rules, *names])
+
+
+vars(job)["__signature__"] = _with_rules(inspect.signature(job))

@@ -59,7 +59,7 @@ from node.serialization.schema import (
     schema_of,
 )
 from node.serialization.shape_tables import SHAPES_MAX
-from node.serialization.shapes import SHAPES
+from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport.chunking import PIECE_BYTES_MAX, only_piece
 from node.transport.interface import DataLink
 
@@ -151,7 +151,7 @@ class Remote:
                 return
             name = require_wire_name(type(message))
             envelope = Envelope(Kind.TELL, ref.path, ref.uid, sender, 0, name, body, 0)
-            whole = self._links.encode(link, envelope, SHAPES[type(message)])
+            whole = self._links.encode(link, envelope, MESSAGE_SHAPES[type(message)])
             item = (TOLD, ref, message, sender)
             link.send_large(whole, codec.take_parts(), item, ref.path)
             return
@@ -426,4 +426,5 @@ def _content(delivery: Delivery, *, large: bool) -> tuple[str, list[Any], bytes]
         shape, body = delivery.original
         return name, body, shape
     schema = schema_of(cls)
-    return name, schema.pack_with_large(message) if large else schema.pack(message), SHAPES[cls]
+    body = schema.pack_with_large(message) if large else schema.pack(message)
+    return name, body, MESSAGE_SHAPES[cls]

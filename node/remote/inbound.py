@@ -88,7 +88,7 @@ class _KnownTag:
         self.unpack: Callable[[Any], object] | None = None
         if self.cls is not None:
             try:
-                if shape is None or shape.data == SHAPES[self.cls]:
+                if shape is None or shape.is_that_of(self.cls):
                     self.unpack = schema_of(self.cls).unpack
             except MessageError:
                 self.cls = None
@@ -473,7 +473,7 @@ class Inbound:
         delivery.is_backlog = credit is not None and BACKLOG in extras
         if shape is None:
             self._warn_of_count(node, type(message), envelope.body)
-        elif shape.data != SHAPES[type(message)]:
+        else:
             delivery.original = original_of(message, envelope.body, shape)
         self._runtime.deliver(delivery, node)
 
@@ -511,4 +511,4 @@ def _ignore(_reason: str, _detail: str) -> None:
 
 def original_of(message: object, body: Any, shape: Shape | None) -> tuple[bytes, list[Any]] | None:
     """Return the payload to forward in place of a message converted from another shape."""
-    return None if shape is None or shape.data == SHAPES[type(message)] else (shape.data, body)
+    return None if shape is None or shape.is_that_of(type(message)) else (shape.data, body)

@@ -33,7 +33,7 @@ from node.serialization.schema import (
     Schema,
     schema_of,
 )
-from node.serialization.shapes import SHAPES
+from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport.chunking import PIECE_BYTES_MAX
 from node.transport.interface import DataLink
 from node.transport.interning import Names, Tag
@@ -126,7 +126,7 @@ class Links:
             ref.target = target
         tag = names.tags.get(cls)
         if tag is None:
-            shape = self.shape_field(link, SHAPES[cls])
+            shape = self.shape_field(link, MESSAGE_SHAPES[cls])
             if type(shape) is bytes:
                 return names, None
             tag = names.tags[cls] = Tag(names.take_number(), schema.check_and_pack)

@@ -7,7 +7,7 @@ from typing import Any
 from node.errors import MessageError
 from node.serialization.messages import message_class, wire_name
 from node.serialization.schema import schema_of
-from node.serialization.shapes import SHAPES, Shape
+from node.serialization.shapes import Shape
 
 PATH_MAX = 1_024
 
@@ -42,7 +42,7 @@ def message_from(tag: str, body: object, shape: Shape | None = None) -> object:
     cls = message_class(tag)
     if cls is None:
         raise MessageError(f"unknown message type {tag!r}; import its module on the receiver")
-    if shape is None or shape.data == SHAPES[cls]:
+    if shape is None or shape.is_that_of(cls):
         return schema_of(cls).unpack(body)
     return shape.read(body, cls)
 

@@ -37,6 +37,8 @@ class Registration:
 
 
 REGISTRATIONS: dict[type, Registration] = {}  # only `@message` writes it
+CALLS: set[type] = set()
+"""The message classes that were generated for methods."""
 
 
 def wire_name(cls: type) -> str | None:

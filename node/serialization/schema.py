@@ -36,6 +36,7 @@ from node.serialization.adapted import adapted_kind, json_kind
 from node.serialization.annotations import Bindings, bindings_by_class, expanded
 from node.serialization.class_fields import fields_of, is_record
 from node.serialization.codegen import Schema, generate
+from node.serialization.copies import as_received, unchanged_types
 from node.serialization.fields import (
     ANY_NAME,
     DEPTH_MAX,
@@ -49,7 +50,7 @@ from node.serialization.fields import (
 from node.serialization.models import holds_enum_values, is_model, model_annotations
 from node.serialization.numpy_kinds import numpy_kind
 from node.serialization.numpy_scalars import without_numpy
-from node.serialization.registry import Ask, answer_annotation, defining_scope, wire_name
+from node.serialization.registry import CALLS, Ask, answer_annotation, defining_scope, wire_name
 from node.serialization.scalars import SCALARS, enum_kind, literal_kind, text_kind
 from node.serialization.typed_dicts import is_typed_dict, typed_dict_kind, unqualified
 from node.serialization.unions import union_kind
@@ -121,8 +122,21 @@ class _Answers(dict[type, ValueSchema]):
         found = _value_schema(kind, f"answer to {cls.__name__}")
         if wire_name(cls) is None and not found.is_flat:  # no other process can ask this
             found = dataclasses.replace(found, accept_locally=None)
+        elif cls in CALLS:
+            found = dataclasses.replace(found, accept_locally=_copying(found))
         self[cls] = found
         return found
+
+
+def _copying(schema: ValueSchema) -> Callable[[Any], Any]:
+    """Return `accept_locally` for a method, whose caller gets the same reply wherever it runs."""
+    accept, unchanged = schema.accept_locally or schema.accept, unchanged_types(schema.kind)
+
+    def copy(value: object) -> object:
+        value = accept(value)
+        return value if type(value) in unchanged else as_received(value, schema.kind)
+
+    return copy
 
 
 ANSWERS: dict[type, ValueSchema] = _Answers()

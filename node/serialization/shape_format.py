@@ -15,7 +15,7 @@ may be stored, so the meaning of format 1 never changes. A type is one of:
 A definition is `["enum", name, [[packed value, [member name, alias, ...]], ...]]` or
 `["class", name, wire name or nil, [[field, type], ...], {former field: field or nil}]`.
 
-The shape of a stored event has a note (`shape_notes`) with its defaults, as the msgpack encoding of
+The shape of a stored event or a call has a note (`shape_notes`) with its defaults, as msgpack of
 `[[index of a class, field, msgpack of the packed default], ...]`.
 """
 
@@ -191,6 +191,7 @@ class Definition(WrittenType):
     field_names: tuple[str, ...] = ()
     former: dict[str, str | None] = field(default_factory=dict)
     defaults: dict[str, object] = field(default_factory=dict)  # packed; only if `is_strict`
+    optional: tuple[str, ...] = ()  # the fields that even a strict reader may drop
     plans: dict[type, tuple[list[int | None], list[int]]] = field(default_factory=dict)
 
 

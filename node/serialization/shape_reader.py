@@ -29,6 +29,17 @@ _DICTS = ("map", "pairs")
 _LITERALS = (type(None), bool, int, float, str, bytes, msgpack.ExtType)
 
 
+class UnknownFieldError(MessageError):
+    """A strict reader lacks a field whose value is not the writer's default."""
+
+    def __init__(self, field: str) -> None:
+        super().__init__(
+            f"the stored field {field} is unknown here; run the code that wrote it, or declare "
+            f"its removal in __former_fields__"
+        )
+        self.field = field
+
+
 class ShapeReader:
     """Applies the evolution rules. Its methods raise only `MessageError`."""
 
@@ -148,10 +159,7 @@ class ShapeReader:
         for position in unknown:
             stored = written.field_names[position]
             if not _is_same(values[position], written.defaults.get(stored, ABSENT)):
-                raise MessageError(
-                    f"the stored field {name}.{stored[:100]} is unknown here; run the code that "
-                    f"wrote it, or declare its removal in __former_fields__"
-                )
+                raise UnknownFieldError(f"{name}.{stored[:100]}")
         return schema.build(
             [
                 ABSENT
@@ -198,7 +206,8 @@ class ShapeReader:
                 f"{unknown[0][:100]!r} is unknown here, so one may be a rename of the other; "
                 f"declare the rename or the removal in __former_fields__ of the newer class"
             )
-        return plan, [unused[name] for name in unknown if written.is_strict]
+        needed = [unused[name] for name in unknown if name not in written.optional]
+        return plan, needed if written.is_strict else []
 
 
 def collection_levels(written: WrittenType, known: dict[WrittenType, float]) -> float:

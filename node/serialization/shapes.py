@@ -25,7 +25,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.serialization.models import FIELDS_SET
-from node.serialization.registry import wire_name
+from node.serialization.registry import CALLS, wire_name
 from node.serialization.schema import ValueSchema, schema_of
 from node.serialization.shape_format import (
     SHAPE_BYTES_MAX,
@@ -55,7 +55,7 @@ SHAPES: dict[type | ValueSchema, bytes] = ShapeCache(schema_of)
 """`SHAPES[target]` is `describe(target)` without a function call."""
 
 
-def describe_stored(cls: type) -> bytes:
+def describe_stored(cls: type, *, always_noted: bool = False) -> bytes:
     """Return the shape with its defaults, so that a reader can tell which fields were not used."""
     shape, describer, defaults = SHAPES[cls], Describer(schema_of), []
     describer.index_of(cls)
@@ -67,7 +67,17 @@ def describe_stored(cls: type) -> bytes:
                     kind.check(default, 0)
                     defaults.append([index, local.name, msgpack.packb(packed_as(kind, default))])
     noted = with_note(shape, msgpack.packb(defaults))
-    return noted if defaults and len(noted) <= SHAPE_BYTES_MAX else shape
+    return noted if (defaults or always_noted) and len(noted) <= SHAPE_BYTES_MAX else shape
+
+
+class _MessageShapes(dict[type, bytes]):
+    def __missing__(self, cls: type) -> bytes:
+        self[cls] = describe_stored(cls, always_noted=True) if cls in CALLS else SHAPES[cls]
+        return self[cls]
+
+
+MESSAGE_SHAPES: dict[type, bytes] = _MessageShapes()
+"""The shape that is sent with a message. That of a call has its defaults; see `calls`."""
 
 
 @functools.lru_cache(maxsize=64)
@@ -92,9 +102,13 @@ class Shape:
         self._is_strict = strict
         self._root: WrittenType | None = None
 
+    def is_that_of(self, cls: type) -> bool:
+        """Return whether the writer has the same version of a class."""
+        return self.data == MESSAGE_SHAPES[cls] or self.data == SHAPES[cls]
+
     def read(self, packed: object, cls: type[T]) -> T:
         """Build an instance of `cls` from the packed fields of the writer's class."""
-        if self.data == SHAPES[cls]:
+        if self.is_that_of(cls):
             return schema_of(cls).unpack(packed)
         name = wire_name(cls) or cls.__name__
         try:

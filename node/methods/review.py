@@ -1,0 +1,76 @@
+"""Find the declarations of an actor class that do not have the effect that they suggest."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Iterator
+from typing import Any
+
+from node.methods.constraints import is_enforced, library_of, rules_in
+from node.methods.handlers import is_unimplemented
+from node.methods.inheritance import Declaration, annotations_of, declarations_of
+from node.methods.messages import Options
+from node.methods.notices import unused_handlers
+from node.persistence.work.outbox import Undeliverable
+from node.persistence.work.runs import JobEnded
+
+
+def warnings_about(cls: Any) -> Iterator[tuple[str, str]]:
+    """Yield the subject and the text of each warning."""
+    for text in (*_of_type_options(cls), *_of_handlers(cls)):
+        yield cls.__name__, text
+    for attribute, generated in cls._tenure_methods.items():
+        declarations = declarations_of(cls, attribute)
+        for text in (*_of_options(declarations, generated.options), *_of_body(declarations)):
+            yield f"{cls.__name__}.{attribute}", text
+
+
+def _of_type_options(cls: Any) -> Iterator[str]:
+    """To inherit one would make this member disagree with those that already host the type."""
+    for base in cls.__mro__:
+        for option, value in vars(base).get("_tenure_options", {}).items():
+            is_given = option in cls._tenure_options
+            if not is_given and getattr(cls._tenure_type, option, value) != value:
+                yield (
+                    f"has its own name, so it does not inherit {option}={value!r} from "
+                    f"{base.__name__}: pass {option}= in its class statement"
+                )
+
+
+def _of_handlers(cls: type) -> Iterator[str]:
+    for kind in (JobEnded, Undeliverable):
+        for each in unused_handlers(cls, kind):
+            yield (
+                f"has several handlers for {kind.__name__}, and {each.owner.__name__}.{each.name} "
+                f"never runs: call it from the first handler, or override it under its name"
+            )
+
+
+def _of_options(declarations: list[Declaration], used: Options) -> Iterator[str]:
+    for marked, _ in declarations[1:]:
+        name, key = marked.options.name, marked.options.key
+        if name is not None and used.name is None:
+            yield (
+                f"does not inherit name={name!r}, because that would change its wire name: pass "
+                f"name= with the name that its callers and stored calls use"
+            )
+        if key is not None and used.key is None and used.inherited_key is None:
+            yield f"has no parameter {key}, which is the key in its base class: pass key="
+
+
+def _of_body(declarations: list[Declaration]) -> Iterator[str]:
+    marked, hints = declarations[0]
+    if getattr(marked.function, "__isabstractmethod__", False):
+        effect = "its calls fail" if is_unimplemented(marked.function) else "its body runs"
+        yield f"is abstract, and {effect}: implement it in the class that is hosted"
+    for each in marked.parameters:
+        if not all(map(is_enforced, annotations_of(declarations, each.name))):
+            yield (
+                f"does not apply all validators and constraints of {each.name}: check it in the "
+                f"method, or put it in a pydantic model"
+            )
+        if library_of(each.default) and hasattr(each.default, "metadata"):
+            yield f"ignores the Field() of {each.name}: write Annotated[TYPE, Field(…)]"
+    reply = hints.declared(inspect.signature(marked.function).return_annotation)
+    if list(rules_in(reply, in_records=True)):
+        yield "does not check the constraints of its return type: return a pydantic model"
