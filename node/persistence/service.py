@@ -107,6 +107,7 @@ class Persistence:
         self.working: dict[PendingWork, None] = {}  # with jobs, an outbox or a failing reminder
         self.numbers: Iterator[int] = itertools.count()  # of outbox messages
         self.slots: dict[object, Slots] = {}  # by `@job` method with a `running_max`
+        self.jobs_with_steps: set[str] = set()  # the wire names of those that have had one here
         self.threads = JobThreads(runtime)
         self.turns = Turns(runtime)
         self.followers: dict[str, list[Callable[[], None]]] = {}  # called at a type's new events
