@@ -78,7 +78,7 @@ async def release(journal: Journal, head: Head, *data: bytes) -> Head:
 
 
 class FullJournalContract(JournalContract):
-    """The tests that a journal with `revision = 2` must pass. `damage` also gets a "value"."""
+    """The tests that a journal with revision 2 or 3 must pass. `damage` also gets a "value"."""
 
     async def backup(self) -> Callable[[], Awaitable[None]]:
         """Back up the journal, and return a function that restores it.
@@ -401,6 +401,79 @@ class FullJournalContract(JournalContract):
             for head in (first, empty):
                 assert await self.journal.append([commit(head, b"x", confirmed=0)]) == [FENCED]
             await claim(self.journal, empty.name)
+
+    # Revision 3
+
+    def _require_revision_3(self) -> None:
+        if self.journal.revision < 3:
+            pytest.skip("the journal has revision 2")
+
+    async def test_heads_looks_up_many_streams(self) -> None:
+        """Without claiming them."""
+        known, unknown = names(2)
+        head = await write(self.journal, await claim(self.journal, known), b"1")
+        assert await self.journal.heads([unknown, known, known]) == [None, head, head]
+        assert await self.journal.heads([]) == []
+
+    @pytest.mark.parametrize("count", [1, 1500])
+    async def test_a_commit_erases_only_events_and_the_snapshot(self, count: int) -> None:
+        """Readers get one notice, however often the commit is sent, and the writer can go on."""
+        self._require_revision_3()
+        head, other = await claim_all(self.journal, names(2))
+        head = await write(self.journal, head, *[b"old"] * count, values={b"v": b"1"})
+        erasing = commit(head, b"last", receipts={b"k": RECEIPT}, reminders={b"r": DUE})
+        erasing = replace(erasing, erases=True, snapshot=Snapshot(count + 1, b"s", b"state"))
+        position, seen = 0, []
+        for _ in range(2):
+            assert await self.journal.append([erasing, commit(other, b"other")]) == [DONE, DONE]
+            page = await self.journal.read(*TYPE, position)
+            position = page.position
+            seen += [*(each.data for each in page.entries), *(each[1:] for each in page.erasures)]
+        assert seen == [b"other", (head.name.entity_id, count + 1)]
+        head = head._replace(version=2, seq=count + 1, erased=count + 1)
+        assert await self.journal.head(head.name) == head
+        head = await write(self.journal, head, b"new")
+        await compact(self.journal)
+        (found,) = await self.journal.load([Span(head, shape=b"s")])
+        assert isinstance(found, Loaded)
+        assert (found.snapshot, found.events, [*found.reminders]) == (
+            None,
+            [(KIND, b"new")],
+            [b"r"],
+        )
+        assert await self.journal.receipts([(head, b"k")]) == [RECEIPT]
+        assert await values(self.journal, head) == {b"v": b"1"}
+        assert [e.data for e in (await self.journal.read(*TYPE, position)).entries] == [b"new"]
+
+    async def test_a_fenced_commit_erases_nothing(self) -> None:
+        """Also in a batch whose other commits are stored."""
+        self._require_revision_3()
+        stale, other = await claim_all(self.journal, names(2))
+        stale = await write(self.journal, stale, b"1")
+        head = await claim(self.journal, stale.name)
+        batch = [commit(stale, erases=True), commit(other, erases=True)]
+        assert await self.journal.append(batch) == [FENCED, DONE]
+        assert await self.journal.head(head.name) == head
+        assert not (await self.journal.read(*TYPE)).erasures
+
+    async def test_prune_removes_only_streams_that_hold_nothing(self) -> None:
+        """Their writers are fenced, and are not told of a loss."""
+        self._require_revision_3()
+        heads = await claim_all(self.journal, names(7))
+        heads[0] = await write(self.journal, heads[0], b"1", erases=True)
+        heads[1] = await write(self.journal, heads[1], values={b"v": b""})
+        heads[2] = await write(self.journal, heads[2], reminders={b"r": DUE})
+        await claim(self.journal, heads[3].name)
+        await write(self.journal, heads[4])
+        heads[5] = await write(self.journal, heads[5], receipts={b"k": RECEIPT})
+        await compact(self.journal)
+        assert await self.journal.prune(heads) == 1
+        await self.journal.expire_receipts(0)
+        assert await self.journal.prune(heads) == 1
+        assert [head.name for head in await self.journal.streams()] == names(5)
+        for _ in range(2):
+            assert await self.journal.append([commit(heads[5], b"x", confirmed=1)]) == [FENCED]
+            assert (await claim(self.journal, heads[5].name)).epoch > heads[5].epoch
 
     # A journal that goes back
 

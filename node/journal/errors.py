@@ -109,11 +109,11 @@ def went_back_error(type_name: str, after: int, valid: int) -> JournalWentBackEr
     )
 
 
-def unsupported_error(location: str, what: str) -> JournalUnsupportedError:
-    """Build the error for a feature that a journal of revision 1 cannot store."""
+def unsupported_error(location: str, what: str, revision: int = 2) -> JournalUnsupportedError:
+    """Build the error for a feature that needs this revision of the contract."""
     return JournalUnsupportedError(
-        f"the journal {location} does not support {what}, because it implements revision 1 of "
-        "the contract: use SQLite or PostgreSQL, or implement revision 2 (docs/custom-stores.md)"
+        f"the journal {location} does not support {what}, which needs revision {revision} of the "
+        "contract: use SQLite or PostgreSQL, or implement that revision (docs/custom-stores.md)"
     )
 
 

@@ -17,6 +17,7 @@ from node.journal import sqlite_statements as sql
 from node.journal.errors import JournalDamagedError
 from node.journal.refusals import refusal
 from node.journal.sqlite_database import Database
+from node.journal.sqlite_tables import KEEP_POSITION
 from node.journal.store import (
     PAGE_EVENTS,
     RECEIPT_TTL_S,
@@ -44,7 +45,7 @@ ERASE_EVENTS = 10_000
 class SqliteOperations(Journal):
     """The contract in SQL. A subclass decides where and when each transaction runs."""
 
-    revision = 2
+    revision = 3
 
     def __init__(self, database: Database) -> None:
         self._db = database
@@ -145,9 +146,12 @@ class SqliteOperations(Journal):
 
     async def head(self, name: Name) -> Head | None:
         rows.check_name(name)
-        key = (rows.type_id(*name[:2]), name.entity_id)
-        row = await self._run("head", lambda: self._db.execute(sql.HEAD, *key).fetchone())
-        return None if row is None else Head(name, *row)
+        return await self._run("head", lambda: self._head(name))
+
+    async def heads(self, names: Sequence[Name]) -> list[Head | None]:
+        for name in names:
+            rows.check_name(name)
+        return await self._run("heads", lambda: [self._head(name) for name in names])
 
     async def streams(
         self,
@@ -234,6 +238,16 @@ class SqliteOperations(Journal):
         wanted = [(head.id, head.epoch) for head in heads]
         await self._run("discard", lambda: self._discard(wanted), writes=True)
 
+    async def prune(self, heads: Sequence[Head]) -> int:
+        wanted = [(head.id, head.epoch, head.version) for head in heads]
+
+        def work() -> int:
+            unused = self._db.for_rows(sql.CLAIM_UNUSED, wanted, self._db.least_epoch())
+            self._discard(unused)
+            return len(unused)
+
+        return await self._run("prune", work, writes=True)
+
     async def compact(self, limit: int = 10_000) -> int:
         rows.check_number("limit", limit, 1)
 
@@ -281,6 +295,10 @@ class SqliteOperations(Journal):
         """Run `work` in one transaction, for the method of `Journal` that is named `method`."""
 
     # The methods below run inside a transaction.
+
+    def _head(self, name: Name) -> Head | None:
+        row = self._db.execute(sql.HEAD, rows.type_id(*name[:2]), name.entity_id).fetchone()
+        return None if row is None else Head(name, *row)
 
     def _claim(self, names: Sequence[Name]) -> dict[Name, Head]:
         by_key = {(rows.type_id(*name[:2]), name.entity_id): name for name in names}
@@ -355,6 +373,11 @@ class SqliteOperations(Journal):
             fresh = [row for row in values if row[0] not in is_repeat] if is_repeat else values
             if fresh:
                 db.for_rows(statement, fresh, *first)
+        for (stream,) in batch.erasures:
+            if stream not in is_repeat:
+                db.execute(KEEP_POSITION)
+                for statement in sql.ERASE_EVENTS:
+                    db.execute(statement, stream)
         if not is_repeat:
             db.newest += len(batch.events)
         return fenced

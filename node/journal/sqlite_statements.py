@@ -10,7 +10,7 @@ Placeholders have no numbers, because Python 3.12.0 to 3.12.3 mistake those for 
 from __future__ import annotations
 
 from node.journal.refusals import CLAIM_LOG_US
-from node.journal.rows import HELD_US, INT_MAX
+from node.journal.rows import ERASED_AT_ONCE, HELD_US, INT_MAX, STREAM_TABLES
 
 ADD_TYPES = """INSERT OR IGNORE INTO tenure_journal_types
     SELECT * FROM ({values}) WHERE column1"""
@@ -80,6 +80,17 @@ ERASE_ROWS = tuple(
     f"DELETE FROM tenure_journal_{table} WHERE stream = ?"
     for table in ("snapshots", "receipts", "reminders")
 )
+# For an erasing commit. `erased_by` stays, because its trigger would delete the values too.
+ERASE_EVENTS = (
+    """INSERT OR REPLACE INTO tenure_journal_erasures
+        SELECT id, type, (SELECT max(position) FROM tenure_journal_events), seq
+        FROM tenure_journal_streams WHERE id = ? AND seq > erased""",
+    "UPDATE tenure_journal_streams SET erased = seq WHERE id = ?",
+    "INSERT OR REPLACE INTO tenure_journal_marks VALUES (?, 0, 0, 1)",
+    "DELETE FROM tenure_journal_snapshots WHERE stream = ?",
+    f"""DELETE FROM tenure_journal_events WHERE position IN (
+        SELECT position FROM tenure_journal_events WHERE stream = ? LIMIT {ERASED_AT_ONCE})""",
+)
 
 HEAD = """SELECT id, epoch, version, seq, erased FROM tenure_journal_streams
     WHERE type = ? AND entity_id = ?"""
@@ -113,6 +124,15 @@ ENDINGS = """SELECT column1, coalesce(c.ended, s.epoch, 0), coalesce(c.version, 
 DISCARD = """DELETE FROM tenure_journal_streams WHERE id IN (
     SELECT id FROM ({values}) CROSS JOIN tenure_journal_streams
     ON id = column1 AND epoch = column2 AND version = 0)"""
+_HOLDS_NOTHING = " AND ".join(
+    f"NOT EXISTS (SELECT 1 FROM tenure_journal_{table} WHERE stream = id)"
+    for table in STREAM_TABLES
+)
+# Prepares for `DISCARD`. The new epoch logs a claim, which explains the removal to a writer.
+CLAIM_UNUSED = f"""UPDATE tenure_journal_streams SET epoch = max(epoch + 1, ?), version = 0
+    WHERE id IN (SELECT id FROM ({{values}}) CROSS JOIN tenure_journal_streams
+        ON id = column1 AND epoch = column2 AND version = column3 AND seq = 0 AND {_HOLDS_NOTHING})
+    RETURNING id, epoch"""
 
 USED_KEYS = """SELECT stream FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""

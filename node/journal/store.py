@@ -153,6 +153,11 @@ class Commit:
     """The stored snapshot covers the events up to this sequence number, and `Journal.compact` may
     delete them. It counts only as far as that snapshot reaches. See `Span`."""
 
+    # Revision 3
+    erases: bool = False
+    """Finally erases all events and the snapshot, and tells readers, as `Journal.erase` does. The
+    epoch stays, and so do the receipts, reminders and values that the commit does not delete."""
+
 
 class Outcome(enum.Enum):
     """The result of one commit or erase."""
@@ -276,12 +281,13 @@ class Journal(ABC):
     """
 
     revision: ClassVar[int] = 1
-    """2 if it implements the later fields of `Commit` and the methods that are not abstract."""
+    """3 if it implements the later fields of `Commit` and the methods that are not abstract, and 2
+    if it lacks only `Commit.erases` and `prune`."""
 
-    def require(self, what: str) -> None:
-        """Raise `JournalUnsupportedError` unless this journal has revision 2, as `what` needs."""
-        if self.revision < 2:
-            raise unsupported_error(self.location, what)
+    def require(self, what: str, revision: int = 2) -> None:
+        """Raise `JournalUnsupportedError` unless this journal has the revision for `what`."""
+        if self.revision < revision:
+            raise unsupported_error(self.location, what, revision)
 
     @property
     @abstractmethod
@@ -395,6 +401,10 @@ class Journal(ABC):
     ) -> list[Head]:
         """List streams in bytewise order of name, without claiming them. None matches any."""
 
+    async def heads(self, names: Sequence[Name]) -> list[Head | None]:
+        """As `head`, for many streams."""
+        return [await self.head(name) for name in names]
+
     async def values(
         self, ranges: Sequence[Range]
     ) -> list[list[tuple[bytes, bytes]] | JournalDamagedError]:
@@ -450,6 +460,11 @@ class Journal(ABC):
     async def discard(self, heads: Sequence[Head]) -> None:
         """Remove each stream that has no commit and still has this epoch. It fences the caller."""
         return
+
+    async def prune(self, heads: Sequence[Head]) -> int:
+        """Remove each stream that never had an event, holds nothing now, and still has this epoch
+        and version. Returns their number. It counts as a claim, so a writer is FENCED."""
+        return 0
 
     async def compact(self, limit: int = 10_000) -> int:
         """Delete what erasing, superseding and releasing have left, up to about `limit` rows.

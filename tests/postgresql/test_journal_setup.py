@@ -155,7 +155,7 @@ async def test_upgrade_that_a_trigger_refuses_is_repeated_later(
     (warning,) = (each for each in caplog.records if "cannot upgrade" in each.message)
     assert "go through migrations" in warning.error
     await journal.identity()
-    assert sql("SELECT to_regproc('tenure_journal_open2_v1') IS NOT NULL") == ["t"]
+    assert sql("SELECT to_regproc('tenure_journal_open3_v1') IS NOT NULL") == ["t"]
     head = await write(journal, head, b"b", values={b"k": b"v"})
     assert await replay(journal, head) == [b"a", b"b"]
 

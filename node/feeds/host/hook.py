@@ -51,6 +51,10 @@ class FeedHook:
         if host and has_names and host.markers.lacks(cell.path):
             await host.markers.claim(cell.path, executor_of(cell).name)
 
+    def has_items(self, cell: Cell) -> bool:
+        durable = (name for name, feed in feeds_of(cell.actor.__class__).items() if feed.durable)
+        return any(_publisher(cell, name)._has_items() for name in durable)
+
     def non_durable_feeds(self, actor: type) -> list[str]:
         return [name for name, feed in feeds_of(actor).items() if not feed.durable]
 

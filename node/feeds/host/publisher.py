@@ -41,6 +41,7 @@ class Publisher(Generic[T]):
         "_confirmed",
         "_feed",
         "_host",
+        "_origin",
         "_position",
         "_roster",
         "_storage",
@@ -51,6 +52,7 @@ class Publisher(Generic[T]):
         self._cell = cell
         self._host = host_of(cast(Runtime, cell.runtime), cell.path)
         self._position = self._confirmed = Position()  # with and without the pending commits
+        self._origin = 0  # the offset before the first item that the recovery has found
         self._storage: Storage | None = None  # set by the recovery
         self._roster: tuple[str, ...] = ()  # as stored, if it has no subscribers of its own
         self._batch: tuple[Transaction, list[bytes]] | None = None  # of the latest message
@@ -177,12 +179,19 @@ class Publisher(Generic[T]):
 
     # For `node.feeds.host.hook`
 
+    def _has_items(self) -> bool:
+        """Return whether a commit before the caller's has stored an item."""
+        batch = self._batch
+        own = len(batch[1]) if batch and batch[0] is self._cell.runtime.output else 0
+        return self._visible.last - own > self._origin
+
     async def _recover(self, client: JournalClient, head: Head) -> None:
         """Read the position and the roster of a durable feed."""
         client.journal.require("durable feeds")
         storage = Storage(stored_feed(self._feed.name), client, head, self._feed.keep)
         found = await storage.feed.load(storage.values, head)
         self._storage = storage
+        self._origin = found.position.first - 1
         self._position = found.position
         self._confirmed = storage.kept(found.position)
         host, hosted = self._host, self._hosted

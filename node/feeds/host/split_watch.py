@@ -85,9 +85,9 @@ class SplitWatch:
 
 
 async def _located(hosted: HostedFeed) -> Storage | None:
-    """A stream without a commit is removed when its actor stops, and returns under another id."""
+    """A stream that holds nothing is removed after its actor, and returns under another id."""
     stored = hosted.stored
-    if stored is None or stored.head.version or hosted.position.last:
+    if stored is None or stored.head.seq or hosted.position.last:
         return stored
     try:
         head = await stored.client.journal.head(stored.head.name)

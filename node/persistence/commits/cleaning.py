@@ -12,14 +12,15 @@ ROWS_MAX = 10_000  # per request
 FAILURES_MAX = 8  # in a row; enough to shrink a request to one row
 
 
-async def clean_up(client: JournalClient, sweep: Callable[[], Awaitable[None]]) -> None:
-    """Expire receipts, compact the journal and call `sweep` periodically, until cancelled."""
+async def clean_up(client: JournalClient, *sweeps: Callable[[], Awaitable[None]]) -> None:
+    """Expire receipts, compact the journal and call `sweeps` periodically, until cancelled."""
     journal = client.journal
     while True:
         await asyncio.sleep(CLEAN_EVERY_S * client.runtime.rng.uniform(0.5, 1.5))
         await delete_all(client, "expire", lambda limit: journal.expire_receipts(limit=limit))
         await delete_all(client, "compact", journal.compact)
-        await sweep()
+        for sweep in sweeps:
+            await sweep()
 
 
 async def delete_all(

@@ -14,6 +14,7 @@ from lease.backoff import doubled_s
 from node.actors.runtime import Runtime
 from node.actors.supervision import describe
 from node.journal.errors import JournalError, JournalFormatError, JournalReplacedError
+from node.journal.refusals import CLAIM_LOG_US
 from node.journal.store import PAGE_EVENTS, Commit, Head, Journal, Name, Outcome, Range, Span
 from node.persistence.commits.batch_limit import BatchLimit
 from node.persistence.commits.doubts import clear_doubts, needs_proof
@@ -73,7 +74,7 @@ class JournalClient:
         self._unusable = unusable
         self._wrote = wrote
         self._losses = losses
-        self._last_write: tuple[Name, int, int] | None = None  # with its version and seq
+        self._last_write: tuple[Head, int, int, float] | None = None  # version, seq and time
         self._is_in_doubt = False  # a request has failed since that write was last seen
         self._batch_bytes = BatchLimit(BATCH_BYTES_MAX)
         self._limits: dict[str, BatchLimit] = {}  # of `attempt_up_to`, by operation
@@ -224,11 +225,19 @@ class JournalClient:
         self._is_in_doubt = False
         if self._last_write is None:
             return True
-        name, version, seq = self._last_write
+        head, version, seq, written_at = self._last_write
+        name = head.name
 
         async def is_lost() -> bool:
             stored = await self.journal.head(name)
-            return stored is None or stored.version < version
+            if stored is not None and stored.version >= version:
+                return False
+            if seq or self.journal.revision < 3:
+                return True
+            # A stream without events may have been pruned, which only the log of claims shows.
+            is_logged = self.runtime.wall_clock() - written_at < CLAIM_LOG_US / 1e6
+            check = Commit(head.id, head.epoch, confirmed=version)
+            return is_logged and await self.journal.append([check]) == [Outcome.WENT_BACK]
 
         if outcome := await self.attempt("verify", is_lost):
             self._last_write = None
@@ -258,6 +267,7 @@ class JournalClient:
         else:
             self._batch_bytes.succeeded()
         writes = events = 0
+        now = runtime.wall_clock()
         lost: list[Claim] = []
         results: Sequence[Outcome | None] = outcomes or [None for _ in batch]
         if Outcome.FENCED in results:
@@ -270,7 +280,7 @@ class JournalClient:
                     runtime.count("journal: fenced")
                 elif commit.version is not None:
                     writes += 1
-                    self._last_write = claim.head.name, claim.version, claim.seq
+                    self._last_write = claim.head, claim.version, claim.seq, now
                     events += len(commit.events)
                     self._wrote(claim.head.name, commit)
                 try:

@@ -31,6 +31,7 @@ class Extras:
     holds: dict[bytes, Hold] = field(default_factory=dict)
     superseded: int = 0
     released: int = 0
+    erases: bool = False  # no later change of its claim has events
 
     def clear(self, start: bytes, end: bytes) -> None:
         """Delete the values with `start <= key < end`, including those that were set before."""
@@ -45,6 +46,7 @@ class Extras:
         self.holds |= later.holds
         self.superseded = max(self.superseded, later.superseded)
         self.released = max(self.released, later.released)
+        self.erases |= later.erases
 
 
 class Change(Protocol):
@@ -248,7 +250,8 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
     reminders: dict[bytes, Reminder | None] = {}
     extras: Extras | None = None
     for change in stream.sent:
-        events += change.events
+        if not (change.extras and change.extras.erases):
+            events += change.events
         if change.receipts:
             receipts |= change.receipts
             if change.unused_key is not None:
@@ -266,8 +269,12 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
         commit.values = extras.values or None
         commit.cleared = extras.cleared
         commit.holds = extras.holds or None
-        commit.superseded = extras.superseded
-        commit.released = extras.released
+        if extras.erases:
+            commit.erases = True
+            commit.snapshot = None
+        else:
+            commit.superseded = extras.superseded
+            commit.released = extras.released
     commit.unused_keys = unused
     commit.events = events
     commit.receipts = receipts or None
