@@ -332,7 +332,11 @@ class ActorSystem:
         The constructor gets `args`, in an entity after its id. The options and errors are those of
         `cluster.sharding.start` or `cluster.singleton.start`.
         """
+        from node.methods.review import warnings_about
+
         declared = declaration_of(cls)
+        for subject, text in warnings_about(cls):
+            self.runtime.diagnostics.warn(subject, text)
         if isinstance(declared, EntityType):
             refs = self.cluster.sharding.start(declared, actor=cls, args=args, **options)
             return Proxies(cls, refs)
