@@ -52,6 +52,7 @@ class FeedHook:
             await host.markers.claim(cell.path, executor_of(cell).name)
 
     def has_items(self, cell: Cell) -> bool:
+        """Only durable feeds count."""
         durable = (name for name, feed in feeds_of(cell.actor.__class__).items() if feed.durable)
         return any(_publisher(cell, name)._has_items() for name in durable)
 
