@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from node.actors.events import DeadLetter as DeadLetter
     from node.actors.events import LoopBlocked as LoopBlocked
     from node.actors.events import Why as Why
+    from node.actors.execution import current_key as current_key
     from node.actors.ref import ActorRef as ActorRef
     from node.actors.routers import Broadcast as Broadcast
     from node.actors.routers import ConsistentHash as ConsistentHash
@@ -98,6 +99,8 @@ if TYPE_CHECKING:
     from node.persistence.actor import DurableActor as DurableActor
     from node.persistence.actor import PersistentActor as PersistentActor
     from node.persistence.errors import IdempotencyKeyError as IdempotencyKeyError
+    from node.persistence.errors import JobCancelledError as JobCancelledError
+    from node.persistence.errors import JobNotFoundError as JobNotFoundError
     from node.persistence.errors import PersistError as PersistError
     from node.persistence.errors import RecoveryError as RecoveryError
     from node.persistence.state.maps.declaration import DurableMap as DurableMap
@@ -156,6 +159,7 @@ _HOMES = {
         "WrongProcessError",
         "WrongThreadError",
     ),
+    "node.actors.execution": ("current_key",),
     "node.actors.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
     "node.actors.subscribing": ("Subscription",),
     "node.feeds.errors": ("FeedError", "FeedGapError", "FeedTimeoutError"),
@@ -177,7 +181,13 @@ _HOMES = {
     "node.persistence.work.runs": ("JobEnded", "Run"),
     "node.persistence.work.outbox": ("Undeliverable",),
     "node.persistence.work.handles": ("Jobs", "Outbox", "Reminders"),
-    "node.persistence.errors": ("IdempotencyKeyError", "PersistError", "RecoveryError"),
+    "node.persistence.errors": (
+        "IdempotencyKeyError",
+        "JobCancelledError",
+        "JobNotFoundError",
+        "PersistError",
+        "RecoveryError",
+    ),
     "node.serialization.messages": ("Ask", "message"),
     "node.projections.errors": ("ProjectionError",),
     "node.projections.handle": ("Projection",),

@@ -18,6 +18,10 @@ class Uncalled:
 
     __slots__ = ()
 
+    @property
+    def _message_class(self) -> type:
+        raise NotImplementedError
+
 
 def address(message: object, path: str) -> None:
     """Note the recipient of an `Addressed`, although it is frozen."""

@@ -205,6 +205,12 @@ class HandlerTask:
 
     # Cancellation
 
+    @property
+    def is_interrupting(self) -> bool:
+        """Whether the running coroutine was cancelled, abandoned, or has lost its authority."""
+        driven = self.driven
+        return driven is None or self._cancels > 0 or (type(driven) is Guard and driven.is_lost)
+
     def _uncancel(self) -> None:
         """Clear past cancellations, which would confuse `asyncio.timeout` in a later handler."""
         while self.task is not None and self.task.uncancel() > 0:

@@ -9,6 +9,7 @@ from typing import Any, Protocol, TypeVar
 
 from node.actors.ask import Asker
 from node.actors.carrier import Carrier, OutputGate
+from node.actors.diagnostics import Diagnostics
 from node.actors.events import Why
 from node.actors.mailbox import Bounds, Delivery
 from node.actors.outcomes import Outcomes, Repeat
@@ -42,6 +43,7 @@ class Host(Carrier[ActorRef[Any]], Protocol[C]):
     context: contextvars.Context
     wall_clock: Callable[[], float]
     checks: Checks | None
+    diagnostics: Diagnostics
     outcomes: Outcomes
     publishing: Publishing[C]
     turns: deque[Callable[[], None]]

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast, overload
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
 from node.actors.carrier import Carrier, Recipient
+from node.actors.execution import cancel_caller, is_dropped
 from node.actors.mailbox import BATCH, Delivery
 from node.actors.meters import ASK_BOUNDS_S
 from node.actors.retrying import ask_with_retries
@@ -102,7 +103,8 @@ class ActorRef(Extension, Generic[M_contra]):
                 raise error
         elif self._node is None:
             CHECKS[type(message)](message)
-            self.route(Delivery(message, sender, None, self.path, self.uid))
+            if not is_dropped(message):
+                self.route(Delivery(message, sender, None, self.path, self.uid))
         else:
             self._runtime.remote.tell(self, message, sender)
 
@@ -152,6 +154,8 @@ class ActorRef(Extension, Generic[M_contra]):
                 if cell.waiting_count > BATCH:
                     await asyncio.sleep(0)
                 return
+        elif cell is None and self._node is None and is_dropped(message):
+            await cancel_caller()
         await self.relay(Delivery(message, sender, None, self.path, self.uid), timeout_s)
         if runtime.should_yield():
             await asyncio.sleep(0)
@@ -253,6 +257,8 @@ class ActorRef(Extension, Generic[M_contra]):
                 cell.put(Delivery(message, None, pending, self.path, self.uid))
             elif self._node is None:
                 CHECKS[kind](message)
+                if is_dropped(message):
+                    await cancel_caller()
                 self.route(Delivery(message, None, pending, self.path, self.uid))
             else:
                 runtime.remote.ask(self, message, pending)

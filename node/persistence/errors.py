@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from node.errors import TenureError
+from node.serialization.domain_errors import DomainError
 
 ASYNC_QUERY = (
     "handles a message with read_only=True, so it must be a plain def that only reads self.state"
@@ -28,3 +29,11 @@ class RecoveryError(TenureError):
 
 class IdempotencyKeyError(TenureError):
     """An idempotency key is invalid, or was already used for a different message."""
+
+
+class JobCancelledError(DomainError, name="tenure.job-cancelled"):
+    """The job whose result was awaited has been cancelled or discarded."""
+
+
+class JobNotFoundError(DomainError, name="tenure.job-not-found"):
+    """No job of this method has the key, and none has ended under it in the last 24 hours."""

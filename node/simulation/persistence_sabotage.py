@@ -20,7 +20,7 @@ from node.persistence.errors import RecoveryError
 from node.persistence.receipts import keys as receipts
 from node.persistence.work import inbox, jobs, reminders
 from node.persistence.work.pending import PendingWork, WorkItem
-from node.persistence.work.runs import Progress
+from node.persistence.work.progress import Progress
 from node.remote.endpoint import Remote
 from node.remote.unsent import delivery_of
 

@@ -45,7 +45,7 @@ def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
         rows = []
         for entry in entries[: _fitting([entry.data for entry in entries], rows_max)]:
             row = _row(entry.key, Reminder(entry.kind, entry.data, entry.next_at - now), is_private)
-            if isinstance(entry, JobEntry) and entry.run is not None:
+            if isinstance(entry, JobEntry) and entry.attempt is not None:
                 row["status"] = "running"
                 row["awaits"] = awaited_at(entry.pipe and entry.pipe.driven)
             elif isinstance(entry, JobEntry) and entry.is_throttled:

@@ -6,6 +6,7 @@ import asyncio
 import weakref
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from lease.backoff import doubled_s
 from node.actors.cell import Cell
@@ -22,6 +23,7 @@ from node.persistence.commits.transaction import Transaction
 RECLAIM_S, RECLAIM_MAX_S = 0.05, 2.0  # the backoff between claims of a contested stream
 RECLAIM_STAND_IN_MAX_S = 0.5  # callers wait this long if the other writer has just yielded
 CONTESTED_S = 10.0  # fencing events closer than this count as one contest
+YIELDS_MAX = 2  # one commit is in flight, and the next has all that waited
 _WAKE = Signal()  # makes a fenced actor claim its stream again without a message
 _FENCED = "another writer has claimed or erased its stream"
 _WENT_BACK = "the journal went back, and has lost commits that it had confirmed"
@@ -39,6 +41,10 @@ class StreamWriter:
     has_stand_ins: bool = False  # its type has them, so a fence must lose no message
     is_stand_in: bool = False  # it stores work but starts none, and stops when it is fenced
     repeats: Repeats | None = None  # from the first fence, with `has_stand_ins`
+    # The messages that have returned to the mailbox, each with the execution that it had.
+    returned: list[tuple[object, Any]] | None = None
+    _yielding: list[Callable[[], None]] | None = None  # see `in_turn`
+    _yields: int = 0  # the commits that have finished while those were waiting
     _is_doubted: bool = False
     _is_paused: bool = False  # the next message waits, and the cell is owed a turn
     _on_settled: Callable[[], None] | None = None
@@ -95,6 +101,23 @@ class StreamWriter:
             self._progress_at = self._client.runtime.looked_at
         self._client.commit(claim, transaction)
 
+    def in_turn(self, write: Callable[[], None]) -> None:
+        """Call `write` now, or after a message that waits for all commits has had its turn.
+
+        A steady flow of commits beside the mailbox would otherwise keep that message waiting.
+        """
+        if not self.is_awaited:
+            write()
+        elif self._yielding is None:
+            self._yielding = [write]
+        else:
+            self._yielding.append(write)
+
+    def note_return(self, message: object, execution: object) -> None:
+        """Let the next run of a message continue its execution."""
+        self.returned = self.returned or []
+        self.returned.append((message, execution))
+
     def check_claim(self, then: Callable[[], None]) -> None:
         """Call back after the earlier commits and a check of the claim, if that succeeds."""
         check = Transaction(self.cell)
@@ -140,6 +163,9 @@ class StreamWriter:
             return fenced
         self.repeats = self.repeats or Repeats()
         others = self.repeats.take(fenced, self.claim.doubts if is_sent else 0)
+        for each in fenced:
+            if each.to_repeat is not None and each not in others:
+                self.note_return(each.to_repeat, each.execution)
         if self.is_stand_in or len(others) < len(fenced):
             self.cell.push(_WAKE)
         return others
@@ -158,9 +184,16 @@ class StreamWriter:
             self._advance()
 
     def _advance(self) -> None:
+        # A stream that is full may never settle, and its next message does not wait for that.
+        was_awaited = self.is_awaited and self._yields < YIELDS_MAX
+        self._yields = self._yields + 1 if self._yielding else 0
         if self._is_paused:
             self.resume()
         claim = self.claim
+        if self._yielding is not None and (self.is_settled or not was_awaited):
+            writes, self._yielding = self._yielding, None
+            for write in writes:
+                self._client.runtime.ready(write)
         if claim is not None and (claim.waiting or claim.sent):
             self._progress_at = self._client.runtime.clock()
             return

@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
+from node.actors.addressed import Addressed
 from node.actors.mailbox import (
     ChildFailed,
     Delivery,
@@ -24,10 +25,10 @@ from node.actors.pipe import Pipe
 from node.actors.posts import Post
 from node.actors.supervision import StopCause, StopReason
 from node.persistence.queries import QueryLane
-from node.persistence.receipts.keys import Receipts
+from node.persistence.receipts.keys import Receipts, valid_key_of
 from node.persistence.work.inbox import Inbox, keyed_content
+from node.persistence.work.progress import Progress
 from node.persistence.work.reminders import ReminderEntry
-from node.persistence.work.runs import Progress
 from node.persistence.work.state_watch import WatchedPipe
 from node.serialization.messages import KEYED, READ_ONLY
 
@@ -81,13 +82,25 @@ class Admission:
                 is_waiting = not inbox.prepare(message, mailbox)
             item = message = keyed_content(message) if type(message) is Post else item.message
             mailbox = chain([item], mailbox)
-        if not is_waiting and type(message) in KEYED and kind is not TimerTick:
-            receipts = self.receipts = self.receipts or Receipts(client, claim)
+        elif not is_waiting and (kind is ReminderEntry or kind is TimerTick):
+            call = item.method_call() if kind is ReminderEntry else message
+            item = message = call if isinstance(call, Addressed) and valid_key_of(call) else None
+            mailbox = chain([item], mailbox)
+        if not is_waiting and type(message) in KEYED:
+            receipts = self.receipts or self.ensure_receipts()
             is_waiting = not receipts.prepare(item, mailbox, writer.resume)
         if is_waiting:
             writer.pause()
             self.wake_queries()
         return not is_waiting
+
+    def ensure_receipts(self) -> Receipts:
+        """Return `receipts`. The instance must have its claim."""
+        if self.receipts is None:
+            claim = self._executor.writer.claim
+            assert claim is not None
+            self.receipts = Receipts(self._executor.persistence.client, claim)
+        return self.receipts
 
     def _may_await(self, kind: type) -> bool:
         executor = self._executor
@@ -107,7 +120,7 @@ class Admission:
 
     def rest(self) -> None:
         """Free the receipts that were looked up."""
-        self._queries = None
+        self._queries = self._executor.writer.returned = None
         if self.receipts is not None:
             self.receipts.trim()
 

@@ -2,22 +2,28 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
 from types import CoroutineType
 from typing import TYPE_CHECKING
 
-from node.actors.call import CHILDREN
-from node.actors.driving import Driven, Failed, Owner, drive
+from node.actors.addressed import Addressed
+from node.actors.call import CHILDREN, Call
+from node.actors.driving import Abandoned, Driven, Failed, Owner, drive
+from node.actors.events import Terminated
+from node.actors.execution import EXECUTION
 from node.actors.mailbox import (
     Delivery,
     SiblingFailed,
     Signal,
+    TimerTick,
     message_of,
 )
 from node.actors.outcomes import Repeat
 from node.actors.parts import State
 from node.actors.posts import Post
+from node.actors.retrying import is_from_job
 from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
 from node.errors import TenureError
 from node.persistence.commits.repeats import keep_message
@@ -26,12 +32,18 @@ from node.persistence.commits.transaction import (
     Transaction,
 )
 from node.persistence.errors import ASYNC_QUERY, PersistError
+from node.persistence.executions import HandlerExecution
+from node.persistence.receipts.inline_calls import InlineCalls
+from node.persistence.receipts.keys import valid_key_of, warn_of_key
 from node.persistence.state.policies import (
+    EventState,
     StatePolicy,
 )
 from node.persistence.state.savepoints import Savepoints
+from node.persistence.work.job_keys import await_result
 from node.persistence.work.jobs import has_running_job
 from node.persistence.work.pending import WorkItem
+from node.persistence.work.progress import Progress
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import READ_ONLY
 from node.serialization.schema import ANSWERS
@@ -60,18 +72,28 @@ class Running:
             assert executor.work.inbox is not None
             if (stored := executor.work.inbox.accept(item.message, item.asker)) is None:
                 return None
-        if stored is not None and (item := stored.open()) is None:
+        elif (
+            type(item.message) in READ_ONLY and item.asker and hasattr(item.message, "_tenure_job")
+        ):
+            await_result(executor.work, item.message, item.asker)
             return None
-        return self._handle(Transaction(executor.cell, item, policy=executor.policy), stored)
+        content = item if stored is None else stored.open()
+        if stored is not None and content is None:
+            return None
+        return self._handle(
+            Transaction(executor.cell, content, policy=executor.policy), stored, item
+        )
 
     def read(self, item: object, policy: StatePolicy) -> None:
         """Answer a read from memory. `policy` is that of the state that the actor has now."""
         cell = self._executor.cell
-        self._handle(Transaction(cell, item, policy=policy, is_from_memory=True), None)
+        self._handle(Transaction(cell, item, policy=policy, is_from_memory=True), None, item)
 
-    def _handle(self, transaction: Transaction, stored: StoredMessage | None) -> Driven | None:
+    def _handle(
+        self, transaction: Transaction, stored: StoredMessage | None, queued: object
+    ) -> Driven | None:
         executor, cell, item = self._executor, transaction.cell, transaction.item
-        runtime, receipts, result = cell.runtime, executor.admission.receipts, None
+        runtime, result = cell.runtime, None
         message, handler = cell.open(item)
         if handler is None:
             if stored is not None:
@@ -95,20 +117,16 @@ class Running:
             if stored is not None:
                 transaction.stored = stored
                 stored.begin(transaction)
-            if (
-                receipts
-                and (stored is None or transaction.asker is not None)
-                and not isinstance(item, Signal)
-                and not isinstance(handler, Repeat)
-                and receipts.replay(transaction, message, item)
-            ):
-                handler = None
-            if handler is not None:
+            if isinstance(handler, Repeat) or not self._has_receipt(transaction, message):
+                if not is_query:
+                    self._begin_execution(transaction, message, queued)
                 result = handler(cell.actor, message)
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
             transaction.error = error
         finally:
             runtime.release_output(thread)
+            if transaction.execution is not None:
+                EXECUTION.set(None)
         if type(result) is CoroutineType and transaction.is_query:
             result.close()
             transaction.error = PersistError(f"{result.__qualname__} {ASYNC_QUERY}")
@@ -117,9 +135,54 @@ class Running:
             claim = executor.writer.claim
             is_early = executor.writer.holds_messages or (claim is not None and claim.size > 0)
             return self._after_commits(result) if is_early else result
-        if (failure := self.commit(transaction, message, result)) is not None:
+        if _has_doubts(transaction):  # `drive` awaits the lookup
+            returning = transaction.coroutine = _returning(result)
+            return returning
+        if (failure := self._finish(transaction, result)) is not None:
             executor.lifecycle.fail(failure, message)
         return None
+
+    def _has_receipt(self, transaction: Transaction, message: object) -> bool:
+        """Answer a repeated key. A reminder or a timer has one only in the call of a method."""
+        item, receipts = transaction.item, self._executor.admission.receipts
+        is_own = isinstance(item, Signal) or (transaction.stored and transaction.asker is None)
+        if not is_own:
+            return receipts is not None and receipts.replay(transaction, message, item, False)
+        if not isinstance(message, Addressed) or valid_key_of(message) is None:
+            return False
+        if receipts is None or (transaction.stored is None and type(item) is not TimerTick):
+            warn_of_key(transaction, message, "it came from pipe_to_self; use a job and run.commit")
+            return False
+        is_repeat = receipts.replay(transaction, message, item, True)
+        if is_repeat:
+            transaction.runtime.diagnostics.warn(
+                type(message).__name__,
+                "was due from a reminder or timer, and was skipped because its key= had been used; "
+                "if it must run each time, schedule a command without a key",
+            )
+        return is_repeat
+
+    def _begin_execution(self, transaction: Transaction, message: object, queued: object) -> None:
+        # A timer tick, a pipe or a `Terminated` has been unwrapped, which must not happen twice.
+        is_intact = type(queued) is Delivery and type(message) is not Terminated
+        item = queued if is_intact or transaction.stored is not None else message
+        execution = HandlerExecution(self._executor, transaction, type(message).__name__, item)
+        if self._executor.writer.returned:
+            execution.follow(self._executor.writer.returned, message)
+        transaction.execution = execution
+        EXECUTION.set(execution)
+
+    def inline(self, message: object, body: Callable[[], object]) -> object:
+        """Run a keyed command as part of the current handler, unless its key was used."""
+        executor = self._executor
+        transaction = executor.transaction
+        is_handler = transaction is executor.cell.runtime.output
+        if transaction is None or not is_handler or transaction.execution is None:
+            why = "inline was used outside a command; send its message through the outbox"
+            warn_of_key(Call(executor.cell), message, why)
+            return body()
+        calls = transaction.execution.inline = transaction.execution.inline or InlineCalls({})
+        return calls.call(executor.admission.ensure_receipts(), transaction, message, body)
 
     def _save(self, savepoints: Savepoints, transaction: Transaction, kind: type) -> None:
         executor = self._executor
@@ -172,19 +235,66 @@ class Running:
                 transaction.run_now(CHILDREN)  # the handler may be waiting for one
             executor.admission.wake_queries()
 
+        EXECUTION.set(transaction.execution)
         result = await drive(owner, coroutine, begin_step, end_step)
-        if transaction.error is not None:
-            return Failed(transaction.error)
-        if (
-            cell.state is _RUNNING
-            and executor.transaction is transaction
-            and type(result) is not Failed
-        ):
-            failure = self.commit(transaction, message_of(transaction.item), result)
-            return None if failure is None else Failed(failure)
-        return result
+        EXECUTION.set(None)  # this task goes on with the next message
+        is_open = cell.state is _RUNNING and executor.transaction is transaction
+        is_cancelled = type(result) is Failed and not isinstance(result.error, Exception)
+        if is_open and not is_cancelled and _has_doubts(transaction):
+            await self._verify_inline_keys(transaction)
+            if owner.driven is not coroutine:
+                raise Abandoned
+            begin()
+        if type(result) is Failed:
+            transaction.error = transaction.error or result.error
+        failure = self._finish(transaction, result) if is_open else transaction.error
+        if failure is not None:
+            return Failed(failure)
+        return None if is_open else result
+
+    async def _verify_inline_keys(self, transaction: Transaction) -> None:
+        execution, receipts = transaction.execution, self._executor.admission.ensure_receipts()
+        try:
+            execution.must_repeat |= not await execution.inline.verify(receipts, transaction)
+        except asyncio.CancelledError as cancellation:  # it ends the handler, not this task
+            transaction.error = cancellation
 
     # The end of a transaction
+
+    def _finish(self, transaction: Transaction, result: object) -> BaseException | None:
+        """Commit a handler that has ended, or have it run again. Return why it has failed."""
+        execution = transaction.execution
+        if execution is not None:
+            # Undoing events can restart the actor, and so the job that would send them again.
+            is_of_job = type(transaction.stored) is Progress
+            if transaction.error is None and not (
+                is_of_job and isinstance(transaction.policy, EventState)
+            ):
+                execution.is_stopped_by_test(is_end=True)
+            if execution.must_repeat:
+                self._repeat(transaction)
+                return None
+        return self.commit(transaction, message_of(transaction.item), result)
+
+    def _repeat(self, transaction: Transaction) -> None:
+        executor, execution = self._executor, transaction.execution
+        executor.cell.ensure_mailbox().appendleft(execution.item)
+        executor.writer.note_return(message_of(transaction.item), execution)
+        transaction.stored = None  # it has not failed
+        if self.roll_back(transaction):
+            executor.lifecycle.replace("its handler runs again after persist()")
+
+    def _end_execution(self, transaction: Transaction) -> None:
+        """For a handler that has returned. A message that it has stashed or refused comes again."""
+        execution, key = transaction.execution, transaction.key
+        is_used_up = transaction.stored is not None or (
+            key and key[0] in (transaction.receipts or ())
+        )
+        if transaction.failure is not None or not is_used_up:
+            execution.end_round(is_retried=False)
+        if execution.inline is not None:
+            execution.inline.record(self._executor.admission.ensure_receipts(), transaction)
+        execution.end(is_interrupted=False)
 
     def commit(
         self, transaction: Transaction, message: object, result: object
@@ -195,6 +305,8 @@ class Running:
             return transaction.error
         actor, state = executor.cell.actor, transaction.policy
         try:
+            for decide in transaction.deferred or ():
+                decide()
             state.change(actor, transaction, executor.sequence_number)
             if transaction.asker is not None or transaction.key is not None:
                 transaction.answer(result)
@@ -206,6 +318,8 @@ class Running:
                     transaction.value = schema.accept(transaction.value)
         except (TenureError, RecursionError) as error:
             return error
+        if transaction.execution is not None:
+            self._end_execution(transaction)
         if transaction.stored is not None:
             transaction.stored.end(transaction, has_returned=True)
         if transaction.work_changes is not None:
@@ -227,6 +341,12 @@ class Running:
         if transaction is None:
             return False
         stored = transaction.stored
+        execution, transaction.execution = transaction.execution, None
+        if execution is not None:
+            is_refusal = isinstance(error, DomainError) and transaction.asker is not None
+            is_work = stored is not None or is_from_job(transaction.asker)
+            execution.end_round(is_retried=is_work and not is_refusal)
+            execution.end(is_interrupted=False)
         if transaction.asker is None:
             transaction.put_back(describe(error))
         transaction.stored = None
@@ -287,6 +407,17 @@ class Running:
                 is_dirty = False
         executor.cell.reply_to = executor.transaction = None
         executor.is_unreliable |= is_dirty
+        if transaction.execution is not None:
+            transaction.execution.end(is_interrupted=True)
         transaction.put_back("its handler was interrupted")
         transaction.roll_back()
         return is_dirty
+
+
+def _has_doubts(transaction: Transaction) -> bool:
+    inline = transaction.execution and transaction.execution.inline
+    return inline is not None and inline.has_doubts
+
+
+async def _returning(result: object) -> object:
+    return result

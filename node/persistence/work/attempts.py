@@ -56,14 +56,15 @@ def record_key(key: bytes) -> bytes:
 def encode_record(key: bytes, status: Status, uid: int) -> Receipt:
     """Return the record of a row, as the member with this `uid` stores it."""
     uid = uid if status.phase is Phase.RUNNING else 0
-    if not (status.used or status.lost or status.error):
+    if not (status.has_history or status.commits or status.run_id):
         return Receipt(b"", _COUNTS.pack(uid, 0, 0, 0))
     used = status.attempt - 1
     lost = min(status.lost, used)  # release 0.3 takes the sum for the attempts that are used
     error = status.error.encode(errors="replace")[:ERROR_BYTES_MAX].decode(errors="ignore")
     details = [int(status.phase), status.used, status.failures, status.lost, error, status.since]
-    details += [status.is_postponed, int(status.committed), status.mark]
-    details.append(key if len(key) <= NAMED_KEY_BYTES_MAX else b"")
+    details += [status.is_postponed, int(status.committed), b""]  # release 0.4 reads a digest here
+    details.append(key if status.has_history and len(key) <= NAMED_KEY_BYTES_MAX else b"")
+    details += [status.net_change, status.commits, status.run_id]
     return Receipt(msgpack.packb(details), _COUNTS.pack(uid, used - lost, lost, status.blamed))
 
 
@@ -82,9 +83,11 @@ def read_record(found: object) -> Record:
 
 
 def _detailed(details: Any, uid: int, blamed: int) -> Record:
-    phase, used, failures, lost, error, since, is_postponed, committed, mark, key, *_ = details
+    phase, used, failures, lost, error, since, is_postponed, committed, _, key, *rest = details
+    net_change, commits, run_id, *_ = rest or (committed, (), b"")
     status = Status(Phase(phase), used, failures, lost, blamed, error, since, is_postponed)
-    return Record(status._replace(committed=Committed(committed), mark=mark), uid, key)
+    status = status._replace(net_change=net_change, commits=tuple(commits), run_id=run_id)
+    return Record(status._replace(committed=Committed(committed)), uid, key)
 
 
 class Attempts:
@@ -121,11 +124,7 @@ class Attempts:
     def write(self, transaction: Transaction, key: bytes, status: Status) -> None:
         """Add a row's record to `transaction`."""
         stored_key, record = record_key(key), encode_record(key, status, self._member.uid)
-        if transaction.receipts is None:
-            transaction.receipts = {}
-        transaction.receipts[stored_key] = record
-        # Not `reserve`: the message's limit does not include it.
-        transaction.size += len(record.answer) + len(record.digest)
-        may_last = key[:1] == b"\xff" or record.digest  # for longer than receipts are kept
+        transaction.add_receipt(stored_key, record)
+        may_last = key[:1] == b"\xff" or status.has_history  # for longer than receipts are kept
         if may_last and (claim := self._writer.claim) is not None:
             transaction.hold_receipt(stored_key, Hold(claim.head.id, key))

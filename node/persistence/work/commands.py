@@ -109,7 +109,7 @@ def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
             item.check()
         except MessageError as error:
             raise _RefusalError(f"it stays parked: {error}") from None
-    elif isinstance(item, JobEntry) and item.run is not None:
+    elif isinstance(item, JobEntry) and item.attempt is not None:
         if (ran_s := work.now() - item.started_at) < RESTART_AFTER_S:
             raise _RefusalError(f"an attempt began {ran_s:.0f} s ago")
         item.restart()

@@ -10,7 +10,7 @@ from node.actors.cell import Cell
 from node.actors.delays import seconds
 from node.actors.ref import ActorRef
 from node.persistence.commits.transaction import Transaction
-from node.persistence.work import job_queues, jobs, outbox, schedules
+from node.persistence.work import job_keys, job_queues, outbox, schedules
 from node.persistence.work.pending import PendingWork, encode_key
 from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
 
@@ -52,10 +52,11 @@ class Jobs:
         """Run the `@job` method for the class of `request`, once this commit is durable.
 
         Nothing changes if the job under `key` is running with an equal request. Raises
-        `PersistError` if it has another request, or the actor has 1,000 jobs.
+        `PersistError` if it has another request, or the actor has 1,000 jobs. In `pre_start`,
+        another request replaces that of the stored job.
         """
         transaction = self._executor.writable("start a job")
-        jobs.start_job(self._executor.work, transaction, key, request)
+        job_keys.start_job(self._executor.work, transaction, key, request)
 
     def enqueue(self, key: str, request: object) -> None:
         """Add a job to the queue `key`, whose jobs run one at a time and in order.
@@ -84,12 +85,12 @@ class Jobs:
         A queue goes on with its next job.
         """
         transaction = self._executor.writable("cancel a job")
-        return jobs.cancel_job(self._executor.work, transaction, key)
+        return job_keys.cancel_job(self._executor.work, transaction, key)
 
     def is_active(self, key: str) -> bool:
         """Return whether a job has been started under `key`, and the actor has neither cancelled it
         nor received its `JobEnded`, or whether any job waits under it."""
-        return jobs.is_active(self._executor.work, self._executor.transaction, key)
+        return job_keys.is_active(self._executor.work, self._executor.transaction, key)
 
 
 class Outbox:

@@ -177,6 +177,10 @@ class Arrival(StoredMessage):
         self._asker = asker
         self.message = message
 
+    @property
+    def origin(self) -> bytes:
+        return b"p" + self._post.queue + self._post.number
+
     def open(self) -> object:
         return self.message
 

@@ -8,38 +8,43 @@ made between two messages, so it cannot conflict with a handler that cancels the
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import functools
 import inspect
 import logging
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from hashlib import blake2b
 from typing import Any, Protocol, cast, get_args
+from weakref import WeakValueDictionary
 
 from node.actors.authority import is_loss
+from node.actors.execution import EXECUTION
 from node.actors.parts import State
 from node.actors.pipe import Pipe
-from node.actors.retrying import JOB_REQUEST, job_request
 from node.actors.supervision import StopCause, describe, failure_for_asker
 from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
 from node.journal.store import Kind, Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
-from node.persistence.errors import PersistError
-from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES, run_key
-from node.persistence.state_forms import form_of
-from node.persistence.work import payloads
+from node.persistence.errors import JobCancelledError, PersistError
+from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES
+from node.persistence.work import payloads, results
+from node.persistence.work.job_executions import Attempt, Fate, sole_refusal
+from node.persistence.work.job_results import schema_of_job, store_outcome
 from node.persistence.work.life_cycle import NEW, Phase, Rules
-from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem, encode_key
+from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.persistence.work.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
 from node.persistence.work.slots import Slot, Slots
 from node.persistence.work.state_watch import StateOwner, WatchedPipe
+from node.persistence.work.step_log import StepLog
 from node.serialization.definitions import nearest_base
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message_class
 
 JOBS_MAX = 1000
 QUEUE_PREFIX = b"\xffQ"
+_WITH_STEPS = "steps"
 _COUNTERS = {"done": "jobs: done", "cancelled": "jobs: cancelled", "failed": "jobs: failed"}
 
 
@@ -57,17 +62,23 @@ class JobEntry(WorkItem):
     WHAT = "a job"
 
     name: bytes
-    run: Run | None = None  # the attempt that counts
+    attempt: Attempt | None = None  # the attempt that counts
     pipe: Pipe | None = None
     started_at: float = 0.0  # of that attempt
     deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
     has_changed_state: bool = False  # a bug, which another attempt would repeat
     slot: Slot | None = None  # under `running_max`, until its attempt takes it over
+    has_steps: bool = False  # its stored row says so
+    log: StepLog = field(kw_only=True)
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
         """Build the entry of a stored row."""
-        return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, b""))
+        name, log = payloads.first_part(row.data, b""), StepLog(key, is_loaded=False)
+        entry = cls(work, key, row.kind, row.data, due, name, log=log)
+        with contextlib.suppress(MessageError):  # `check` reports it
+            entry.has_steps = _WITH_STEPS in _row_parts(row.data)[1:-1]
+        return entry
 
     def check(self) -> None:
         """Read the request, and find its method."""
@@ -82,7 +93,7 @@ class JobEntry(WorkItem):
     @property
     def payload(self) -> bytes:
         """The serialized request."""
-        return cast(bytes, payloads.split(self.data, bytes, bytes)[1])
+        return cast(bytes, _row_parts(self.data)[-1])
 
     @property
     def request(self) -> object:
@@ -106,19 +117,32 @@ class JobEntry(WorkItem):
         declared = self.declared
         return JOB_RULES if declared is None else declared.rules
 
-    def mark(self) -> bytes:
-        """Return a digest of the actor's state, from which the next attempt starts."""
-        actor, claim = self.work.cell.actor, self.work.writer.claim
-        state = getattr(actor, "state", None)
-        cls: type = type(actor)
-        state_type: type = type(state)
-        try:
-            data = b"" if state is None else form_of(cls, state_type).dump(state)
-        except MessageError:
-            data = b""
-        if not data and claim is not None:  # any event may have changed such a state
-            data = str(claim.seq).encode()
-        return blake2b(data, digest_size=8).digest()
+    @property
+    def run(self) -> Attempt | None:
+        """The same as `attempt`."""
+        return self.attempt
+
+    @property
+    def has_finished(self) -> bool:
+        """Whether its method has returned or refused, and only the commit of that is missing."""
+        outcome = self.attempt.outcome if self.attempt else None
+        if outcome is None:
+            return False
+        return outcome[1] is None or isinstance(sole_refusal(outcome[1]), DomainError)
+
+    def set_request(self, kind: Kind, payload: bytes) -> None:
+        """Change the row in memory. The job keeps its `Run.key`, its status and its steps."""
+        self.kind = kind
+        self.data = payloads.join(self.name, *[_WITH_STEPS] * self.has_steps, payload)
+
+    def require_steps(self, transaction: Transaction) -> None:
+        """Store the row in the form that release 0.4 parks, before the first step has an effect."""
+        self.work.persistence.jobs_with_steps.add(self.kind.name)
+        self.data = payloads.join(self.name, _WITH_STEPS, self.payload)
+        transaction.work_changes = {self.key: self}
+        transaction.size += len(self.data)
+        transaction.emit(functools.partial(setattr, self, "has_steps", True))
+        self.work.commit(transaction)
 
     def added(self, transaction: Transaction | None) -> None:
         """Record the first attempt in the same commit, unless it has to wait or to be parked."""
@@ -160,9 +184,14 @@ class JobEntry(WorkItem):
 
     def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """Drop the attempt's messages from now on, and cancel it after the commit."""
-        if self.pipe is not None:
-            transaction.emit(self.pipe.end)
+        if self.pipe is not None and self.attempt is not None:
+            self.attempt.decide(Fate.CANCELLED)
+            transaction.emit(self.pipe.end, self.attempt.supersede)
         self._forget_attempt()
+        if self.work.persistence.client.journal.revision >= 2:
+            self.log.delete(transaction)
+        if self._notice_key not in (transaction.work_changes or ()):  # an operator discards it
+            _keep_outcome(self, transaction, None)
         _unblock_queue(self.work, transaction, self.name)
 
     def _release_slot(self) -> None:
@@ -174,7 +203,9 @@ class JobEntry(WorkItem):
         self._release_slot()
         if self.deadline is not None:
             self.deadline.cancel()
-        self.run = self.pipe = self.deadline = None
+        if self.attempt is not None:
+            self.attempt.decide(Fate.SUPERSEDED)
+        self.attempt = self.pipe = self.deadline = None
 
     def restart(self) -> None:
         """Cancel the running attempt without counting it, and begin another."""
@@ -196,9 +227,9 @@ class JobEntry(WorkItem):
         cell, declared = self.work.cell, self.declared
         if not self.is_current or cell.closed or declared is None:
             return
-        if self.run is not None:
-            if self.run._is_aborted:
-                self._attempt_ended(self.run, None)
+        if self.attempt is not None:
+            if self.attempt.is_aborted:
+                self._attempt_ended(self.attempt, None)
         elif self.has_record:
             if self.may_begin():
                 cell.variables.copy().run(self._start, declared, self.request)
@@ -221,17 +252,19 @@ class JobEntry(WorkItem):
             self._end("failed", payloads.encode_error(failure_for_asker(cause)))
 
     def _start(self, declared: Declared, request: object) -> None:
-        cell, claim, run_id = self.work.cell, self.work.writer.claim, self.key[len(JOB_PREFIX) :]
-        assert claim is not None
-        key, attempt = run_key(claim.head.id, run_id), self.status.attempt
-        run = self.run = Run(self, key, attempt, is_blocking=declared.is_blocking)
+        cell, returned = self.work.cell, self.work.returned
+        if returned and (earlier := returned.pop(self.name, None)) is not None:
+            earlier.supersede()
+        method = getattr(cell.actor, declared.name)
+        name = getattr(method, "__qualname__", declared.name).rpartition("<locals>.")[2]
+        attempt = self.attempt = Attempt(self, name, is_blocking=declared.is_blocking)
         self.started_at = self.work.now()
-        JOB_REQUEST.set(job_request(run_id))
-        coroutine: Any = self._attempt(getattr(cell.actor, declared.name), request, run)
+        EXECUTION.set(attempt)
+        coroutine: Any = self._perform(method, request, attempt)
         coroutine.__qualname__ = f"{cell.cls.__qualname__}.{declared.name}"
-        ended = functools.partial(self._attempt_ended, run)
+        ended = functools.partial(self._attempt_ended, attempt)
         if getattr(cell.cls, "_tenure_watches_jobs", False) and not declared.is_blocking:
-            changed = functools.partial(self._changed_state, run)
+            changed = functools.partial(self._changed_state, attempt)
             self.pipe = WatchedPipe(cell, coroutine, ended, changed)
         else:
             self.pipe = Pipe(cell, coroutine, ended, ended)
@@ -239,22 +272,27 @@ class JobEntry(WorkItem):
         cell.runtime.count("jobs: attempts")
         self.work.watch(self)
 
-    async def _attempt(self, method: Any, request: object, run: Run) -> None:
-        call, persistence = functools.partial(method, request, run), self.work.persistence
-        needs_thread = run._is_blocking and not persistence.is_simulated
+    async def _perform(self, method: Any, request: object, attempt: Attempt) -> None:
+        call = functools.partial(method, request, Run(attempt, self.status.attempt))
+        persistence = self.work.persistence
+        needs_thread = attempt.is_blocking and not persistence.is_simulated
         slot: Slot | None = None  # held until the code ends, even if it ignores its cancellation
 
         def begin() -> None:
             nonlocal slot
-            if run is self.run:
+            if attempt is self.attempt:
                 slot, self.slot = self.slot, None
-                self._limit_time(run)
+                self._limit_time(attempt)
 
         def end() -> None:
             if slot is not None:
                 slot.release()
 
         try:
+            if not self.log.is_loaded:
+                await self.log.load(self.work)
+                if self.has_steps:  # a later instance may have ended the job, and deleted them
+                    await attempt.store(lambda _: None)
             if needs_thread:
                 result = await persistence.threads.run(call, begin, end, self.work.cell.path)
             else:
@@ -262,45 +300,58 @@ class JobEntry(WorkItem):
                 result = call()
             if inspect.isawaitable(result):
                 result = await result
-            run._outcome = run._outcome or (result, None)
+            await attempt.checkpoint(is_end=True)
+            self._returned(attempt, result)
         except (asyncio.CancelledError, KeyboardInterrupt):
             raise
         except BaseException as error:
             cell, pipe = self.work.cell, self.pipe
-            if run is not self.run or pipe is None or run._outcome is not None:
+            if attempt is not self.attempt or pipe is None or attempt.outcome is not None:
                 return
             if pipe.driven is None:  # it ignored its cancellation, and its pipe reports no end
                 if cell.state is State.RUNNING:
-                    self._attempt_ended(run, None)
+                    self._attempt_ended(attempt, None)
             elif pipe.is_lost and is_loss(error):
                 raise
             elif cell.authority is None or cell.authority.is_open:
-                run._outcome = None, error
+                attempt.outcome = None, error
         finally:
+            attempt.decide(Fate.SUPERSEDED)
+            attempt.has_ended = True
             if not needs_thread:
                 end()
 
-    def _limit_time(self, run: Run) -> None:
+    def _returned(self, attempt: Attempt, result: object) -> None:
+        attempt.outcome = attempt.outcome or (result, None)
+        if attempt.fate is Fate.RUNNING:
+            attempt.decide(Fate.RETURNED)
+            if self.work.returned is None:
+                self.work.returned = WeakValueDictionary()
+            self.work.returned[self.name] = attempt
+
+    def _limit_time(self, attempt: Attempt) -> None:
         timeout_s = self.declared and self.declared.timeout_s
         if timeout_s is not None:
             loop = self.work.cell.runtime.loop
-            self.deadline = loop.call_later(timeout_s, self._time_out, run, timeout_s)
+            self.deadline = loop.call_later(timeout_s, self._time_out, attempt, timeout_s)
 
-    def _time_out(self, run: Run, timeout_s: float) -> None:
+    def _time_out(self, attempt: Attempt, timeout_s: float) -> None:
         """Give the attempt its outcome now, because it may ignore its cancellation."""
-        if self.pipe is not None and not self.pipe.is_done and run._outcome is None:
+        if self.pipe is not None and not self.pipe.is_done and attempt.outcome is None:
             text = f"the attempt took more than timeout_s={timeout_s:g}"
-            run._outcome = None, TimeoutError(text)
-            run._is_aborted = True
+            attempt.outcome = None, TimeoutError(text)
+            attempt.is_aborted = True
+            is_last = self.status.failed(self.rules, text, 0.0, 0.0).phase is Phase.ENDED
+            attempt.decide(Fate.CANCELLED if is_last else Fate.SUPERSEDED)
             self.pipe.end()
             self.work.cell.push(self)
 
-    def _changed_state(self, run: Run, state: StateOwner) -> None:
+    def _changed_state(self, attempt: Attempt, state: StateOwner) -> None:
         """Undo the change and fail the job, even if the same step has returned a result."""
-        if run.is_cancelled or self.pipe is None:
+        if not attempt.is_current or self.pipe is None:
             return
         jobs = cast("Iterable[JobEntry]", self.work.rows(JOB_PREFIX).values())
-        if any(each.run is not None and each.run._is_blocking for each in jobs):
+        if any(each.attempt is not None and each.attempt.is_blocking for each in jobs):
             return  # its thread may have made the change during this step
         state.undo_change()
         text = (
@@ -308,68 +359,86 @@ class JobEntry(WorkItem):
             f"can store a change; make it in a @command, and call that with "
             f"await run.commit(self.METHOD.message(...))"
         )
-        run._outcome = None, PersistError(text)
-        run._is_aborted = True
+        attempt.outcome = None, PersistError(text)
+        attempt.is_aborted = True
+        attempt.decide(Fate.CANCELLED)
         self.has_changed_state = True
         self.work.cell.runtime.loop.call_soon(self.pipe.end)  # its task is still running
         self.work.cell.push(self)
 
-    def _attempt_ended(self, run: Run, interruption: Exception | None) -> None:
+    def _attempt_ended(self, attempt: Attempt, interruption: Exception | None) -> None:
         """Act on the end of an attempt. It runs between two messages."""
-        if run is not self.run:
+        if attempt is not self.attempt:
             return
-        if run._outcome is None and not isinstance(interruption, AuthorityLostError | None):
-            run._outcome = None, interruption
-        if run._outcome is None:  # it has lost its authority, which uses no attempt
+        if attempt.outcome is None and not isinstance(interruption, AuthorityLostError | None):
+            attempt.outcome = None, interruption
+        if attempt.outcome is None:  # it has lost its authority, which uses no attempt
             self._forget_attempt()
             self.work.arm(self)
         else:
-            self._conclude(*run._outcome)
+            self._conclude(*attempt.outcome)
 
     def _conclude(self, result: object, error: BaseException | None) -> None:
-        cell = self.work.cell
+        attempt = self.attempt
+        assert attempt is not None
         self._forget_attempt()
+        if error is None or isinstance(sole_refusal(error), DomainError) or self.has_changed_state:
+            self._end(*self.ending(result, error))
+            return
+        self._report(error)
+        self.work.failed(self, describe(error), cause=error)
+        if self.is_current:
+            attempt.warn_of_undo(error)
+
+    def ending(self, result: object, error: BaseException | None) -> tuple[JobOutcome, bytes]:
+        """Return the arguments of `notice` for the outcome of a last attempt."""
         if error is None:
             try:
-                self._end("done", _encode_result(result))
-                return
+                return "done", results.encode(result, schema_of_job(self.kind))
             except TenureError as unstorable:  # another attempt would repeat the work in vain
-                error, is_final = unstorable, True
-        else:
-            error = _sole_refusal(error)
-            is_final = isinstance(error, DomainError) or self.has_changed_state
+                error = unstorable
+        error = sole_refusal(error)
         if not isinstance(error, DomainError):
-            cell.runtime.actor_failed(cell, error, f"job {self.label}", "resume")
-        if is_final:
-            self.give_up(error)
-        else:
-            self.work.failed(self, describe(error), cause=error)
+            self._report(error)
+        return "failed", payloads.encode_error(failure_for_asker(error))
+
+    def _report(self, error: BaseException) -> None:
+        cell = self.work.cell
+        cell.runtime.actor_failed(cell, error, f"job {self.label}", "resume")
 
     def _end(self, outcome: JobOutcome, answer: bytes, *, is_urgent: bool = True) -> None:
         notice = self.notice(outcome, answer)
         notice.is_urgent = is_urgent
         self.work.write({self.key: None, notice.key: notice})
 
+    @property
+    def _notice_key(self) -> bytes:
+        return EndedEntry.PREFIX + self.key[len(JOB_PREFIX) :]
+
     def notice(self, outcome: JobOutcome, answer: bytes) -> EndedEntry:
         """Return the row that replaces this one when the job ends."""
-        key = EndedEntry.PREFIX + self.key[len(JOB_PREFIX) :]
+        key = self._notice_key
         data = payloads.join(self.name, outcome, answer, payloads.last_part(self.data))
         return EndedEntry(self.work, key, self.kind, data, self.work.now(), self.name, outcome)
 
-    def progressed(self, transaction: Transaction, *, is_certain: bool) -> None:
-        """Note progress, in the transaction of a `Run.commit`."""
-        status = self.status.progressed(self.work.now() - self.started_at, is_certain=is_certain)
+    def progressed(
+        self, transaction: Transaction, change: int, *, is_progress: bool = True
+    ) -> None:
+        """Note a change, in the transaction of a step or of a `Run.commit`."""
+        status = self.status.changed(change)
+        if is_progress:
+            status = status.progressed(self.work.now() - self.started_at)
         self.work.progressed(self, transaction, status)
 
     def halt(self) -> None:
         """End the attempt. It counts only if it has an outcome, or has made the instance fail."""
-        run, cell = self.run, self.work.cell
+        attempt, cell = self.attempt, self.work.cell
         reason = cell.lifecycle.stop_reason
         has_failed = reason is None or reason.cause is StopCause.FAILED
-        if run is not None and run._outcome is not None:
-            self._conclude(*run._outcome)
-        elif run is not None and run._blame is not None and has_failed:
-            self._conclude(None, PersistError(f"a handler of run.commit failed: {run._blame!r}"))
+        if attempt is not None and attempt.outcome is not None:
+            self._conclude(*attempt.outcome)
+        elif attempt is not None and attempt.blame is not None and has_failed:
+            self._conclude(None, PersistError(f"a handler of run.commit failed: {attempt.blame!r}"))
         else:
             self._forget_attempt()
             self.work.interrupted(self)
@@ -411,7 +480,11 @@ class EndedEntry(MessageEntry):
             raise MessageError(f"unknown outcome {outcome!r}")
         key = self.name.decode("utf-8", "surrogatepass")
         request = payloads.decode_message(self.kind, payload)
-        return JobEnded(key, request, outcome, *payloads.decode_outcome(answer))
+        return JobEnded(key, request, outcome, *results.decode(answer, schema_of_job(self.kind)))
+
+    @property
+    def _answer(self) -> bytes:
+        return cast(bytes, payloads.split(self.data, bytes, str, bytes, bytes)[2])
 
     def added(self, transaction: Transaction | None) -> None:
         """Go ahead of the waiting messages, so that none of them sees the job as inactive before
@@ -419,6 +492,7 @@ class EndedEntry(MessageEntry):
         cell = self.work.cell
         if transaction is not None:
             cell.runtime.count(_COUNTERS[self.outcome])
+            _keep_outcome(self, transaction, None if self.outcome == "cancelled" else self._answer)
         if transaction is None or not self.is_urgent:
             self.work.arm(self)
         elif cell.state in (State.RUNNING, State.STARTING):
@@ -435,32 +509,30 @@ class EndedEntry(MessageEntry):
         """See `StoredMessage`. An actor need not handle `JobEnded`."""
         if self.is_current and self.work.cell.handler_for(JobEnded) is None:
             self.work.write({self.key: None})
+            if self.outcome == "failed":
+                self._report_refusal()
         return MessageEntry.open(self)
 
+    def _report_refusal(self) -> None:
+        """Any other error was reported by its attempt."""
+        cell, error = self.work.cell, payloads.decode_outcome(self._answer)[1]
+        if isinstance(error, DomainError):
+            text = "a job was refused, and its actor does not handle JobEnded"
+            cell.runtime.log(
+                text, cell.path, key=self.label, type=self.kind.name, error=describe(error)
+            )
 
-def start_job(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
-    """Add a job to the transaction."""
-    name, cell = encode_key(key, "job"), work.cell
-    kind, payload = encode_request(work, request)
-    if old := find_job(work, transaction, name):
-        try:
-            if old.request == payloads.decode_message(kind, payload):
-                return
-        except MessageError:  # it is parked
-            if cell.state is State.STARTING:  # an error would keep the actor from answering
-                return
-        raise PersistError(
-            f"the job {key!r} is active with another request; check jobs.is_active, cancel it "
-            f"first, or use another key"
-        )
-    if work.get(queue_key(name), transaction):
-        raise PersistError(
-            f"jobs are waiting under the key {key!r}, and this one would overtake them; use "
-            f"jobs.enqueue, or another key"
-        )
-    check_count(work, transaction)
-    job = new_job(work, name, kind, payload)
-    work.stage(transaction, job.key, job)
+
+def _keep_outcome(
+    job: JobEntry | EndedEntry, transaction: Transaction, outcome: bytes | None
+) -> None:
+    """Store the end of a job for `result`. None is a cancellation."""
+    if schema_of_job(job.kind) is None:
+        return
+    if outcome is None:
+        outcome = payloads.encode_error(JobCancelledError(f"the job {job.label!r} was cancelled"))
+    is_last = job.work.get(queue_key(job.name), transaction) is None
+    store_outcome(job.work, transaction, job.name, job.kind, outcome, is_last=is_last)
 
 
 def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
@@ -487,7 +559,10 @@ def check_count(work: PendingWork, transaction: Transaction) -> None:
 def new_job(work: PendingWork, name: bytes, kind: Kind, payload: bytes) -> JobEntry:
     """Return the row of a job that is due."""
     row_key = JOB_PREFIX + work.cell.runtime.rng.randbytes(RUN_ID_BYTES)
-    return JobEntry(work, row_key, kind, payloads.join(name, payload), work.now(), name)
+    job = JobEntry(work, row_key, kind, b"", work.now(), name, log=StepLog(row_key, is_loaded=True))
+    job.has_steps = kind.name in work.persistence.jobs_with_steps  # which saves it a commit
+    job.set_request(kind, payload)
+    return job
 
 
 def find_job(work: PendingWork, transaction: Transaction | None, name: bytes) -> JobEntry | None:
@@ -517,29 +592,6 @@ def _unblock_queue(work: PendingWork, transaction: Transaction, name: bytes) -> 
         cast(Queue, queue).unblock(transaction)
 
 
-def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
-    """Add the end of a job to the transaction, and return whether there was one."""
-    entry = find_job(work, transaction, encode_key(key, "job"))
-    if entry is None:
-        return False
-    notice = entry.notice("cancelled", payloads.encode_result(None))
-    work.stage(transaction, entry.key, None)
-    assert transaction.work_changes is not None
-    # Not counted towards the limit, so that a job with a large request can be cancelled.
-    transaction.work_changes[notice.key] = notice
-    return True
-
-
-def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> bool:
-    """Return whether a job has not ended, or an earlier `JobEnded` of it is yet to be handled."""
-    name, ended = encode_key(key, "job"), work.rows(EndedEntry.PREFIX)
-    if work.get(queue_key(name), transaction):
-        return True
-    rows = work.after(JOB_PREFIX, transaction)
-    rows += [each for each in ended.values() if work.get(each.key, transaction)]
-    return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
-
-
 def has_running_job(work: PendingWork | None) -> bool:
     """Return whether a restart of the actor would interrupt a job."""
     return work is not None and any(job.has_record for job in work.rows(JOB_PREFIX).values())
@@ -557,18 +609,9 @@ def _declared(cls: Any, request: type) -> Declared | None:
     return None if base is None else jobs[base]
 
 
-def _encode_result(result: object) -> bytes:
-    data = payloads.encode_result(result)
-    if len(data) > COMMIT_BYTES_MAX:
-        raise PersistError(
-            f"the job's result has {len(data)} bytes, and the limit is {COMMIT_BYTES_MAX}; store "
-            f"large data elsewhere and return a reference to it"
-        )
-    return data
-
-
-def _sole_refusal(error: BaseException) -> BaseException:
-    """Take a task group that was only refused for its first refusal."""
-    if isinstance(error, BaseExceptionGroup) and error.split(DomainError)[1] is None:
-        return _sole_refusal(error.exceptions[0])
-    return error
+def _row_parts(data: bytes) -> list[Any]:
+    """Split a job's row, which has a middle part if it has steps. Raises `MessageError`."""
+    with contextlib.suppress(MessageError):
+        if (parts := payloads.split(data, bytes, str, bytes))[1] == _WITH_STEPS:
+            return parts
+    return payloads.split(data, bytes, bytes)

@@ -14,8 +14,8 @@
 
 A `Status` is immutable, and each event returns the next one. `PendingWork` is the driver.
 
-Progress is judged when an attempt fails, because only then can it be compared with the previous
-one. The attempt has advanced if it has committed and has left another state behind. Some jobs
+Progress is judged when an attempt fails, because a later commit may undo an earlier one. The
+attempt has advanced if it has stored a step, or its commits have left a net change. Some jobs
 change the state in every attempt without getting anywhere, so advancing gives back the attempts,
 but only a steady attempt also gives back the backoff and the lost members.
 """
@@ -31,6 +31,7 @@ from lease.backoff import doubled_s
 DELAYS_S = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 60.0)
 JITTER = 0.25  # the largest part of a delay that is left out
 FAILURES_PER_DELAY = 4  # while the attempts advance
+COMMITS_KEPT = 16  # at each end: the next attempt starts from the top, or near the last commit
 STEADY_S = 60.0
 POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0
 PARKED_S = 60.0  # between two checks: a class may be imported late
@@ -76,13 +77,20 @@ class Status(NamedTuple):
     since: float = 0.0  # the Unix time from which it has had an `error`
     is_postponed: bool = False
     committed: Committed = Committed.NO
-    mark: bytes = b""  # a digest of the actor's state after the last attempt that counted
+    net_change: int = 0  # of a job's commits since its last failure; see `net_changes.py`
+    commits: tuple[int, ...] = ()  # digests of a job's first and latest unkeyed commits
+    run_id: bytes = b""  # tells this run of a reminder from the others under its key
     wait_s: float = 0.0  # from the event that led here until it is due again; not stored
 
     @property
     def attempt(self) -> int:
         """The number of the next or running attempt."""
         return 1 if self.committed else self.used + 1
+
+    @property
+    def has_history(self) -> bool:
+        """Whether anything has gone wrong with it."""
+        return bool(self.used or self.lost or self.error)
 
     def is_wait_stored(self, rules: Rules) -> bool:
         """Return whether `wait_s` must outlast the instance, so that its entity may rest."""
@@ -106,17 +114,25 @@ class Status(NamedTuple):
         """The attempt has ended for a reason that is not its own."""
         return self._replace(phase=Phase.DUE)
 
-    def progressed(self, ran_s: float, *, is_certain: bool = False) -> Status:
-        """The attempt has committed a change. With `is_certain`, the job vouches for it."""
+    def changed(self, change: int) -> Status:
+        """The attempt has committed a change, which matters only if it has attempts to get back."""
+        return self._replace(net_change=(self.net_change + change) % 2**64) if self.used else self
+
+    def progressed(self, ran_s: float) -> Status:
+        """That change may be progress."""
         if not self.used:
             return self
         committed = Committed.STEADY if ran_s >= STEADY_S else Committed.EARLY
-        mark = b"" if is_certain else self.mark
-        return self._replace(committed=max(committed, self.committed), mark=mark, error="")
+        return self._replace(committed=max(committed, self.committed), error="")
 
-    def failed(self, rules: Rules, error: str, now: float, spread: float, mark: bytes) -> Status:
+    def with_commit(self, digest: int) -> Status:
+        """The attempt has made a commit without a key."""
+        first, later = self.commits[:COMMITS_KEPT], self.commits[COMMITS_KEPT:]
+        return self._replace(commits=(*first, *later[1 - COMMITS_KEPT :], digest))
+
+    def failed(self, rules: Rules, error: str, now: float, spread: float) -> Status:
         """The attempt has raised. `now` is the Unix time, and `spread` is random in [0, 1)."""
-        status = self._judged(mark)._with_error(error, now)
+        status = self._judged()._with_error(error, now)
         status = status._replace(used=status.used + 1, failures=status.failures + 1)
         if status._is_spent(rules):
             return status._replace(phase=Phase.ENDED)
@@ -125,10 +141,10 @@ class Status(NamedTuple):
         return status._replace(phase=Phase.BACKING_OFF, wait_s=delay_s * (1 - JITTER * spread))
 
     def was_lost(
-        self, rules: Rules, uid: int, now: float, mark: bytes, spread: float = 0.0, count: int = 1
+        self, rules: Rules, uid: int, now: float, spread: float = 0.0, count: int = 1
     ) -> Status:
         """`count` members were lost during the attempt. `uid` is the last one, or 0 if unknown."""
-        status = self._judged(mark)
+        status = self._judged()
         status = status._replace(used=status.used + count, lost=status.lost + count, blamed=uid)
         if status._is_spent(rules):
             return status._replace(phase=Phase.ENDED)
@@ -150,9 +166,9 @@ class Status(NamedTuple):
         status = self._with_error(why, now)
         return status._replace(phase=Phase.PARKED, is_postponed=False, wait_s=PARKED_S)
 
-    def _judged(self, mark: bytes) -> Status:
-        status = self._replace(committed=Committed.NO, mark=mark)
-        if not self.committed or mark == self.mark:
+    def _judged(self) -> Status:
+        status = self._replace(committed=Committed.NO, net_change=0)
+        if not (self.committed and self.net_change):
             return status
         if self.committed is Committed.STEADY:
             return status._replace(used=0, failures=0, lost=0, blamed=0)

@@ -61,7 +61,7 @@ def encode_result(value: object) -> bytes:
         return records.encode_answer(_Untyped, value)
     except MessageError as error:
         why = str(error).removeprefix(f"answer to {_Untyped.__name__}: ")
-        raise MessageError(f"the job's result must be a @message or plain data: {why}") from None
+        raise MessageError(f"a result must have a type that a command can return: {why}") from None
 
 
 def encode_error(error: TenureError) -> bytes:

@@ -9,16 +9,18 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
+from node.actors.addressed import Addressed
 from node.actors.parts import State
 from node.errors import MessageError
 from node.journal.store import DELAY_MAX_S, Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.work.life_cycle import NEW, POSTPONED_MAX_S, Phase
+from node.persistence.work.life_cycle import NEW, POSTPONED_MAX_S, Phase, Status
 from node.persistence.work.pending import KEY_MAX as KEY_MAX
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.persistence.work.schedules import Schedule, stored_schedule
+from node.serialization.messages import message_class
 
 REMINDERS_MAX = 1000
 INTERVAL_MIN_S = 0.001
@@ -79,6 +81,23 @@ class ReminderEntry(MessageEntry):
     def content(self) -> object:
         return records.decode_reminder(self.kind, self.data)[0]
 
+    @property
+    def origin(self) -> bytes:
+        return self.status.run_id and b"r" + self.status.run_id
+
+    def started(self) -> Status:
+        """Give a new run its id. Its row cannot: earlier releases copy that to the next run."""
+        run_id = self.status.run_id or self.work.cell.runtime.rng.randbytes(12)
+        return self.status.started(self.rules)._replace(run_id=run_id)
+
+    def method_call(self) -> object:
+        """Return its message if that is the call of a method, which may have a key."""
+        try:
+            is_call = issubclass(message_class(self.kind.name) or object, Addressed)
+            return self.content() if is_call else None
+        except MessageError:
+            return None  # `open` parks it
+
     def has(self, message: object) -> bool:
         """Return whether its message can be read, and is equal to this one."""
         try:
@@ -101,7 +120,8 @@ class ReminderEntry(MessageEntry):
 
     def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """Clear its record, which would count against the next reminder under this key."""
-        is_continued = successor is not None and not successor.is_known
+        is_delivered = transaction.stored is self
+        is_continued = successor is not None and not (successor.is_known or is_delivered)
         if not is_continued and (self.status is not NEW or not self.is_known):
             self.status = NEW
             self.work.record(transaction, self)

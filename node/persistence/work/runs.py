@@ -2,29 +2,28 @@
 
 from __future__ import annotations
 
-import asyncio
+import functools
 import inspect
 import math
-from collections.abc import Callable, Coroutine, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Protocol, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, ParamSpec, TypeVar, overload
 
-from node.actors.addressed import check_work
-from node.actors.ask import LocalAsk
+from node.actors.addressed import Addressed, Uncalled, check_work
 from node.actors.delays import Delay, seconds
-from node.actors.mailbox import Signal
-from node.errors import AuthorityLostError, TenureError, UnhandledMessageError
-from node.persistence.commits.transaction import StoredMessage, Transaction
+from node.errors import TenureError
+from node.persistence.commits.transaction import frozen
 from node.persistence.errors import PersistError
 from node.persistence.work.life_cycle import DELAYS_S, Rules
 from node.serialization.messages import Ask
-from node.serialization.schema import ANSWERS, CHECKS
+from node.serialization.schema import CHECKS
 
 if TYPE_CHECKING:
-    from node.persistence.work.pending import PendingWork
+    from node.persistence.work.job_executions import Attempt
 
 A = TypeVar("A")
 M = TypeVar("M")
+P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
 
@@ -145,15 +144,6 @@ def collect_jobs(cls: type) -> dict[type, Declared]:
     return found
 
 
-class RunningJob(Protocol):
-    """The job of a `Run`. `JobEntry` implements and documents it."""
-
-    work: PendingWork
-    run: Run | None
-
-    def progressed(self, transaction: Transaction, *, is_certain: bool) -> None: ...
-
-
 class Run:
     """One attempt of a job.
 
@@ -161,21 +151,49 @@ class Run:
     idempotency keys of external calls and of asks. `attempt` is 1 plus the attempts used so far.
     """
 
-    __slots__ = ("_blame", "_entry", "_is_aborted", "_is_blocking", "_outcome", "attempt", "key")
+    __slots__ = ("_execution", "attempt", "key")
 
-    def __init__(self, entry: RunningJob, key: str, attempt: int, *, is_blocking: bool) -> None:
-        self.key = key
+    def __init__(self, execution: Attempt, attempt: int) -> None:
+        self.key = execution.key
         self.attempt = attempt
-        self._entry = entry
-        self._is_blocking = is_blocking
-        self._is_aborted = False
-        self._outcome: tuple[object, BaseException | None] | None = None  # the result or error
-        self._blame: TenureError | None = None  # a handler's failure that the job has yet to get
+        self._execution = execution
 
     @property
     def is_cancelled(self) -> bool:
         """Whether this attempt no longer counts. A thread should then return soon."""
-        return self._entry.run is not self or self._is_aborted
+        return not self._execution.is_current
+
+    @overload
+    def step(
+        self, name: str, function: Callable[P, Awaitable[T]], /, *args: P.args, **kwargs: P.kwargs
+    ) -> Coroutine[Any, Any, T]: ...
+    @overload
+    def step(
+        self, name: str, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
+    ) -> Coroutine[Any, Any, T]: ...
+    def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> Any:
+        """Call `function`, and store its result or `DomainError` under `name` before returning it.
+
+        Later attempts get that outcome without a call. Any other exception stores nothing. Inside
+        the function, commands and `commit` need no key, and `current_key()` is that of the step.
+
+        Raises:
+            PersistError: This attempt has used `name` before, or a limit is exceeded.
+            MessageError: The result has a type that no command could return.
+        """
+        if not callable(function):
+            if inspect.iscoroutine(function):
+                function.close()
+            raise TypeError(
+                f"the step {name!r:.80} needs a function, which it may not have to call: write "
+                f"run.step(NAME, function, *arguments) instead of function(*arguments)"
+            )
+        self._check_async("store a step")
+        call = functools.partial(function, *args, **kwargs)
+        asked = call.func._message_class if isinstance(call.func, Uncalled) else None
+        if call.args and call.func == self.commit:
+            asked = type(call.args[0])
+        return self._execution.step(name, call, asked)
 
     @overload
     def commit(
@@ -192,70 +210,17 @@ class Run:
         drops the message and raises `asyncio.CancelledError`.
 
         `progress` tells whether this commit brings the job nearer to its end, which gives it its
-        attempts back. By default it does if the attempt leaves another state than the last one.
+        attempts back. By default it does if the attempt's commits leave a net change.
         """
-        if self._is_blocking:
-            raise PersistError(
-                "a job that runs in a thread cannot commit; return its result, which JobEnded "
-                "delivers, or declare the job with async def"
-            )
-        check_work(message, self._entry.work.cell.path)
+        self._check_async("commit")
+        check_work(message, self._execution.entry.work.cell.path)
         CHECKS[type(message)](message)
-        return self._commit(message, progress)
+        is_call = isinstance(message, Addressed)
+        return self._execution.commit(frozen(message) if is_call else message, progress)
 
-    async def _commit(self, message: object, is_progress: bool | None) -> Any:
-        cell = self._entry.work.cell
-        cell.runtime.check_thread()
-        if self.is_cancelled:
-            await asyncio.sleep(0)  # a job that retries must not block the loop
-            raise asyncio.CancelledError
-        progress = Progress(self, message, is_progress)
-        cell.push(progress)
-        try:
-            await progress.asker.future
-        finally:
-            self._blame = None
-        if isinstance(progress.asker.error, AuthorityLostError):
-            # The stream is fenced. A turn replaces the instance, which cancels this attempt.
-            cell.push(Signal())
-            await cell.runtime.loop.create_future()
-        if progress.asker.error is not None:
-            raise progress.asker.error
-        return progress.asker.value
-
-
-class Progress(StoredMessage):
-    """The message of a `Run.commit`."""
-
-    __slots__ = ("_is_progress", "_run", "asker", "message")
-
-    def __init__(self, run: Run, message: object, is_progress: bool | None) -> None:
-        self._is_progress = is_progress
-        self._run = run
-        self.message = message
-        loop = run._entry.work.cell.runtime.loop
-        self.asker = LocalAsk(loop.create_future(), ANSWERS[type(message)])
-
-    def open(self) -> object:
-        """Drop the message if its attempt no longer counts."""
-        if self._run.is_cancelled:
-            self.asker.future.cancel()
-            return None
-        return self.message
-
-    def begin(self, transaction: Transaction) -> None:
-        transaction.asker = self.asker
-
-    def end(self, transaction: Transaction, *, has_returned: bool) -> None:
-        """Tell the job of its progress, unless the handler has failed."""
-        if transaction.failure is not None:
-            self._run._blame = transaction.failure
-        elif self._is_progress or (self._is_progress is None and transaction.events):
-            self._run._entry.progressed(transaction, is_certain=bool(self._is_progress))
-        if not transaction.has_reply:  # it was forwarded
-            transaction.emit(lambda: self.asker.complete(None))
-
-    def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """Raise the reason in the job."""
-        name = type(self.message).__name__
-        self.asker.fail(UnhandledMessageError(f"run.commit({name}) was not handled: {why}"))
+    def _check_async(self, what: str) -> None:
+        if self._execution.is_blocking:
+            raise PersistError(
+                f"a job that runs in a thread cannot {what}; return its result, which JobEnded "
+                f"delivers, or declare the job with async def"
+            )

@@ -97,7 +97,7 @@ class StartGuard:
         runtime, status = self._writer.cell.runtime, record.status
         now = runtime.wall_clock()
         if record.uid and self._member.is_lost(record.uid):
-            status = status.was_lost(_RULES, record.uid, now, b"", runtime.rng.random())
+            status = status.was_lost(_RULES, record.uid, now, runtime.rng.random())
             if status.is_postponed:
                 status = status._replace(since=now + status.wait_s)  # no row has the wait's end
                 self._store(status)

@@ -12,8 +12,8 @@ from node.persistence.work.life_cycle import NEW, STEADY_S, Phase, Rules
 THREE = Rules(lost_max=3, attempts=3)
 
 
-def fail(status, rules=THREE, mark=b"", spread=0.0):
-    return status.failed(rules, "OSError: down", 100.0, spread, mark)
+def fail(status, rules=THREE, spread=0.0):
+    return status.failed(rules, "OSError: down", 100.0, spread)
 
 
 def test_the_backoff_doubles_up_to_a_minute_and_jitter_spreads_it():
@@ -27,10 +27,10 @@ def test_the_backoff_doubles_up_to_a_minute_and_jitter_spreads_it():
 
 
 def test_only_a_steady_attempt_that_advances_clears_the_lost_members():
-    status = NEW.was_lost(THREE, 7, 0.0, b"a").was_lost(THREE, 8, 0.0, b"a")
-    assert status.progressed(STEADY_S).was_lost(THREE, 9, 0.0, b"a").phase is Phase.ENDED
-    assert status.progressed(1.0).was_lost(THREE, 9, 0.0, b"b").is_postponed
-    steady = status.progressed(STEADY_S).was_lost(THREE, 9, 0.0, b"b")
+    status = NEW.was_lost(THREE, 7, 0.0).was_lost(THREE, 8, 0.0).changed(5)
+    assert status.changed(-5).progressed(STEADY_S).was_lost(THREE, 9, 0.0).phase is Phase.ENDED
+    assert status.progressed(1.0).was_lost(THREE, 9, 0.0).is_postponed
+    steady = status.progressed(STEADY_S).was_lost(THREE, 9, 0.0)
     assert (steady.phase, steady.lost, steady.attempt) == (Phase.DUE, 1, 2)
 
 
@@ -49,12 +49,12 @@ def test_parking_uses_no_attempt_and_its_error_ends_with_it():
 def test_any_history_is_stored_whole_and_release_0_3_reads_its_attempts():
     rng, status = random.Random(1), NEW
     for _ in range(300):
-        mark, ran_s = rng.randbytes(8), rng.choice([0.0, STEADY_S])
+        change, ran_s = rng.getrandbits(70), rng.choice([0.0, STEADY_S])
         status = rng.choice(
             [
-                status.failed(Rules(), "é" * 300, 1.5, 0.5, mark),
-                status.was_lost(Rules(), 2**64 - 1, 1.5, mark),
-                status.progressed(ran_s),
+                status.failed(Rules(), "é" * 300, 1.5, 0.5),
+                status.was_lost(Rules(), 2**64 - 1, 1.5),
+                status.changed(change).progressed(ran_s),
                 status.due().started(Rules()),
                 status.parked("why", 1.5),
             ]
@@ -68,9 +68,14 @@ def test_any_history_is_stored_whole_and_release_0_3_reads_its_attempts():
 
 
 def test_a_long_error_and_key_fit_the_record():
-    status = NEW.failed(Rules(), "\ud800€" * 2000, 1.5, 0.5, b"12345678")
+    status = NEW.failed(Rules(), "\ud800€" * 2000, 1.5, 0.5)._replace(run_id=bytes(12))
     for key in (b"k" * 256, b"k" * 1024):
         assert len(encode_record(key, status, 1).digest) <= KEY_BYTES_MAX
+    for digest in range(2**32 - 100, 2**32):
+        status = status.with_commit(digest)
+    receipt = encode_record(b"a job's short key", status, 1)
+    assert len(receipt.digest) <= KEY_BYTES_MAX
+    assert read_record(receipt).status.commits == status.commits
 
 
 @pytest.mark.parametrize("digest", [b"", b"\x91\x63", b"\xc1"])

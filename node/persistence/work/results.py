@@ -1,0 +1,153 @@
+"""The stored form of what a job or a step returns. It is part of the journal's format.
+
+The first of these forms that fits is used:
+
+- Plain data and messages are stored like an untyped reply, which release 0.3 reads too.
+- `[3, shape, packed]` is a value of the annotated type, and evolves like a reply.
+- `[4, classes, tree]` names its own classes, for a function without an annotation, such as a
+  lambda. A class is `[module, qualified name, shape]`. A node of the tree is an atom,
+  `[name of a container, nodes]` or `[index of a class, packed]`. Reading imports nothing.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+import inspect
+import sys
+from collections import Counter, OrderedDict, deque
+from itertools import chain
+from typing import Any
+
+import msgpack
+
+from node.errors import MessageError, TenureError
+from node.persistence import records
+from node.persistence.commits.transaction import COMMIT_BYTES_MAX
+from node.persistence.errors import PersistError
+from node.persistence.work import payloads
+from node.serialization.messages import wire_name
+from node.serialization.schema import DEPTH_MAX, ValueSchema, value_schema
+from node.serialization.shapes import SHAPES, Shape
+
+_ANNOTATED, _DESCRIBED = 3, 4
+_ATOMS = frozenset({type(None), bool, int, float, str, bytes})
+_CONTAINERS: dict[str, Any] = {
+    each.__name__: each for each in (list, tuple, set, frozenset, deque, dict, OrderedDict, Counter)
+}
+_UNFIT = (MessageError, TypeError, ValueError, OverflowError, RecursionError)
+_local_classes: dict[tuple[str, str], type] = {}  # those defined in a function, as in tests
+
+
+def schema_of_result(function: Any) -> ValueSchema | None:
+    """Return the schema of a function's return annotation, if it has a serializable one."""
+    while isinstance(function, functools.partial):
+        function = function.func
+    try:
+        function = inspect.unwrap(function)
+        return _schema(function.__annotations__["return"], function.__module__)
+    except (AttributeError, KeyError, NameError, TypeError):
+        return None
+
+
+@functools.cache
+def _schema(annotation: Any, module: str) -> ValueSchema | None:
+    try:
+        return value_schema(annotation, "the result", module=module)
+    except MessageError:
+        return None
+
+
+def encode(value: object, schema: ValueSchema | None) -> bytes:
+    """Serialize a result. Raises `MessageError`, or `PersistError` if it is too large."""
+    data = _encode(value, schema)
+    if len(data) > COMMIT_BYTES_MAX:
+        raise PersistError(
+            f"the result has {len(data)} bytes, and the limit is {COMMIT_BYTES_MAX}; store "
+            f"large data elsewhere and return a reference to it"
+        )
+    return data
+
+
+def _encode(value: object, schema: ValueSchema | None) -> bytes:
+    if wire_name(type(value)) is None and not _is_plain(value, 0):
+        if schema is not None and not schema.takes_any:
+            with contextlib.suppress(*_UNFIT):  # an annotation may be wrong
+                packed = schema.pack(schema.accept(value))
+                return bytes(msgpack.packb([_ANNOTATED, SHAPES[schema], packed]))
+        with contextlib.suppress(*_UNFIT):
+            classes: dict[type, list[Any]] = {}
+            tree = _describe(value, classes, 0)
+            return bytes(msgpack.packb([_DESCRIBED, list(classes.values()), tree]))
+    return payloads.encode_result(value)  # which also explains why a value fits no form
+
+
+def _is_plain(value: Any, depth: int) -> bool:
+    kind = type(value)
+    if kind is dict and all(type(key) in (str, int, bytes) for key in value):
+        value = value.values()
+    elif kind is not list and kind is not tuple:
+        return kind in _ATOMS
+    return depth < DEPTH_MAX and all(_is_plain(each, depth + 1) for each in value)
+
+
+def _describe(value: Any, classes: dict[type, list[Any]], depth: int) -> object:
+    cls: Any = type(value)
+    if cls in _ATOMS:
+        return value
+    if depth >= DEPTH_MAX:
+        raise MessageError("it is nested too deeply")
+    if cls in _CONTAINERS.values():
+        items = chain.from_iterable(value.items()) if isinstance(value, dict) else value
+        return [cls.__name__, [_describe(each, classes, depth + 1) for each in items]]
+    schema = _schema(cls, cls.__module__)
+    if schema is None:
+        raise MessageError(f"{cls.__qualname__} cannot be serialized")
+    if cls not in classes:
+        if "<locals>" in cls.__qualname__:
+            _local_classes[cls.__module__, cls.__qualname__] = cls
+        _schema_named(cls.__module__, cls.__qualname__)  # never store what cannot be read
+        classes[cls] = [cls.__module__, cls.__qualname__, SHAPES[schema]]
+    return [list(classes).index(cls), schema.pack(schema.accept(value))]
+
+
+def decode(data: bytes, schema: ValueSchema | None) -> tuple[Any, TenureError | None]:
+    """Return a stored result or error. Raises `MessageError`."""
+    match records.unpack(data):
+        case [3, bytes(shape), packed]:
+            if schema is None or schema.takes_any:
+                raise MessageError("it was stored with its function's return type; annotate that")
+            return Shape(shape).read_value(packed, schema), None
+        case [4, list(classes), tree]:
+            readers = [(Shape(shape), _schema_named(*name)) for *name, shape in classes]
+            return _build(tree, readers), None
+    return payloads.decode_outcome(data)
+
+
+def replay(data: bytes, schema: ValueSchema | None) -> Any:
+    """Return a stored result, or raise a stored error."""
+    value, error = decode(data, schema)
+    if error is not None:
+        raise error
+    return value
+
+
+def _schema_named(module: str, name: str) -> ValueSchema:
+    found: Any = sys.modules.get(module)
+    for part in name.split("."):
+        found = getattr(found, part, None)
+    found = found or _local_classes.get((module, name))
+    if not isinstance(found, type) or (schema := _schema(found, found.__module__)) is None:
+        raise MessageError(f"its class {module}.{name} is unknown; import it under that name")
+    return schema
+
+
+def _build(node: Any, readers: list[tuple[Shape, ValueSchema]]) -> object:
+    if type(node) is not list:
+        return node
+    tag, content = node
+    if type(tag) is int:
+        shape, schema = readers[tag]
+        return shape.read_value(content, schema)
+    cls, items = _CONTAINERS[tag], [_build(each, readers) for each in content]
+    return cls(dict(zip(items[::2], items[1::2], strict=True)) if issubclass(cls, dict) else items)

@@ -1,0 +1,120 @@
+"""What a job has done: the outcomes of its steps, and of the calls that no receipt would keep.
+
+They are values of the actor's stream, and part of the journal's format. A key is `S`, the job's run
+id and a descending position, so the newest comes first. A value is `[label, outcome, Unix time,
+number of steps so far]`. The label of a step is its name, and that of a call is a digest in bytes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from itertools import islice
+from typing import NamedTuple
+
+from node.journal.errors import JournalDamagedError
+from node.journal.store import PAGE_EVENTS, Head, Range
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import PersistError
+from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.work import payloads
+from node.persistence.work.pending import PendingWork
+
+ENTRIES_MAX = 100_000
+BYTES_MAX = 64 << 20
+_POSITION_MAX = 2**32 - 2
+
+Label = str | bytes
+
+
+class Logged(NamedTuple):
+    """One value."""
+
+    label: Label
+    outcome: bytes
+    at: int
+    steps: int
+
+
+def range_of(head: Head, row_key: bytes, limit: int = PAGE_EVENTS) -> Range:
+    """Return the request for the newest values of a job."""
+    return Range(head, *_bounds(row_key), limit)
+
+
+def _bounds(row_key: bytes) -> tuple[bytes, bytes]:
+    start = b"S" + row_key[len(JOB_PREFIX) :]
+    return start, start + b"\xff" * 4
+
+
+def read_value(data: bytes) -> Logged:
+    """Decode one value. Raises `MessageError`."""
+    label = str if payloads.first_part(data, "") else bytes
+    return Logged(*payloads.split(data, label, bytes, int, int))
+
+
+class StepLog:
+    """The values of one job, including those that are not confirmed yet."""
+
+    __slots__ = ("_entries", "_row_key", "_size", "is_loaded", "steps")
+
+    def __init__(self, row_key: bytes, *, is_loaded: bool) -> None:
+        self.is_loaded = is_loaded
+        self.steps = 0
+        self._row_key = row_key
+        self._entries: dict[Label, Logged] = {}  # oldest first
+        self._size = 0
+
+    async def load(self, work: PendingWork) -> None:
+        """Read what earlier instances have stored. Raises `JournalDamagedError`."""
+        assert work.writer.claim is not None
+        client, rest = work.persistence.client, range_of(work.writer.claim.head, self._row_key)
+        found: list[Logged] = []
+        size = 0
+        while client.journal.revision >= 2 and (page := await client.values.submit(rest)):
+            if isinstance(page, JournalDamagedError):
+                raise page
+            found += [read_value(data) for _, data in page]
+            size += sum(len(data) for _, data in page)
+            rest = rest._replace(start=page[-1][0] + b"\0")
+        self._entries = {each.label: each for each in reversed(found)}
+        self._size = size
+        self.steps = found[0].steps if found else 0
+        self.is_loaded = True
+
+    def get(self, label: Label) -> Logged | None:
+        """Return the entry of a step or a call."""
+        return self._entries.get(label)
+
+    def newest(self, limit: int) -> Iterable[Logged]:
+        """Return the last entries, newest first."""
+        return islice(reversed(self._entries.values()), limit)
+
+    @property
+    def is_half_full(self) -> bool:
+        """Whether the remaining room is reserved for steps."""
+        return 2 * len(self._entries) >= ENTRIES_MAX or 2 * self._size >= BYTES_MAX
+
+    def check_room(self, running: int) -> None:
+        """Raise `PersistError` unless a step may begin beside those that are `running`."""
+        if len(self._entries) + running >= ENTRIES_MAX or self._size >= BYTES_MAX:
+            raise PersistError(
+                f"this job has stored {len(self._entries)} steps and calls with {self._size} "
+                f"bytes, and the limits are {ENTRIES_MAX} and {BYTES_MAX}; end it, and let its "
+                f"JobEnded start another job for the rest"
+            )
+
+    def add(self, transaction: Transaction, label: Label, outcome: bytes) -> None:
+        """Store an outcome in a transaction that is certain to be submitted."""
+        if label in self._entries:
+            return
+        self.steps += type(label) is str
+        entry = Logged(label, outcome, int(transaction.runtime.wall_clock()), self.steps)
+        key = _bounds(self._row_key)[0] + (_POSITION_MAX - len(self._entries)).to_bytes(4)
+        data = transaction.ensure_extras().values[key] = payloads.join(*entry)
+        transaction.size += len(data)  # a message's limit does not include it
+        self._entries[label] = entry
+        self._size += len(data)
+
+    def delete(self, transaction: Transaction) -> None:
+        """Delete all values, with the row of their job."""
+        if self._entries or not self.is_loaded:
+            transaction.ensure_extras().clear(*_bounds(self._row_key))
