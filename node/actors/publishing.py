@@ -27,6 +27,9 @@ class Publishing(Protocol[C_contra]):
     def ask_waits(self, cell: C_contra, delivery: Delivery) -> None:
         """Note that an ask for one of `handlers` is being queued behind other work."""
 
+    def has_items(self, cell: C_contra) -> bool:
+        """Return whether an earlier commit has stored an item of a recovered instance's feeds."""
+
     def non_durable_feeds(self, actor: type) -> list[str]:
         """Return the names of a class's feeds whose items are not stored."""
 
@@ -39,6 +42,10 @@ class NoFeeds:
 
     async def recover(self, cell: object, head: Head) -> None:
         """Do nothing."""
+
+    def has_items(self, cell: object) -> bool:
+        """Return False."""
+        return False
 
     def non_durable_feeds(self, actor: type) -> list[str]:
         """Return none."""

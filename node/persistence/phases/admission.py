@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import functools
 import inspect
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from itertools import chain
 from typing import TYPE_CHECKING, Any
@@ -51,17 +51,12 @@ class Admission:
         """Return whether the next item may start. If not, the cell gets another turn later."""
         executor = self._executor
         writer, client, kind = executor.writer, executor.persistence.client, type(item)
-        claim, lifecycle = writer.claim, executor.lifecycle
+        claim = writer.claim
         assert claim is not None
         if kind in _URGENT:
             return True
         if claim.is_fenced:
-            if lifecycle.stop_reason is not None and lifecycle.hand_over is not None:
-                lifecycle.begin_stop(lifecycle.stop_reason)  # its successor handles the rest
-            elif writer.is_stand_in:
-                lifecycle.begin_stop(_FENCED_STAND_IN)
-            else:
-                lifecycle.replace("it was fenced", writer.reclaim_delay_s())
+            self.end_instance("it was fenced", writer.reclaim_delay_s)
             return False
         if executor.reads is not None and executor.reads.serves(item):
             return True
@@ -101,6 +96,16 @@ class Admission:
             assert claim is not None
             self.receipts = Receipts(self._executor.persistence.client, claim)
         return self.receipts
+
+    def end_instance(self, why: str, delay_s: Callable[[], float]) -> None:
+        """Leave the mailbox to another instance, here or elsewhere."""
+        lifecycle = self._executor.lifecycle
+        if lifecycle.stop_reason is not None and lifecycle.hand_over is not None:
+            lifecycle.begin_stop(lifecycle.stop_reason)  # its successor handles the rest
+        elif self._executor.writer.is_stand_in:
+            lifecycle.begin_stop(_FENCED_STAND_IN)
+        else:
+            lifecycle.replace(why, delay_s())
 
     def _may_await(self, kind: type) -> bool:
         executor = self._executor

@@ -31,7 +31,7 @@ from node.serialization.messages import KEYED, message_class
 
 MARKS_MAX = 512  # kept in memory
 LOOKAHEAD = 256  # mailbox items whose marks are looked up together
-_PREFIX, _END = b"I", b"J"
+MARKS_RANGE = _PREFIX, _END = b"I", b"J"
 
 
 class Inbox:
@@ -93,6 +93,11 @@ class Inbox:
             self._unread = pages[0][-1][0] + b"\0"
             self._is_complete = False if len(self.marks) >= MARKS_MAX else None
         self._writer.resume()
+
+    def has_handled(self, post: Post) -> bool:
+        """Return whether a prepared post is a repeat."""
+        mark = self.marks.get(post.queue)
+        return isinstance(mark, bytes) and _is_repeat(post, mark)
 
     def accept(self, post: Post, asker: Asker) -> Arrival | None:
         """Return the `Arrival` of a new post. Answer any other, and return None."""
