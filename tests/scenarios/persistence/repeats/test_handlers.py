@@ -203,6 +203,6 @@ def test_an_actor_without_a_journal_is_warned():
         async def buy(self, _buy):
             return await self.context.entities(Wallet)["x"].add(1)
 
-    with cluster(lambda system: system.cluster.singleton.start(name="plain", actor=Plain)) as rig:
+    with cluster(lambda system: system.cluster.singleton.start(type_name="plain", actor=Plain)) as rig:
         assert rig.call(rig.client.singleton("plain").ask(Buy("7"), 30)) == 1
         assert rig.warned("Plain", "Wallet.add", "key=") == 1
