@@ -33,6 +33,7 @@ from node.persistence.commits.transaction import (
 )
 from node.persistence.errors import ASYNC_QUERY, PersistError
 from node.persistence.executions import HandlerExecution
+from node.persistence.phases.versions import turns_away
 from node.persistence.receipts.inline_calls import InlineCalls
 from node.persistence.receipts.keys import valid_key_of, warn_of_key
 from node.persistence.state.policies import (
@@ -94,6 +95,8 @@ class Running:
     ) -> Driven | None:
         executor, cell, item = self._executor, transaction.cell, transaction.item
         runtime, result = cell.runtime, None
+        if type(item) is Delivery and item.original and turns_away(cell, item, runtime.diagnostics):
+            return None
         message, handler = cell.open(item)
         if handler is None:
             if stored is not None:
