@@ -79,14 +79,14 @@ class Samples:
         self._source = source
         self._type_name = type_name
         self._is_sharded = is_sharded
-        self._key = f"{source.key_prefix}{'entities' if is_sharded else 'singleton'}/{type_name}"
+        self._key = source.key_prefix + record_key(type_name, is_sharded=is_sharded)
         self._sampled: set[Kind] | None = None  # None before the first check
         self._found: dict[str, Place] = {}  # to add to the catalog, by digest of the kind
         self._gone: dict[str, Place] = {}  # to remove from it
         self._refused: Place | None = None  # what a search has found, so that it is not repeated
         self._is_saving = False
 
-    async def check(self) -> str:
+    async def check(self, *, searches: bool = True) -> str:
         """Describe a stored value that this code cannot read; empty if there is none."""
         samples = await self._samples()
         self._sampled = set(samples)
@@ -94,7 +94,7 @@ class Samples:
         if why := self._first_unreadable([*samples.values(), *rest]):
             return why
         doubtful = {kind for kind in samples if not self._source.reads_all(kind)}
-        return await self._search_unreadable(doubtful) if doubtful else ""
+        return await self._search_unreadable(doubtful) if doubtful and searches else ""
 
     def wrote(self, entity_id: bytes, commit: Commit) -> None:
         """Note the values of a durable commit."""
@@ -193,6 +193,11 @@ class Samples:
             update = functools.partial(self._catalog.update, self._key, change)
             await self._client.insist(self._key, update)
         self._is_saving = False
+
+
+def record_key(type_name: str, *, is_sharded: bool) -> str:
+    """Return the catalog's key for the samples of a type's events."""
+    return f"{'entities' if is_sharded else 'singleton'}/{type_name}"
 
 
 def _merged(found: Record, gone: Record, stored: Record) -> Record:

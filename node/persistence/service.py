@@ -11,7 +11,7 @@ import functools
 import itertools
 import logging
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Protocol
 
 from gossip.membership import MembershipView, Status
@@ -33,9 +33,12 @@ from node.persistence.commits.old_snapshots import SnapshotWatch
 from node.persistence.event_samples import Samples, Source
 from node.persistence.executor import PersistentExecutor
 from node.persistence.losses import Losses
+from node.persistence.state.declared import why_unstorable
 from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.stored_events import StoredEvents
-from node.persistence.state_forms import DURABLE_CLASSES
+from node.persistence.state_forms import DURABLE_CLASSES, known_form
+from node.persistence.unhosted import UnhostedWork
+from node.persistence.versions import PeerVersions, label_of
 from node.persistence.work.commands import Command
 from node.persistence.work.jobs import longest_drain_s
 from node.persistence.work.pending import PendingWork
@@ -46,6 +49,8 @@ from node.persistence.work.threads import JobThreads
 from node.persistence.work.turns import Turns
 from node.persistence.work.wait_markers import WaitMarkers
 from node.settings.model import Settings, is_unicode
+from sharding.settings import COORDINATOR_PREFIX
+from singleton.election import hosted
 
 logger = logging.getLogger(__name__)
 
@@ -61,8 +66,8 @@ class Membership(Protocol):
     def view(self) -> MembershipView | None:
         """Return the current view."""
 
-    def advertise(self, label: str) -> None:
-        """Show this label in the member record, in place of the previous one."""
+    def advertise(self, label: str, key: str = ...) -> None:
+        """Show this label in the member record, in place of the previous one with that key."""
 
 
 @dataclass(slots=True)
@@ -75,6 +80,19 @@ class _HostedType:
     stop: Callable[[], None]
     unreadable: str | None = None  # why its stored events cannot be read; None until checked
     is_hosted: bool = False
+    version: int = 1
+    waiting: str = ""  # why it leaves the type to members with another version
+    has_newer_peer: asyncio.Event = field(default_factory=asyncio.Event)
+
+    def follow(self, key: str, peers: PeerVersions) -> None:
+        """Note the versions of the other members."""
+        waiting = peers.why_wait(key, self.version, is_hosting=self.is_hosted)
+        if waiting and not self.waiting:
+            text = "forwarding a type's calls while members with another version host it"
+            logger.info(text, extra={"type": self.name, "why": waiting})
+        self.waiting = waiting
+        if peers.has_newer(key, self.version):
+            self.has_newer_peer.set()
 
 
 class Persistence:
@@ -123,6 +141,7 @@ class Persistence:
         self._settings = settings
         self._snapshots = SnapshotWatch(runtime, journal)
         self._catalog = Catalog(journal, cluster, runtime.rng)
+        self._unhosted = UnhostedWork(self.client, self._catalog, self._has_host)
         self._types: dict[str, _HostedType] = {}
         self._samples: dict[tuple[str, bool], list[Samples]] = {}  # by name and is_sharded
         self._stored_items = stored_items
@@ -195,6 +214,8 @@ class Persistence:
             "pending_bytes": self.client.queue.size,
             "snapshot_age_s": self._snapshots.age_s,
             "snapshot_age_transactions": self._snapshots.age_transactions,
+            "waiting": {each.name: each.waiting for each in self._types.values() if each.waiting},
+            "unhosted": dict(self._unhosted.counts),
         }
 
     def work(self) -> dict[str, Any]:
@@ -275,8 +296,20 @@ class Persistence:
         if not self._is_running:
             self._is_running = True
             self.client.start(self.poller.run)
-            self.client.start(functools.partial(clean_up, self.client, self._markers.sweep))
+            self.client.start(functools.partial(clean_up, self.client, self._sweep))
             self.client.start(self._snapshots.run)
+
+    async def _sweep(self) -> None:
+        await self._markers.sweep()
+        if self._is_admitted and not self.excluded:
+            await self._unhosted.sweep()
+
+    def _has_host(self, type_name: str) -> bool:
+        view = self._membership.view() if self._membership else None
+        members = [m for m in view.members if m.status < Status.DOWN] if view else []
+        keys = type_name, COORDINATOR_PREFIX + type_name
+        is_spawned = type_name in self.poller.sources and self.poller.sources[type_name].actors > 0
+        return is_spawned or any(hosted(member, key) for member in members for key in keys)
 
     # Singletons and sharded types
 
@@ -300,7 +333,7 @@ class Persistence:
         offered = self._types.get(key)
         if offered is None:
             offered = self._types[key] = _HostedType(name, actor, start, stop)
-            self.client.start(functools.partial(self._check_events, key, offered))
+            self.client.start(functools.partial(self._check_type, key, offered))
         offered.start = start
         offered.stop = stop
         if offered.is_hosted:
@@ -308,7 +341,8 @@ class Persistence:
 
     def withdraw(self, key: str) -> None:
         """Undo `host` without calling back."""
-        self._types.pop(key, None)
+        if offered := self._types.pop(key, None):
+            offered.has_newer_peer.set()  # ends its checks
 
     def poll_shards(
         self,
@@ -360,17 +394,36 @@ class Persistence:
         self.refusal = refusal
         self._start_or_stop_types()
 
-    async def _check_events(self, key: str, offered: _HostedType) -> None:
-        """Check a type's stored events until they can be read, as they can after an erase."""
+    async def _check_type(self, key: str, offered: _HostedType) -> None:
+        """Check a type's class and data, and the data again while a peer has a newer version."""
         name, is_sharded = offered.name, key != offered.name
         journal, actor = self.client.journal, offered.actor
+        if why := why_unstorable(actor):
+            offered.unreadable = f"this member does not host {name!r}, because {why}"
+            logger.error("this member cannot store a type", extra={"why": offered.unreadable})
+            return
+        form = known_form(actor) if actor in DURABLE_CLASSES else None
+        if form is not None and form.version > 1 and self._membership is not None:
+            offered.version = form.version
+            self._membership.advertise(label_of(key, form.version), f"version of {key}")
         sources: list[Source] = [StoredEvents(journal, actor), *stored_entries(journal, actor)]
         samples = self._samples[name, is_sharded] = [
             Samples(self.client, self._catalog, source, name, is_sharded=is_sharded)
             for source in (*sources, *self._stored_items(journal, actor))
         ]
-        while self._types.get(key) is offered and offered.unreadable != "":
-            found = [await self.client.insist(f"check {key}", each.check) for each in samples]
+        await self._check_events(key, offered, samples)
+        while self._types.get(key) is offered and not self._settings.allow_unreadable_events:
+            await offered.has_newer_peer.wait()
+            await asyncio.sleep(CHECK_EVERY_S)
+            offered.has_newer_peer.clear()
+            await self._check_events(key, offered, samples[:1])
+
+    async def _check_events(self, key: str, offered: _HostedType, samples: list[Samples]) -> None:
+        """Check a type's stored events until they can be read, as they can after an erase."""
+        name, searches = offered.name, offered.unreadable is None
+        while self._types.get(key) is offered:
+            checks = (functools.partial(each.check, searches=searches) for each in samples)
+            found = [await self.client.insist(f"check {key}", check) for check in checks]
             why = next(filter(None, found), "")
             if why and self._settings.allow_unreadable_events:
                 text = "hosting a type although some of its stored events cannot be read"
@@ -385,8 +438,9 @@ class Persistence:
                 logger.error("this member cannot read stored events", extra={"why": unreadable})
             offered.unreadable = unreadable
             self._start_or_stop_types()
-            if unreadable:
-                await asyncio.sleep(CHECK_EVERY_S)
+            if not unreadable:
+                return
+            await asyncio.sleep(CHECK_EVERY_S)
 
     def _wrote(self, name: Name, commit: Commit) -> None:
         if self.followers and commit.events:
@@ -396,8 +450,12 @@ class Persistence:
             samples.wrote(name.entity_id, commit)
 
     def _start_or_stop_types(self) -> None:
-        for each in list(self._types.values()):
-            may_host = self._is_admitted and not self.excluded and each.unreadable == ""
+        view = self._membership.view() if self._membership else None
+        peers = PeerVersions(view, has_downing=self._settings.strategy() is not None)
+        for key, each in list(self._types.items()):
+            each.follow(key, peers)
+            is_fit = each.unreadable == "" and not each.waiting
+            may_host = self._is_admitted and not self.excluded and is_fit
             if may_host != each.is_hosted:
                 each.is_hosted = may_host
                 self._runtime.isolate(each.start if may_host else each.stop)
@@ -423,6 +481,7 @@ class Persistence:
             membership.advertise(self._label)
         if agreement.is_established:
             self._agreed.set()
+        self._start_or_stop_types()
 
     def _journal_unusable(self, why: str, error: JournalError) -> None:
         if isinstance(error, JournalReplacedError) and self._agreement is not None:

@@ -1,7 +1,8 @@
 """An actor's state as stored data, which evolves by the rules for events.
 
 It is stored like an event with the one field `state`, whose kind has the name `CHANGED`. That is
-part of the journal's format.
+part of the journal's format. From version 2 a second field, `version`, is a literal without a
+default, so that every release without migrations refuses the state.
 """
 
 from __future__ import annotations
@@ -12,15 +13,19 @@ import typing
 import weakref
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any, Generic, Literal, TypeVar
 
 import msgpack
 
 from node.errors import MessageError
 from node.journal.store import Event, Kind
+from node.persistence.upgrades import NO_UPGRADES, Upgrades, upgrades_of
+from node.serialization.fields import FieldKind
+from node.serialization.json_form import json_form
 from node.serialization.models import is_model
 from node.serialization.restorable import Flaw, check_restorable
 from node.serialization.schema import Schema, schema_of, value_schema
+from node.serialization.shape_coverage import hides_classes, reads_all
 from node.serialization.shapes import describe_stored, strict_shape
 from node.serialization.value_paths import path_of_mismatch
 
@@ -43,9 +48,13 @@ class Changed(Generic[S_co]):
 class StateForm:
     """Serializes the states of one type. The constructor and methods raise `MessageError`."""
 
-    def __init__(self, annotation: Any, module: str) -> None:
+    def __init__(self, annotation: Any, module: str, upgrades: Upgrades = NO_UPGRADES) -> None:
+        self.upgrades = upgrades
+        self.version = upgrades.version
         name = value_schema(annotation, "state", module=module).name
-        self.holder = dataclasses.make_dataclass(f"Changed[{name}]", [("state", annotation)])
+        self._suffix = [self.version] if self.version > 1 else []
+        fields = [("state", annotation), *(("version", Literal[each]) for each in self._suffix)]
+        self.holder = dataclasses.make_dataclass(f"Changed[{name}]", fields)
         self.holder.__module__ = module
         self._schema: Schema[Any] = schema_of(self.holder)
         self._field = self._schema.fields[0][1]
@@ -53,6 +62,57 @@ class StateForm:
         is_plain = self._field.form == "class" and dataclasses.is_dataclass(cls)
         self._width = len(dataclasses.fields(cls)) if is_plain and cls.__dictoffset__ else 0
         self.kind = Kind(CHANGED, describe_stored(self.holder))
+        self._earlier: dict[int, StateForm] = {}
+        for version in range(upgrades.oldest, self.version):
+            steps = upgrades.steps_from(version)
+            old = steps[0].old if steps else annotation
+            self._earlier[version] = StateForm(old, module, Upgrades(version, version))
+
+    def at(self, version: int) -> StateForm:
+        """Return the form that reads a version as it is, without running a migration."""
+        self.upgrades.steps_from(version)
+        return self._earlier.get(version, self)
+
+    def reads_all(self, kind: Kind) -> bool:
+        """Return whether one readable value of a kind shows that all are, before any migration."""
+        holder = self.at(version_of(kind)).holder
+        return not hides_classes(holder) and reads_all(strict_shape(kind.shape), holder)
+
+    @functools.cached_property
+    def has_varying_defaults(self) -> bool:
+        """Whether a field may get another default each time, as with `default_factory=uuid4`."""
+        return _has_varying_defaults(self._field, set())
+
+    @functools.cached_property
+    def default_varies(self) -> bool:
+        """Whether two results of `default` really differ."""
+        try:
+            return self.has_varying_defaults and self.dump(self.default()) != self.dump(
+                self.default()
+            )
+        except MessageError:
+            return True
+
+    def may_vary(self, kind: Kind) -> bool:
+        """Return whether reading a kind may fill in such a default."""
+        return self.has_varying_defaults and kind != self.kind
+
+    def needs_rewrite(self, event: Event) -> bool:
+        """Return whether two reads of a value could differ, so that the first must be stored."""
+        if self.upgrades.steps_from(version_of(event[0])):
+            return True
+        return self.may_vary(event[0]) and self._reread(event) != self._reread(event)
+
+    def _reread(self, event: Event) -> bytes:
+        return self.dump(self.load(event))
+
+    def check_default(self) -> None:
+        """Raise unless `default` is valid. No factory runs that could use up a number."""
+        fields = schema_of(self._field.record).fields if self._field.record else ()
+        is_incomplete = any(each.is_argument and not each.has_default for each, _ in fields)
+        if is_incomplete or not self.has_varying_defaults:
+            state = self.default()
+            self.check(state, self.dump(state))
 
     def default(self) -> object:
         """Return the state that its type's constructor makes without arguments."""
@@ -68,7 +128,7 @@ class StateForm:
         try:
             if self._width and len(vars(state)) > self._width:
                 return b""  # a misspelt field must not count as no change
-            data: bytes = _pack([state if pack is None else pack(state, 0)])
+            data: bytes = _pack([state if pack is None else pack(state, 0), *self._suffix])
         except Exception:  # noqa: BLE001 - a field may hold anything, and `check` says what
             return b""
         return data
@@ -90,6 +150,9 @@ class StateForm:
 
     def reader(self, kind: Kind) -> Callable[[Any], Changed[Any]]:
         """Return the function that builds the event of a stored kind from its packed fields."""
+        if (version := version_of(kind)) != self.version:
+            old = self.at(version).reader(kind)
+            return lambda packed: Changed(self._migrate(old(packed).state, version)[0])
         read: Callable[[Any], Any] = self._schema.unpack
         if kind.shape != self.kind.shape:
             read = functools.partial(strict_shape(kind.shape).read, cls=self.holder)
@@ -102,6 +165,47 @@ class StateForm:
         except (ValueError, TypeError, msgpack.UnpackException) as error:
             raise MessageError(f"the stored state is not valid msgpack ({error!r})") from None
         return self.reader(event[0])(packed).state
+
+    def upgrade(self, event: Event) -> tuple[Any, dict[Any, Any]]:
+        """Like `load`, and also return the entries that its migrations move into the map."""
+        version = version_of(event[0])
+        state = self.at(version).load(event)
+        return (state, {}) if version == self.version else self._migrate(state, version)
+
+    def _migrate(self, old: object, version: int) -> tuple[Any, dict[Any, Any]]:
+        state, added = self.upgrades.apply(old, version)
+        try:
+            self.check(state, self.dump(state))
+        except MessageError as error:
+            raise MessageError(f"the result of its migration cannot be stored: {error}") from None
+        return state, added
+
+    def json(self, state: object) -> object:
+        """Return a valid state in the forms of `json_form`."""
+        packed = msgpack.unpackb(self.dump(state), strict_map_key=False)
+        fields: Any = json_form(strict_shape(self.kind.shape), packed)
+        return fields["state"]
+
+
+@functools.lru_cache(maxsize=1024)
+def version_of(kind: Kind) -> int:
+    """Return the version of a stored state or map value. Raises `MessageError`."""
+    root: Any = strict_shape(kind.shape).root()
+    if getattr(root, "field_names", ()) != ("state", "version"):
+        return 1
+    ((_, version),) = root.parts[1].choices
+    return int(version)
+
+
+def _has_varying_defaults(kind: FieldKind, seen: set[object]) -> bool:
+    parts = list(kind.parts)
+    if kind.record is not None and kind.record not in seen:
+        seen.add(kind.record)
+        for field, part in schema_of(kind.record).fields:
+            if field.has_default and not field.is_default_constant:
+                return True
+            parts.append(part)
+    return any(_has_varying_defaults(part, seen) for part in parts)
 
 
 def state_annotation(cls: type, state_type: type | None = None) -> Any:
@@ -131,7 +235,8 @@ def _argument(cls: type) -> Any:
 @functools.lru_cache(maxsize=1024)
 def form_of(cls: type, state_type: type | None = None) -> StateForm:
     """Return the form of an actor class's state. Raises `MessageError`."""
-    return StateForm(state_annotation(cls, state_type), cls.__module__)
+    upgrades = upgrades_of(cls, state_annotation(cls))
+    return StateForm(state_annotation(cls, state_type), cls.__module__, upgrades)
 
 
 def known_form(cls: type) -> StateForm | None:

@@ -11,19 +11,25 @@ from typing import Any, NamedTuple, Protocol
 from node.actors.supervision import describe
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError, JournalUnsupportedError
-from node.journal.store import Head, Kind, Loaded, Name, Reminder, Snapshot, Span
+from node.journal.store import Event, Head, Kind, Loaded, Name, Reminder, Snapshot, Span
 from node.persistence import records
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
-from node.persistence.state import retention
+from node.persistence.state import retention, rewriting
 from node.persistence.state.event_sourced import EventSourced
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.loading import MapLoad
 from node.persistence.state.ownership import own_state
-from node.persistence.state.policies import DurableState, EventState, StatePolicy, WatchedState
+from node.persistence.state.policies import (
+    DurableState,
+    EventState,
+    StatePolicy,
+    WatchedState,
+    instance_form,
+)
 from node.persistence.state.snapshots import snapshots_of
-from node.persistence.state_forms import CHANGED, DURABLE_CLASSES
+from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, version_of
 from node.serialization.definitions import nearest_base
 
 
@@ -118,7 +124,11 @@ async def recover(
         return await _replay(client, head, actor, cursor, policy)
     _require(client, "a DurableActor")
     head = await _claim(client, name, actor, claimed)
-    form = map_form(type(actor))
+    return await _load_state(client, head, actor)
+
+
+async def _load_state(client: JournalClient, head: Head, actor: Any) -> Recovered:
+    name, form = head.name, map_form(type(actor))
     entries = None if form is None else MapLoad(form, head)
     if entries is not None:
         await entries.read(client.values.submit_all)
@@ -134,12 +144,29 @@ async def recover(
     try:
         if stored is not None and stored[0].name != CHANGED:
             reader_for(type(actor), stored[0])
+        if stored is not None and (after := await _rewrite(client, head, actor, stored, entries)):
+            return await _load_state(client, after, actor)
         state = DurableState.of(actor, stored)
-    except MessageError as error:
-        raise RecoveryError(name, head.seq, str(error)) from None
+    except (MessageError, JournalDamagedError) as error:
+        raise RecoveryError(name, head.seq, str(error)) from error.__cause__
     if entries is not None:
         state = entries.attach(actor, state)
     return Recovered(head, page.reminders, client.runtime.loop.time(), state)
+
+
+async def _rewrite(
+    client: JournalClient, head: Head, actor: Any, stored: Event, entries: MapLoad | None
+) -> Head | None:
+    """Store what another recovery could read differently, before any handler sees it."""
+    form = instance_form(actor)
+    is_current = version_of(stored[0]) == form.version and not form.needs_rewrite(stored)
+    if is_current and not (entries and entries.needs_rewrite):
+        return None
+    read = client.values.submit_all
+    rewrite = await rewriting.plan(read, head, type(actor), form, *form.upgrade(stored))
+    if (after := await rewriting.commit(client, head, rewrite)) is None:
+        raise StreamErasedError
+    return after
 
 
 async def _replay(

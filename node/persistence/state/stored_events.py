@@ -11,10 +11,10 @@ from node.journal.store import Commit, Event, Head, Journal, Kind, Loaded, Name,
 from node.persistence import records
 from node.persistence.state import retention
 from node.persistence.state.recovery import reader_for
-from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, form_of, known_form
+from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, form_of, known_form, version_of
 from node.serialization.json_form import json_form
 from node.serialization.messages import message_class
-from node.serialization.shape_coverage import hides_classes, reads_all
+from node.serialization.shape_coverage import reads_all
 from node.serialization.shapes import Shape, strict_shape
 
 SNAPSHOTS_PER_PAGE = 32
@@ -114,7 +114,10 @@ class StoredEvents:
     def read(self, event: Event) -> None:
         """Decode an event as a recovery would."""
         kind, data = event
-        if not self._is_unknown(kind):
+        if kind.name == CHANGED and self._actor in DURABLE_CLASSES:
+            if form := known_form(self._actor):  # a migration that raises fails only its entity
+                form.at(version_of(kind)).load(event)
+        else:
             reader_for(self._actor, kind)(records.unpack(data))
 
     def check_intact(self, event: Event) -> None:
@@ -125,14 +128,12 @@ class StoredEvents:
         """Return whether this code reads any value of a kind, of which it has read one."""
         if self._is_unknown(kind):
             return True
-        target = message_class(kind.name)
         if kind.name in (CHANGED, retention.SNAPSHOT):
             try:
-                target = (known_form(self._actor) or form_of(self._actor)).holder
+                return (known_form(self._actor) or form_of(self._actor)).reads_all(kind)
             except MessageError:
                 return False
-            if hides_classes(target):  # events are too many to search at every start
-                return False
+        target = message_class(kind.name)  # events are too many to search for hidden classes
         return target is not None and reads_all(strict_shape(kind.shape), target)
 
     def _is_unknown(self, kind: Kind) -> bool:

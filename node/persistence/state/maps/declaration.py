@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import functools
 import typing
+from collections.abc import Callable
 from typing import Any, Generic, Never, Self, TypeVar, overload
 
 from node.errors import MessageError
 from node.persistence.errors import PersistError
 from node.persistence.state.maps.entries import ATTRIBUTE, MapEntries
 from node.persistence.state.maps.form import MapForm
-from node.persistence.state_forms import DURABLE_CLASSES
+from node.persistence.state_forms import DURABLE_CLASSES, form_of
+from node.persistence.upgrades import NO_UPGRADES, Upgrades, ValueUpgrade
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -53,11 +55,15 @@ class DurableMap(Generic[K, V]):
     def __set__(self, actor: object, value: Never) -> None:
         raise PersistError(f"self.{self._name} cannot be replaced; use its clear() and update()")
 
-    @functools.cached_property
-    def _form(self) -> MapForm:
+    @staticmethod
+    def upgrade(function: Callable[[Any], object]) -> Callable[[Any], object]:
+        """Return an item for `upgrades=` that converts each value of the map with `function`."""
+        return ValueUpgrade(function)
+
+    def _form(self, upgrades: Upgrades) -> MapForm:
         """Resolved late, because the types may be defined after the actor."""
         key_type, value_type = typing.get_args(vars(self)["__orig_class__"])
-        return MapForm(self._name, key_type, value_type, self._module)
+        return MapForm(self._name, key_type, value_type, self._module, upgrades)
 
 
 def _not_durable(cls: type, name: str) -> TypeError:
@@ -89,17 +95,26 @@ def collect_map(cls: type, *, is_durable: bool) -> DurableMap[Any, Any] | None:
     if not isinstance(declared, DurableMap) or "__orig_class__" not in vars(declared):
         raise TypeError(f"invalid {cls.__qualname__}.{name}: write DurableMap[Key, Value]()")
     try:
-        _ = declared._form
+        declared._form(NO_UPGRADES)
     except MessageError as error:
         if not isinstance(error.__cause__, NameError):
             raise TypeError(f"{cls.__qualname__}.{name} cannot be stored: {error}") from None
     return declared
 
 
+@functools.lru_cache(maxsize=1024)
+def _form_of_map(cls: Any) -> MapForm:
+    upgrades = (
+        form_of(cls).upgrades.of_values() if getattr(cls, "_tenure_upgrades", ()) else NO_UPGRADES
+    )
+    form: MapForm = cls._tenure_map._form(upgrades)
+    return form
+
+
 def map_form(cls: type) -> MapForm | None:
     """Return the form of a class's map, if it has one. Raises `PersistError`."""
     declared: DurableMap[Any, Any] | None = getattr(cls, "_tenure_map", None)
     try:
-        return None if declared is None else declared._form
+        return None if declared is None else _form_of_map(cls)
     except MessageError as error:
         raise PersistError(f"the map of {cls.__qualname__} cannot be stored: {error}") from None

@@ -6,14 +6,13 @@ from collections.abc import Callable
 from typing import Any
 
 from node.errors import MessageError
-from node.journal.store import Kind
+from node.journal.store import Event, Kind
 from node.persistence import records
 from node.persistence.state.maps.keys import KeyForm
 from node.persistence.state.maps.stored import ENTRIES, TAG_BYTES, Format
-from node.persistence.state_forms import CHANGED, StateForm
+from node.persistence.state_forms import CHANGED, StateForm, version_of
+from node.persistence.upgrades import NO_UPGRADES, Upgrades
 from node.serialization.numpy_scalars import try_without_numpy
-from node.serialization.shape_coverage import hides_classes, reads_all
-from node.serialization.shapes import strict_shape
 from node.serialization.value_paths import ROOT
 
 ReadRecord = Callable[[bytes], Any]
@@ -22,9 +21,16 @@ ReadRecord = Callable[[bytes], Any]
 class MapForm:
     """A value follows the rules of a state. The constructor and methods raise `MessageError`."""
 
-    def __init__(self, name: str, key_type: Any, value_type: Any, module: str) -> None:
+    def __init__(
+        self,
+        name: str,
+        key_type: Any,
+        value_type: Any,
+        module: str,
+        upgrades: Upgrades = NO_UPGRADES,
+    ) -> None:
         self.name = name
-        self.values = StateForm(value_type, module)
+        self.values = StateForm(value_type, module, upgrades)
         self.format = Format(KeyForm.of(key_type, module), self.values.kind.shape)
         self.tag = self.format.tag()
 
@@ -47,17 +53,24 @@ class MapForm:
             return self.record(plain)
         return self.tag + data
 
-    def reader(self, stored: Format) -> ReadRecord:
+    def reader(self, stored: Format, *, migrates: bool = True) -> ReadRecord:
         """Return the function that builds the values of a format."""
+        kind = self._kind_of(stored)
+        read = (self.values if migrates else self.values.at(version_of(kind))).reader(kind)
+        return lambda record: read(records.unpack(record[TAG_BYTES:])).state
+
+    def event_of(self, stored: Format, record: bytes) -> Event:
+        """Return a record as `values` takes it."""
+        return self._kind_of(stored), record[TAG_BYTES:]
+
+    def reads_all(self, stored: Format) -> bool:
+        """Return whether one readable value of a format shows that all are."""
+        return self.values.reads_all(self._kind_of(stored))
+
+    def _kind_of(self, stored: Format) -> Kind:
         if stored.keys != self.format.keys:
             raise MessageError(
                 f"the stored keys are {stored.keys}, and the declared ones {self.format.keys}; "
                 f"the type of the keys can change only while the map is empty"
             )
-        read = self.values.reader(Kind(CHANGED, stored.shape))
-        return lambda record: read(records.unpack(record[TAG_BYTES:])).state
-
-    def reads_all(self, stored: Format) -> bool:
-        """Return whether one readable value of a format shows that all are."""
-        holder = self.values.holder
-        return not hides_classes(holder) and reads_all(strict_shape(stored.shape), holder)
+        return Kind(CHANGED, stored.shape)

@@ -28,6 +28,7 @@ class MapLoad:
         self._contents = Contents(form, head.version, readers={form.tag: form.reader(form.format)})
         self._readable: dict[bytes, bool] = {}  # by tag: no further value needs a check
         self._problem = ""
+        self.needs_rewrite = False
 
     async def read(self, read: ReadValues) -> None:
         """Read all entries. Raises `RecoveryError` for a damaged one."""
@@ -36,18 +37,27 @@ class MapLoad:
             async for page in self._scan.pages(read):
                 for key, record in page:
                     table.put(key, record)
-                    if not (self._readable.get(record[:TAG_BYTES]) or self._problem):
+                    if not (
+                        self._readable.get(record[:TAG_BYTES])
+                        or self._problem
+                        or self.needs_rewrite
+                    ):
                         self._check(record)
         except JournalDamagedError as error:
             raise self._error(str(error)) from None
 
     def _check(self, record: bytes) -> None:
-        contents, tag = self._contents, record[:TAG_BYTES]
+        contents, form, tag = self._contents, self._contents.form, record[:TAG_BYTES]
         try:
+            stored = self._scan.format_of(record)
+            event = form.event_of(stored, record)
+            if form.values.needs_rewrite(event):
+                self.needs_rewrite = True
+                return
             if tag not in self._readable:
-                stored = self._scan.format_of(record)
-                contents.readers[tag] = contents.form.reader(stored)
-                self._readable[tag] = contents.form.reads_all(stored)
+                contents.readers[tag] = form.reader(stored)
+                may_vary = form.values.may_vary(event[0])
+                self._readable[tag] = form.reads_all(stored) and not may_vary
             contents.readers[tag](record)
         except MessageError as error:
             self._problem = f"entry {len(contents.table.records)} cannot be read: {error}"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator, Collection, Iterator, Sequence
 
+from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Commit, Event, Head, Journal, Kind, Name
 from node.persistence.errors import PersistError
@@ -81,8 +82,8 @@ class StoredEntries:
             yield page
 
     def read(self, event: Event) -> None:
-        """Decode an entry as its actor would."""
-        self._form.reader(Format.decode(event[0].shape))(event[1])
+        """Decode an entry as its actor would before any migration."""
+        self._form.reader(Format.decode(event[0].shape), migrates=False)(event[1])
 
     def check_intact(self, event: Event) -> None:
         """Decode an entry by its own shape."""
@@ -90,7 +91,10 @@ class StoredEntries:
 
     def reads_all(self, kind: Kind) -> bool:
         """Return whether this code reads any entry of a kind, of which it has read one."""
-        return self._form.reads_all(Format.decode(kind.shape))
+        try:
+            return self._form.reads_all(Format.decode(kind.shape))
+        except MessageError:  # its sample is damaged
+            return False
 
     def describe(self, name: Name, number: int, kind: Kind) -> str:
         """Name an entry."""

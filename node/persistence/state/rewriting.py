@@ -1,0 +1,156 @@
+"""Replace a stream's state, and the entries that depend on it, in one commit outside any handler.
+
+A recovery, `tenure migrate` and `tenure state set` all write through this.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, cast
+
+import msgpack
+
+from node.errors import MessageError
+from node.journal.store import PAGE_EVENTS, Event, Head, Receipt, Reminder, Snapshot
+from node.persistence.commits.client import JournalClient
+from node.persistence.commits.queue import Extras, Stream
+from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
+from node.persistence.state.maps import stored
+from node.persistence.state.maps.contents import BYTES_MAX, ENTRIES_MAX, ROW_BYTES, START_BYTES_MAX
+from node.persistence.state.maps.declaration import map_form
+from node.persistence.state.maps.form import MapForm
+from node.persistence.state.maps.table import size_of
+from node.persistence.state_forms import StateForm
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Rewrite:
+    """A `node.persistence.commits.queue.Change`."""
+
+    events: list[Event]
+    extras: Extras
+    size: int
+    receipts: dict[bytes, Receipt] | None = None
+    unused_key: bytes | None = None
+    work_rows: dict[bytes, Reminder | None] | None = None
+    snapshot: Snapshot | None = None
+
+
+async def plan(
+    read: stored.ReadValues,
+    head: Head,
+    actor: type,
+    form: StateForm,
+    state: object,
+    added: Mapping[Any, Any],
+) -> Rewrite:
+    """Serialize a result of `form.upgrade`, and convert the map. This writes nothing.
+
+    Raises `MessageError` or `JournalDamagedError`.
+    """
+    data = form.dump(state)
+    form.check(state, data)
+    if len(data) > COMMIT_BYTES_MAX:
+        raise MessageError(
+            f"the new state has {len(data)} bytes, and the limit is {COMMIT_BYTES_MAX}; move a "
+            f"collection into the map"
+        )
+    rewrite = Rewrite([(form.kind, data)], Extras(superseded=head.seq), len(data))
+    entries = map_form(actor)
+    if entries and (added or entries.values.upgrades.steps or entries.values.has_varying_defaults):
+        await _MapRewrite(rewrite, entries).run(read, head, added)
+    return rewrite
+
+
+class _MapRewrite:
+    """Adds the rows of a map to a `Rewrite`, one page per turn of the event loop."""
+
+    def __init__(self, rewrite: Rewrite, form: MapForm) -> None:
+        self._rewrite = rewrite
+        self._rows = rewrite.extras.values
+        self._form = form
+        self._count = 0
+        self._size = 0
+
+    async def run(self, read: stored.ReadValues, head: Head, added: Mapping[Any, Any]) -> None:
+        form, scan = self._form, stored.Scan(head)
+        for key, value in added.items():
+            self._write(self._row_key(key), value)
+            if not self._count % PAGE_EVENTS:
+                await asyncio.sleep(0)
+        async for page in scan.pages(read):
+            for key, record in page:
+                self._convert(key, record, scan.format_of(record))
+        if self._count != len(added) + (scan.summary.entries if scan.summary else 0):
+            raise MessageError(f"entries of its map {form.name} are missing, or have just changed")
+        if self._rows:
+            summary = stored.Summary(head.version, self._count, self._size)
+            self._rows[stored.SUMMARY] = msgpack.packb(summary)
+            self._rows[stored.FORMATS + form.tag] = form.format.encode()
+
+    def _row_key(self, key: object) -> bytes:
+        try:
+            return self._form.row_key(key)
+        except (TypeError, ValueError) as error:
+            raise MessageError(f"a migration has added an {error}") from None
+
+    def _convert(self, key: bytes, record: bytes, its_format: stored.Format) -> None:
+        form = self._form
+        if key in self._rows:
+            raise MessageError(f"a migration adds {form.describe(key)}, which exists already")
+        event = form.event_of(its_format, record)
+        if form.values.needs_rewrite(event):
+            self._write(key, form.values.load(event))
+        else:
+            self._note(key, record)
+
+    def _write(self, key: bytes, value: object) -> None:
+        record = self._rows[key] = self._form.record(value)
+        self._rewrite.size += ROW_BYTES + size_of(key, record)
+        if self._rewrite.size > START_BYTES_MAX:
+            raise MessageError(
+                f"its migration would write more than {START_BYTES_MAX} bytes; declare the map's "
+                f"values as a union of both types, and convert them in several commands"
+            )
+        self._note(key, record)
+
+    def _note(self, key: bytes, record: bytes) -> None:
+        self._count += 1
+        self._size += size_of(key, record)
+        if self._count > ENTRIES_MAX or self._size > BYTES_MAX:
+            raise MessageError(
+                f"its map would exceed {ENTRIES_MAX} entries or {BYTES_MAX} bytes; spread the "
+                f"entries over more entities"
+            )
+
+
+class _Outcome:
+    """A `node.persistence.commits.client.Writer` of one change."""
+
+    def __init__(self) -> None:
+        self.is_durable = False
+        self.is_known = asyncio.Event()
+
+    def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None:
+        self.is_durable = is_durable
+        self.is_known.set()
+
+    def went_back(self, changes: Sequence[Transaction]) -> None:
+        self.is_known.set()
+
+
+async def commit(client: JournalClient, claimed: Head, rewrite: Rewrite) -> Head | None:
+    """Return the head after the commit. None means fenced: it may have been stored or not."""
+    outcome = _Outcome()
+    claim = Stream[Transaction, Any](claimed, outcome)
+    client.commit(claim, cast(Transaction, rewrite))  # only its writer needs more than a `Change`
+    try:
+        await outcome.is_known.wait()
+    finally:
+        client.give_up(claim)
+    if not outcome.is_durable:
+        return None
+    client.runtime.count("journal: states rewritten")
+    return claim.head._replace(version=claim.version, seq=claim.seq)
