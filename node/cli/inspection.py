@@ -146,6 +146,11 @@ def _work(row: Json) -> str:
     return f"{line}, last: {row['error']}" if "error" in row else line
 
 
+def _step(row: Json) -> str:
+    name, data = (json.dumps(row[part], ensure_ascii=False) for part in ("name", "data"))
+    return f"{row['key']}: {name} {row['status']}, {data}"
+
+
 def _entry(row: Json) -> str:
     return ": ".join(json.dumps(row[part], ensure_ascii=False) for part in ("key", "data"))
 
@@ -169,6 +174,7 @@ _SECTIONS: dict[str, Callable[[Json], str]] = {
     "map": _entry,
     "reminders": _work,
     "jobs": _work,
+    "steps": _step,
     "outbox": _work,
     "feeds": _feed,
     "events": lambda row: f"{row['seq']}: {_message(row)}",

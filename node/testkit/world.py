@@ -31,6 +31,7 @@ from node.system.setup import Application, Lifespan
 from node.system.setup import Setup as Setup
 from node.system.supervised import inform_supervisor
 from node.testkit.checkers import view_differences
+from node.testkit.interruptions import Interruptions
 from node.testkit.network import IntoCut
 from node.testkit.probe import Probe
 from node.testkit.sim_node import SimNode
@@ -70,6 +71,7 @@ class World(Stage):
     - supervised: a supervisor on each host reports a failed process, as under `--processes`. It
       neither restarts the process nor releases its leases.
     - wall_time: the date and time, with a time zone, at which the nodes' wall clocks start.
+    - interrupt: stop each command and job at seeded points and run it again, as a failover would.
 
     See `Stage` for the other arguments.
     """
@@ -90,6 +92,7 @@ class World(Stage):
         trace_lines: int = 200,
         supervised: bool = False,
         wall_time: datetime | None = None,
+        interrupt: bool = False,
     ) -> None:
         if wall_time is not None and not (isinstance(wall_time, datetime) and wall_time.tzinfo):
             raise WorldError(
@@ -109,6 +112,7 @@ class World(Stage):
         self.seeds_by_name = seeds_by_name
         self.setup = setup
         self.supervised = supervised
+        self._interruptions = Interruptions(seed) if interrupt else None
         self.supervisors: dict[str, SimSupervisor] = {}  # of each node's latest process
         self._lifespans: dict[str, Lifespan] = {}  # likewise
         self._lease_stores: dict[str, SimStore] = {}  # by identity
@@ -163,6 +167,7 @@ class World(Stage):
 
         async def before_join() -> None:
             system.runtime.checks = Mistakes()
+            system.runtime.interrupter = self._interruptions
             system.events.subscribe(DeadLetter, self.dead_letters.append)
             system.events.subscribe(ActorFailed, self.failures.append)
             if self.has_network:

@@ -22,6 +22,7 @@ from node.monitoring.inspection.commanding import Order
 from node.monitoring.inspection.feeds import served_feeds, stored_feeds
 from node.monitoring.inspection.maps import stored_map
 from node.monitoring.inspection.preview import preview
+from node.monitoring.inspection.steps import stored_steps
 from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_stored
 from node.monitoring.inspection.target import Target, parse_target
 from node.monitoring.inspection.troubles import Query, Search
@@ -302,6 +303,7 @@ class Responder:
             assert head is not None
             found["feeds"] = await stored_feeds(journal, head, actor, is_private=is_private)
             found |= await stored_map(journal, head, actor, self._rows_max, is_private=is_private)
+            found |= await stored_steps(journal, head, self._rows_max, is_private=is_private)
             if not has_work:
                 found |= await stored_work(journal, head, self._rows_max, is_private=is_private)
         if is_private and replays and "state" not in found:

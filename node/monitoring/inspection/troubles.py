@@ -277,7 +277,7 @@ class Search:
         """Return for how long the application's code has run for an item, and its coroutine."""
         if work is None:
             return None
-        if isinstance(item, JobEntry) and item.run is not None:
+        if isinstance(item, JobEntry) and item.attempt is not None:
             return work.now() - item.started_at, item.pipe and item.pipe.driven
         handler = self._persistence.executors[work.name].transaction
         if handler is not None and handler.stored is item:
