@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Generic, TypeVar
+from typing import Any, Generic, NamedTuple, TypeVar
 
 from node.persistence.reader import ErasedStream
 from node.persistence.reader import EventEntry as Entry
@@ -14,12 +14,26 @@ __all__ = ["Entry", "GetStatus", "Nudge", "Page", "Rebuild", "Retry", "Skip", "S
 E = TypeVar("E")
 
 
+class MapChange(NamedTuple):
+    """How an entity's map differs from what the handler has had. If `is_whole`, `entries` replaces
+    all of it. Otherwise it has the new and changed values by key, and `deleted` the other keys."""
+
+    entity_id: str
+    is_whole: bool
+    entries: dict[Any, Any]
+    deleted: list[Any]
+
+
 class Page(list[Entry[E]], Generic[E]):
-    """Entries in the journal's order. Apply `erasures` first: a stream's entries follow its own."""
+    """Entries in the journal's order. Apply `erasures` first: a stream's entries follow its own.
+
+    `maps` is empty unless the projection has `maps=True`.
+    """
 
     def __init__(self, entries: Iterable[Entry[E]] = (), erasures: Iterable[ErasedStream] = ()):
         super().__init__(entries)
         self.erasures = list(erasures)
+        self.maps: list[MapChange] = []
 
 
 @message("tenure.projection.status")

@@ -16,7 +16,8 @@ from node.actors.parts import State
 from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.state.maps import stored
+from node.persistence.state.maps import change_log, stored
+from node.persistence.state.maps.change_log import NO_LOG, Place
 from node.persistence.state.maps.form import MapForm, ReadRecord
 from node.persistence.state.maps.table import Table, size_of
 
@@ -37,12 +38,24 @@ class Contents:
     table: Table = field(default_factory=Table)
     readers: dict[bytes, ReadRecord] = field(default_factory=dict)  # by tag
     has_format: bool = False  # the stream has this code's
+    _log: Place | None = None  # None if the map was never stored
+    _next_log: Place = NO_LOG  # of the changes that `write` has added
     _confirmed: Table | None = None  # only for reads from memory
     # The running handler's: the records that it has replaced, and the table that it has cleared.
     _replaced: dict[bytes, bytes | None] = field(default_factory=dict)
     _cleared: Table | None = None
     # The objects that each open transaction has read or assigned, and how they serialized then.
     _lent: dict[Transaction, dict[bytes, tuple[Any, bytes]]] = field(default_factory=dict)
+
+    def recovered(self, scan: stored.Scan) -> None:
+        """Take over what a complete pass has found besides the entries."""
+        self.has_format = self.form.tag in scan.formats
+        self._log = scan.summary and Place(scan.summary.log, scan.summary.changes)
+
+    @property
+    def lacks_log(self) -> bool:
+        """Whether the stored map has no log, so that a projection must read all of it."""
+        return self._log == NO_LOG
 
     def keep_confirmed(self) -> None:
         """Follow the confirmed commits in a second table. None may be unconfirmed yet."""
@@ -143,11 +156,15 @@ class Contents:
                     f"message was undone; {fix}change a copy"
                 )
 
-    def write(self, transaction: Transaction) -> None:
-        """Add the changes to a transaction. Raises `PersistError` if they do not fit."""
+    def write(self, transaction: Transaction, log_id: int = 0) -> None:
+        """Add the changes to a transaction. Raises `PersistError` if they do not fit.
+
+        `log_id` is the id for a new log, or 0 to keep none.
+        """
         table, is_cleared = self.table, self._cleared is not None
         changes = {key: table.records.get(key) for key in self._replaced}
-        summary = stored.Summary(self.claimed, len(table.records), table.size)
+        self._next_log = self._write_log(transaction, log_id)
+        summary = stored.Summary(self.claimed, len(table.records), table.size, *self._next_log)
         rows = changes | {stored.SUMMARY: msgpack.packb(summary)}
         if not self.has_format:
             rows[stored.FORMATS + self.form.tag] = self.form.format.encode()
@@ -167,8 +184,17 @@ class Contents:
         if self._confirmed is not None:
             transaction.emit(functools.partial(self._confirm, changes, is_cleared=is_cleared))
 
+    def _write_log(self, transaction: Transaction, log_id: int) -> Place:
+        old = self._log or NO_LOG
+        if log_id and old.id and self._cleared is None:
+            return change_log.append(transaction, old, [*self._replaced], len(self.table.records))
+        if log_id or old.id:
+            change_log.clear(transaction)
+        return Place(log_id, old.changes + 1) if log_id else NO_LOG
+
     def submitted(self) -> None:
         """Keep the changes that `write` has added."""
+        self._log = self._next_log
         self.has_format = True
         self._replaced.clear()
         self._cleared = None

@@ -1,5 +1,6 @@
 """A map in the values of its actor's stream. This is part of the journal's format.
 
+- `Mc`: the log of `change_log.py`.
 - `Mf` and a *tag*: a *format*, which is the msgpack of `[key parts, is tuple, shape of a value]`.
   The tag is the first 8 bytes of its SHA-256.
 - `Mk` and a key (`keys.py`): a *record*, which is a tag and then the value, packed like a state.
@@ -41,6 +42,8 @@ class Summary(NamedTuple):
     claimed: int
     entries: int
     size: int
+    log: int = 0  # this and `changes` are a `change_log.Place`, which release 0.4 does not write
+    changes: int = 0
 
 
 class Format(NamedTuple):
@@ -97,7 +100,7 @@ class Scan:
             elif key.startswith(FORMATS):
                 self.formats[key[len(FORMATS) :]] = Format.decode(data)
             elif key == SUMMARY:
-                self.summary = Summary(*records.unpack(data)[:3])
+                self.summary = Summary(*records.unpack(data)[:5])
         self.is_done = not rows or self.summary is not None
         if rows:
             self.start = rows[-1][0] + b"\0"
