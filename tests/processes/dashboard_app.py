@@ -61,6 +61,7 @@ def setup(system):
         mailer.tell(SendReceipt())
     system.resolve("/user/audit").tell(SendReceipt())
     if name == MARKUP:
+        system.runtime.diagnostics.warn(MARKUP, f"may run twice: pass key={MARKUP}")
         system.resolve(f"/user/{MARKUP}").tell(AddItem())
         for _ in range(200):
             carts[MARKUP].tell(SendReceipt())

@@ -100,7 +100,7 @@ def test_dashboard_follows_a_failover_and_marks_stale_data(tmp_path):
 
         shop.start(MARKUP)
         shop.shows("#members tr", MARKUP[:12], MARKUP[-11:])
-        for panel in ("mailboxes", "dead-letters"):
+        for panel in ("mailboxes", "dead-letters", "warnings"):
             shop.shows(f"#{panel} tr", MARKUP)
         shop.shows("#mailboxes a", f"cart/{MARKUP}")
         assert page.texts("main img") == []
