@@ -77,6 +77,11 @@ const work = (heading, key) => [[heading, "wrap", (row) => key(row.key)], ["Stat
 const LISTS = {
   map: ["Map", [["Key", "wrap", (row) => code(JSON.stringify(row.key))], ["Value", "wrap", (row) => code(JSON.stringify(row.data))]]],
   jobs: ["Jobs", work("Key", code)],
+  steps: ["Steps", [
+    ["Job", "wrap", (row) => code(row.key)],
+    ["Step", "wrap", (row) => code(row.name)],
+    ["Outcome", "wrap", (row) => [row.status, " ", code(JSON.stringify(row.data))]],
+  ]],
   outbox: ["Outbox", work("Recipient", (path) => actor(path))],
   reminders: ["Reminders", work("Key", code)],
   feeds: ["Feeds", [
