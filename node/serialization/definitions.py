@@ -9,9 +9,10 @@ each knows only its own classes, so received values must have those of the copy 
 
 from __future__ import annotations
 
+import contextlib
 import os
 import sys
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from typing import Any
 
 from node.errors import MessageError
@@ -20,6 +21,7 @@ _SCRIPTS = ("__main__", "__mp_main__")
 
 _running: set[str] = set()  # the modules of the actor classes that were started
 _copies: dict[str, list[tuple[dict[str, Any], str, type]]] = {}  # by module
+_replaced: dict[str, list[tuple[dict[str, Any], str, type | None]]] = {}  # by the replacing module
 
 
 def qualified(cls: type) -> str:
@@ -30,7 +32,9 @@ def qualified(cls: type) -> str:
 def register(table: dict[str, Any], name: str, cls: type) -> None:
     """Enter a class under its wire name. Raises `MessageError` if another definition has it."""
     taken = table.get(name)
-    if taken is not None and qualified(taken) != qualified(cls):
+    if cls.__module__ in _replaced:
+        _replaced[cls.__module__].append((table, name, taken))
+    elif taken is not None and qualified(taken) != qualified(cls):
         if taken.__qualname__ != cls.__qualname__ or not _have_one_file(taken, cls):
             raise MessageError(
                 f"the wire name {name!r} is used by {qualified(taken)} and by {qualified(cls)}: "
@@ -41,6 +45,20 @@ def register(table: dict[str, Any], name: str, cls: type) -> None:
         if taken.__module__ in _running or cls.__module__ in _SCRIPTS:
             return
     table[name] = cls
+
+
+@contextlib.contextmanager
+def replacing(module: str) -> Iterator[None]:
+    """Let the classes that a module defines take any wire name, and give those back at the end."""
+    _replaced[module] = []
+    try:
+        yield
+    finally:
+        for table, name, taken in reversed(_replaced.pop(module)):
+            if taken is None:
+                del table[name]
+            else:
+                table[name] = taken
 
 
 def _have_one_file(*classes: type) -> bool:

@@ -32,12 +32,13 @@ _NOT_FINITE = {"nan": "NaN", "inf": "Infinity", "-inf": "-Infinity"}
 def json_form(shape: Shape, packed: object) -> object:
     """Return data that strict JSON can hold. Raises `MessageError` if `packed` does not fit."""
     try:
-        return _convert(packed, shape.root())
+        return json_of(packed, shape.root())
     except (ValueError, TypeError, KeyError, RecursionError):
         raise MessageError(f"{_WHERE}: the value does not match the writer's shape") from None
 
 
-def _convert(value: Any, declared: Any) -> object:
+def json_of(value: Any, declared: Any) -> object:
+    """Like `json_form`, for a part of a value that is known to fit its `WrittenType`."""
     value, written, is_tagged = concrete(value, declared, _WHERE)
     match written.form:
         case "none" | "bool" | "int" | "str":
@@ -54,14 +55,14 @@ def _convert(value: Any, declared: Any) -> object:
             fields = zip(written.field_names, value, written.parts, strict=True)
             tag = {TYPE_KEY: written.tag} if is_tagged else {}
             return tag | {
-                name: _convert(item, part) for name, item, part in fields if name != FIELDS_SET
+                name: json_of(item, part) for name, item, part in fields if name != FIELDS_SET
             }
         case "fixed":
-            return [_convert(*pair) for pair in zip(value, written.parts, strict=True)]
+            return [json_of(*pair) for pair in zip(value, written.parts, strict=True)]
         case "list" | "tuple" | "set" | "frozenset":
-            return [_convert(item, written.parts[0]) for item in value]
+            return [json_of(item, written.parts[0]) for item in value]
         case "keys":
-            return {key: _convert(item, written.choices[key]) for key, item in value.items()}
+            return {key: json_of(item, written.choices[key]) for key, item in value.items()}
         case "map" | "pairs":
             return _convert_dict(value, written)
     unpack, show = _EXTENSIONS[written.form]
@@ -71,7 +72,7 @@ def _convert(value: Any, declared: Any) -> object:
 def _convert_dict(value: Any, written: Any) -> object:
     key_type, item_type = written.parts
     stored = value.items() if written.form == "map" else value
-    pairs = [[_convert(key, key_type), _convert(item, item_type)] for key, item in stored]
+    pairs = [[json_of(key, key_type), json_of(item, item_type)] for key, item in stored]
     if key_type.form in ("str", "any") and all(type(key) is str for key, _ in stored):
         return {key: item for key, item in pairs}  # noqa: C416 - dict() expects tuples
     return pairs
