@@ -22,6 +22,7 @@ from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
 from bench.persistence.database import command as database
+from bench.persistence.migration import command as migration
 from bench.scale import command as scale
 from bench.sharding import command as sharding
 from bench.size import command as size
@@ -42,6 +43,7 @@ BENCHMARKS = {
     "overload": (overload, "twice the capacity with rolling restarts, for ten minutes"),
     "persistence": (persistence, "persistent actors under faults, and their speed"),
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
+    "migration": (migration, "`tenure migrate` under load, with a crash"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),

@@ -13,8 +13,10 @@ from typing import Any
 from node.addresses import parse_address
 from node.cli.dev_files import running_dev
 from node.cli.inspection import Get, inspect_actor, list_entities
+from node.cli.migrate import add_migrate_arguments, run_pages
+from node.cli.state import add_state_arguments, run_state
 from node.cli.usage import Parser, fail, printable
-from node.cli.work import add_work_arguments, run_work
+from node.cli.work import COMMAND_S, add_work_arguments, run_work
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, NOT_FOUND, NOT_REACHABLE, OUTPUT_CLOSED, USAGE
 from node.settings.loader import load_values
@@ -25,6 +27,7 @@ DOWN_TIMEOUT_S = 30.0
 ANSWER_S = 5.0  # extra time for the response after an operation's own timeout
 TIMEOUT_MAX_S = 3600.0
 RETRY_S = 0.05
+PAGE_RETRY_S = 0.5
 
 
 class NotReachableError(Exception):
@@ -46,7 +49,12 @@ class RefusedError(Exception):
 def run_command(name: str, argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Run a command and return its exit code. argparse may raise `SystemExit`."""
     command, text = COMMANDS[name]
-    return call_member(name, command, _parser(name, text).parse_in_any_order(argv), environ)
+    arguments = _parser(name, text).parse_in_any_order(argv)
+    if name == MIGRATE and (arguments.app or arguments.journal or arguments.cluster_name):
+        from node.cli.migrate_trial import run_trial
+
+        return run_trial(arguments, environ)
+    return call_member(name, command, arguments, environ)
 
 
 def call_member(
@@ -73,7 +81,7 @@ def call_member(
         hint = "pass the --http address that a member was started with"
         return fail(f"the server at {address} is not a member ({error}): {hint}", NOT_REACHABLE)
     except RefusedError as error:
-        codes = {400: USAGE, 404: NOT_FOUND} if name in (ENTITIES, INSPECT, WORK) else {}
+        codes = {400: USAGE, 404: NOT_FOUND} if name in DATA_COMMANDS else {}
         text = printable(f"request to {address} failed: {error}")
         return fail(text, codes.get(error.status, FAILED))
     except BrokenPipeError:
@@ -136,6 +144,10 @@ def _parser(name: str, text: str) -> Parser:
     if name == WORK:
         add_work_arguments(parser)
         waits = "how long to wait for the member, and for the actor of an item"
+        timeout_s = DOWN_TIMEOUT_S
+    if name in (MIGRATE, STATE):
+        (add_migrate_arguments if name == MIGRATE else add_state_arguments)(parser)
+        waits = "how long to wait for the members at each step"
         timeout_s = DOWN_TIMEOUT_S
     if name in (ENTITIES, INSPECT):
         _add_inspection_arguments(name, parser)
@@ -412,6 +424,28 @@ def _work(arguments: argparse.Namespace, member: Connection) -> int:
     return run_work(arguments, getter(arguments, member), _requester(arguments, member))
 
 
+def _state(arguments: argparse.Namespace, member: Connection) -> int:
+    return run_state(arguments, getter(arguments, member), _requester(arguments, member))
+
+
+def _migrate(arguments: argparse.Namespace, member: Connection) -> int:
+    post, timeout_s = _requester(arguments, member), arguments.timeout_s
+    order = {"type": arguments.type, "dry_run": arguments.dry_run, "timeout_s": timeout_s}
+
+    def page_after(after: str | None) -> Any:
+        """Repeat a page while a member or the journal fails."""
+        until = time.monotonic() + timeout_s
+        while True:
+            try:
+                return post("/migrate", order | {"after": after}, 2 * timeout_s + COMMAND_S)
+            except RefusedError as error:
+                if error.status != 503 or time.monotonic() > until:
+                    raise
+            time.sleep(PAGE_RETRY_S)
+
+    return run_pages(arguments, page_after)
+
+
 def getter(arguments: argparse.Namespace, member: Connection) -> Get:
     """Return a function that gets a path with the token, and recognizes an older release."""
     request = _requester(arguments, member)
@@ -450,8 +484,10 @@ DOWN, MOVE, REBALANCE = "down", "move", "rebalance"
 PROJECTION = "projection"
 POST_COMMANDS = ("leave", "bootstrap", DOWN, MOVE, REBALANCE, PROJECTION)
 ENTITIES, INSPECT, WORK = "entities", "inspect", "work"
+MIGRATE, STATE = "migrate", "state"
+DATA_COMMANDS = (ENTITIES, INSPECT, WORK, MIGRATE, STATE)
 EXPLAINING_COMMANDS = ("status", "shards", "check")
-TOKEN_COMMANDS = (*POST_COMMANDS, *EXPLAINING_COMMANDS, ENTITIES, INSPECT, WORK)
+TOKEN_COMMANDS = (*POST_COMMANDS, *EXPLAINING_COMMANDS, *DATA_COMMANDS)
 
 COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]] = {
     "status": (_status, "show members, singletons, sharded types, leases and the journal"),
@@ -469,4 +505,6 @@ COMMANDS: dict[str, tuple[Callable[[argparse.Namespace, Connection], int], str]]
         "show an entity's member, last failure, state and work, without starting it",
     ),
     WORK: (_work, "list failing and slow jobs, reminders and outboxes; retry, cancel or discard"),
+    MIGRATE: (_migrate, "count a type's stored versions, and rewrite the entities of older ones"),
+    STATE: (_state, "print an entity's stored state as JSON, or replace it"),
 }

@@ -9,7 +9,7 @@ import os
 import sys
 from collections.abc import Callable
 from pathlib import Path
-from types import FunctionType
+from types import FunctionType, ModuleType
 from typing import TYPE_CHECKING
 
 from node.cli.signals import InterruptedBySignalError, Signals
@@ -36,13 +36,11 @@ class ApplicationError(TenureError):
     """The application given with --app could not be imported, or its setup raised."""
 
 
-def load_application(spec: str) -> Callable[[ActorSystem], object]:
-    """Import `module:function` or `module`, searching the working directory first.
+def import_application(spec: str) -> ModuleType:
+    """Import the module of `module:function` or `module`, searching the working directory first.
 
     Raises `SettingsError` if `spec` is malformed and `ApplicationError` if loading fails.
     """
-    from node.methods.hosting import setup_of
-
     module_name, colon, function_name = spec.partition(":")
     if not module_name or (not function_name if colon else "/" in spec or spec.endswith(".py")):
         raise SettingsError(
@@ -51,7 +49,7 @@ def load_application(spec: str) -> Callable[[ActorSystem], object]:
     if "" not in sys.path and os.getcwd() not in sys.path:
         sys.path.insert(0, os.getcwd())
     try:
-        module = importlib.import_module(module_name)
+        return importlib.import_module(module_name)
     except ModuleNotFoundError as error:
         if error.name is None or not f"{module_name}.".startswith(f"{error.name}."):
             raise _application_error(spec, "cannot be imported", error) from error
@@ -63,6 +61,14 @@ def load_application(spec: str) -> Callable[[ActorSystem], object]:
         raise
     except BaseException as error:
         raise _application_error(spec, "cannot be imported", error) from error
+
+
+def load_application(spec: str) -> Callable[[ActorSystem], object]:
+    """Return the setup that `spec` names. Raises like `import_application`."""
+    from node.methods.hosting import setup_of
+
+    module = import_application(spec)
+    module_name, colon, function_name = spec.partition(":")
     function = getattr(module, function_name, None)
     if callable(function) or not colon:
         try:

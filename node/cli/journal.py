@@ -11,15 +11,12 @@ import base64
 import functools
 import heapq
 import json
-import os
 import random
-import sys
 from collections.abc import Mapping, Sequence
 
-from node import exit_codes
-from node.cli.dev_files import dev_settings
+from node.cli.journal_access import check_type, exit_code_of, journal_settings, missing
 from node.cli.parser import JOURNAL, JOURNAL_TEXT
-from node.cli.usage import Parser, fail, printable
+from node.cli.usage import Parser
 from node.errors import MessageError, SettingsError
 from node.feeds.host import markers
 from node.journal.errors import (
@@ -27,8 +24,6 @@ from node.journal.errors import (
     JournalError,
     JournalNotFoundError,
     JournalTrimmedError,
-    JournalUnavailableError,
-    JournalWentBackError,
 )
 from node.journal.store import FORMAT, Entry, Erasure, Head, Journal, Kind, Name, Span
 from node.journal.urls import journal_from_url
@@ -40,20 +35,11 @@ from node.persistence.state.maps.stored import Scan
 from node.persistence.work import wait_markers
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
-from node.settings.loader import load_settings, load_values
 from node.settings.model import Settings
 
 EXIT_CODES = (
     "exit codes: 0 success, 1 other failure, 2 invalid usage, 65 damaged data, 66 no such journal, "
     "type, stream or position, 69 journal unavailable, 141 output closed"
-)
-_CODES = (
-    ((JournalTrimmedError, JournalWentBackError), exit_codes.NOT_FOUND),
-    (JournalDamagedError, exit_codes.DAMAGED),
-    (JournalNotFoundError, exit_codes.NOT_FOUND),
-    (JournalUnavailableError, exit_codes.NOT_REACHABLE),
-    (JournalError, exit_codes.FAILED),
-    ((SettingsError, ValueError), exit_codes.USAGE),
 )
 _shape = functools.lru_cache(maxsize=1024)(Shape)
 
@@ -61,33 +47,9 @@ _shape = functools.lru_cache(maxsize=1024)(Shape)
 def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Run a subcommand and return its exit code. argparse may raise `SystemExit`."""
     arguments = _parser().parse_args(argv)
-    try:
-        try:
-            if arguments.run is _copy:
-                asyncio.run(_copy(arguments))
-            else:
-                asyncio.run(_run(arguments, _settings(arguments, environ)))
-        finally:
-            sys.stdout.flush()
-    except (JournalError, SettingsError, ValueError) as error:
-        text = printable(str(error))
-        return fail(text, next(code for kind, code in _CODES if isinstance(error, kind)))
-    except OSError as error:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit
-        if isinstance(error, BrokenPipeError):
-            return exit_codes.OUTPUT_CLOSED  # normal with `| head`, so nothing is printed
-        return fail(f"cannot write the output: {error}", exit_codes.FAILED)
-    except KeyboardInterrupt:
-        return exit_codes.INTERRUPTED
-    return exit_codes.OK
-
-
-def _settings(arguments: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
-    flags = {key: getattr(arguments, key) for key in ("journal", "cluster_name", "lease", "store")}
-    config = arguments.config or environ.get("TENURE_CONFIG") or None
-    is_named = load_values(flags, environ, config).keys() & {"journal", "store", "lease"}
-    dev = {} if is_named else dev_settings("journal", "cluster_name")
-    return load_settings(flags, environ, config, defaults=dev)
+    if arguments.run is _copy:
+        return exit_code_of(lambda: asyncio.run(_copy(arguments)))
+    return exit_code_of(lambda: asyncio.run(_run(arguments, journal_settings(arguments, environ))))
 
 
 def _parser() -> argparse.ArgumentParser:
@@ -301,7 +263,7 @@ def _json_key(key: object) -> object:
 
 async def _read(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
     cluster, type_name, after = settings.cluster_name, arguments.type, arguments.after
-    await _check_type(journal, cluster, type_name)
+    await check_type(journal, cluster, type_name)
     read, has_entries = journal.read_remaining if arguments.skip_deleted else journal.read, True
     while has_entries:
         try:
@@ -325,7 +287,7 @@ async def _readers(journal: Journal, settings: Settings, arguments: argparse.Nam
     cluster, type_name = settings.cluster_name, arguments.type
     readers = await journal.readers(cluster, type_name)
     if not readers:
-        await _check_type(journal, cluster, type_name)
+        await check_type(journal, cluster, type_name)
     for reader, position in sorted(readers.items()):
         backlog = await journal.backlog(cluster, type_name, position)
         _print(reader=reader, position=position, backlog=backlog)
@@ -350,11 +312,6 @@ async def _forget(journal: Journal, settings: Settings, arguments: argparse.Name
         await writable.close()
 
 
-async def _check_type(journal: Journal, cluster: str, type_name: str) -> None:
-    if not await journal.streams(cluster, type_name, limit=1):
-        raise _missing(journal, f"type {type_name!r}", cluster)
-
-
 async def _erase(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
     head = await _head(journal, settings, arguments.stream)  # read-only, so it creates no journal
     if not arguments.yes:
@@ -376,15 +333,8 @@ async def _head(journal: Journal, settings: Settings, stream: str) -> Head:
         raise ValueError(f"invalid stream {stream!r:.80}: expected TYPE or TYPE/ID") from None
     head = await journal.head(Name(settings.cluster_name, type_name, entity_id.encode()))
     if head is None:
-        raise _missing(journal, f"stream {stream!r}", settings.cluster_name)
+        raise missing(journal, f"stream {stream!r}", settings.cluster_name)
     return head
-
-
-def _missing(journal: Journal, what: str, cluster: str) -> JournalNotFoundError:
-    return JournalNotFoundError(
-        f"the journal {journal.location} has no {what} in the cluster {cluster!r}: see "
-        f"`tenure {JOURNAL} streams --all-clusters`"
-    )
 
 
 def _names(name: Name) -> dict[str, object]:

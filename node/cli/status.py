@@ -51,6 +51,11 @@ def print_status(
             console.print(table)
     if journal is not None:
         console.print(_journal_line(journal), soft_wrap=True)
+        for name, why in journal.get("waiting", {}).items():  # older members omit both keys
+            console.print(Text(named(f"{name} is not hosted here yet: {why}"), "yellow"))
+        for name, count in journal.get("unhosted", {}).items():
+            line = f"no member hosts {name!r}, of which {count} or more actors have overdue work"
+            console.print(Text(line, "bold red"))
     if not cluster["converged"]:
         console.print(Text(named(cluster["explain"]), "yellow"))
 

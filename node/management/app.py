@@ -8,10 +8,12 @@ from typing import TYPE_CHECKING
 
 from aiohttp import typedefs, web
 
+from node.management.auth import has_token
 from node.management.connections import Connections
 from node.management.dashboard import SECURITY_HEADERS
 from node.management.messages import BODY_BYTES_MAX, BODY_TIMEOUT_S, Answer, Request, RequestError
 from node.management.routes import ROUTES, Handler, Routes, no_route
+from node.management.states import SET_BYTES_MAX, SET_PATH
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
@@ -24,7 +26,9 @@ def make_app(
     routes = Routes(system, token_file)
 
     async def handle(handler: Handler, request: web.Request) -> web.Response:
-        read = await _read(request)
+        is_large = request.path == SET_PATH and has_token(_head_of(request), token_file)
+        connections.allow(request.transport, SET_BYTES_MAX if is_large else 0)
+        read = await _read(request, SET_BYTES_MAX if is_large else BODY_BYTES_MAX)
         connections.used(request.transport)
         if read.method != "POST":
             return _response(await routes.call(handler, read))
@@ -62,21 +66,25 @@ def _response(answer: Answer) -> web.Response:
     return web.Response(status=answer.status, body=answer.body, headers=headers)
 
 
-async def _read(request: web.Request) -> Request:
-    body = b""
+def _head_of(request: web.Request) -> Request:
+    remote = request.remote or ""
+    return Request(request.method, request.path, remote, request.headers, b"", request.query)
+
+
+async def _read(request: web.Request, limit: int = BODY_BYTES_MAX) -> Request:
+    body, hint = bytearray(), "send only the documented fields"
+    if request.path == SET_PATH:
+        hint = f"send the token, and at most {SET_BYTES_MAX} bytes"
     try:
         async with asyncio.timeout(BODY_TIMEOUT_S):
-            while request.method == "POST" and (
-                chunk := await request.content.read(BODY_BYTES_MAX)
-            ):
+            while request.method == "POST" and (chunk := await request.content.read(limit)):
                 body += chunk
-                if len(body) > BODY_BYTES_MAX:
-                    what = f"the body is longer than {BODY_BYTES_MAX} bytes"
-                    raise RequestError(413, what, "send only the documented fields")
+                if len(body) > limit:
+                    what = f"the body is longer than {limit} bytes"
+                    raise RequestError(413, what, hint)
     except ConnectionError:  # no response can be sent, but aiohttp would log a traceback
         raise RequestError(400, "the connection ended inside the body", "send it again") from None
     except TimeoutError:
         what = f"the body did not arrive within {BODY_TIMEOUT_S:g} s"
         raise RequestError(408, what, "send it with the headers") from None
-    remote = request.remote or ""
-    return Request(request.method, request.path, remote, request.headers, body, request.query)
+    return _head_of(request)._replace(body=bytes(body))

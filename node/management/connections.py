@@ -35,6 +35,12 @@ class Connections:
         if connection is not None:
             self._open[transport] = connection
             connection.request_bytes = 0
+            connection.extra_bytes = None
+
+    def allow(self, transport: object, extra_bytes: int) -> None:
+        """Say, once its headers are known, by how much a request may exceed the limit."""
+        if (connection := self._open.get(transport)) is not None:
+            connection.allow(extra_bytes)
 
     @contextlib.contextmanager
     def keeping(self, transport: object) -> Iterator[None]:
@@ -64,6 +70,8 @@ class _Connection(asyncio.Protocol):
 
     def __init__(self, connections: Connections, inner: asyncio.Protocol) -> None:
         self.request_bytes = 0
+        self.extra_bytes: int | None = None  # until the request's handler has decided
+        self._excess = b""  # of one read, which has overtaken that decision
         self._connections = connections
         self._inner = inner
         self._closer: asyncio.TimerHandle | None = None
@@ -75,13 +83,26 @@ class _Connection(asyncio.Protocol):
 
     def data_received(self, data: bytes) -> None:
         if self._closer is not None:
+            self._excess = b""  # the request now has a gap
             return
-        room = REQUEST_BYTES_MAX - self.request_bytes
-        self.request_bytes += len(data)
+        room = REQUEST_BYTES_MAX + (self.extra_bytes or 0) - self.request_bytes
+        self.request_bytes += min(len(data), room)
         if len(data) > room:
             loop = asyncio.get_running_loop()
             self._closer = loop.call_later(_LAST_RESPONSE_S, self.transport.abort)
         self._inner.data_received(data[:room])
+        if len(data) > room and self.extra_bytes is None:
+            self._excess = data[room:]
+            self.transport.pause_reading()
+
+    def allow(self, extra_bytes: int) -> None:
+        self.extra_bytes = extra_bytes
+        excess, self._excess = self._excess, b""
+        if excess and self._closer is not None:
+            self._closer.cancel()
+            self._closer = None
+            self.transport.resume_reading()
+            self.data_received(excess)
 
     def eof_received(self) -> bool | None:
         return self._inner.eof_received()

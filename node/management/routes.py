@@ -14,7 +14,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any
 
 from node.errors import BootstrapRefusedError
-from node.management import projections
+from node.management import projections, states
 from node.management.auth import authorize, has_token, restriction
 from node.management.dashboard import page_file
 from node.management.messages import (
@@ -33,6 +33,7 @@ from node.monitoring.texts import unquoted_document
 
 if TYPE_CHECKING:
     from node.monitoring.inspection.inspector import Inspector
+    from node.monitoring.inspection.state_desk import StateDesk
     from node.monitoring.inspection.work_desk import WorkDesk
     from node.monitoring.overview import Overview
     from node.system.actor_system import ActorSystem
@@ -229,7 +230,7 @@ class Routes:
         return json_answer({"type": name, "asked": True, "explain": explain}, 202)
 
     def _require_token(self, request: Request) -> None:
-        """Refuse even loopback, for a command that changes the application's data."""
+        """Refuse even loopback, for a command that exports or changes the application's data."""
         if remedy := restriction(request, self._token_file):
             raise RequestError(403, f"{request.path} needs the token", remedy)
 
@@ -244,6 +245,25 @@ class Routes:
     async def _change_work(self, request: Request) -> Answer:
         self._require_token(request)
         return json_answer(await _inspected(change_work(self._monitoring()[2], request)))
+
+    def _state_desk(self, timeout_s: float) -> StateDesk:
+        from node.monitoring.inspection.state_desk import StateDesk
+
+        inspector = self._monitoring()[1]
+        assert self._system.reporter is not None
+        return StateDesk(self._system.reporter, inspector, timeout_s)
+
+    async def _get_state(self, request: Request) -> Answer:
+        self._require_token(request)
+        return json_answer(await _inspected(states.get_state(self._state_desk, request)))
+
+    async def _set_state(self, request: Request) -> Answer:
+        self._require_token(request)
+        return json_answer(await _inspected(states.set_state(self._state_desk, request)))
+
+    async def _migrate(self, request: Request) -> Answer:
+        self._require_token(request)
+        return json_answer(await _inspected(states.migrate(self._state_desk, request)))
 
 
 ROUTES: dict[str, tuple[str, Handler]] = {
@@ -265,6 +285,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/entities/find": ("GET", Routes._find),
     "/entities/inspect": ("GET", Routes._inspect),
     "/work": ("GET", Routes._work),
+    "/state": ("GET", Routes._get_state),
     "/leases": ("GET", Routes._leases),
     "/journal": ("GET", Routes._journal),
     "/check": ("GET", Routes._check),
@@ -278,6 +299,8 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/work/retry": ("POST", Routes._change_work),
     "/work/cancel": ("POST", Routes._change_work),
     "/work/discard": ("POST", Routes._change_work),
+    states.SET_PATH: ("POST", Routes._set_state),
+    "/migrate": ("POST", Routes._migrate),
 }
 
 

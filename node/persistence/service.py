@@ -38,6 +38,7 @@ from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state_forms import DURABLE_CLASSES, known_form
 from node.persistence.unhosted import UnhostedWork
+from node.persistence.unused_streams import UnusedStreams
 from node.persistence.versions import PeerVersions, label_of
 from node.persistence.work.commands import Command
 from node.persistence.work.jobs import longest_drain_s
@@ -129,6 +130,7 @@ class Persistence:
         self.threads = JobThreads(runtime)
         self.turns = Turns(runtime)
         self.followers: dict[str, list[Callable[[], None]]] = {}  # called at a type's new events
+        self.followed_maps: set[str] = set()  # the types whose map changes a projection needs
         self.recoveries = asyncio.Semaphore(RECOVERIES_MAX)
         self.excluded = ""  # why this member hosts no persistent type until it restarts
         self._runtime = runtime
@@ -296,7 +298,9 @@ class Persistence:
         if not self._is_running:
             self._is_running = True
             self.client.start(self.poller.run)
-            self.client.start(functools.partial(clean_up, self.client, self._sweep))
+            journal, types = self.client.journal, self.poller.sources
+            unused = UnusedStreams(journal, self.cluster, types, self.executors)
+            self.client.start(lambda: clean_up(self.client, self._sweep, unused.sweep))
             self.client.start(self._snapshots.run)
 
     async def _sweep(self) -> None:
@@ -316,6 +320,11 @@ class Persistence:
     def is_hosting(self, key: str) -> bool:
         """Return whether the `start` of `host` has been called, and not its `stop`."""
         return key in self._types and self._types[key].is_hosted
+
+    def may_write(self, key: str) -> bool:
+        """Return whether an operator may store states of a type with this member's class."""
+        offered = self._types.get(key)
+        return offered is None or (self._is_admitted and not offered.waiting)
 
     def host(
         self, key: str, name: str, actor: type, start: Callable[[], None], stop: Callable[[], None]

@@ -52,8 +52,8 @@ class StateForm:
         self.upgrades = upgrades
         self.version = upgrades.version
         name = value_schema(annotation, "state", module=module).name
-        self._suffix = [self.version] if self.version > 1 else []
-        fields = [("state", annotation), *(("version", Literal[each]) for each in self._suffix)]
+        self.suffix = [self.version] if self.version > 1 else []
+        fields = [("state", annotation), *(("version", Literal[each]) for each in self.suffix)]
         self.holder = dataclasses.make_dataclass(f"Changed[{name}]", fields)
         self.holder.__module__ = module
         self._schema: Schema[Any] = schema_of(self.holder)
@@ -128,7 +128,7 @@ class StateForm:
         try:
             if self._width and len(vars(state)) > self._width:
                 return b""  # a misspelt field must not count as no change
-            data: bytes = _pack([state if pack is None else pack(state, 0), *self._suffix])
+            data: bytes = _pack([state if pack is None else pack(state, 0), *self.suffix])
         except Exception:  # noqa: BLE001 - a field may hold anything, and `check` says what
             return b""
         return data

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import functools
 import itertools
 import math
 import operator
+import os
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from types import TracebackType
@@ -34,6 +36,7 @@ from node.testkit.checkers import view_differences
 from node.testkit.interruptions import Interruptions
 from node.testkit.network import IntoCut
 from node.testkit.probe import Probe
+from node.testkit.releases import loaded
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import WITHIN_S, Stage, Where
 from node.testkit.stores import SimStore
@@ -48,6 +51,7 @@ if TYPE_CHECKING:
 SEEDS_MAX = 3
 OPEN_WITHIN_S = 60.0
 AGREED_WITHIN_S = 5.0
+READY_POLL_S = 0.1
 
 
 def build_system(settings: Settings, environment: Environment) -> ActorSystem:
@@ -120,6 +124,7 @@ class World(Stage):
         self._journals: dict[str, MemoryJournal] = {}  # by location
         self._journal_faults: dict[str, Faults] = {}
         self._journal_numbers = itertools.count(1)
+        self._loaded_module = contextlib.ExitStack()  # the module that `deploy` has loaded
         self._databases: SimDatabases | None = None
         if wall_time is not None:
             self.wall_start_s = wall_time.timestamp()
@@ -314,10 +319,11 @@ class World(Stage):
         """The time on the nodes' wall clocks, unless `jump_wall_clock` has moved them."""
         return datetime.fromtimestamp(self.wall_start_s + self.now, UTC)
 
-    def database(self, url: str) -> sqlite3.Connection:
+    def database(self, url: str | None = None) -> sqlite3.Connection:
         """Return a connection to the SQLite database that stands in for a projection's `store`,
-        also if that is PostgreSQL. The real one is never opened."""
-        return self._connect(self, url)
+        also if that is PostgreSQL. The real one is never opened. The default is the journal's
+        database, which has the tables of `host(…, table=)`."""
+        return self._connect(self, url or self.settings.journal)
 
     def _connect(self, process: object, url: str) -> sqlite3.Connection:
         from node.testkit.databases import SimDatabases
@@ -349,6 +355,7 @@ class World(Stage):
     def close(self) -> None:
         """Stop every process without running another step, and delete the databases."""
         super().close()
+        self._loaded_module.close()
         if self._databases is not None:
             self._databases.close()
 
@@ -424,6 +431,43 @@ class World(Stage):
             until = self.now + AGREED_WITHIN_S
             self.timeline.run(until, lambda: all(n.view and n.view.agreed for n in nodes))
         return self
+
+    def deploy(
+        self, release: Application | str | os.PathLike[str], *, rolling: bool = False
+    ) -> Any:
+        """Restart the running nodes with another `setup`, wait until they are ready, and return it.
+
+        The name or file of a module is loaded again, and may repeat the wire names of other
+        modules. `rolling` restarts one node at a time. Raises `WorldError` with the reason if a
+        node does not become ready; a later call can then deploy the previous release.
+        """
+        if self.has_network and any(node.is_due for node in self.nodes):
+            self.until_all_up()
+        nodes = [node for node in self.nodes if node.running or node.is_due or node.error]
+        groups = [[node] for node in nodes] if rolling else [nodes]
+        for group in groups:
+            for node in group:
+                if node.running or node.is_due:
+                    self.leave(node, within_s=self.settings.shutdown_timeout_s + WITHIN_S)
+            if group is groups[0]:
+                self._loaded_module.close()
+                if isinstance(release, str | os.PathLike):
+                    release = self._loaded_module.enter_context(loaded(release))
+                self.setup = release
+            self.restart(group)
+            self._until_ready(group)
+        return self.setup
+
+    def _until_ready(self, nodes: list[SimNode]) -> None:
+        if self.has_network:
+            self.until_all_up()
+        until = self.now + OPEN_WITHIN_S
+        for node in nodes:
+            while not (readiness := node.call(self.system(node).ready))[0]:
+                if self.now > until:
+                    what = f"{node.name} is not ready: {readiness[1]}"
+                    raise WorldError(self.timeline.report(what))
+                self.run_for(s=READY_POLL_S)
 
     def leave(self, where: Where, *, within_s: float = WITHIN_S) -> Terminated:
         """Make a node leave gracefully, wait until it exits and return its termination."""

@@ -22,6 +22,7 @@ from node.monitoring.inspection.commanding import Order
 from node.monitoring.inspection.feeds import served_feeds, stored_feeds
 from node.monitoring.inspection.maps import stored_map
 from node.monitoring.inspection.preview import preview
+from node.monitoring.inspection.states import keeper_of
 from node.monitoring.inspection.steps import stored_steps
 from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_stored
 from node.monitoring.inspection.target import Target, parse_target
@@ -269,6 +270,17 @@ class Responder:
         assert persistence is not None  # the inspector has seen `has_journal`
         await persistence.check_shared()
         return persistence.client.journal
+
+    async def _on_states(
+        self, action: str, type_name: str, is_private: bool = False, **arguments: Any
+    ) -> Json:
+        persistence = self._sources.persistence()
+        region = self._sources.regions.by_type.get(type_name)
+        if persistence is None or (keeper := keeper_of(persistence, type_name, region)) is None:
+            return self._knowledge(type_name, is_sharded=region is not None)
+        await persistence.check_shared()
+        found: Json = await getattr(keeper, action)(**arguments)
+        return found
 
     async def _on_streams(self, type_name: str, after: str, limit: int) -> Json:
         start = self._stream(Target("", type_name, after))

@@ -162,9 +162,7 @@ async def _rewrite(
     is_current = version_of(stored[0]) == form.version and not form.needs_rewrite(stored)
     if is_current and not (entries and entries.needs_rewrite):
         return None
-    read = client.values.submit_all
-    rewrite = await rewriting.plan(read, head, type(actor), form, *form.upgrade(stored))
-    if (after := await rewriting.commit(client, head, rewrite)) is None:
+    if (after := await rewriting.migrate(client, head, type(actor), form, stored)) is None:
         raise StreamErasedError
     return after
 

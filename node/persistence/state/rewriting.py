@@ -13,7 +13,7 @@ from typing import Any, cast
 import msgpack
 
 from node.errors import MessageError
-from node.journal.store import PAGE_EVENTS, Event, Head, Receipt, Reminder, Snapshot
+from node.journal.store import PAGE_EVENTS, Event, Head, Receipt, Reminder, Snapshot, Span
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.queue import Extras, Stream
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
@@ -154,3 +154,21 @@ async def commit(client: JournalClient, claimed: Head, rewrite: Rewrite) -> Head
         return None
     client.runtime.count("journal: states rewritten")
     return claim.head._replace(version=claim.version, seq=claim.seq)
+
+
+async def migrate(
+    client: JournalClient, claimed: Head, actor: type, form: StateForm, event: Event
+) -> Head | None:
+    """Store a state in the current form. Raises like `plan`, and returns like `commit`."""
+    try:
+        rewrite = await plan(client.values.submit_all, claimed, actor, form, *form.upgrade(event))
+    except MessageError:
+        if await client.loads.submit(last_of(claimed)) is None:
+            return None  # a later claim has changed the map under the scan
+        raise
+    return await commit(client, claimed, rewrite)
+
+
+def last_of(head: Head) -> Span:
+    """Return the request for a stream's state."""
+    return Span(head, head.seq - 1, reminders=False)

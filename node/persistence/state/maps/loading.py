@@ -76,7 +76,7 @@ class MapLoad:
             raise self._error(self._problem)
         if (count := len(contents.table.records)) != expected:
             raise self._error(f"it has {count} entries instead of {expected}; restore a backup")
-        contents.has_format = contents.form.tag in scan.formats
+        contents.recovered(scan)
         setattr(actor, ATTRIBUTE, MapEntries(contents, actor.context._cell.executor))
         return MappedState.around(state, contents, is_stored=scan.head.seq > scan.head.erased)
 

@@ -1,0 +1,1 @@
+"""`tenure migrate` under load and through a crash."""

@@ -1,0 +1,75 @@
+"""The settings and errors of commands that open a journal without a member."""
+
+from __future__ import annotations
+
+import argparse
+import os
+import sys
+from collections.abc import Callable, Mapping
+
+from node import exit_codes
+from node.cli.dev_files import dev_settings
+from node.cli.usage import fail, printable
+from node.errors import SettingsError
+from node.journal.errors import (
+    JournalDamagedError,
+    JournalError,
+    JournalNotFoundError,
+    JournalTrimmedError,
+    JournalUnavailableError,
+    JournalWentBackError,
+)
+from node.journal.store import Journal
+from node.settings.loader import load_settings, load_values
+from node.settings.model import Settings
+
+_CODES = (
+    ((JournalTrimmedError, JournalWentBackError), exit_codes.NOT_FOUND),
+    (JournalDamagedError, exit_codes.DAMAGED),
+    (JournalNotFoundError, exit_codes.NOT_FOUND),
+    (JournalUnavailableError, exit_codes.NOT_REACHABLE),
+    (JournalError, exit_codes.FAILED),
+    ((SettingsError, ValueError), exit_codes.USAGE),
+)
+
+
+def exit_code_of(command: Callable[[], int | None]) -> int:
+    """Run a command that opens a journal, and report its errors."""
+    try:
+        try:
+            return command() or exit_codes.OK
+        finally:
+            sys.stdout.flush()
+    except (JournalError, SettingsError, ValueError) as error:
+        text = printable(str(error))
+        return fail(text, next(code for kind, code in _CODES if isinstance(error, kind)))
+    except OSError as error:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit
+        if isinstance(error, BrokenPipeError):
+            return exit_codes.OUTPUT_CLOSED  # normal with `| head`, so nothing is printed
+        return fail(f"cannot write the output: {error}", exit_codes.FAILED)
+    except KeyboardInterrupt:
+        return exit_codes.INTERRUPTED
+
+
+def journal_settings(arguments: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
+    """Return the settings that name the journal, by default those of `tenure dev`."""
+    flags = {key: vars(arguments).get(key) for key in ("journal", "cluster_name", "lease", "store")}
+    config = arguments.config or environ.get("TENURE_CONFIG") or None
+    is_named = load_values(flags, environ, config).keys() & {"journal", "store", "lease"}
+    dev = {} if is_named else dev_settings("journal", "cluster_name")
+    return load_settings(flags, environ, config, defaults=dev)
+
+
+async def check_type(journal: Journal, cluster: str, type_name: str) -> None:
+    """Raise `JournalNotFoundError` unless the type has a stream."""
+    if not await journal.streams(cluster, type_name, limit=1):
+        raise missing(journal, f"type {type_name!r}", cluster)
+
+
+def missing(journal: Journal, what: str, cluster: str) -> JournalNotFoundError:
+    """Return the error for a type or stream that does not exist."""
+    return JournalNotFoundError(
+        f"the journal {journal.location} has no {what} in the cluster {cluster!r}: see "
+        f"`tenure journal streams --all-clusters`"
+    )

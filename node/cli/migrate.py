@@ -1,0 +1,70 @@
+"""`tenure migrate`: bring all stored entities of a type to the current version, page by page.
+
+It keeps no position: each entity's own version shows whether it is done.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import sys
+import time
+from collections import Counter
+from collections.abc import Callable
+from typing import Any
+
+from node.cli.inspection import note
+from node.cli.usage import printable
+from node.exit_codes import FAILED, OK
+
+PROGRESS_EVERY_S = 2.0
+PAUSE_MAX_S = 1.0
+
+Json = dict[str, Any]
+
+
+def add_migrate_arguments(parser: argparse.ArgumentParser) -> None:
+    """Declare the arguments."""
+    add = parser.add_argument
+    add("type", metavar="TYPE", help="the type of entities, or a singleton")
+    add("--dry-run", action="store_true", help="count, and try each migration; change nothing")
+    text = "for --dry-run before a deploy: import the type from here, and read the journal directly"
+    add("--app", metavar="MODULE", help=text)
+    add("--journal", metavar="URL", help="for --app; also TENURE_JOURNAL or --config")
+    add("--cluster-name", metavar="NAME", help="for --app; also TENURE_CLUSTER_NAME or --config")
+
+
+def run_pages(arguments: argparse.Namespace, page_after: Callable[[str | None], Json]) -> int:
+    """Print each failure, and then the totals. Returns 1 if an entity has failed."""
+    versions = Counter[str]()
+    migrated = failed = 0
+    verb = "can be migrated" if arguments.dry_run else "migrated"
+    after, shown_at = None, time.monotonic()
+    while True:
+        began_at = time.monotonic()
+        page = page_after(after)
+        versions.update(page["versions"])
+        migrated += page["migrated"]
+        failed += len(page["failed"])
+        for entity_id, why in sorted(page["failed"].items()):
+            name = f"{arguments.type}/{entity_id}" if entity_id else arguments.type
+            _print(arguments, {"name": name, "error": why}, f"{name}: {why}")
+        if (after := page["next"]) is None:
+            break
+        if (now := time.monotonic()) >= shown_at + PROGRESS_EVERY_S:
+            shown_at = now
+            note(f"{versions.total()} read, {migrated} {verb}, {failed} failed; at {after!r}")
+        time.sleep(min(now - began_at, PAUSE_MAX_S))  # callers have the journal to themselves
+    found = {version: versions[version] for version in sorted(versions, key=int)}
+    counts = ", ".join(f"{count} of version {version}" for version, count in found.items())
+    totals = {"version": page["version"], "versions": found, "migrated": migrated, "failed": failed}
+    line = (
+        f"found {counts or 'none'}; {migrated} {verb} to version {page['version']}, {failed} failed"
+    )
+    _print(arguments, totals | {"dry_run": arguments.dry_run}, f"{arguments.type}: {line}")
+    return FAILED if failed else OK
+
+
+def _print(arguments: argparse.Namespace, fields: Json, line: str) -> None:
+    print(json.dumps(fields) if arguments.json else printable(line))
+    sys.stdout.flush()

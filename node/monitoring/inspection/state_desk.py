@@ -1,0 +1,118 @@
+"""Pass `tenure migrate` and `tenure state` to the members that have a type's class.
+
+A stream is rewritten where its actor would run, which can avoid or restart a running instance.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from typing import TYPE_CHECKING, Any
+
+from node.monitoring.inspection.inspector import Inspector
+from node.monitoring.inspection.target import check_id, check_type, parse_target
+
+if TYPE_CHECKING:
+    from gossip.membership import NodeId
+    from node.monitoring.reporter import Reporter
+
+ENVELOPE_BYTES = 1024
+POLL_S = 0.25
+
+Json = dict[str, Any]
+
+
+class RefusedError(Exception):
+    """Has an HTTP status and an explanation."""
+
+
+class StateDesk:
+    """The methods raise `ValueError`, `LookupError` and `RefusedError`."""
+
+    def __init__(self, reporter: Reporter, inspector: Inspector, timeout_s: float) -> None:
+        self._reporter = reporter
+        self._inspector = inspector
+        self._timeout_s = timeout_s
+
+    async def migrate(self, type_name: str, after: str | None, *, is_dry: bool) -> Json:
+        """Handle one page of a type's entities with the newest code in the cluster."""
+        check_type(type_name)
+        if after:
+            check_id(after)
+        members = await self._members(type_name, "")
+        reader = max(members, key=lambda n: (members[n]["version"], members[n]["may_write"]))
+        version = members[reader]["version"]
+        if not (is_dry or members[reader]["may_write"]):
+            raise RefusedError(409, f"no member hosts version {version} yet; nothing was changed")
+        page = await self._ask(reader, "survey", type_name, after=after, tries=is_dry)
+        ids, outcomes = page.pop("outdated"), {}
+        if ids and not is_dry:
+            outcomes = await self._rewrite(list(members), reader, type_name, ids, version)
+        failed = {entity_id: why for entity_id, why in outcomes.items() if why}
+        page["failed"] |= failed
+        return page | {"version": version, "migrated": len(ids) - len(failed)}
+
+    async def _rewrite(
+        self, nodes: list[NodeId], reader: NodeId, type_name: str, ids: list[str], version: int
+    ) -> dict[str, str]:
+        """The reader takes the ids whose shards have no home, or a silent one."""
+        order = {"version": version, "ids": ids, "only_home": True}
+        asks = (self._inquire(node, "migrate", type_name, order) for node in nodes)
+        replies = await asyncio.gather(*asks)
+        outcomes = {k: why for each in replies for k, why in each.get("outcomes", {}).items()}
+        if rest := [each for each in ids if each not in outcomes]:
+            order |= {"ids": rest, "only_home": False}
+            outcomes |= (await self._ask(reader, "migrate", type_name, **order))["outcomes"]
+        if len(outcomes) < len(ids):
+            raise RefusedError(503, f"{reader.address} has stopped hosting the type")
+        return outcomes
+
+    async def state(self, name: str, change: Json | None = None) -> Json:
+        """Return an actor's stored state, or replace it by the arguments of `Keeper.set`."""
+        _, type_name, entity_id = target = parse_target(name)
+        if not type_name:
+            raise ValueError(f"invalid name {name!r:.80}: expected TYPE/ID, or TYPE of a singleton")
+        members = await self._members(type_name, entity_id)
+        node = max(members, key=lambda n: (members[n]["may_write"], members[n]["is_home"]))
+        if change is None:
+            reply = await self._ask(node, "get", type_name, entity_id=entity_id)
+        elif members[node]["may_write"]:
+            change = {"version": members[node]["version"], **change}
+            reply = await self._ask(node, "set", type_name, entity_id=entity_id, **change)
+        else:
+            raise RefusedError(409, "an older release hosts its type; nothing was changed")
+        return {"name": target.name, **reply}
+
+    async def _members(self, type_name: str, entity_id: str) -> dict[NodeId, Json]:
+        survey = await self._inspector.survey()
+        await survey.ask_all("states", action="describe", type_name=type_name, entity_id=entity_id)
+        if found := {node: reply for node, reply in survey.replies.items() if "version" in reply}:
+            return found
+        for each in survey.incomplete:
+            raise RefusedError(503, f"no member has its class; {each['member']}: {each['why']}")
+        self._inspector.check_known(survey, type_name)
+        raise LookupError(f"no member has {type_name!r} as a DurableActor with a valid state type")
+
+    async def _ask(self, node: NodeId, action: str, type_name: str, **arguments: object) -> Json:
+        reply = await self._inquire(node, action, type_name, arguments)
+        if "error" in reply:
+            raise RefusedError(504 if action == "set" else 503, f"{node.address}: {reply['error']}")
+        if "status" in reply:
+            raise RefusedError(reply["status"], reply["explain"])
+        return reply
+
+    async def _inquire(self, node: NodeId, action: str, type_name: str, arguments: Json) -> Json:
+        """Stop waiting for a member that the cluster has lost."""
+        sources = self._reporter.sources
+        sent = {"action": action, "type_name": type_name, "is_private": True, **arguments}
+        if len(json.dumps(sent)) > sources.settings.frame_bytes_max - ENVELOPE_BYTES:
+            raise ValueError("the request is larger than --frame-bytes-max")
+        task = asyncio.ensure_future(self._reporter.inquire(node, "states", sent, self._timeout_s))
+        try:
+            while not (await asyncio.wait([task], timeout=POLL_S))[0]:
+                view = sources.cluster.view
+                if view is None or node not in view.by_id or node in view.unreachable:
+                    return {"error": "it has become unreachable"}
+            return task.result()
+        finally:
+            task.cancel()

@@ -1,0 +1,157 @@
+"""Read a type's stored states without their actors, for `tenure migrate` and `tenure state`."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+from collections import Counter
+from typing import Any
+
+import msgpack
+
+from node.errors import MessageError
+from node.journal.errors import JournalDamagedError, JournalUnavailableError
+from node.journal.store import Event, Head, Journal, Loaded, Name
+from node.persistence import records
+from node.persistence.state.maps.declaration import map_form
+from node.persistence.state.maps.stored import Scan
+from node.persistence.state.rewriting import Rewrite, last_of, plan
+from node.persistence.state_forms import CHANGED, StateForm, version_of
+from node.serialization.fields import ABSENT
+from node.serialization.json_edits import packed_from_json
+from node.serialization.json_form import json_form
+from node.serialization.shapes import strict_shape
+
+PAGE_STREAMS = 512
+STATES_TOGETHER = 128  # each may have 1 MiB
+PAGE_S = 2.0  # a page ends early after this long
+READS_MAX = 20  # of a state that keeps changing
+UNREADABLE = (MessageError, JournalDamagedError)
+
+Json = dict[str, Any]
+Row = Event | JournalDamagedError
+
+
+def intact(row: Row) -> Event:
+    """Return a state. Raises one of `UNREADABLE`."""
+    if isinstance(row, JournalDamagedError):
+        raise row
+    if row[0].name != CHANGED:
+        raise MessageError("a PersistentActor has written this stream")
+    return row
+
+
+class StoredStates:
+    """The methods raise what the journal raises, and claim no stream."""
+
+    def __init__(self, journal: Journal, actor: type, form: StateForm) -> None:
+        self.form = form
+        self.actor = actor
+        self._journal = journal
+
+    async def read(self, name: Name) -> tuple[Head, Row] | None:
+        """Return a stream's state, if it has one."""
+        for _ in range(READS_MAX):
+            head = await self._journal.head(name)
+            if head is None or head.seq == head.erased:
+                return None
+            (page,) = await self._journal.load([last_of(head)])
+            if page is not None:
+                return head, page.events[0] if isinstance(page, Loaded) else page
+        raise JournalUnavailableError(f"{name} has changed during each of {READS_MAX} reads")
+
+    # Migrations
+
+    async def survey(self, cluster: str, type_name: str, after: str | None, *, tries: bool) -> Json:
+        """Count a page's `versions`, and list its `outdated` and `failed` ids. `next` continues.
+
+        With `tries`, also read and migrate each entity in memory.
+        """
+        start = None if after is None else Name(cluster, type_name, after.encode())
+        heads = await self._journal.streams(cluster, type_name, after=start, limit=PAGE_STREAMS)
+        found: Json = {"versions": Counter(), "outdated": [], "failed": {}, "next": None}
+        loop = asyncio.get_running_loop()
+        until = loop.time() + PAGE_S
+        for first in range(0, len(heads), STATES_TOGETHER):
+            part = [h for h in heads[first : first + STATES_TOGETHER] if h.seq > h.erased]
+            pages = await self._journal.load([last_of(head) for head in part]) if part else []
+            for head, page in zip(part, pages, strict=True):
+                if isinstance(page, Loaded):
+                    await self._note(found, head, page.events[0], tries=tries)
+                elif again := await self.read(head.name):
+                    await self._note(found, *again, tries=tries)
+                if loop.time() > until:
+                    return found | {"next": head.name.entity_id.decode()}
+        is_last = len(heads) < PAGE_STREAMS
+        return found | {"next": None if is_last else heads[-1].name.entity_id.decode()}
+
+    async def _note(self, found: Json, head: Head, row: Row, *, tries: bool) -> None:
+        entity_id = head.name.entity_id.decode()
+        try:
+            version = version_of(intact(row)[0])
+            found["versions"][str(version)] += 1
+            if tries:
+                await self._try(head, intact(row))
+        except UNREADABLE as error:
+            found["failed"][entity_id] = f"{error!s:.500}"
+        else:
+            found["outdated"] += [entity_id] if version != self.form.version else []
+
+    async def _try(self, head: Head, event: Event) -> None:
+        """A failure counts only if no commit has changed the map under the scan."""
+        for left in reversed(range(READS_MAX)):
+            try:
+                return await self._try_once(head, event)
+            except MessageError:
+                if (again := await self.read(head.name)) is None:
+                    break
+                if again[0].version == head.version or not left:
+                    raise
+                head, event = again[0], intact(again[1])
+        return None
+
+    async def _try_once(self, head: Head, event: Event) -> None:
+        await asyncio.sleep(0)
+        await plan(self._journal.values, head, self.actor, self.form, *self.form.upgrade(event))
+        if (entries := map_form(self.actor)) is not None:
+            scan = Scan(head)
+            async for page in scan.pages(self._journal.values):
+                for _, record in page:
+                    entries.reader(scan.format_of(record), migrates=False)(record)
+
+    # Repairs
+
+    def export(self, row: Row) -> Json:
+        """Return the `state` and its `version`. With a `problem`, that is the nearest to be had."""
+        form = self.form
+        try:
+            return {"version": form.version, "state": form.json(form.load(intact(row)))}
+        except UNREADABLE as error:
+            problem = str(error)
+        with contextlib.suppress(*UNREADABLE):
+            old = form.at(version_of(intact(row)[0]))
+            state = old.json(old.load(intact(row)))
+            return {"version": old.version, "problem": problem, "state": state}
+        with contextlib.suppress(*UNREADABLE):
+            kind, data = intact(row)
+            fields: Any = json_form(strict_shape(kind.shape), records.unpack(data))
+            return {"version": version_of(kind), "problem": problem, "state": fields["state"]}
+        return {"version": form.version, "problem": problem}
+
+    async def replacement(self, head: Head, row: Row, version: int, state: object) -> Rewrite:
+        """Plan to store an edited export. Raises one of `UNREADABLE`."""
+        form, given = self.form, self.form.at(version)
+        old, added = ABSENT, {}
+        if not isinstance(row, JournalDamagedError):
+            stored = version_of(intact(row)[0])
+            if not stored <= version:
+                raise MessageError(f"it has version {version}, and the stored one has {stored}")
+            skipped = [step for step in form.upgrades.steps if stored <= step.version < version]
+            if any(step.adds_entries for step in skipped):
+                added = form.upgrade(row)[1]  # an export lacks them
+            with contextlib.suppress(MessageError):
+                old = records.unpack(given.dump(given.load(row)))[0]
+        written = strict_shape(given.kind.shape).root().parts[0]
+        packed = [packed_from_json(state, written, "state", old), *given.suffix]
+        new, more = form.upgrade((given.kind, msgpack.packb(packed)))
+        return await plan(self._journal.values, head, self.actor, form, new, added | more)

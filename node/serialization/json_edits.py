@@ -1,0 +1,210 @@
+"""Reverse `json_form` for a stored value that a person has edited.
+
+Unlike a new message, it must not pass through constructors again, and no field may be left out.
+JSON cannot tell some values apart, such as bytes and text under `Any`. So each part whose JSON is
+unchanged keeps its stored form.
+"""
+
+from __future__ import annotations
+
+import base64
+import datetime as dt
+import json
+import math
+from collections.abc import Callable
+from decimal import Decimal
+from typing import Any, NoReturn
+from uuid import UUID
+
+from node.errors import MessageError
+from node.serialization import scalars
+from node.serialization.fields import ABSENT, INT_MAX, INT_MIN, TUPLE_MARK, FieldKind
+from node.serialization.json_form import TYPE_KEY, json_of
+from node.serialization.models import EXTRA, FIELDS_SET
+from node.serialization.shape_format import ANY_TUPLE, SCALAR_WIRES, packed_as
+from node.serialization.shape_reader import concrete, item_types
+
+_EXTENSIONS: dict[str, tuple[Callable[[str], FieldKind], Callable[[Any], object]]] = {
+    "datetime": (scalars.datetime_kind, dt.datetime.fromisoformat),
+    "date": (scalars.date_kind, dt.date.fromisoformat),
+    "timedelta": (scalars.timedelta_kind, lambda seconds: dt.timedelta(seconds=seconds)),
+    "uuid": (scalars.uuid_kind, UUID),
+    "decimal": (scalars.decimal_kind, Decimal),
+}
+_EXPECTED = {
+    "none": "null",
+    "bool": "true or false",
+    "int": "an integer of 64 bits",
+    "float": "a number",
+    "str": "a string",
+    "bytes": "a Base64 string",
+    "datetime": 'a string such as "2027-01-31T12:00:00+00:00"',
+    "date": 'a string such as "2027-01-31"',
+    "timedelta": "a number of seconds",
+    "uuid": "a UUID as a string",
+    "decimal": 'a string such as "19.99"',
+    **dict.fromkeys(("class", "keys"), "an object"),
+    **dict.fromkeys(("map", "pairs"), "an object, or an array of [key, value]"),
+}
+
+
+def parse_json(text: str | bytes) -> Any:
+    """Like `json.loads`, but refuse a repeated key. Raises `MessageError`."""
+    try:
+        return json.loads(text, object_pairs_hook=_unique)
+    except (ValueError, RecursionError) as error:
+        raise MessageError(f"it is not valid JSON in UTF-8 ({error})") from None
+
+
+def _unique(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    found: dict[str, Any] = {}
+    for key, value in pairs:
+        if key in found:
+            raise ValueError(f"an object has the key {key!r:.80} twice")
+        found[key] = value
+    return found
+
+
+def packed_from_json(value: Any, written: Any, where: str, old: Any = ABSENT) -> Any:
+    """Pack JSON data as a `WrittenType`. `old` is what was edited. Raises `MessageError`."""
+    if old is not ABSENT and _text(json_of(old, written)) == _text(value):
+        return old
+    try:
+        return _packed(value, written, where, old)
+    except MessageError:
+        raise
+    except (ValueError, ArithmeticError):
+        _wrong(value, written, where)
+
+
+def _text(value: object) -> str:
+    return json.dumps(value, sort_keys=True)
+
+
+def _packed(value: Any, written: Any, where: str, old: Any) -> Any:
+    form = written.form
+    match form, value:
+        case "union" | "tagged" | "any", _:
+            return _alternative(value, written, where, old)
+        case "literal" | "enum", _ if _text(value) in (choices := _choices(written)):
+            return choices[_text(value)]
+        case ("none", None) | ("bool", bool()):
+            return value
+        case _, bool():
+            pass  # Python takes it for a number
+        case "str", str():
+            return value.encode().decode()  # refuses a lone surrogate
+        case "int", int() if INT_MIN <= value <= INT_MAX:
+            return value
+        case "float", int() | float() if math.isfinite(value) and float(value) == value:
+            return float(value)
+        case "float", "NaN" | "Infinity" | "-Infinity":
+            return float(value)
+        case "bytes", str():
+            return base64.b64decode(value, validate=True)
+        case ("datetime" | "date" | "uuid" | "decimal", str()) | ("timedelta", int() | float()):
+            kind_at, parse = _EXTENSIONS[form]
+            kind, parsed = kind_at(where), parse(value)
+            kind.check(parsed, 0)
+            return packed_as(kind, parsed)
+        case "class", dict():
+            return _record(value, written, where, old)
+        case "list" | "tuple" | "set" | "frozenset" | "fixed", list():
+            return _sequence(value, written, where, [] if old is ABSENT else old)
+        case ("map" | "pairs" | "keys", dict()) | ("map" | "pairs", list()):
+            return _mapping(value, written, where, {} if old is ABSENT else old)
+    return _wrong(value, written, where)
+
+
+def _choices(written: Any) -> dict[str, object]:
+    packed = (each[1] if written.form == "literal" else each for each in written.choices)
+    return {_text(json_of(each, written)): each for each in packed}
+
+
+def _wrong(value: object, written: Any, where: str) -> NoReturn:
+    raise MessageError(f"{where}: expected {_expected(written):.300}, got {_text(value):.80}")
+
+
+def _expected(written: Any) -> str:
+    if written.form in ("literal", "enum"):
+        return " or ".join(_choices(written))
+    if written.form == "fixed":
+        return f"an array of {len(written.parts)} items"
+    return _EXPECTED.get(written.form, "an array")
+
+
+def _alternative(value: Any, written: Any, where: str, old: Any) -> Any:
+    """Prefer the member that the old value had, and then the one that JSON itself suggests."""
+    inner, had = (ABSENT, None) if old is ABSENT else concrete(old, written, where)[:2]
+    members, is_tagged = list(written.choices.items()), written.form == "tagged"
+    members += [(list, ANY_TUPLE)] if had is ANY_TUPLE else []
+    if is_tagged and isinstance(value, dict):
+        tag = value.get(TYPE_KEY)
+        members = [(key, of) for key, of in members if (key if of.form == "class" else None) == tag]
+    members.sort(key=lambda m: (m[1] is not had, SCALAR_WIRES.get(m[1].form) is not type(value)))
+    errors = []
+    for key, member in members:
+        try:
+            packed = packed_from_json(value, member, where, inner if member is had else ABSENT)
+        except MessageError as error:
+            errors += [] if member.form == "none" else [error]
+        else:
+            if member is ANY_TUPLE:
+                return [TUPLE_MARK, *packed]
+            return [key, packed] if is_tagged else packed
+    tags = ", ".join(map(str, written.choices))
+    raise errors[0] if errors else MessageError(f"{where}: expected one of {tags} in {TYPE_KEY!r}")
+
+
+def _record(value: dict[str, Any], written: Any, where: str, old: Any) -> list[Any]:
+    parts = dict(zip(written.field_names, written.parts, strict=True))
+    before = {} if old is ABSENT else dict(zip(parts, old, strict=True))
+    names = [name for name in parts if name != FIELDS_SET]
+    if unknown := sorted(value.keys() - {*names, TYPE_KEY}):
+        raise MessageError(f"{where} has no field {unknown[0]!r:.80}; it has {', '.join(names)}")
+    if missing := [name for name in names if name not in value]:
+        raise MessageError(f"{where} lacks {', '.join(missing)}; every field needs a value")
+    fields = {
+        name: packed_from_json(
+            value[name], parts[name], f"{where}.{name}", before.get(name, ABSENT)
+        )
+        for name in names
+    }
+    edited = {name for name in names if fields[name] is not before.get(name, ABSENT)} - {EXTRA}
+    fields[FIELDS_SET] = sorted(edited.union(before.get(FIELDS_SET) or ()))
+    return [fields[name] for name in parts]
+
+
+def _sequence(value: list[Any], written: Any, where: str, old: list[Any]) -> list[Any]:
+    is_fixed = written.form == "fixed"
+    parts = written.parts if is_fixed else written.parts * len(value)
+    if len(old) != len(value):  # items have moved
+        by_text = {} if is_fixed else {_text(json_of(e, written.parts[0])): e for e in old}
+        old = [by_text.get(_text(item), ABSENT) for item in value]
+    return [
+        packed_from_json(item, part, f"{where}[{index}]", before)
+        for index, (item, part, before) in enumerate(zip(value, parts, old, strict=True))
+    ]
+
+
+def _mapping(value: Any, written: Any, where: str, old: Any) -> object:
+    if isinstance(value, list) and not all(type(pair) is list for pair in value):
+        _wrong(value, written, where)
+    before = {
+        _text(json_of(key, item_types(written, key, where)[0])): (key, item)
+        for key, item in (old.items() if isinstance(old, dict) else old)
+    }
+    pairs: dict[str, tuple[Any, Any]] = {}
+    for key, item in value.items() if isinstance(value, dict) else value:
+        inner = f"{where}[{_text(key):.80}]"
+        if written.form == "keys" and key not in written.choices:
+            raise MessageError(f"{inner} is unknown; the keys are {', '.join(written.choices)}")
+        key_type, item_type = item_types(written, key, where)
+        old_key, old_item = before.get(_text(key), (ABSENT, ABSENT))
+        packed = packed_from_json(key, key_type, f"a key of {where}", old_key)
+        if repr(packed) in pairs:
+            raise MessageError(f"{inner} occurs twice")
+        if written.form != "pairs" and isinstance(packed, list | dict):
+            raise MessageError(f"{inner}: expected a string or a number as the key")
+        pairs[repr(packed)] = packed, packed_from_json(item, item_type, inner, old_item)
+    return list(map(list, pairs.values())) if written.form == "pairs" else dict(pairs.values())

@@ -1,0 +1,72 @@
+"""The migration of the page on stored data runs, in a world and with real commands."""
+
+import json
+import shlex
+import subprocess
+import sys
+
+import pytest
+
+from bench.harness.ports import free_port
+from bench.harness.processes import ROOT, Members
+from node.testkit import World
+from tests.docs.pages import block, load, page, type_check
+
+PAGE = "docs/stored-data.md"
+
+
+@pytest.fixture
+def project(tmp_path, monkeypatch):
+    (tmp_path / "billing_v1.py").write_text(block(PAGE, "euros"))
+    (tmp_path / "billing.py").write_text(block(PAGE, "cents"))
+    monkeypatch.syspath_prepend(tmp_path)
+    return tmp_path
+
+
+def test_the_shown_test_passes(project):
+    with World(1, "a") as world:
+        load(PAGE, "deploy").test_prices_become_cents(world)
+
+
+@pytest.mark.slow
+def test_the_examples_are_typed(tmp_path):
+    type_check(tmp_path, *(block(PAGE, name) for name in ("euros", "cents", "deploy")))
+
+
+@pytest.mark.slow
+def test_the_commands_migrate_and_repair_a_large_state(project, monkeypatch):
+    def run(line):
+        command = [sys.executable, "-m", "node", *shlex.split(line.replace("URL", url))]
+        return subprocess.check_output(command, cwd=project, text=True, timeout=120)
+
+    def shown(line):
+        assert f"tenure {line}" in page(PAGE)
+        return run(line)
+
+    def start(group, app):
+        own = ["--journal", url, "--http-token-file", str(token)]
+        member = group.start(app, port=free_port(), app=app, http=True, arguments=own)
+        group.wait_all_up([member])
+        monkeypatch.setenv("TENURE_HTTP", member.http)
+        return f"--seed {member.address} --timeout-s 60"
+
+    url, token = f"sqlite://{project}/journal.db", project / "token"
+    token.touch(0o600)
+    token.write_text("t" * 32)
+    monkeypatch.setenv("PYTHONPATH", f"{ROOT}:{project}")
+    monkeypatch.setenv("TENURE_HTTP_TOKEN_FILE", str(token))
+    with_note = block(PAGE, "cents").replace("int = 0", 'int = 0\n    note: str = ""')
+    (project / "billing.py").write_text(with_note)
+    with Members(project) as group:
+        run(f"""ask tenant/acme register '{{"price": 19.99}}' {start(group, "billing_v1")}""")
+        assert "1 can be" in shown("migrate tenant --dry-run --app billing --journal URL")
+    with Members(project) as group:
+        seed = start(group, "billing")
+        run(f"ask tenant/other amounts {seed}")
+        assert "1 migrated" in shown("migrate tenant")
+        state = {"cents": 5, "note": "é" * 450_000}
+        export = json.loads(shown("state get tenant/acme"))
+        (project / "acme.json").write_text(json.dumps(export | {"state": state}))
+        shown("state set tenant/acme acme.json")
+        assert json.loads(run("state get tenant/acme"))["state"] == state
+        assert json.loads(run(f"ask tenant/acme amounts {seed}")) == [5, [1999]]
