@@ -115,6 +115,7 @@ if TYPE_CHECKING:
     from node.projections.errors import ProjectionError as ProjectionError
     from node.projections.handle import Projection as Projection
     from node.projections.messages import Entry as Entry
+    from node.projections.messages import MapChange as MapChange
     from node.projections.messages import Page as Page
     from node.serialization.domain_errors import DomainError as DomainError
     from node.serialization.messages import Ask as Ask
@@ -191,7 +192,7 @@ _HOMES = {
     "node.serialization.messages": ("Ask", "message"),
     "node.projections.errors": ("ProjectionError",),
     "node.projections.handle": ("Projection",),
-    "node.projections.messages": ("Entry", "Page"),
+    "node.projections.messages": ("Entry", "MapChange", "Page"),
     "node.actors.ref": ("ActorRef",),
     "node.entity_stores.store": ("EntityStore",),
     "node.actors.routers": (

@@ -325,6 +325,8 @@ class Running:
             self._end_execution(transaction)
         if transaction.stored is not None:
             transaction.stored.end(transaction, has_returned=True)
+        if transaction.extras is not None and transaction.extras.erases:
+            executor.life.end(transaction)
         if transaction.work_changes is not None:
             executor.work.commit(transaction)
         executor.sequence_number = state.committed(actor, transaction, executor.sequence_number)

@@ -39,6 +39,12 @@ def schema_of_job(kind: Kind) -> ValueSchema | None:
     return None if query is None else ANSWERS[query]
 
 
+def _key_of(work: PendingWork, name: bytes) -> bytes:
+    """Receipts outlive `self.erase()`, so each life of an entity has its own keys."""
+    assert work.writer.claim is not None
+    return _PREFIX + hash_of(name, b"%d" % work.writer.claim.head.erased)
+
+
 def store_outcome(
     work: PendingWork,
     transaction: Transaction,
@@ -50,7 +56,7 @@ def store_outcome(
 ) -> None:
     """Keep a job's outcome. If it `is_last` in its queue, pass that on once it is durable."""
     receipt = Receipt(hash_of(kind.name.encode()), outcome)
-    transaction.add_receipt(_PREFIX + hash_of(name), receipt)
+    transaction.add_receipt(_key_of(work, name), receipt)
     if is_last and work.waiters is not None:
         work.waiters.ended(transaction, name, receipt)
 
@@ -97,7 +103,7 @@ class ResultWaiters:
         assert claim is not None
 
         def read() -> None:
-            keys = [(claim.head, _PREFIX + hash_of(name))]
+            keys = [(claim.head, _key_of(work, name))]
             lookup = work.persistence.client.receipts.submit_all(keys)
             lookup.add_done_callback(lambda _: _answer(waiters, lookup.result()[0]))
 
