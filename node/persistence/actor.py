@@ -39,11 +39,11 @@ def _handle_class(name: str) -> Any:
 
 
 class _Handle(Generic[T]):
-    """A property that gives way to an attribute of the same name, which an actor written for
-    release 0.2 may have, also in a mixin."""
+    """A property that gives way to an attribute of the same name, which an actor written for an
+    earlier release may have, also in a mixin."""
 
-    def __init__(self, class_name: str) -> None:
-        self._class_name = class_name
+    def __init__(self, get: Callable[[PersistentExecutor], T]) -> None:
+        self._get = get
 
     def __set_name__(self, owner: type, name: str) -> None:
         self._owner = owner
@@ -57,18 +57,24 @@ class _Handle(Generic[T]):
             return found
         if actor is None:
             raise AttributeError(f"{self._name} belongs to an instance of {cls.__qualname__}")
-        handle: T = _handle_class(self._class_name)(actor.context._cell.executor)
-        return handle
+        return self._get(actor.context._cell.executor)
 
 
 class StoredActor(Actor, Generic[S]):
     """What `DurableActor` and `PersistentActor` share. Derive from one of those."""
 
     state: S
-    jobs = cast("_Handle[Jobs]", _Handle("Jobs"))
+    jobs = cast("_Handle[Jobs]", _Handle(lambda its: _handle_class("Jobs")(its)))
     """This actor's jobs."""
-    outbox = cast("_Handle[Outbox]", _Handle("Outbox"))
+    outbox = cast("_Handle[Outbox]", _Handle(lambda its: _handle_class("Outbox")(its)))
     """This actor's outbox."""
+    # `Any`, so that a class with its own `exists` or `erase` still passes a type checker.
+    exists: Any = _Handle(lambda its: its.life.exists)
+    """Whether an earlier commit has stored a state, an event, a map entry or a feed item, and no
+    erasure has followed."""
+    erase: Any = _Handle(lambda its: its.life.erase)
+    """`self.erase()` deletes this actor's data, reminders and jobs with the handler's commit. Its
+    reply and outbox messages still leave. Raises `PersistError` outside a command's handler."""
     stand_in: ClassVar[bool] = False
     """Let another member answer keyed asks and queries as soon as the host is silent. Two instances
     may then run at once, but only one can commit or reply. docs/stand-ins.md has the limits."""

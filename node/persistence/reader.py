@@ -157,7 +157,7 @@ class JournalReader:
         if running and running.transaction and running.transaction is running.cell.runtime.output:
             raise PersistError(
                 f"an actor cannot erase its own stream {name} in a handler, because that fences "
-                f"the handler's commit; erase it from the caller or from another actor"
+                f"the handler's commit; call self.erase() instead"
             )
         await self._persistence.check_shared()
         existed = await erase_stream(self._journal, name)

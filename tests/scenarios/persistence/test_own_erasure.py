@@ -1,0 +1,272 @@
+"""`self.erase()` and `self.exists`."""
+
+import asyncio
+
+import pytest
+
+from node import (
+    ActorFailedError,
+    Entity,
+    PersistentEntity,
+    Singleton,
+    command,
+    message,
+    query,
+)
+from node.entity_stores.store import MemoryEntityStore
+from node.journal.memory import MemoryJournal
+from node.testkit import World
+from tests.scenarios.persistence.customers import Customer, Eager, Shop, UnknownError
+from tests.support.marks import slow_after_first
+
+NOTHING, GONE = (0, 0, set()), (False, 0, 0)
+both_classes = pytest.mark.parametrize("cls", slow_after_first([Eager, Customer]))
+
+
+@both_classes
+def test_a_command_erases_everything_and_its_outbox_still_arrives(cls):
+    with Shop(cls) as shop:
+        shop.log.append("office closed")
+        shop.do(shop.ann.fill())
+        assert shop.ids() == ["ann"]
+        assert shop.do(shop.ann.delete()) == 5
+        assert (shop.ids(), shop.stored()) == ([], (0, 2, set()))
+        shop.crash("a")
+        shop.log.clear()
+        shop.restart("a")
+        shop.run_for(s=60)
+        assert shop.do(shop.office.notes()) == ["hello", "bye"]
+        assert (shop.stored(), shop.log) == (NOTHING, [])
+
+
+@pytest.mark.parametrize(
+    "code",
+    slow_after_first(
+        [
+            "self.erase()",
+            "self.erase(); self.fill.inline(); self.erase()",
+            "self.jobs.cancel('collect'); self.erase()",
+            "self.reminders.once('expire', 1, self.delete.message())",
+            "self.wind_up.start('end')",
+        ]
+    ),
+)
+def test_no_job_reminder_or_timer_outlives_the_erasure(code, caplog):
+    with Shop(Eager) as shop:
+        shop.do(shop.ann.fill())
+        shop.do(shop.ann.run(code))
+        shop.run_for(s=40)
+        assert (shop.stored(), shop.log) == (NOTHING, ["start", "stop"])
+        assert not [each for each in caplog.records if each.levelname == "ERROR"]
+
+
+@both_classes
+def test_a_repeat_neither_revives_it_nor_erases_its_successor(cls):
+    with Shop(cls) as shop:
+        for _ in range(2):
+            assert shop.do(shop.ann.once("add", 3)) == 3
+            assert shop.do(shop.ann.once("delete", "bye")) == 3
+            assert shop.ids() == []
+        assert shop.do(shop.ann.add(4)) == 4
+        assert shop.do(shop.ann.once("delete", "bye")) == 3
+        assert shop.do(shop.ann.see()) == (True, 4, int(cls is Eager))
+
+
+@both_classes
+def test_a_repeated_post_neither_revives_it_nor_erases_its_successor(cls):
+    with Shop(cls) as shop:
+        shop.do(shop.office.close("ann"))
+        shop.run_for(s=0.1)  # the sender has not deleted its rows yet
+        shop.crash("a")
+        shop.restart("a")
+        shop.run_for(s=30)
+        assert shop.system("a").counters()["outbox: repeats"] >= 2
+        assert (shop.stored(), shop.do(shop.office.notes())) == (NOTHING, ["bye"])
+
+
+def test_calls_behind_the_erasure_reach_the_successor_in_order():
+    with Shop() as shop:
+        shop.journal_faults("a").delay_s = 0.01
+        ann = shop.ann
+
+        async def calls():
+            lives = ([ann.add(n), ann.delete(), ann.see()] for n in range(1, 21))
+            return await asyncio.gather(*(call for life in lives for call in life))
+
+        assert shop.do(calls()) == [each for n in range(1, 21) for each in (n, n, GONE)]
+        assert shop.do(ann.peek()) == (False, 0)
+
+
+@pytest.mark.parametrize("steps", slow_after_first(range(10)))
+@pytest.mark.parametrize("fault", slow_after_first(["crash", "leave", "lost reply"]))
+def test_a_fault_at_any_point_erases_once(fault, steps):
+    with Shop(Eager, "a b") as shop:
+        shop.do(shop.ann.fill())
+        host = shop.host()
+        faults = shop.journal_faults(host)
+        faults.delay_s = faults.reply_delay_s = 0.01
+        call = shop.begin(shop.ann.delete())
+        shop.run_for(s=0.007 * steps)
+        if fault == "lost reply":
+            faults.lost_replies = 2
+        else:
+            getattr(shop, fault)(host)
+        shop.run_for(s=15)
+        assert (call.result(), shop.stored()) == (5, NOTHING)
+        assert shop.do(shop.office.notes()) == ["hello", "bye"]
+
+
+@pytest.mark.slow
+def test_a_stand_in_erases_it_behind_its_paused_host():
+    class Covered(Eager):
+        stand_in = True
+
+    with Shop(Covered, "a b c", one_host=False) as shop:
+        shop.do(shop.ann.fill())
+        host = shop.host()
+        shop.pause(host, s=2)
+        assert shop.do(shop.ann.delete()) == 5
+        assert shop.log.count("start") == 2
+        shop.run_for(s=60)
+        assert (shop.stored(), shop.do(shop.office.notes())) == (NOTHING, ["hello", "bye"])
+        assert "collected" not in shop.log
+
+
+def test_a_handler_that_raises_erases_nothing():
+    with Shop() as shop:
+        shop.do(shop.ann.fill())
+        with pytest.raises(UnknownError):
+            shop.do(shop.ann.run("self.erase(); raise UnknownError"))
+        assert shop.do(shop.ann.see()) == (True, 5, 1)
+
+
+def test_a_refused_message_returns_to_an_entity_that_does_not_exist():
+    with Shop() as shop:
+        shop.do(shop.ann.add(1))
+        shop.do(shop.ann.delete(text="refuse"))
+        shop.run_for(s=2)
+        assert (shop.log, shop.stored()) == (["returned, exists=False"], NOTHING)
+
+
+def test_a_remembered_entity_is_forgotten():
+    store = MemoryEntityStore()
+    with Shop(Eager, remember=store) as shop:
+        shop.do(shop.ann.run("self.erase()"))
+        shop.run_for(s=5)
+        assert not any(shop.do(store.load("customers.customer", shard)) for shard in range(2))
+
+
+def test_a_subscriber_gets_the_last_item_and_those_of_the_successor():
+    with Shop() as shop:
+        items = []
+
+        async def follow():
+            async with shop.ann.subscribe(Customer.news) as news:
+                async for item in news:
+                    items.append(tuple(item))
+
+        shop.begin(follow())
+        for code in ("self.news.publish('bye'); self.erase()", "self.news.publish('hello')"):
+            shop.run_for(s=1)
+            shop.do(shop.ann.run(code))
+        shop.run_for(s=1)
+        assert items == [(1, "bye"), (2, "hello")]
+
+
+@pytest.mark.parametrize(
+    ("code", "exists"),
+    [
+        ("self.state = 1", True),
+        ("self.invoices[1] = ''", True),
+        ("self.news.publish('')", True),
+        ("self.reminders.once('later', 99, self.delete.message())", False),
+        ("pass", False),
+    ],
+)
+def test_it_exists_once_an_earlier_commit_has_stored_data(code, exists):
+    with Shop() as shop:
+        for _ in range(2):
+            assert not shop.do(shop.ann.run(code))
+            assert shop.do(shop.ann.see())[0] == shop.do(shop.ann.peek())[0] == exists
+            shop.do(shop.ann.run("self.context.passivate()"))
+            assert shop.do(shop.ann.see())[0] == bool(shop.ids()) == exists
+            assert not shop.do(shop.ann.run("self.erase()"))
+
+
+@message("own-erasure.counted")
+class Counted:
+    pass
+
+
+class Tally(PersistentEntity[int], name="own-erasure.tally", shard_count=1):
+    snapshot_every = 2
+    retain_events = 1
+
+    def __init__(self, entity_id):
+        self.state = 0
+
+    def apply(self, event: Counted):
+        self.state += 1
+
+    @command
+    def count(self) -> tuple[bool, int]:
+        self.persist(Counted())
+        existed = self.exists
+        if self.state == 4:
+            self.erase()
+        return existed, self.state
+
+
+def test_events_and_their_snapshot_are_erased_and_readers_are_told():
+    with World(1, "a", setup=Tally).until_all_up() as world:
+        tally = world.system().entities(Tally)["x"]
+        replies = [world.run(tally.count()) for _ in range(9)]
+        assert replies == [(n % 4 > 0, n % 4 + 1) for n in range(9)]
+        page = world.run(world.system().journal.read("own-erasure.tally"))
+        assert (page.erasures, page.entries) == ([("x", 6)], [("x", 7, Counted())])
+
+
+class Flagged:
+    exists = "the mixin's"
+
+
+class Board(Singleton[int], Flagged, name="own-erasure.board"):
+    def pre_start(self):
+        self.state += 1
+
+    @command
+    def erase(self) -> str:
+        self.state += 10
+        if self.state > 20:
+            super().erase()
+        return self.exists
+
+    @query
+    def get(self) -> int:
+        return self.state
+
+
+def test_a_class_keeps_its_own_names_and_a_singleton_starts_again():
+    with World(1, "a", setup=Board).until_all_up() as world:
+        board = world.system().singleton(Board)
+        for expected in (11, 1):
+            assert (world.run(board.erase()), world.run(board.get())) == ("the mixin's", expected)
+
+
+class Misplaced(Entity[int], name="own-erasure.misplaced", shard_count=1):
+    @query
+    def read(self) -> None:
+        self.erase()
+
+    @command
+    def write(self) -> None:
+        self.erase()
+
+
+@pytest.mark.parametrize(("method", "text"), [("read", "query cannot"), ("write", "revision 3")])
+def test_it_is_refused_in_a_query_and_by_an_earlier_journal(method, text, monkeypatch):
+    monkeypatch.setattr(MemoryJournal, "revision", 2)
+    with World(1, "a", setup=Misplaced).until_all_up() as world:
+        call = getattr(world.system().entities(Misplaced)["x"], method)
+        with pytest.raises(ActorFailedError, match=text):
+            world.run(call())
