@@ -76,8 +76,12 @@ class Session(Entity[int], name="conversation", shard_count=30):
     @job(attempts=3, drain_s=10)
     async def answer(self, run: Run) -> None:
         """After a crash this starts again, and finds the half-finished answer in the history."""
+        await run.step("answer", self.stream, run)  # a finished answer is not requested again
+
+    async def stream(self, run: Run) -> None:
+        """The feed's offset tells a token from an equal one of an earlier attempt."""
         if self.history[self.state].answer and not self.model.can_continue:
-            await run.commit(Step("restarted"))  # readers discard what they have shown
+            await run.commit(self.add.message(self.steps.offset, Step("restarted")))
         messages = [
             {"role": role, "content": text}
             for _, turn in self.history.range(self.state - PAGE_TURNS + 1)
@@ -85,9 +89,14 @@ class Session(Entity[int], name="conversation", shard_count=30):
             if text
         ]
         async for text in self.model.stream(messages):
-            await run.commit(Step("token", text))
+            await run.commit(self.add.message(self.steps.offset, Step("token", text)))
 
-    @on(Step)
+    @command
+    def add(self, after: int, step: Step) -> None:
+        """Record what follows the offset `after`. On "restarted", readers discard the answer."""
+        if after == self.steps.offset:
+            self.record(step)
+
     def record(self, step: Step) -> None:
         """Update the last turn and publish the step, in one commit."""
         turn = self.history[self.state]

@@ -88,7 +88,7 @@ class Progress:
 
 
 class Transfer(Entity[Progress], name="transfer", shard_count=30):
-    """A saga. After a crash its job starts again, and each keyed step gets its first outcome."""
+    """A saga. After a crash its job starts again, and each stored step gets its first outcome."""
 
     @command
     def send(self, source: str, target: str, cents: int) -> None:
@@ -103,11 +103,11 @@ class Transfer(Entity[Progress], name="transfer", shard_count=30):
     async def move(self, run: Run, source: str, target: str, cents: int) -> None:
         """Debit and credit, or debit and refund."""
         accounts = self.context.entities(Account)
-        await accounts[source].post.options(key=f"{run.key}/debit")(-cents)
+        await run.step("debit", accounts[source].post, -cents)
         try:
-            await accounts[target].post.options(key=f"{run.key}/credit")(cents)
+            await run.step("credit", accounts[target].post, cents)
         except RefusedError:
-            await accounts[source].post.options(key=f"{run.key}/refund")(cents)
+            await run.step("refund", accounts[source].post, cents)
             raise
 
     @on(JobEnded)
@@ -147,7 +147,7 @@ class Nightly(Singleton[None], name="nightly"):
 
     @job(attempts=None)
     async def charge(self, run: Run) -> None:
-        """The key makes each fee count once, however often this starts again."""
+        """A key makes each fee count once, and unlike steps, for any number of accounts."""
         accounts = self.context.entities(Account)
         async for account in accounts.ids():
             await accounts[account].fee.options(key=run.key)()

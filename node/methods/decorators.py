@@ -14,7 +14,6 @@ from typing import (
     Generic,
     ParamSpec,
     Protocol,
-    Self,
     TypedDict,
     TypeVar,
     Unpack,
@@ -24,7 +23,7 @@ from typing import (
 from node.actors.actor import Actor
 from node.actors.delays import Delay
 from node.actors.signatures import Async
-from node.methods.calls import BoundJob, BoundMethod
+from node.methods.calls import AwaitedJob, BoundJob, BoundMethod
 from node.methods.messages import Generated, Options, is_async, parameters_of
 from node.persistence.work import runs
 from node.persistence.work.runs import Run
@@ -94,13 +93,13 @@ class Method(Marked, Generic[P, R_co]):
         return self if generated is None else BoundMethod(generated, body=body)
 
 
-class JobMethod(Marked, Generic[P]):
+class JobMethod(Marked, Generic[P, R_co]):
     """A job, in the body of its class."""
 
     @overload
-    def __get__(self, actor: None, owner: type[Any]) -> Self: ...
+    def __get__(self, actor: None, owner: type[Any]) -> AwaitedJob[R_co]: ...
     @overload
-    def __get__(self, actor: object, owner: type[Any]) -> BoundJob[P]: ...
+    def __get__(self, actor: object, owner: type[Any]) -> BoundJob[P, Async[R_co]]: ...
     def __get__(self, actor: object, owner: type[Any]) -> Any:
         generated = self._generated(owner)
         return self if actor is None or generated is None else BoundJob(generated, actor)
@@ -132,7 +131,12 @@ class _MarksMethod(Protocol):
 
 
 class _MarksJob(Protocol):
-    def __call__(self, method: Callable[Concatenate[Any, Run, P], object], /) -> JobMethod[P]: ...
+    @overload
+    def __call__(
+        self, method: Callable[Concatenate[Any, Run, P], Async[R]], /
+    ) -> JobMethod[P, R]: ...
+    @overload
+    def __call__(self, method: Callable[Concatenate[Any, Run, P], R], /) -> JobMethod[P, R]: ...
 
 
 def _decorate(method: Any, cls: type[Marked], options: Options, rules: _Rules | None = None) -> Any:
@@ -198,7 +202,9 @@ def job(  # type: ignore[overload-overlap]  # a class is callable too
     request: type[M], **rules: Unpack[_Rules]
 ) -> Callable[[Callable[[A, M, Run], R]], Callable[[A, M, Run], R]]: ...
 @overload
-def job(request: Callable[Concatenate[Any, Run, P], object]) -> JobMethod[P]: ...
+def job(request: Callable[Concatenate[Any, Run, P], Async[R]]) -> JobMethod[P, R]: ...
+@overload
+def job(request: Callable[Concatenate[Any, Run, P], R]) -> JobMethod[P, R]: ...
 @overload
 def job(**options: Unpack[_JobOptions]) -> _MarksJob: ...
 def job(

@@ -45,11 +45,16 @@ class Account(Entity[int], name="typed-account"):
         return assert_type(await self.context.singleton(Rates).rate(), float)
 
     @job(attempts=None)
-    async def move(self, run: Run, target: str, cents: int) -> None:
+    async def move(self, run: Run, target: str, cents: int) -> float:
         accounts = assert_type(self.context.entities(Account), Proxies[Account])
         assert_type(await accounts[target].deposit.options(key=run.key)(cents), int)
         await accounts[target].deposit.options(key=run.key)(target)  # error
         assert_type(await run.commit(self.deposit.message(1)), int)
+        assert_type(await run.step("give", accounts[target].deposit, cents, note="x"), int)
+        assert_type(await run.step("text", hex, cents), str)
+        await run.step("own", run.commit, self.deposit.message(1))
+        await run.step("wrong", accounts[target].deposit, target)  # error
+        return 1.0
 
     @job
     def tidy(self, run: Run) -> None: ...
@@ -65,6 +70,7 @@ async def in_a_client(client: Client) -> None:
     account = client.entities(Account)["alice"]
     assert_type(await account.deposit(5, note="x"), int)
     assert_type(await account.convert(), float)
+    assert_type(await account.move.result("key"), float)
     assert_type(await client.singleton(Rates).rate(), float)
     await account.deposit("5")  # error
     await account.deposit()  # error
@@ -100,3 +106,7 @@ async def on_a_member(system: ActorSystem) -> None:
     assert_type(await system.singleton(Rates).rate(), float)
     system.host(Rates, "1.5")  # error
     system.host(Account, 1)  # error
+
+
+def a_blocking_result(client: BlockingClient) -> None:
+    assert_type(client.entities(Account)["alice"].move.result("key"), float)

@@ -44,7 +44,6 @@ class StreamWriter:
     # The messages that have returned to the mailbox, each with the execution that it had.
     returned: list[tuple[object, Any]] | None = None
     _yielding: list[Callable[[], None]] | None = None  # see `in_turn`
-    _yields: int = 0  # the commits that have finished while those were waiting
     _is_doubted: bool = False
     _is_paused: bool = False  # the next message waits, and the cell is owed a turn
     _on_settled: Callable[[], None] | None = None
@@ -101,17 +100,20 @@ class StreamWriter:
             self._progress_at = self._client.runtime.looked_at
         self._client.commit(claim, transaction)
 
-    def in_turn(self, write: Callable[[], None]) -> None:
-        """Call `write` now, or after a message that waits for all commits has had its turn.
+    def in_turn(self, write: Callable[[], None], yields: int = YIELDS_MAX) -> None:
+        """Call `write` soon, but after the turn of a message that waits for all commits.
 
         A steady flow of commits beside the mailbox would otherwise keep that message waiting.
         """
-        if not self.is_awaited:
-            write()
-        elif self._yielding is None:
-            self._yielding = [write]
-        else:
-            self._yielding.append(write)
+
+        def attempt() -> None:
+            if not (yields and self.is_awaited):
+                write()
+                return
+            self._yielding = self._yielding or []
+            self._yielding.append(lambda: self.in_turn(write, yields - 1))
+
+        self._client.runtime.ready(attempt)
 
     def note_return(self, message: object, execution: object) -> None:
         """Let the next run of a message continue its execution."""
@@ -184,16 +186,13 @@ class StreamWriter:
             self._advance()
 
     def _advance(self) -> None:
-        # A stream that is full may never settle, and its next message does not wait for that.
-        was_awaited = self.is_awaited and self._yields < YIELDS_MAX
-        self._yields = self._yields + 1 if self._yielding else 0
         if self._is_paused:
             self.resume()
         claim = self.claim
-        if self._yielding is not None and (self.is_settled or not was_awaited):
-            writes, self._yielding = self._yielding, None
-            for write in writes:
-                self._client.runtime.ready(write)
+        if self._yielding is not None:
+            retries, self._yielding = self._yielding, None
+            for retry in retries:
+                retry()
         if claim is not None and (claim.waiting or claim.sent):
             self._progress_at = self._client.runtime.clock()
             return

@@ -118,11 +118,6 @@ class JobEntry(WorkItem):
         return JOB_RULES if declared is None else declared.rules
 
     @property
-    def run(self) -> Attempt | None:
-        """The same as `attempt`."""
-        return self.attempt
-
-    @property
     def has_finished(self) -> bool:
         """Whether its method has returned or refused, and only the commit of that is missing."""
         outcome = self.attempt.outcome if self.attempt else None

@@ -135,3 +135,11 @@ async def test_an_openai_compatible_server_is_streamed(is_complete):
     ((authorization, body),) = requests
     assert (authorization, body["messages"]) == ("Bearer secret", messages)
     assert (body["continue_final_message"], body["add_generation_prompt"]) == (True, False)
+
+
+@pytest.mark.parametrize("can_continue", slow_after_first([True, False]))
+def test_an_answer_is_safe_to_repeat(can_continue):
+    model = StandIn(can_continue, 20)
+    with World(1, "a", setup=lambda system: system.host(Session, model), interrupt=True) as world:
+        _, turn = talk(world, 0, None)
+    assert (turn.answer, turn.outcome, world.failures) == (ANSWER, "done", [])

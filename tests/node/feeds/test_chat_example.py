@@ -9,7 +9,7 @@ from tests.node.feeds.rooms import Listener
 
 def test_a_restart_of_the_web_server_leaves_the_history_alone(monkeypatch) -> None:
     monkeypatch.setattr(rooms.Room.lines, "keep", 5)
-    with World(seed=1, nodes="a", setup=rooms) as world:
+    with World(seed=1, nodes="a", setup=rooms, interrupt=True) as world:
 
         def serve(name: str) -> list[Listener]:
             lobby = world.client(name).entities(rooms.Room)["lobby"]

@@ -17,7 +17,7 @@ OPENED = dict.fromkeys("abcdefgh", 100)
 NIGHTLY, READ_MODEL = "/singleton/nightly", "SELECT * FROM balances"
 
 
-@pytest.mark.parametrize("seed", [1, *(pytest.param(n, marks=pytest.mark.slow) for n in (2, 3))])
+@pytest.mark.parametrize("seed", [1, *(pytest.param(n, marks=pytest.mark.slow) for n in (2, 3, 4))])
 def test_money_is_conserved_and_each_fee_is_charged_once(seed, capsys, monkeypatch):
     monkeypatch.delenv("BALANCES_URL", raising=False)
     rng, names = random.Random(seed), [*OPENED, "nobody"]
@@ -29,7 +29,7 @@ def test_money_is_conserved_and_each_fee_is_charged_once(seed, capsys, monkeypat
     }
     options = {"settings": Settings(protection="downing"), "setup": bank.setup, "one_host": True}
     start = NIGHT.astimezone(ZoneInfo("UTC")) - timedelta(seconds=40)
-    with World(seed, "a b c", wall_time=start, **options) as world:
+    with World(seed, "a b c", wall_time=start, interrupt=seed == 4, **options) as world:
         client = world.until_all_up().client("web")
         accounts, transfers = client.entities("account"), client.entities("transfer")
 

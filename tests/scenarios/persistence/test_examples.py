@@ -3,6 +3,8 @@
 import sqlite3
 from contextlib import closing
 
+import pytest
+
 from examples import scheduler
 from examples.scheduler import projection
 from node import Settings
@@ -22,7 +24,8 @@ class FlakyGateway(scheduler.Gateway):
         return payment
 
 
-def test_invoices_are_charged_once_through_a_lost_reply_and_a_partition(tmp_path):
+@pytest.mark.parametrize("interrupt", [False, True])
+def test_invoices_are_charged_once_through_a_lost_reply_and_a_partition(tmp_path, interrupt):
     gateway = FlakyGateway(str(tmp_path / "gateway.db"))
 
     def setup(system):
@@ -35,7 +38,7 @@ def test_invoices_are_charged_once_through_a_lost_reply_and_a_partition(tmp_path
         return sorted(event.cents for event in events if isinstance(event, scheduler.Charged))
 
     settings = Settings(protection="downing+lease", lease="sqlite:leases.db", lease_ttl_s=3)
-    with World(1, "a b c", settings=settings, setup=setup) as world:
+    with World(1, "a b c", settings=settings, setup=setup, interrupt=interrupt) as world:
         world.until_all_up().run_for(s=3)
         assert 0 < len(charged("a")) < 5
         host = next(n.name for n in world.running if n.system.journal_state()["actors"])

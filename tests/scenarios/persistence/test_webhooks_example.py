@@ -19,9 +19,9 @@ from tests.support.waiting import until
 class Service:
     """The example on two members, and the servers that it calls."""
 
-    def __init__(self):
+    def __init__(self, **options):
         self.calls, self.received, self.down = [], [], set()
-        self.world = World(1, "a b", settings=Settings(downing="none"), setup=self.setup)
+        self.world = World(1, "a b", settings=Settings(downing="none"), setup=self.setup, **options)
 
     def setup(self, system):
         hooks.start(system, self.post)
@@ -135,6 +135,17 @@ async def test_it_posts_to_a_real_server_and_keeps_no_cookie_and_follows_no_redi
         assert received[:2] == [("POST", "a", "{}", {}), ("POST", "b", "{}", {})]
         assert {method for method, *_ in received} == {"POST"}
         assert system.counters()["jobs: done"] == 1
+
+
+def test_a_receiver_that_ignores_a_repeated_id_gets_each_event_once_despite_interruptions():
+    service = Service(interrupt=True)
+    with service.world.until_all_up() as world:
+        service.publish("shop", "abcabc")
+        world.run_for(s=5.0)
+        assert ([each for each, _ in itertools.groupby(service.received)], world.failures) == (
+            [*"abc"],
+            [],
+        )
 
 
 def test_it_can_be_copied():

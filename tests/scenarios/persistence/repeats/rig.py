@@ -56,7 +56,7 @@ class Scripted(Wallet, name="repeats-scripted", shard_count=6):
     def cancel(self) -> None:
         self.jobs.cancel("key")
 
-    @job(attempts=None, drain_s=0, backoff_s=[1, 1, 6 * 3600])
+    @job(attempts=None, drain_s=0, backoff_s=[1, 1, 300])
     async def work(self, run: Run):
         return await self.rig.script(self, run)
 

@@ -124,19 +124,19 @@ def test_a_commit_without_a_key_is_repeated_with_a_warning(fault):
 
 
 @pytest.mark.slow
-def test_any_key_holds_for_as_long_as_its_job_retries():
+def test_any_key_holds_for_as_long_as_its_job_retries(short_receipts):
     async def script(actor, run):
         await actor.wallet.charge("order-7")
         await run.commit(actor.charge.message("order-7"))
         with pytest.raises(ClosedError):
             await actor.wallet.add.options(key="refused")(-2)
         await actor.wallet.add.options(key="plain")(2)
-        if rig.world.now < 2 * 86_400:
+        if rig.world.now < 200:
             raise ConnectionError
 
     with cluster(script=script) as rig:
         rig.begin()
-        rig.world.skip(s=3 * 86_400)
+        rig.world.run_for(s=310)
         assert (rig.end().outcome, rig.stored_steps()) == ("done", 0)
         assert (rig.entries(), rig.entries(cls=Scripted)) == ([1, 2], [1])
 

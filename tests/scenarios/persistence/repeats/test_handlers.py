@@ -27,6 +27,9 @@ WAYS = ["reminder", "outbox", "step", "commit"]
 class Handler(Scripted, name="repeats-handler", shard_count=6):
     stand_in = True
 
+    def ended(self, ended):
+        pass
+
     @command
     async def handle(self) -> None:
         await self.rig(self)
@@ -109,7 +112,7 @@ def test_calls_count_once_when_one_of_three_members_fails(fault):
             rig.start(each.add(0) if "tells" in fault else each.handle())
         rig.world.run_for(s=0.2)
         rig.world.pause("b", s=1) if "pause" in fault else getattr(rig.world, fault)("b")
-        rig.world.run_for(s=40)
+        rig.world.run_for(s=20)
         assert len(runs) > len(names)
         assert [rig.entries(name) for name in names] == [[1]] * len(names)
 
@@ -165,15 +168,15 @@ def test_each_run_of_a_reminder_makes_its_own_calls():
 
 
 @pytest.mark.slow
-def test_the_key_of_a_handler_outlasts_a_day_of_retries():
+def test_the_key_of_a_handler_holds_for_as_long_as_it_is_retried(short_receipts):
     async def body(actor):
         await actor.wallet.add.options(key=current_key())(1)
-        if rig.world.now < 26 * 3600:
+        if rig.world.now < 250:
             raise ClosedError
 
     with handling(body) as rig:
         send(rig, "reminder")
-        rig.world.skip(s=27 * 3600)
+        rig.world.run_for(s=320)
         assert (rig.entries(), rig.entries(cls=Handler)) == ([1], [0])
 
 
@@ -203,6 +206,8 @@ def test_an_actor_without_a_journal_is_warned():
         async def buy(self, _buy):
             return await self.context.entities(Wallet)["x"].add(1)
 
-    with cluster(lambda system: system.cluster.singleton.start(type_name="plain", actor=Plain)) as rig:
+    with cluster(
+        lambda system: system.cluster.singleton.start(type_name="plain", actor=Plain)
+    ) as rig:
         assert rig.call(rig.client.singleton("plain").ask(Buy("7"), 30)) == 1
         assert rig.warned("Plain", "Wallet.add", "key=") == 1
