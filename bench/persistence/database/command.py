@@ -53,7 +53,7 @@ COMPARISONS = {  # by the other side
         "Methods against keyed messages", "methods", dict.fromkeys(WRITES, 0.95)
     ),
     "release": Comparison("Against the previous release", "messages", dict.fromkeys(WRITES, 1.0)),
-    "dbos": Comparison("Jobs against DBOS workflows", "jobs", {"job_one": None, "job_many": None}),
+    "dbos": Comparison("Jobs against DBOS workflows", "jobs", {"job_one": 2.0, "job_many": 10.0}),
 }
 
 

@@ -6,16 +6,17 @@ gets a new id. Its start, the result of each step and its end are durable before
 
 from __future__ import annotations
 
-import asyncio
 import sys
 
 import uvloop
 
 from bench.persistence.database.workloads import JOB_STEPS, SHARDS, new_key, serve
 from bench.persistence.timing import require
-from node import ActorSystem, Entity, JobEnded, Run, command, job, on, query
+from node import ActorSystem, Entity, Run, command, job
 
-endings: dict[str | None, asyncio.Event] = {}
+
+async def advance(step: int) -> int:
+    return step + 1
 
 
 class Order(Entity[int], name="bench-order", shard_count=SHARDS):
@@ -24,21 +25,11 @@ class Order(Entity[int], name="bench-order", shard_count=SHARDS):
         self.fulfil.start("fulfil")
 
     @job()
-    async def fulfil(self, run: Run) -> None:
-        for step in range(JOB_STEPS):
-            await run.commit(self.reached.message(step + 1))
-
-    @command
-    def reached(self, step: int) -> None:
-        self.state = step
-
-    @on(JobEnded)
-    def ended(self, _ended: JobEnded) -> None:
-        endings.pop(self.context.entity_id).set()
-
-    @query
-    def steps(self) -> int:
-        return self.state
+    async def fulfil(self, run: Run) -> int:
+        step = 0
+        for number in range(JOB_STEPS):
+            step = await run.step(f"advance/{number}", advance, step)
+        return step
 
 
 async def main(url: str) -> None:
@@ -48,10 +39,8 @@ async def main(url: str) -> None:
 
         async def run_job(_number: int) -> int:
             name = new_key()
-            ending = endings[name] = asyncio.Event()
             await orders[name].place()
-            await ending.wait()
-            require("the steps", await orders[name].steps(), JOB_STEPS)  # after the end's commit
+            require("the steps", await orders[name].fulfil.result("fulfil"), JOB_STEPS)
             return JOB_STEPS
 
         await serve({"job": run_job})
