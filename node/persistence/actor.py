@@ -43,7 +43,7 @@ class _Handle(Generic[T]):
     earlier release may have, also in a mixin."""
 
     def __init__(self, get: Callable[[PersistentExecutor], T]) -> None:
-        self._get = get
+        self._get: Callable[[Any], T] = get
 
     def __set_name__(self, owner: type, name: str) -> None:
         self._owner = owner

@@ -28,6 +28,8 @@ from node.journal.store import KEPT_PREFIX, KEY_BYTES_MAX
 from node.persistence.commits.transaction import Transaction
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError
+from node.persistence.state.policies import DurableState
+from node.persistence.state.unused import watch_state
 from node.persistence.work.inbox import MARKS_RANGE, keyed_content
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, Undeliverable
 
@@ -63,7 +65,13 @@ class Life:
             if transaction.extras is not None and transaction.extras.erases:
                 return False
             seq -= len(transaction.events)
-        return seq > self._erased_seq or executor.cell.runtime.publishing.has_items(executor.cell)
+        cell = executor.cell
+        if seq > self._erased_seq or cell.runtime.publishing.has_items(cell):
+            return True
+        is_command = transaction and transaction is cell.runtime.output and not transaction.is_query
+        if is_command and isinstance(executor.policy, DurableState):
+            watch_state(cell.actor)  # a handler that returns now must not create the entity
+        return False
 
     def erase(self) -> None:
         """See `StoredActor`."""

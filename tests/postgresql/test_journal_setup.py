@@ -26,7 +26,7 @@ from node.journal.conformance_full import TYPE, compact, values
 from node.journal.copying.postgresql import PostgresRows
 from node.journal.postgresql_tables import SCHEMA
 from node.journal.postgresql_upgrade import PREDECESSORS
-from node.journal.store import Span
+from node.journal.store import Outcome, Span
 from node.persistence.reader import erase_stream
 from tests import compat
 from tests.compat import record_journal
@@ -131,6 +131,20 @@ async def test_role_that_may_not_upgrade_keeps_all_features_of_0_3(
     head = await write(journal, await claim(journal), b"a", values={b"k": b"v"})
     assert (await values(journal, head), len(await read_all(journal))) == ({b"k": b"v"}, 1)
     assert "cannot upgrade" in caplog.text
+
+
+async def test_only_an_erasing_commit_waits_for_the_upgrade_from_0_4(
+    connect, server, schema, sql, install
+):
+    install("0.4")
+    journal = connect(add_member(sql, server, schema))
+    head = await claim(journal)
+    other = await claim(journal, head.name._replace(entity_id=b"other"))
+    assert (await journal.heads([head.name]), await journal.prune([head])) == ([head], 0)
+    batch = [commit(head, b"a", erases=True), commit(other, values={b"k": b"v"})]
+    assert await journal.append(batch) == [Outcome.BUSY, Outcome.DONE]
+    await connect().identity()
+    assert await journal.append(batch) == [Outcome.DONE] * 2
 
 
 @pytest.mark.parametrize(

@@ -63,6 +63,13 @@ class Customer(Entity[int], name="customers.customer", shard_count=2):
         return self.state
 
     @command
+    def sign_up(self) -> bool:
+        if self.exists:
+            return False
+        self.state = 0
+        return True
+
+    @command
     def fill(self) -> None:
         self.state += 5
         self.invoices[1] = "secret"
@@ -86,7 +93,7 @@ class Customer(Entity[int], name="customers.customer", shard_count=2):
     @command
     async def run(self, code: str) -> bool:
         await asyncio.sleep(0)
-        exec(code)  # noqa: S102 - the test's own text
+        exec(code)
         return self.exists
 
     @job

@@ -7,6 +7,7 @@ import pytest
 from node import (
     ActorFailedError,
     Entity,
+    JobNotFoundError,
     PersistentEntity,
     Singleton,
     command,
@@ -132,6 +133,21 @@ def test_a_stand_in_erases_it_behind_its_paused_host():
         assert "collected" not in shop.log
 
 
+def test_a_command_that_assigns_the_initial_state_creates_it():
+    with Shop() as shop:
+        assert [shop.do(shop.ann.sign_up()) for _ in range(2)] == [True, False]
+
+
+@pytest.mark.parametrize("after_s", slow_after_first([0, 31]))
+def test_its_jobs_have_no_result(after_s):
+    with Shop() as shop:
+        shop.do(shop.ann.run("self.state = 1; self.collect.start('key')"))
+        shop.run_for(s=after_s)
+        shop.do(shop.ann.delete())
+        with pytest.raises(JobNotFoundError):
+            shop.do(shop.ann.collect.result("key"))
+
+
 def test_a_handler_that_raises_erases_nothing():
     with Shop() as shop:
         shop.do(shop.ann.fill())
@@ -163,7 +179,7 @@ def test_a_subscriber_gets_the_last_item_and_those_of_the_successor():
         async def follow():
             async with shop.ann.subscribe(Customer.news) as news:
                 async for item in news:
-                    items.append(tuple(item))
+                    items.append(tuple(item))  # noqa: PERF401 - the feed never ends
 
         shop.begin(follow())
         for code in ("self.news.publish('bye'); self.erase()", "self.news.publish('hello')"):
