@@ -5,6 +5,7 @@ from __future__ import annotations
 from threading import get_ident
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from node.actors.execution import EXECUTION, cancel_caller, is_dropped
 from node.actors.ref import ActorRef
 from node.entities.entity import escaped
 from node.errors import MessageError
@@ -79,7 +80,8 @@ class EntityRef(ActorRef[M_contra]):
         """Send a message without waiting; see `ActorRef.tell`."""
         if type(message) not in _REGISTERED:
             _check_registered(type(message))
-        self._locate().tell(message, sender)
+        if EXECUTION.get() is None or not is_dropped(message):
+            self._locate().tell(message, sender)
 
     async def send(
         self,
@@ -110,6 +112,8 @@ class EntityRef(ActorRef[M_contra]):
             key = KEYED.get(type(message))
             if type(message) in READ_ONLY or (key and getattr(message, key) is not None):
                 return await super().ask(message, timeout_s)  # each attempt calls `dispatch`
+        if EXECUTION.get() is not None and is_dropped(message):
+            await cancel_caller()
         return await self._locate().ask(message, timeout_s)
 
     def dispatch(self, message: object, pending: LocalAsk) -> None:

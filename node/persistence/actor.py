@@ -43,7 +43,7 @@ class _Handle(Generic[T]):
     earlier release may have, also in a mixin."""
 
     def __init__(self, get: Callable[[PersistentExecutor], T]) -> None:
-        self._get: Callable[[Any], T] = get
+        self._get = get
 
     def __set_name__(self, owner: type, name: str) -> None:
         self._owner = owner
@@ -57,7 +57,8 @@ class _Handle(Generic[T]):
             return found
         if actor is None:
             raise AttributeError(f"{self._name} belongs to an instance of {cls.__qualname__}")
-        return self._get(actor.context._cell.executor)
+        value: T = self._get(actor.context._cell.executor)
+        return value
 
 
 class StoredActor(Actor, Generic[S]):

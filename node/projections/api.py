@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from node.projections.handle import Projection
     from node.projections.handlers import Callback
     from node.projections.positions import Positions
+    from node.projections.review import Writers
     from node.projections.runner import Plan, Runner
 
     Source = (
@@ -44,8 +45,10 @@ if TYPE_CHECKING:
 PREFIX = "projection."  # of its singleton, and so of its stream
 PAGE_SIZE_MAX = 1000
 TIMEOUT_MAX_S = 86_400.0
+TABLE_TIMEOUT_S = 120.0  # a page may have a whole map
 
 _NAME = re.compile(r"[A-Za-z0-9_.-]{1,100}")
+_TABLE = re.compile(r"(?!tenure_|sqlite_|pg_)[a-z_][a-z0-9_]{0,49}")
 
 
 @dataclass(eq=False, repr=False)
@@ -57,6 +60,7 @@ class Projections:
     _regions: Regions
     _environment: Environment
     _view: Callable[[], MembershipView | None]
+    _journal_url: str | None  # None if the journal was given as an object
 
     def __post_init__(self) -> None:
         self._started: dict[str, tuple[Plan, Projection]] = {}
@@ -75,6 +79,7 @@ class Projections:
         page_size: int = PAGE_SIZE_MAX,
         timeout_s: float = 30.0,
         skip_deleted: bool = False,
+        maps: bool = False,
     ) -> Projection:
         """Offer to run a projection, of which the cluster runs one. Call it on every member.
 
@@ -93,6 +98,7 @@ class Projections:
             timeout_s: A page that takes longer has failed.
             skip_deleted: Pass over the events that retention deleted before the projection was
                 first started or rebuilt. Otherwise they are an error.
+            maps: Also pass the changes of each entity's map, in `page.maps`. It needs a store.
 
         Raises:
             SettingsError: An argument is invalid, or conflicts with an earlier start.
@@ -102,21 +108,65 @@ class Projections:
         from node.projections.runner import Plan, Runner
 
         self._runtime.check_thread()
+        actor = source if isinstance(source, type) and maps else None
         source = _declared(source)
         type_name = _type_name(name, source)
-        plan = Plan(name, type_name, handler, reset, store, page_size, timeout_s, skip_deleted)
+        plan = Plan(
+            name, type_name, handler, reset, store, page_size, timeout_s, skip_deleted, maps, actor
+        )
         self._check(plan)
         if role is None and isinstance(source, EntityType | SingletonType):
             role = source.role
         elif role is None and (region := self._regions.by_type.get(type_name)):
             role = region.settings.role
-        args = (plan, self._open_store, self._doubt, self._running)
+        args = (plan, self._open_store, self._doubt, self._writers, self._running)
         ref = self._singletons.start(type_name=PREFIX + name, actor=Runner, args=args, role=role)
         if name not in self._started:
             projection = Projection(self._runtime, name, ref)
             self._started[name] = plan, projection
             self._persistence.followers.setdefault(type_name, []).append(projection._nudge)
+        if maps:
+            self._persistence.followed_maps.add(type_name)
         return self._started[name][1]
+
+    @by_keyword('table(name="name", source=TYPE)')
+    def table(
+        self, *, name: str, source: Source, store: str | None = None, role: str | None = None
+    ) -> Projection:
+        """Keep the states of a durable type as JSON in the SQL table `name`, and its map entries in
+        `name_map`. This starts the projection `table.NAME`, so call it on every member.
+
+        `store` defaults to the journal's database. Raises `SettingsError`.
+        """
+        from node.projections.tables import Table
+
+        if not isinstance(name, str) or not _TABLE.fullmatch(name):
+            raise SettingsError(
+                f"invalid table name {name!r:.80}: expected 1 to 50 lowercase letters, digits and "
+                "underscores, not starting with a digit, tenure_, sqlite_ or pg_"
+            )
+        if store is None and self._journal_url in (None, "memory:"):
+            raise SettingsError(
+                f"the table {name!r} needs a database, and this journal has no URL of one: use "
+                "cluster.projections.table(name=…, source=…, store='sqlite:tables.db')"
+            )
+        table = Table(name, f"table.{name}", self._report_row)
+        if (started := self._started.get(table.projection)) and started[0].handler == table:
+            table = started[0].handler  # so that its `reset` is equal too
+        return self.start(
+            name=table.projection,
+            source=source,
+            handler=table,
+            store=self._journal_url if store is None else store,
+            reset=table.reset,
+            role=role,
+            timeout_s=TABLE_TIMEOUT_S,
+            maps=True,
+        )
+
+    def _report_row(self, table: str, entity_id: str, error: str) -> None:
+        self._runtime.count("projection row errors")
+        self._runtime.log("a table cannot follow an entity", table, id=entity_id, error=error)
 
     def get(self, name: str) -> Projection:
         """Return the handle of a projection that was started here. Raises `LookupError`."""
@@ -178,6 +228,16 @@ class Projections:
         view = self._view()
         return [m for m in view.members if m.status < Status.DOWN] if view else []
 
+    def _writers(self, plan: Plan) -> Writers:
+        from node.projections.review import Writers
+
+        members, source = self._members(), {plan.source, COORDINATOR_PREFIX + plan.source}
+        has_silent = any(
+            not source.isdisjoint(types) and PREFIX + plan.name not in types
+            for types in map(hosted_types, members)
+        )
+        return Writers(frozenset(member.id.uid for member in members), has_silent)
+
     def _doubt(self, source: str) -> str:
         """Describe a source without events if nothing is known to write any; else return ""."""
         persistence = self._persistence
@@ -195,7 +255,9 @@ class Projections:
 
         assert plan.store is not None
         database = open_database(plan.store, self._environment, plan.timeout_s)
-        return DatabasePositions(database, self._persistence.cluster, plan.name)
+        return DatabasePositions(
+            database, self._persistence.cluster, plan.name, has_marks=plan.maps
+        )
 
     def _check(self, plan: Plan) -> None:
         from node.projections import handlers
@@ -208,6 +270,8 @@ class Projections:
             raise SettingsError(
                 f"{what}: {kind.actor.__qualname__} stores nothing; derive it from DurableActor"
             )
+        if plan.maps:
+            _check_maps(what, plan, self._persistence.actor_of(plan.source) or plan.actor)
         if type(plan.page_size) is not int or not 1 <= plan.page_size <= PAGE_SIZE_MAX:
             raise SettingsError(f"{what}: page_size={plan.page_size!r} is not 1 to {PAGE_SIZE_MAX}")
         if not (isinstance(plan.timeout_s, int | float) and 0 < plan.timeout_s <= TIMEOUT_MAX_S):
@@ -229,6 +293,24 @@ class Projections:
             if is_postgresql(plan.store) and not all(map(handlers.is_async, callbacks)):
                 raise TypeError(f"{what}: with PostgreSQL, handler and reset must be `async def`")
         self._persistence.client.journal.require("projections")
+
+
+def _check_maps(what: str, plan: Plan, actor: type | None) -> None:
+    from node.persistence.state_forms import DURABLE_CLASSES, state_annotation
+
+    if plan.store is None:
+        raise SettingsError(
+            f"{what}: maps=True needs store=, where it records what it has read of each map"
+        )
+    if actor is not None and actor not in DURABLE_CLASSES:
+        raise SettingsError(
+            f"{what}: {actor.__qualname__} stores no state and no map; derive it from Entity or "
+            "DurableActor, or project its events with a handler of your own"
+        )
+    if actor is not None and state_annotation(actor) is Any:
+        raise SettingsError(
+            f"{what}: {actor.__qualname__} must declare the type of its state, as in Entity[State]"
+        )
 
 
 def _declared(source: Source) -> Source:

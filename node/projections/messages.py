@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any, Generic, NamedTuple, TypeVar
 
 from node.persistence.reader import ErasedStream
@@ -29,6 +29,15 @@ class Page(list[Entry[E]], Generic[E]):
 
     `maps` is empty unless the projection has `maps=True`.
     """
+
+    _visit: Callable[[Iterator[Entry[E]]], Iterator[Entry[E]]] | None = None  # see `executions.py`
+
+    def __iter__(self) -> Iterator[Entry[E]]:
+        entries = super().__iter__()
+        return entries if self._visit is None else self._visit(entries)
+
+    def __getstate__(self) -> dict[str, object]:
+        return vars(self) | {"_visit": None}
 
     def __init__(self, entries: Iterable[Entry[E]] = (), erasures: Iterable[ErasedStream] = ()):
         super().__init__(entries)

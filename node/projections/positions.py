@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol
 
@@ -12,6 +13,7 @@ from lease.urls import shown, sqlite_path, store_kind
 from node.environment.interface import Environment
 from node.projections.errors import ProjectionError
 from node.projections.handlers import Callback, call
+from node.projections.marks import Mark, Marks, MarkTable
 
 _CREATE = """CREATE TABLE IF NOT EXISTS {} (
     cluster text NOT NULL,
@@ -38,9 +40,17 @@ class Positions(Protocol):
         """Return it."""
 
     async def replace(
-        self, old: Progress, new: Progress, callback: Callback | None, arguments: list[Any]
+        self,
+        old: Progress,
+        new: Progress,
+        callback: Callback | None,
+        arguments: list[Any],
+        marks: Marks | None = None,
     ) -> bool:
-        """Call `callback` and store `new`. Return False if another instance has replaced `old`."""
+        """Call `callback` and then store `new` and, in a database, `marks`.
+
+        Return False if another instance has replaced `old`.
+        """
 
     async def forget(self) -> None:
         """Delete it after a `load`, so that the projection begins again."""
@@ -100,7 +110,10 @@ def open_database(url: str, environment: Environment, timeout_s: float) -> Datab
 class DatabasePositions:
     """A row that changes in the handler's transaction. Its comparison is the fence."""
 
-    def __init__(self, database: Database, cluster: str, name: str) -> None:
+    def __init__(
+        self, database: Database, cluster: str, name: str, *, has_marks: bool = False
+    ) -> None:
+        self._marks = MarkTable(database.table, cluster, name) if has_marks else None
         self._database = database
         self._key = cluster, name
         self._select = f"SELECT origin, position FROM {database.table} WHERE {_ROW}"
@@ -117,14 +130,29 @@ class DatabasePositions:
         async with self._database.transaction() as connection:
             await self._database.create_schema(connection)
             await connection.execute(_CREATE.format(self._database.table))
+            if self._marks is not None:
+                await self._marks.create(connection)
         return await self._load()
 
     async def _load(self) -> Progress:
         async with self._database.transaction() as connection:
+            if self._marks is not None:
+                await self._marks.read(connection, [b""])  # raises if their table is missing
             return Progress(*await connection.fetchrow(self._select, *self._key) or ())
 
+    async def marks(self, ids: Sequence[bytes]) -> dict[bytes, Mark]:
+        """Return the marks that these entities have."""
+        assert self._marks is not None
+        async with self._database.transaction() as connection:
+            return await self._marks.read(connection, ids)
+
     async def replace(
-        self, old: Progress, new: Progress, callback: Callback | None, arguments: list[Any]
+        self,
+        old: Progress,
+        new: Progress,
+        callback: Callback | None,
+        arguments: list[Any],
+        marks: Marks | None = None,
     ) -> bool:
         """See `Positions`. The row is written first, so that a second instance waits for it."""
         table, values = self._database.table, [*self._key, new.origin, new.position]
@@ -144,6 +172,10 @@ class DatabasePositions:
                     raise ProjectionError(
                         "the handler rolled back its transaction, or changed tenure_projections"
                     )
+            if self._marks is not None and not old.origin:
+                await self._marks.clear(connection)
+            if self._marks is not None and marks:
+                await self._marks.write(connection, marks)
         return True
 
     async def forget(self) -> None:
@@ -165,7 +197,12 @@ class StatePositions:
         return state
 
     async def replace(
-        self, old: Progress, new: Progress, callback: Callback | None, arguments: list[Any]
+        self,
+        old: Progress,
+        new: Progress,
+        callback: Callback | None,
+        arguments: list[Any],
+        marks: Marks | None = None,
     ) -> bool:
         """See `Positions`. The journal fences the commit, and the caller must not suspend."""
         if callback is not None:

@@ -23,15 +23,21 @@ from node.actors.actor import on
 from node.actors.authority import is_loss
 from node.actors.supervision import StopReason, describe
 from node.journal.errors import JournalError
+from node.journal.store import PAGE_EVENTS, Name
 from node.journal.stored_format import lineage_of
 from node.persistence.actor import DurableActor
 from node.persistence.errors import RecoveryError
 from node.projections.crashes import Crashes
+from node.projections.entities import EntityReader, Update
 from node.projections.errors import ProjectionError
+from node.projections.executions import Executions
 from node.projections.handlers import Callback
+from node.projections.marks import SKIPPED, Marks
 from node.projections.messages import GetStatus, Nudge, Rebuild, Retry, Skip, Status, describe_item
-from node.projections.positions import Positions, Progress, StatePositions
+from node.projections.positions import DatabasePositions, Positions, Progress, StatePositions
+from node.projections.review import Review, Writers
 from node.projections.source import Batch, Item, Source, identify
+from node.projections.tables import Table
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
@@ -60,6 +66,8 @@ class Plan:
     page_size: int
     timeout_s: float
     skip_deleted: bool
+    maps: bool
+    actor: type | None  # the source, if it was given as a class
 
 
 class _Step:
@@ -68,13 +76,13 @@ class _Step:
 
 class Runner(DurableActor[Progress]):
     """Lists itself in `running`. `open_store` returns the positions of a plan that has a store,
-    and `doubt` the warning about a source that has no events."""
+    `doubt` the warning about a source that has no events, and `writers` who may write it."""
 
     # A new instance finds all of these out again.
     __transient__ = (
         "_attempted", "_complete_at", "_crashes", "_earliest", "_error", "_failures", "_origin",
         "_page_size", "_position", "_positions", "_progress", "_registered", "_reload_at",
-        "_source", "_started_at", "_step_at", "_stuck_at",
+        "_review", "_source", "_started_at", "_step_at", "_stuck_at",
     )  # fmt: skip
 
     def __init__(
@@ -82,17 +90,21 @@ class Runner(DurableActor[Progress]):
         plan: Plan,
         open_store: Callable[[Plan], Positions],
         doubt: Callable[[str], str],
+        writers: Callable[[Plan], Writers],
         running: dict[str, Runner],
     ) -> None:
         self.state = Progress()
         self._plan = plan
         self._open_store = open_store
         self._doubt = doubt
+        self._writers = writers
+        self._review = Review()
         self._running = running
         self._runtime = cast("Runtime", self.context._cell.runtime)
         self._persistence = cast("Persistence", self._runtime.persistence())
         self._journal = self._persistence.client.journal
         self._source = Source(self._persistence, plan.source, skip_deleted=plan.skip_deleted)
+        self._executions = Executions(self._tenure_executor, plan.name)
         self._crashes = Crashes(self._persistence, plan.name)
         self._page_size = plan.page_size
         self._attempted: list[Item] = []  # what a failure of the current step is blamed on
@@ -211,7 +223,9 @@ class Runner(DurableActor[Progress]):
             self._check_not_postponed()
             if plan.reset is not None:
                 await self._crashes.begin(0)
+            await self._executions.renew()
             new = Progress(self._origin)
+            self._review = Review()
             is_stored = await positions.replace(old, new, plan.reset, [])
             self._progress = new if is_stored else None
             return 0.0
@@ -229,11 +243,70 @@ class Runner(DurableActor[Progress]):
                 return PAUSE_S
             if not handled.is_last:
                 return 0.0
+        if plan.maps:
+            if await self._review_page(began_at):
+                return 0.0
+            assert self._review.complete_at is not None
+            began_at = self._review.complete_at
         is_first = self._complete_at is None
         self._complete_at = began_at
         if is_first and (why := self.status().warning):
             self._runtime.log("a projection has nothing to read", self.context.path, why=why)
         return POLL_S
+
+    def _entities(self) -> EntityReader:
+        plan, positions = self._plan, self._opened()
+        assert isinstance(positions, DatabasePositions)
+        if (actor := self._persistence.actor_of(plan.source) or plan.actor) is None:
+            raise ProjectionError(
+                f"it needs the class of {plan.source!r}: start that type on this member, or give "
+                "the projection the role of its hosts"
+            )
+        return EntityReader(self._journal, self._stream(b""), actor, positions.marks)
+
+    def _stream(self, entity_id: bytes) -> Name:
+        return Name(self._persistence.cluster, self._plan.source, entity_id)
+
+    async def _review_page(self, now: float) -> bool:
+        """Go on with a review if one is due, and return whether it has further pages."""
+        review, reader, progress = self._review, self._entities(), self._progress
+        if not review.is_running(self._writers(self._plan) if reader.map_form else Writers(), now):
+            return False
+        assert progress is not None
+        self._attempted = []
+        source = self._persistence.cluster, self._plan.source
+        heads = await self._journal.streams(*source, after=review.after, limit=PAGE_EVENTS)
+        if not heads:
+            review.finish(self.context.now())
+            return False
+        items, last = await reader.outdated(heads, progress.position)
+        if items:
+            batch = Batch(items[: self._page_size], progress.position)
+            if (handled := await self._handle(progress, batch)) is None:
+                self._progress = None
+                return True
+            if len(handled.items) < len(items):
+                last = self._stream(handled.items[-1].entity_id)
+        review.after = last
+        return True
+
+    async def _decode(self, old: Progress, batch: Batch) -> tuple[object, Update]:
+        """Return what the handler gets. Raises `RecoveryError` if the first item is unreadable."""
+        if not self._plan.maps:
+            page, batch = self._source.decode(batch)
+            return page, Update(batch, page)
+        reader = self._entities()
+        update = await reader.read(batch)
+        if isinstance(table := self._plan.handler, Table):
+            return await table.prepare(update, reader), update
+        if update.errors:
+            count = [*map(identify, batch.items)].index(identify(update.errors[0]))
+            if not count:
+                raise update.errors[0].error
+            return await self._decode(old, batch.first(count))
+        if batch.position == old.position:  # a review, whose states the handler has had
+            update.page.clear()
+        return update.page, update
 
     async def _handle(self, old: Progress, batch: Batch) -> Batch | None:
         """Return the part of `batch` that is now handled, or None if another instance was first."""
@@ -241,16 +314,22 @@ class Runner(DurableActor[Progress]):
         if self._crashes.wait_s and self._crashes.blames(first[0].position):
             self._attempted = first
         self._check_not_postponed()
+        await self._executions.load()
         await self._crashes.begin(batch.position)
         try:
-            page, batch = self._source.decode(batch)
+            page, update = await self._decode(old, batch)
         except RecoveryError:
             self._attempted = first
             raise
+        batch = update.batch
         self._attempted = batch.items
-        count = len(page)  # the handler may change the list
+        count = len(update.page)  # the handler may change the list
         new = Progress(old.origin, batch.position)
-        if not await self._opened().replace(old, new, self._plan.handler, [page]):
+        with self._executions.handling(update.page):
+            is_stored = await self._opened().replace(
+                old, new, self._plan.handler, [page], update.marks
+            )
+        if not is_stored:
             return None
         self._progress = new
         self._position = new.position
@@ -338,6 +417,8 @@ class Runner(DurableActor[Progress]):
         old = await self._load()
         self._source.forget()
         items = (await self._source.read(old.position, 1)).items if old.origin else []
+        if self._stuck_at is not None and self._stuck_at.position == old.position:
+            items = [self._stuck_at]  # of a review
         if not items:
             return "no entry is waiting"
         if identify(items[0]) != named:
@@ -347,7 +428,8 @@ class Runner(DurableActor[Progress]):
         await self._crashes.load()
         await self._crashes.resume()
         new = Progress(old.origin, items[0].position)
-        if not await self._opened().replace(old, new, None, []):
+        marks: Marks = {items[0].entity_id: SKIPPED}
+        if not await self._opened().replace(old, new, None, [], marks):
             return "another instance has moved its position"
         self._position = new.position
         return ""
@@ -364,7 +446,9 @@ class Runner(DurableActor[Progress]):
             async with asyncio.timeout(self._plan.timeout_s):
                 await self._register(0)
                 self._source.forget()
-                self._source.decode(await self._source.read(0, 1))
+                first = await self._source.read(0, 1)
+                if not isinstance(self._plan.handler, Table):
+                    self._source.decode(first)
                 await self._crashes.load()
                 await self._crashes.reset()
                 self._complete_at = None

@@ -42,6 +42,10 @@ class Batch(NamedTuple):
     position: int
     is_last: bool = False
 
+    def first(self, count: int) -> Batch:
+        """Return the batch that ends after one or more items."""
+        return Batch(self.items[:count], self.items[count - 1].position)
+
 
 def identify(item: Item) -> tuple[str, int, bool]:
     """Return an item's entity id and sequence number, and whether it is an erasure."""
@@ -124,5 +128,5 @@ class Source:
             except RecoveryError:
                 if not count:
                     raise
-                return page, Batch(batch.items[:count], batch.items[count - 1].position)
+                return page, batch.first(count)
         return page, batch

@@ -330,13 +330,16 @@ class ActorSystem:
         """Offer to host an `Entity` or a `Singleton`, and return its `Proxies` or its proxy.
 
         The constructor gets `args`, in an entity after its id. The options and errors are those of
-        `cluster.sharding.start` or `cluster.singleton.start`.
+        `cluster.sharding.start` or `cluster.singleton.start`. With `table="name"`, the journal's
+        database also has the type's data as JSON; see `Projections.table`.
         """
         from node.methods.review import warnings_about
 
         declared = declaration_of(cls)
         for subject, text in warnings_about(cls):
             self.runtime.diagnostics.warn(subject, text)
+        if (table := options.pop("table", None)) is not None:
+            self.cluster.projections.table(name=table, source=cls, role=options.get("role"))
         if isinstance(declared, EntityType):
             refs = self.cluster.sharding.start(declared, actor=cls, args=args, **options)
             return Proxies(cls, refs)

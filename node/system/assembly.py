@@ -215,7 +215,8 @@ class ClusterNode:
         feed, wall_clock = self.daemon.feed, environment.wall_clock
         singletons = Singletons(runtime, host, proxies, held, settings, leases, core, feed)
         sharding = Sharding(runtime, regions, singletons, settings, core, environment, feed)
-        projections = Projections(runtime, singletons, regions, environment, self.view)
+        url = self._persistence.url
+        projections = Projections(runtime, singletons, regions, environment, self.view, url)
         apis = singletons, sharding, projections
         self.cluster = Cluster(
             runtime, core, *apis, host, held, settings, transport, wall_clock, feed

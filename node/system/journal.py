@@ -45,6 +45,11 @@ class LazyPersistence:
         return self.opened
 
     @property
+    def url(self) -> str | None:
+        """The journal's URL, unless it was given as an object."""
+        return self._settings.journal if self._given is None else None
+
+    @property
     def problem(self) -> str:
         """Why persistent actors cannot make progress; empty if they can, or if there are none."""
         return "" if self.opened is None else self.opened.problem

@@ -3,7 +3,8 @@
 A member writes the log only for a type whose maps a projection follows. The map's `Summary` has the
 log's id and its number of changes. Each commit adds a value under `Mc` and that number, with the
 msgpack list of its keys. A writer that keeps no log resets both to 0, and the next log has another
-id. A reader that lacks any change reads the whole map instead.
+id. A reader that lacks any change reads the whole map instead. That is also cheaper beyond as many
+changes as the map has entries, so the log keeps no more.
 """
 
 from __future__ import annotations
@@ -17,7 +18,6 @@ from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.state.maps.stored import Rows
 
-CHANGES_MAX = 10_000
 TRIM_EVERY = 64  # changes
 _START, _END = b"Mc", b"Md"
 
@@ -32,11 +32,6 @@ class Place(NamedTuple):
 NO_LOG = Place()
 
 
-def kept_changes(entries: int) -> int:
-    """Return how far a log reaches back at least. Beyond its size, the map is cheaper to read."""
-    return min(entries, CHANGES_MAX)
-
-
 def _key(changes: int) -> bytes:
     return _START + changes.to_bytes(8)
 
@@ -45,8 +40,8 @@ def append(transaction: Transaction, old: Place, keys: list[bytes], entries: int
     """Log the changes of a map that now has `entries`. The message's limit does not include it."""
     extras, new = transaction.extend(0), Place(old.id, old.changes + len(keys))
     if new.changes // TRIM_EVERY > old.changes // TRIM_EVERY:
-        extras.clear(_START, _key(max(0, new.changes - kept_changes(entries))))
-    if 0 < len(keys) <= kept_changes(entries):
+        extras.clear(_START, _key(max(0, new.changes - entries)))
+    if 0 < len(keys) <= entries:
         data = extras.values[_key(new.changes)] = msgpack.packb(keys)
         transaction.limit += len(data)
         transaction.reserve(len(data))

@@ -156,7 +156,7 @@ class Contents:
                     f"message was undone; {fix}change a copy"
                 )
 
-    def write(self, transaction: Transaction, log_id: int = 0) -> None:
+    def write(self, transaction: Transaction, log_id: int) -> None:
         """Add the changes to a transaction. Raises `PersistError` if they do not fit.
 
         `log_id` is the id for a new log, or 0 to keep none.

@@ -1,0 +1,55 @@
+"""Decide when a projection compares all its marks with the journal. It does no I/O.
+
+Two changes have no event: a release reads the stored data as other classes, or a member that has
+not started the projection changes only a map. So a *review* runs when an instance starts, after a
+member has left, and again and again while there is such a *silent* member.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from node.journal.store import Name
+
+PAUSE_S = 5.0  # at least, between the reviews for a silent member
+
+
+class Writers(NamedTuple):
+    """The uids of the members, and whether one of them is silent."""
+
+    uids: frozenset[int] = frozenset()
+    has_silent: bool = False
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Review:
+    """The reviews of one instance. Every change without an event before `complete_at` is found."""
+
+    after: Name | None = None  # the last stream that the current review has covered
+    complete_at: float | None = None
+    _began_at: float | None = None
+    _writers: Writers = Writers()  # noqa: RUF009 - it is immutable
+    _is_needed: bool = True
+    _earliest: float = -math.inf
+
+    def is_running(self, writers: Writers, now: float) -> bool:
+        """Begin a review if one is due, and return whether one is in progress."""
+        before, self._writers = self._writers, writers
+        self._is_needed |= (
+            before.has_silent or writers.has_silent or not before.uids <= writers.uids
+        )
+        if self._began_at is None and not self._is_needed:
+            self.complete_at = now
+        elif self._began_at is None and (now >= self._earliest or not writers.has_silent):
+            self._began_at = now
+            self._is_needed = False
+        return self._began_at is not None
+
+    def finish(self, now: float) -> None:
+        """End the review in progress."""
+        assert self._began_at is not None
+        self._earliest = now + max(PAUSE_S, now - self._began_at)
+        self.complete_at = self._began_at
+        self.after = self._began_at = None
