@@ -1,4 +1,4 @@
-"""The six pages of a new user's path link to each other, and their examples run."""
+"""The pages of a new user's path link to each other, and their examples run."""
 
 import asyncio
 import re
@@ -12,7 +12,7 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, page, section, type_check
 from tests.support.marks import slow_after_first
 
-NAMES = ("getting-started", "state", "jobs", "feeds", "testing", "production")
+NAMES = ("getting-started", "state", "jobs", "feeds", "testing", "production", "stored-data")
 PATH = [f"docs/{name}.md" for name in NAMES]
 # The files that a reader saves, each with its page and blocks.
 FILES = {
@@ -47,7 +47,7 @@ def test_the_readme_and_each_page_lead_along_the_path():
 
 def test_every_example_is_covered():
     saved = [(path, marker) for path, *names in FILES.values() for marker in names]
-    assert [(path, marker) for path in PATH[1:-1] for marker in markers(path, "python")] == saved
+    assert [(path, marker) for path in PATH[1:-2] for marker in markers(path, "python")] == saved
 
 
 @pytest.mark.slow
