@@ -434,7 +434,7 @@ def _migrate(arguments: argparse.Namespace, member: Connection) -> int:
 
     def page_after(after: str | None) -> Any:
         """Repeat a page while a member or the journal fails."""
-        until = time.monotonic() + timeout_s
+        until = time.monotonic() + 3 * timeout_s
         while True:
             try:
                 return post("/migrate", order | {"after": after}, 2 * timeout_s + COMMAND_S)

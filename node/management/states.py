@@ -45,7 +45,7 @@ async def set_state(desk: OpenDesk, request: Request) -> Json:
         raise RequestError(400, "`state` is missing", f"send {_SET}")
     for key, number in (("seq", body.get("seq")), ("version", body.get("version", 1))):
         if type(number) is not int or number < 1:
-            raise RequestError(400, f"`{key}` must be the number that was read", f"send {_SET}")
+            raise RequestError(400, f"`{key}` must be the integer that was read", f"send {_SET}")
     change = {key: body[key] for key in ("seq", "version", "state") if key in body}
     reply = desk(body["timeout_s"]).state(body["name"], change | {"by": request.remote})
     return await _answer(body["name"], reply, _HINTS)
@@ -67,4 +67,8 @@ async def _answer(name: str, reply: Awaitable[Json], hints: dict[int, str]) -> J
         return await reply
     except RefusedError as error:
         status, why = error.args
-        raise RequestError(status, f"{name}: {why}", hints.get(status, "try again")) from None
+        raise RequestError(
+            status,
+            f"{name}: {why}",
+            hints.get(status, "try again, perhaps with a longer --timeout-s"),
+        ) from None

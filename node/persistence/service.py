@@ -10,6 +10,7 @@ import contextlib
 import functools
 import itertools
 import logging
+import weakref
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Protocol
@@ -137,6 +138,7 @@ class Persistence:
         self._membership = membership
         self.poller = DuePoller(self.client, cluster, self.executors, self.working)
         self.commands: dict[Name, list[Command]] = {}  # of operators, for an actor's next instance
+        self.migrating = weakref.WeakValueDictionary[Name, asyncio.Lock]()  # by `tenure migrate`
         self._markers = WaitMarkers(self.client, cluster, self.poller.sources)
         self._agreement: JournalAgreement | None = None
         self._label = self._verified = ""

@@ -18,6 +18,7 @@ from collections.abc import AsyncIterator
 from pathlib import Path
 
 from bench.harness import flags
+from bench.harness.facts import cpu_s
 from bench.harness.processes import Member, Members, Process
 from bench.persistence.migration.cents import Cents
 from bench.persistence.migration.euros import Account, Euros
@@ -33,12 +34,13 @@ from node.persistence.state_forms import form_of
 PAGE = Page("migration.md", "Migrating entities", " ".join((__doc__ or "").split()))
 TYPE = "bench-tenant"
 BATCH = 1_000
-CALLERS, PAUSE_S = 8, 0.04
+CALLERS, PAUSE_S = 4, 0.05
 WARM_UP_S = 5.0
 RUN_MAX_S = 480.0
 METRICS = (
     Metric("total_s", "s", "both commands, with their pauses"),
     Metric("per_entity_us", "µs", ""),
+    Metric("cpu_per_entity_us", "µs", "of the two survivors, with the calls"),
     Metric("member_peak_mib", "MiB", "the larger resident peak of the two survivors"),
     Metric("calls", "", "during the migration"),
     Metric("p99_before_ms", "ms", "of calls before it"),
@@ -120,13 +122,16 @@ class _Run:
     async def _under_load(self, members: list[Member]) -> None:
         found, seeds = self._found, [member.address for member in members]
         async with Client(seeds=seeds) as client, asyncio.TaskGroup() as callers:
+            await anext(aiter(client.entities(Euros).ids()))  # the members have checked the journal
             for index in range(CALLERS):
                 callers.create_task(self._call(client, index))
             for _ in range(2):  # the first round allocates the shards
                 await asyncio.sleep(WARM_UP_S)
                 found["p99_before_ms"] = self._take_p99_ms()
             began_at = time.monotonic()
+            used_s = _cpu_s(members[1:])
             await self._migrate(members)
+            found["cpu_per_entity_us"] = 1e6 * (_cpu_s(members[1:]) - used_s) / self._count
             found["total_s"] = time.monotonic() - began_at
             self._is_over = True
         found["per_entity_us"] = 1e6 * found["total_s"] / self._count
@@ -190,6 +195,10 @@ async def _states(journal: Journal) -> AsyncIterator[tuple[int, Event]]:
 
 def _name(number: int) -> Name:
     return Name("tenure", TYPE, b"%09d" % number)
+
+
+def _cpu_s(members: list[Member]) -> float:
+    return sum(cpu_s(member.process.pid) for member in members)
 
 
 def _peak_mib(member: Member) -> float:

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 ENVELOPE_BYTES = 1024
 POLL_S = 0.25
+_UNREACHABLE = "it has become unreachable"
 
 Json = dict[str, Any]
 
@@ -55,10 +56,13 @@ class StateDesk:
     async def _rewrite(
         self, nodes: list[NodeId], reader: NodeId, type_name: str, ids: list[str], version: int
     ) -> dict[str, str]:
-        """The reader takes the ids whose shards have no home, or a silent one."""
+        """The reader takes the ids whose shards have no home, or an unreachable one."""
         order = {"version": version, "ids": ids, "only_home": True}
         asks = (self._inquire(node, "migrate", type_name, order) for node in nodes)
         replies = await asyncio.gather(*asks)
+        for node, reply in zip(nodes, replies, strict=True):
+            if reply.get("error", _UNREACHABLE) != _UNREACHABLE:  # it may still be at work
+                raise RefusedError(503, f"{node.address}: {reply['error']}")
         outcomes = {k: why for each in replies for k, why in each.get("outcomes", {}).items()}
         if rest := [each for each in ids if each not in outcomes]:
             order |= {"ids": rest, "only_home": False}
@@ -112,7 +116,7 @@ class StateDesk:
             while not (await asyncio.wait([task], timeout=POLL_S))[0]:
                 view = sources.cluster.view
                 if view is None or node not in view.by_id or node in view.unreachable:
-                    return {"error": "it has become unreachable"}
+                    return {"error": _UNREACHABLE}
             return task.result()
         finally:
             task.cancel()

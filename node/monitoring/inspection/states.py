@@ -83,8 +83,11 @@ class Keeper:
             for entity_id in wanted:
                 if not self._may_write or version != self._states.form.version:
                     return
+                name = self._name(entity_id)
+                lock = self._persistence.migrating.setdefault(name, asyncio.Lock())
                 try:
-                    outcomes[entity_id] = await self._migrate(self._name(entity_id))
+                    async with lock:  # a repeated page must not fence a long migration
+                        outcomes[entity_id] = await self._migrate(name)
                 except UNREADABLE as error:
                     outcomes[entity_id] = f"{error!s:.500}"
 

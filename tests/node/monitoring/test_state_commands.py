@@ -6,6 +6,7 @@ import json
 import pytest
 
 from node import ActorFailedError
+from node.persistence.state import rewriting
 from node.testkit import World
 from tests.node.monitoring.test_work_commands import Operator
 from tests.node.persistence.tenants import CENTS, EUROS, IN_CENTS, Releases
@@ -122,6 +123,20 @@ def test_set_replaces_the_state_and_keeps_the_map_and_the_work(site, caplog, is_
     assert "no longer has seq" in site.set("ann", export, code=1)
     site.world.skip(s=3610)
     assert site.call("ann", "show")[2]["feb"] == 5
+
+
+@pytest.mark.slow
+def test_a_repeated_page_waits_for_a_long_migration(site, monkeypatch):
+    async def slow_plan(*arguments):
+        plans.append(arguments)
+        await asyncio.sleep(15)
+        return await plan(*arguments)
+
+    plan, plans = rewriting.plan, []
+    monkeypatch.setattr(rewriting, "plan", slow_plan)
+    site.deploy(CENTS)
+    site.run("migrate", "migrated", "--timeout-s", "10")
+    assert (len(plans), site.stored("ann")[1]) == (1, 3)
 
 
 def test_a_state_whose_migration_fails_is_repaired_in_its_own_version(site):
