@@ -2,7 +2,7 @@
 
 It plays the scenarios of `ShardedWorld` and applies `persistence_checker` at every protection
 level. After the heal, every stream must accept a write from every node, every reminder must commit,
-every transfer and queued job must finish, and the reader and the projection must catch up.
+every transfer, order and queued job must finish, and the reader and the projection must catch up.
 
 Nothing may happen before its commit is durable. So a purse whose effect has just been seen is
 sometimes held: its commits wait, while those of all other streams proceed. Most runs end with a
@@ -31,7 +31,9 @@ from node.settings.model import Settings
 from node.simulation import persistence_checker as checker
 from node.simulation import persistence_deploys as deploys
 from node.simulation.outcome import Run
-from node.simulation.persistence_queues import check_queues, start_queues, stored_parcels
+from node.simulation.persistence_queues import COURIER, check_queues, start_queues
+from node.simulation.persistence_repeats import SHOP, check_repeats, start_shops
+from node.simulation.persistence_streams import stored_streams
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_transfers import (
     PAUSES_S,
@@ -63,6 +65,7 @@ ENTITIES = IDS[:6]
 CALLERS = 2  # per node
 PURSES, PURSE_SHARDS, PAYER_PAUSE_S = 5, 4, 1.0
 BURST_MAX = 4
+SHOPPER_PAUSE_S = 2.0  # at most, for each member
 HELD_SHARE, HELD_S = 0.05, (0.3, 0.3, 1.0, 3.0)  # of the effects
 ALL_HELD_S = 0.15
 HELD_CRASH_SHARE, EFFECT_WITHIN_S = 0.7, 10.0  # of the runs
@@ -81,6 +84,7 @@ _COUNTED = {
     "journal: events replayed": "replay",
     "journal: work parked": "parked",
     "jobs: throttled": "throttled job",
+    "jobs: steps replayed": "replayed step",
     "outbox: repeats": "outbox repeat",
     "sharding: passivations": "passivation",
 }
@@ -93,7 +97,7 @@ COVERED = (
     *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "refusal", "cancelled",
     "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
     "reset", "returned", "refund", "outbox repeat", "held stream", "crash while held",
-    "queued job", *deploys.COVERED,
+    "queued job", "undone call", *deploys.COVERED,
 )  # fmt: skip
 
 
@@ -167,6 +171,10 @@ class PersistentWorld(ShardedWorld):
         is_new = self._deploys is not None and self._deploys.release.is_new
         start_queues(
             system, payer, lambda: self.history.is_closed, is_new=is_new, idle_s=self.idle_s
+        )
+        pause_s = SHOPPER_PAUSE_S * len(self.core)
+        start_shops(
+            system, payer, lambda: self.history.is_closed, pause_s=pause_s, idle_s=self.idle_s
         )
         for number in range(CALLERS):
             name = f"{node.name}{node.starts}-{number}-{self.seed}"
@@ -369,7 +377,8 @@ class PersistentWorld(ShardedWorld):
             is_done = is_read and not checker.pending_reminders(stored)
             if is_done and (self._deploys is None or self._deploys.is_drained()):
                 steps = read_now(stored_steps(self.journal))
-                pending = steps.pending + read_now(stored_parcels(self.journal)).pending
+                others = (read_now(stored_streams(self.journal, each)) for each in (COURIER, SHOP))
+                pending = steps.pending or any(each.pending for each in others)
                 if not pending and len(self._projected()) >= len(steps.steps):
                     return
             before = len(stored)
@@ -386,7 +395,8 @@ class PersistentWorld(ShardedWorld):
         try:
             stored = read_now(stored_events(self.journal))
             steps = read_now(stored_steps(self.journal))
-            parcels = read_now(stored_parcels(self.journal))
+            parcels = read_now(stored_streams(self.journal, COURIER))
+            orders = read_now(stored_streams(self.journal, SHOP))
         except TenureError as error:
             run.violations.append(f"the journal cannot be read: {error}")
             return
@@ -395,6 +405,7 @@ class PersistentWorld(ShardedWorld):
         )
         check_transfers(self.verdict, steps, is_drained=self._is_drained)
         check_queues(self.verdict, parcels, is_drained=self._is_drained)
+        check_repeats(self.verdict, orders, is_drained=self._is_drained)
         self._witness.check(self.verdict, steps, self._projected(), is_drained=self._is_drained)
         if self._deploys is not None:
             self._deploys.check(self.verdict, is_drained=self._is_drained)

@@ -45,6 +45,11 @@ WITNESSED = {
     # From `persistence_queues`.
     "queue_out_of_order": "queued jobs that ran or ended out of turn, or ended without running",
     "queue_unfinished": "queued jobs that never ended",
+    # From `persistence_repeats`.
+    "calls_repeated": "orders with more effects than their handler or job knows of",
+    "calls_diverged": "orders whose handler or job reports other effects than the stored ones",
+    "cleaned_up_early": "calls of a job that took effect after its `finally`",
+    "orders_unfilled": "orders whose stored handler or job never finished",
     # From `persistence_deploy_checker`.
     "runs_dropped": "runs of a schedule that never took place",
     "runs_doubled": "runs of a schedule that took place twice or early",
@@ -98,7 +103,8 @@ class Verdict:
     transfers: int = 0  # that moved money
     jobs: int = 0  # that ended
     queued: int = 0  # jobs of a queue that ran
-    compensated: Counter[str] = field(default_factory=Counter)  # "returned" and "refund"
+    filled: int = 0  # orders with inner calls or steps
+    compensated: Counter[str] = field(default_factory=Counter)  # by the kind of compensation
     errors: Counter[str] = field(default_factory=Counter)
     anomalies: Counter[str] = field(default_factory=Counter)
     examples: dict[str, str] = field(default_factory=dict)

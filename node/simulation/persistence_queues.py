@@ -12,18 +12,17 @@ import itertools
 import random
 from collections import defaultdict
 from collections.abc import Callable
-from typing import Any, Literal, NamedTuple
+from typing import Any, Literal
 
 from node.actors.actor import Actor, on
 from node.entities.api import Entities
 from node.errors import TenureError
-from node.journal.store import Journal, Loaded, Span
-from node.persistence import records
 from node.persistence.actor import PersistentActor
 from node.persistence.work.runs import JobEnded, Run, job
 from node.serialization.messages import Ask, message
 from node.simulation.persistence_checker import Verdict
 from node.simulation.persistence_releases import NEW_PREFIX
+from node.simulation.persistence_streams import Stored
 from node.system.actor_system import ActorSystem
 
 COURIER, COURIERS, SHARDS = "courier", 3, 2
@@ -161,27 +160,6 @@ def start_queues(
         idle_s=idle_s,
     )
     system.spawn(Dispatcher, name, couriers, is_closed)
-
-
-class Stored(NamedTuple):
-    """The events by entity id, and the number of rows of pending work."""
-
-    events: dict[str, list[Tracked]]
-    pending: int
-
-
-async def stored_parcels(journal: Journal) -> Stored:
-    """Load the couriers as recovery does."""
-    streams, rows = dict[str, list[Any]](), 0
-    for head in await journal.streams(None, COURIER):
-        events = streams[head.name.entity_id.decode()] = []
-        while len(events) < head.seq:
-            (page,) = await journal.load([Span(head, len(events), reminders=not events)])
-            if not isinstance(page, Loaded):
-                raise page or TenureError(f"the stream {head.name} changed during the check")
-            rows += len(page.reminders)
-            events += [records.reader_of(k)[1](records.unpack(data)) for k, data in page.events]
-    return Stored(streams, rows)
 
 
 def check_queues(verdict: Verdict, stored: Stored, *, is_drained: bool) -> None:

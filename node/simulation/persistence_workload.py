@@ -23,9 +23,11 @@ from node.serialization.messages import Ask, message
 from node.simulation.persistence_checker import Call, Event, checksum_after
 from node.simulation.persistence_queues import COURIER
 from node.simulation.persistence_releases import INVOICE, SUBSCRIPTION
+from node.simulation.persistence_repeats import SHOP
 from node.simulation.persistence_transfers import PURSE, TALLY
 
 SINGLETON = "ledger"
+_OTHER_TYPES = (catalog.TYPE_NAME, PURSE, TALLY, SUBSCRIPTION, INVOICE, COURIER, SHOP)
 RESUME = Resume()
 READ_SHARE, KEYED_SHARE, ASYNC_SHARE, REMINDER_SHARE, REPEAT_SHARE = 0.3, 0.5, 0.1, 0.1, 0.05
 REMINDER_DELAYS_S = (0.0, 0.3, 3.0, 8.0)
@@ -324,7 +326,7 @@ async def stored_events(journal: Journal) -> list[Event]:
     """Load every ledger as recovery does, independently of the positions that readers use."""
     events = []
     for head in await journal.streams():
-        if head.name.type_name in (catalog.TYPE_NAME, PURSE, TALLY, SUBSCRIPTION, INVOICE, COURIER):
+        if head.name.type_name in _OTHER_TYPES:
             continue
         stream, seq = f"{head.name.type_name}/{head.name.entity_id.decode()}", 0
         while seq < head.seq:

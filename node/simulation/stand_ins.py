@@ -30,6 +30,8 @@ from node.simulation import persistence_workload as workload
 from node.simulation.feeds import committed_items
 from node.simulation.outcome import Run
 from node.simulation.partition import ERROR_CHARS_MAX, RESTARTED
+from node.simulation.persistence_repeats import SHOP, Shop, check_repeats, start_shops
+from node.simulation.persistence_streams import stored_streams
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_witness import read_now
 from node.simulation.workloads import IDS, TYPE
@@ -76,6 +78,10 @@ class _Ledger(workload.Ledger):
 
 
 class _Purse(transfers.Purse):
+    stand_in = True
+
+
+class _Shop(Shop):
     stand_in = True
 
 
@@ -232,7 +238,7 @@ class StandInWorld(World):
 
 
 class PersistentStandInWorld(StandInWorld):
-    """Asks, tells and reminders of ledgers, and the outboxes and jobs of purses."""
+    """Asks, tells and reminders of ledgers, the work of purses, and the orders of shops."""
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -242,7 +248,7 @@ class PersistentStandInWorld(StandInWorld):
         self._numbers = itertools.count()
 
     def participate(self, system: ActorSystem, name: str) -> None:
-        """Start a caller, a sender of tells and a payer."""
+        """Start a caller, a sender of tells, a payer and a shopper."""
         refs, cluster = self.host(system, _Ledger, self._handled), system.cluster
         tally = cluster.singleton.start(type_name=transfers.TALLY, actor=transfers.Tally)
         purses: Any = cluster.sharding.start(
@@ -258,8 +264,12 @@ class PersistentStandInWorld(StandInWorld):
         )
         system.spawn(workload.Caller, name, refs, self.history, pace)
         system.spawn(_Task, self._tell, name, refs)
-        payer = name, purses, PURSES, lambda: self.history.is_closed
-        system.spawn(transfers.Payer, *payer, 2.0, (0.0, 0.3), 2)
+
+        def is_closed() -> bool:
+            return self.history.is_closed
+
+        system.spawn(transfers.Payer, name, purses, PURSES, is_closed, 2.0, (0.0, 0.3), 2)
+        start_shops(system, name, is_closed, pause_s=3.0, idle_s=self._idle_s, actor=_Shop)
 
     def provoke(self, victim: SimNode, other: SimNode) -> None:
         """Give each ledger a tell in flight, each purse a post, and all of them a stand-in."""
@@ -289,11 +299,12 @@ class PersistentStandInWorld(StandInWorld):
         self.history.is_closed = True
 
     def violations(self, *, is_drained: bool) -> list[str]:
-        """Apply the checkers of ledgers, transfers and tells."""
+        """Apply the checkers of ledgers, transfers, orders and tells."""
         stored = read_now(workload.stored_events(self._store))
         verdict = persistence_checker.check(self.history.calls, stored, is_drained=is_drained)
         steps = read_now(transfers.stored_steps(self._store))
         check_transfers(verdict, steps, is_drained=is_drained)
+        check_repeats(verdict, read_now(stored_streams(self._store, SHOP)), is_drained=is_drained)
         found = verdict.describe()
         if is_drained and steps.pending:
             found.append(f"{steps.pending} rows of work are unfinished")

@@ -41,6 +41,7 @@ def test_a_split_brain_keeps_one_history_and_its_seed_reproduces_it():
     assert world.verdict.transfers > 20
     assert world.verdict.jobs > 10
     assert world.verdict.queued > 10
+    assert world.verdict.filled > 10
     assert world.history.calls == again.history.calls
 
 
@@ -116,7 +117,7 @@ def test_reminders_that_wake_no_entity_are_reported(monkeypatch):
     monkeypatch.setattr("node.simulation.persistence.PAYER_PAUSE_S", 1e6)  # they would stall too
     found = (play(seed)[1].verdict.anomalies for seed in range(20))
     stalls = {"reminders_lost", "money", "steps_wrong", "job_endings", "miscounted"}
-    stalls.add("queue_unfinished")
+    stalls |= {"queue_unfinished", "orders_unfilled"}
     assert next(each for each in found if each["reminders_lost"]).keys() <= stalls
 
 

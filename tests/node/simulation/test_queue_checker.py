@@ -3,7 +3,8 @@
 import pytest
 
 from node.simulation.persistence_checker import Verdict
-from node.simulation.persistence_queues import Stored, Tracked, check_queues
+from node.simulation.persistence_queues import Tracked, check_queues
+from node.simulation.persistence_streams import Stored
 
 
 @pytest.mark.parametrize(

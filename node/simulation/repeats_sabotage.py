@@ -1,0 +1,29 @@
+"""Injected bugs of code that runs again. Only the simulation has inner calls and steps."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from node.persistence.executions import Repeatable
+from node.persistence.work.step_log import Label, Logged, StepLog
+from node.simulation.persistence_sabotage import Patches
+
+
+def _get_only_calls(log: StepLog, label: Label) -> Logged | None:
+    return None if isinstance(label, str) else log._entries.get(label)
+
+
+SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
+    "random-inner-keys": (
+        "with persistence: a handler that runs again gives its calls new keys",
+        lambda: [(Repeatable, "automatic_key", lambda _self, _path, _message: None)],
+    ),
+    "undone-calls-replayed": (
+        "with persistence: the retry of a handler that raised gets the replies of its undone calls",
+        lambda: [(Repeatable, "end_round", lambda _self, **_options: None)],
+    ),
+    "steps-not-replayed": (
+        "with persistence: a job's next attempt runs its stored steps again",
+        lambda: [(StepLog, "get", _get_only_calls)],
+    ),
+}
