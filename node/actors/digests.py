@@ -40,6 +40,16 @@ def digest_of(message: object, spell: Spell = _current) -> bytes:
     return blake2b(text.encode(), digest_size=16).digest()
 
 
+def call_digest(path: str, message: object) -> bytes:
+    """Identify a call by its recipient and content. A declared rename of a field keeps it."""
+    return path.encode() + digest_of(message, _first_name)
+
+
+def _first_name(cls: type, name: str) -> str:
+    former: dict[str, str | None] = getattr(cls, "__former_fields__", {})
+    return next((old for old, new in former.items() if new == name), name)
+
+
 def has_digest(message: object, digest: bytes) -> bool:
     """Return whether the message has this digest, with its current or its former names."""
     choices: dict[tuple[type, str], list[str]] = {}

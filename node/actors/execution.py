@@ -27,9 +27,10 @@ Send = Callable[[object, bytes], Awaitable[Any]]
 class Interrupter(Protocol):
     """Chooses where a test interrupts code. `is_end` is the moment before its outcome is stored."""
 
-    def stops_handler(self, key: str, *, is_end: bool) -> bool: ...
-    def stops_job(self, key: str, effects: int, *, is_end: bool) -> bool: ...
-    def stops_step(self, key: str, name: str) -> bool: ...
+    pause_s: float  # before code runs again, so that it reads another time
+
+    def stops_handler(self, key: str, ran_s: float, *, is_end: bool) -> bool: ...
+    def stops_job(self, key: str, ran_s: float, effects: int, *, is_end: bool) -> bool: ...
 
 
 class Execution:
@@ -77,20 +78,28 @@ class Execution:
         """Report a risk of this method, once per member."""
         self._diagnostics.warn(self.name, text)
 
+    def promises_once(self, *, is_awaited: bool) -> bool:
+        """Return whether its author may expect such an unkeyed message to take effect once."""
+        return False
+
+    def may_change(self, kind: type) -> bool:
+        """Return whether a message of this class may change an application's actor."""
+        return kind not in READ_ONLY and kind not in self._diagnostics.internal_messages
+
     def drops(self, message: object, *, is_keyed: bool) -> bool:
         """Return whether a message must not be sent, and report that."""
         kind = type(message)
-        if self.counts(is_keyed=is_keyed) or kind in READ_ONLY:
-            return False
-        if kind in self._diagnostics.internal_messages:
+        if self.counts(is_keyed=is_keyed) or not self.may_change(kind):
             return False
         self._diagnostics.count("superseded calls dropped")
-        if sys.exception() is None:  # dropping the clean-up after an interruption is routine
-            self.warn(
-                f"no longer counted when it or one of its tasks called {kind.__name__}, so that "
-                f"was dropped; await its tasks with asyncio.TaskGroup, and start one that must "
-                f"outlive it inside `with self.context.detached()`"
-            )
+        remedy = "await its tasks with asyncio.TaskGroup"
+        if sys.exception() is not None:
+            remedy = "that is right if its next run relies on what this clean-up would undo"
+        self.warn(
+            f"no longer counted when it or one of its tasks called {kind.__name__}, so that was "
+            f"dropped; {remedy}. To make a call or start a task that outlives it, use "
+            f"`with self.context.detached()`"
+        )
         return True
 
 
@@ -109,10 +118,18 @@ def current_key() -> str:
     return execution.key
 
 
-def is_dropped(message: object) -> bool:
+def is_dropped(message: object, *, is_awaited: bool = False) -> bool:
     """Return whether the caller may no longer send an unkeyed message to an entity or singleton."""
     execution = EXECUTION.get()
-    return execution is not None and execution.drops(message, is_keyed=False)
+    if execution is None:
+        return False
+    if execution.promises_once(is_awaited=is_awaited) and execution.may_change(type(message)):
+        execution.warn(
+            f"sends {type(message).__name__} without a key, and sends it again if it is "
+            f"interrupted; declare it with read_only=True, or with idempotency_key= and a key "
+            f"made from current_key(), or call a method"
+        )
+    return execution.drops(message, is_keyed=False)
 
 
 async def cancel_caller() -> NoReturn:

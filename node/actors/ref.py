@@ -154,7 +154,7 @@ class ActorRef(Extension, Generic[M_contra]):
                 if cell.waiting_count > BATCH:
                     await asyncio.sleep(0)
                 return
-        elif cell is None and self._node is None and is_dropped(message):
+        elif cell is None and self._node is None and is_dropped(message, is_awaited=True):
             await cancel_caller()
         await self.relay(Delivery(message, sender, None, self.path, self.uid), timeout_s)
         if runtime.should_yield():
@@ -257,7 +257,7 @@ class ActorRef(Extension, Generic[M_contra]):
                 cell.put(Delivery(message, None, pending, self.path, self.uid))
             elif self._node is None:
                 CHECKS[kind](message)
-                if is_dropped(message):
+                if is_dropped(message, is_awaited=True):
                     await cancel_caller()
                 self.route(Delivery(message, None, pending, self.path, self.uid))
             else:

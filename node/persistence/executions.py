@@ -11,7 +11,7 @@ import asyncio
 import dataclasses
 from typing import TYPE_CHECKING, Any
 
-from node.actors.digests import digest_of
+from node.actors.digests import call_digest
 from node.actors.execution import Execution, Send, cancel_caller, hash_of
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
@@ -60,10 +60,14 @@ class Repeatable(Execution):
         """The next run repeats every unkeyed message, so this one must be able to undo its own."""
         return not (is_keyed and self.is_superseded)
 
+    def promises_once(self, *, is_awaited: bool) -> bool:
+        """A tell waits for the commit."""
+        return is_awaited and bool(self.origin) and not self.has_ended
+
     def automatic_key(self, path: str, message: object) -> str | None:
         if self.has_ended:  # a task has outlived it, and may make any number of calls
             return None
-        return f"{self.key}{DERIVED}{self.number(path.encode() + digest_of(message)).hex()}"
+        return f"{self.key}{DERIVED}{self.number(call_digest(path, message)).hex()}"
 
     async def ask(self, path: str, message: Any, send: Send) -> Any:
         field = KEYED.get(type(message), "")
@@ -123,7 +127,15 @@ class Repeatable(Execution):
 class HandlerExecution(Repeatable):
     """One run of a handler. `item` is what returns to the mailbox if it `must_repeat`."""
 
-    __slots__ = ("_is_interrupted", "_may_repeat", "_transaction", "inline", "item", "must_repeat")
+    __slots__ = (
+        "_began_at",
+        "_is_interrupted",
+        "_may_repeat",
+        "_transaction",
+        "inline",
+        "item",
+        "must_repeat",
+    )
 
     def __init__(
         self, executor: PersistentExecutor, transaction: Transaction, name: str, item: object
@@ -139,6 +151,7 @@ class HandlerExecution(Repeatable):
         self._transaction: Transaction | None = transaction
         self._may_repeat = bool(origin) or transaction.to_repeat is not None
         self._is_interrupted = False
+        self._began_at = transaction.runtime.looked_at
 
     def follow(self, returned: list[tuple[object, Any]], message: object) -> None:
         """Continue the execution that this message had before it returned to the mailbox."""
@@ -178,7 +191,8 @@ class HandlerExecution(Repeatable):
         interrupter = self._executor.persistence.client.runtime.interrupter
         if interrupter is None or not self._may_repeat or self.has_ended or self.must_repeat:
             return False
-        self.must_repeat = interrupter.stops_handler(self.key, is_end=is_end)
+        ran_s = self._executor.cell.runtime.clock() - self._began_at
+        self.must_repeat = interrupter.stops_handler(self.key, ran_s, is_end=is_end)
         return self.must_repeat
 
     def end(self, *, is_interrupted: bool) -> None:

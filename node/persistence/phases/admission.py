@@ -46,6 +46,7 @@ class Admission:
     _executor: PersistentExecutor
     receipts: Receipts | None = None  # of this instance, from its first keyed message
     _queries: QueryLane | None = None
+    _is_held: bool = False
 
     def admit(self, item: Any) -> bool:
         """Return whether the next item may start. If not, the cell gets another turn later."""
@@ -65,6 +66,7 @@ class Admission:
             claim.is_full
             or ((claim.size > 0 or writer.holds_messages) and self._may_await(type(message)))
         )
+        is_waiting = is_waiting or self._is_held
         if not is_waiting and client.queue.is_full:
             is_waiting = True
             client.when_space(writer.resume)
@@ -88,6 +90,17 @@ class Admission:
             writer.pause()
             self.wake_queries()
         return not is_waiting
+
+    def pause_for(self, delay_s: float) -> None:
+        """Admit no message for a while."""
+        writer = self._executor.writer
+
+        def release() -> None:
+            self._is_held = False
+            writer.resume()
+
+        self._is_held = True
+        writer.cell.runtime.loop.call_later(delay_s, release)
 
     def ensure_receipts(self) -> Receipts:
         """Return `receipts`. The instance must have its claim."""

@@ -284,8 +284,13 @@ class Running:
         executor.cell.ensure_mailbox().appendleft(execution.item)
         executor.writer.note_return(message_of(transaction.item), execution)
         transaction.stored = None  # it has not failed
-        if self.roll_back(transaction):
-            executor.lifecycle.replace("its handler runs again after persist()")
+        interrupter = executor.persistence.client.runtime.interrupter
+        pause_s = 0.0 if interrupter is None else interrupter.pause_s
+        # A test gets a new instance, as in a failover, unless that could keep a job from ending.
+        if self.roll_back(transaction) or (pause_s and not has_running_job(executor.loaded_work)):
+            executor.lifecycle.replace("its handler runs again", pause_s)
+        elif pause_s:
+            executor.admission.pause_for(pause_s)
 
     def _end_execution(self, transaction: Transaction) -> None:
         """For a handler that has returned. A message that it has stashed or refused comes again."""

@@ -11,7 +11,8 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
-from node.actors.digests import digest_of
+from node.actors.addressed import Addressed
+from node.actors.digests import call_digest
 from node.actors.execution import EXECUTION, Execution, Send, cancel_caller, hash_of
 from node.actors.retrying import job_request
 from node.errors import ActorFailedError, MessageError, TenureError
@@ -29,6 +30,7 @@ from node.serialization.schema import ANSWERS, ValueSchema
 if TYPE_CHECKING:
     from node.persistence.work.jobs import JobEntry
 
+_WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
 RECALLED_AFTER_S = 3600.0  # until then a call is sent again, for a recipient without receipts
 
 
@@ -56,6 +58,7 @@ class Attempt(Execution):
         self.has_ended = False  # its method has
         self.outcome: tuple[object, BaseException | None] | None = None  # the result or error
         self.blame: TenureError | None = None  # a handler's failure that the job has yet to get
+        self.unreadable = ""  # why the job must be parked if this attempt fails
         self.earlier_commits = entry.status.commits
         self.request = job_request(run_id)
         self._key = run_key(work.writer.claim.head.id, run_id)
@@ -101,7 +104,7 @@ class Attempt(Execution):
         method = name.partition(".")[2]
         raise TypeError(
             f"{name} needs a key inside a job, because the job's next attempt would run it "
-            f'again: make it a step, as in run.step("NAME", PROXY.{method}, …), or write '
+            f'again: pass it uncalled to run.step("NAME", PROXY.{method}, *arguments), or write '
             f'{method}.options(key=f"{{run.key}}/STEP")(…), with another STEP for each call'
         )
 
@@ -124,7 +127,7 @@ class Attempt(Execution):
             return None
         if (hold := hold_of(key)) is not None and hold.key == self.entry.key:
             return None
-        label = hash_of(path.encode(), digest_of(message))
+        label = hash_of(call_digest(path, message))
         if self.entry.log.is_half_full and self.entry.log.get(label) is None:
             self.warn(
                 f"has made too many calls to remember them, so an attempt after 24 hours would "
@@ -201,19 +204,26 @@ class Attempt(Execution):
     async def step(self, name: str, call: Callable[[], Any], asked: type | None) -> Any:
         """See `Run.step`. `asked` is the class of the message, if the step is just that call."""
         self._runtime.check_thread()
-        step = Step(self, encode_key(name, "step"), is_one_call=asked is not None)
-        name = name.encode(errors="backslashreplace").decode()
+        name = encode_key(name, "step", "name").decode(errors="backslashreplace")
+        name = name.replace(_WITHIN, 2 * _WITHIN)  # so that no two labels are equal
+        names = self._step_names
+        # A later attempt skips a stored outer step, and would not see that its names were used.
+        if isinstance(outer := EXECUTION.get(), Step) and outer.attempt is self:
+            name = f"{outer.label} {_WITHIN} {name}"
+            names = outer.inner_names
         if not self.counts(is_keyed=True):
             await cancel_caller()
-        if name in self._step_names:
+        if name in names:
+            self.entry.has_bug = True  # an attempt that resumes a loop would skip an item
             raise PersistError(
                 f"the step {name!r} is used twice in one attempt, and would get the first result; "
-                f'give each its own name, as in f"{name}/{{item_id}}"'
+                f"give each its own name, for example with the id of its item"
             )
-        self._step_names.add(name)
+        names.add(name)
         schema = results.schema_of_result(call) if asked is None else ANSWERS[asked]
         if (logged := self.entry.log.get(name)) is None:
-            outcome = await self._run_step(step, name, call, schema)
+            step = Step(self, name, is_one_call=asked is not None)
+            outcome = await self._run_step(step, names, call, schema)
         else:
             outcome = logged.outcome
             self._runtime.count("jobs: steps replayed")
@@ -222,10 +232,11 @@ class Attempt(Execution):
         try:
             return results.replay(outcome, schema)  # so that all attempts see the same value
         except MessageError as error:
-            raise MessageError(f"cannot read the result of the step {name!r}: {error}") from None
+            self.unreadable = f"the stored step {name!r} cannot be read: {error}"
+            raise MessageError(self.unreadable) from None
 
     async def _run_step(
-        self, step: Step, name: str, call: Callable[[], Any], schema: ValueSchema | None
+        self, step: Step, names: set[str], call: Callable[[], Any], schema: ValueSchema | None
     ) -> bytes:
         entry, interrupter = self.entry, self._runtime.interrupter
         entry.log.check_room(self._running_steps)
@@ -234,16 +245,20 @@ class Attempt(Execution):
             if not entry.has_steps:
                 entry.work.persistence.client.journal.require("a step of a job")
                 await self.store(entry.require_steps)
-            outcome = await step.outcome_of(call, name, schema)
-            if interrupter and self._is_running() and interrupter.stops_step(self.key, name):
-                await self._interrupt()
+            outcome = await step.outcome_of(call, schema)
+            if interrupter is not None and self._is_running():  # as if it had not been stored
+                await asyncio.sleep(interrupter.pause_s)
+                outcome = await step.outcome_of(call, schema)
 
             def add(transaction: Transaction) -> None:
-                entry.log.add(transaction, name, outcome)
+                entry.log.add(transaction, step.label, outcome)
                 entry.progressed(transaction, 1)
                 self._runtime.count("jobs: steps")
 
             await self.store(add)
+        except BaseException:
+            names.discard(step.label)  # it may be tried again, with the same keys
+            raise
         finally:
             self._running_steps -= 1
         return outcome
@@ -275,39 +290,41 @@ class Attempt(Execution):
 
     async def checkpoint(self, *, is_end: bool = False) -> None:
         """Let a test interrupt the attempt after an effect, or at its end."""
-        interrupter = self._runtime.interrupter
-        if interrupter is not None and self._is_running():
-            self._effects += 1
-            if interrupter.stops_job(self.key, self._effects, is_end=is_end):
-                await self._interrupt()
+        interrupter, entry = self._runtime.interrupter, self.entry
+        if interrupter is None or not self._is_running():
+            return
+
+        def restart() -> None:
+            if entry.attempt is self:
+                entry.retry_at = entry.work.now() + interrupter.pause_s
+                entry.restart()
+
+        self._effects += 1
+        ran_s = entry.work.now() - entry.started_at
+        if interrupter.stops_job(self.key, ran_s, self._effects, is_end=is_end):
+            self.supersede()
+            self._runtime.loop.call_soon(restart)
+            await cancel_caller()
 
     def _is_running(self) -> bool:
         return self.fate is Fate.RUNNING and self.is_current
-
-    async def _interrupt(self) -> None:
-        def restart() -> None:
-            if self.entry.attempt is self:
-                self.entry.restart()
-
-        self.supersede()
-        self._runtime.loop.call_soon(restart)
-        await cancel_caller()
 
 
 class Step(Execution):
     """One run of a step's function. It counts while its attempt does."""
 
-    __slots__ = ("_encoded_name", "_is_one_call", "attempt")
+    __slots__ = ("_is_one_call", "attempt", "inner_names", "label")
 
-    def __init__(self, attempt: Attempt, name: bytes, *, is_one_call: bool) -> None:
+    def __init__(self, attempt: Attempt, label: str, *, is_one_call: bool) -> None:
         super().__init__(attempt._diagnostics, attempt.name)
         self.attempt = attempt
-        self._encoded_name = name
+        self.label = label
+        self.inner_names: set[str] = set()
         self._is_one_call = is_one_call
 
     @property
     def key(self) -> str:
-        return f"{self.attempt.key}-{hash_of(self._encoded_name)[:10].hex()}"
+        return f"{self.attempt.key}-{hash_of(self.label.encode())[:10].hex()}"
 
     @property
     def is_superseded(self) -> bool:
@@ -320,12 +337,15 @@ class Step(Execution):
         if self._is_one_call:  # the name identifies it, even if a deploy changes its arguments
             method = wire_name(type(message)) or ""
             return f"{self.key}{WHOLE_STEP}{hash_of(method.encode())[:4].hex()}"
-        return f"{self.key}{DERIVED}{self.number(_digest(path, message)).hex()}"
+        return f"{self.key}{DERIVED}{self.number(call_digest(path, message)).hex()}"
+
+    def promises_once(self, *, is_awaited: bool) -> bool:
+        return True
 
     def failed(self, path: str, message: object) -> None:
         """Give a retry the key of a call that has failed. No failure is stored for a job, so the
         next attempt's first try would otherwise take effect beside this attempt's second."""
-        if self._equal_calls and self._equal_calls.get(call := _digest(path, message)) == 1:
+        if self._equal_calls and self._equal_calls.get(call := call_digest(path, message)) == 1:
             del self._equal_calls[call]
 
     async def ask(self, path: str, message: object, send: Send) -> Any:
@@ -336,10 +356,10 @@ class Step(Execution):
                 self.failed(path, replace(cast(Any, message), **{KEYED[type(message)]: None}))
             raise
 
-    async def outcome_of(
-        self, call: Callable[[], Any], name: str, schema: ValueSchema | None
-    ) -> bytes:
+    async def outcome_of(self, call: Callable[[], Any], schema: ValueSchema | None) -> bytes:
         """Run the step's function, and return its result or refusal in stored form."""
+        self._equal_calls = None
+        self.inner_names = set()
         token = EXECUTION.set(self)
         try:
             value = call()
@@ -352,14 +372,15 @@ class Step(Execution):
         finally:
             with contextlib.suppress(ValueError):  # an abandoned coroutine is closed from outside
                 EXECUTION.reset(token)
+        if isinstance(value, Addressed):
+            raise TypeError(
+                f"the step {self.label!r} has only built a message: write "
+                f"run.step(NAME, run.commit, self.METHOD.message(…))"
+            )
         try:
-            return results.encode(value, schema)
+            return results.encode_step(value, schema)
         except (MessageError, PersistError) as error:
-            raise type(error)(f"the step {name!r} cannot be stored: {error}") from None
-
-
-def _digest(path: str, message: object) -> bytes:
-    return path.encode() + digest_of(message)
+            raise type(error)(f"the step {self.label!r} cannot be stored: {error}") from None
 
 
 def sole_refusal(error: BaseException) -> BaseException:

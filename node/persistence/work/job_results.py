@@ -140,7 +140,7 @@ def _outcome(query: Any, found: Found) -> tuple[object, TenureError | None]:
         raise found
     if found is None or found.digest != hash_of(str(wire_name(query._tenure_job)).encode()):
         raise JobNotFoundError(
-            f"{query._tenure_job.__name__} has no job under the key {query.key!r:.300}, and none "
-            f"has ended in the last 24 hours; pass the key that it was started with"
+            f"{query._tenure_job.__name__} has no job under the key {query.key!r:.300}; pass the "
+            f"key that it was started with. A result is kept for 24 hours, or until an erasure"
         )
     return results.decode(found.answer, ANSWERS[type(query)])

@@ -66,7 +66,7 @@ class JobEntry(WorkItem):
     pipe: Pipe | None = None
     started_at: float = 0.0  # of that attempt
     deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
-    has_changed_state: bool = False  # a bug, which another attempt would repeat
+    has_bug: bool = False  # in its code, which another attempt would repeat
     slot: Slot | None = None  # under `running_max`, until its attempt takes it over
     has_steps: bool = False  # its stored row says so
     log: StepLog = field(kw_only=True)
@@ -357,7 +357,7 @@ class JobEntry(WorkItem):
         attempt.outcome = None, PersistError(text)
         attempt.is_aborted = True
         attempt.decide(Fate.CANCELLED)
-        self.has_changed_state = True
+        self.has_bug = True
         self.work.cell.runtime.loop.call_soon(self.pipe.end)  # its task is still running
         self.work.cell.push(self)
 
@@ -377,8 +377,11 @@ class JobEntry(WorkItem):
         attempt = self.attempt
         assert attempt is not None
         self._forget_attempt()
-        if error is None or isinstance(sole_refusal(error), DomainError) or self.has_changed_state:
+        if error is None or isinstance(sole_refusal(error), DomainError) or self.has_bug:
             self._end(*self.ending(result, error))
+            return
+        if attempt.unreadable:
+            self.work.park(self, attempt.unreadable)
             return
         self._report(error)
         self.work.failed(self, describe(error), cause=error)

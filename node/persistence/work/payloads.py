@@ -18,6 +18,7 @@ from node.serialization.domain_errors import DomainError
 
 T = TypeVar("T")
 
+RESULT_RULE = "a result must have a type that a command can return"
 _UNKNOWN_FORM = "the stored data has an unknown form; a later release may have written it"
 _pack = msgpack.Packer().pack
 
@@ -61,7 +62,7 @@ def encode_result(value: object) -> bytes:
         return records.encode_answer(_Untyped, value)
     except MessageError as error:
         why = str(error).removeprefix(f"answer to {_Untyped.__name__}: ")
-        raise MessageError(f"a result must have a type that a command can return: {why}") from None
+        raise MessageError(f"{RESULT_RULE}: {why}") from None
 
 
 def encode_error(error: TenureError) -> bytes:

@@ -7,6 +7,8 @@ The first of these forms that fits is used:
 - `[4, classes, tree]` names its own classes, for a function without an annotation, such as a
   lambda. A class is `[module, qualified name, shape]`. A node of the tree is an atom,
   `[name of a container, nodes]` or `[index of a class, packed]`. Reading imports nothing.
+
+A step wraps the first form as `[5, data]` if it fits its annotation, and must then fit a later one.
 """
 
 from __future__ import annotations
@@ -30,7 +32,7 @@ from node.serialization.messages import wire_name
 from node.serialization.schema import DEPTH_MAX, ValueSchema, value_schema
 from node.serialization.shapes import SHAPES, Shape
 
-_ANNOTATED, _DESCRIBED = 3, 4
+_ANNOTATED, _DESCRIBED, _CHECKED = 3, 4, 5
 _ATOMS = frozenset({type(None), bool, int, float, str, bytes})
 _CONTAINERS: dict[str, Any] = {
     each.__name__: each for each in (list, tuple, set, frozenset, deque, dict, OrderedDict, Counter)
@@ -53,7 +55,7 @@ def schema_of_result(function: Any) -> ValueSchema | None:
 @functools.cache
 def _schema(annotation: Any, module: str) -> ValueSchema | None:
     try:
-        return value_schema(annotation, "the result", module=module)
+        return value_schema(annotation, "result", module=module)
     except MessageError:
         return None
 
@@ -69,17 +71,31 @@ def encode(value: object, schema: ValueSchema | None) -> bytes:
     return data
 
 
+def encode_step(value: object, schema: ValueSchema | None) -> bytes:
+    """Like `encode`, for a value that the code of a later deploy may get."""
+    data = encode(value, schema)
+    if schema is not None and _is_plain(value, 0):
+        with contextlib.suppress(*_UNFIT):
+            schema.accept(value)
+            return payloads.join(_CHECKED, data)
+    return data
+
+
 def _encode(value: object, schema: ValueSchema | None) -> bytes:
     if wire_name(type(value)) is None and not _is_plain(value, 0):
         if schema is not None and not schema.takes_any:
             with contextlib.suppress(*_UNFIT):  # an annotation may be wrong
                 packed = schema.pack(schema.accept(value))
                 return bytes(msgpack.packb([_ANNOTATED, SHAPES[schema], packed]))
-        with contextlib.suppress(*_UNFIT):
+        try:
             classes: dict[type, list[Any]] = {}
             tree = _describe(value, classes, 0)
             return bytes(msgpack.packb([_DESCRIBED, list(classes.values()), tree]))
-    return payloads.encode_result(value)  # which also explains why a value fits no form
+        except _UNFIT as error:
+            with contextlib.suppress(MessageError):  # such as a subclass of dict
+                return payloads.encode_result(value)
+            raise MessageError(f"{payloads.RESULT_RULE}: {error}") from None
+    return payloads.encode_result(value)
 
 
 def _is_plain(value: Any, depth: int) -> bool:
@@ -121,6 +137,9 @@ def decode(data: bytes, schema: ValueSchema | None) -> tuple[Any, TenureError | 
         case [4, list(classes), tree]:
             readers = [(Shape(shape), _schema_named(*name)) for *name, shape in classes]
             return _build(tree, readers), None
+        case [5, bytes(plain)]:
+            value = payloads.decode_outcome(plain)[0]
+            return value if schema is None else schema.accept(value), None
     return payloads.decode_outcome(data)
 
 

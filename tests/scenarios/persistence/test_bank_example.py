@@ -1,6 +1,7 @@
 """The bank of `examples/bank`, through a crash in the middle of its transfers and of its fees."""
 
 import asyncio
+import math
 import random
 import re
 from datetime import datetime, timedelta
@@ -52,7 +53,8 @@ def test_money_is_conserved_and_each_fee_is_charged_once(seed, capsys, monkeypat
 
         def in_memory():
             found = (running(f"/sharding/account/{name}").values() for name in OPENED)
-            return sum(actor.state.cents for actors in found for actor in actors)
+            states = [getattr(actor, "state", None) for actors in found for actor in actors]
+            return sum(each.cents for each in states) if all(states) else math.inf  # one restarts
 
         def crash(name):
             world.crash(name)

@@ -10,6 +10,7 @@ from node import (
     ActorFailedError,
     Ask,
     AskTimeoutError,
+    Entity,
     Run,
     command,
     current_key,
@@ -211,3 +212,34 @@ def test_an_actor_without_a_journal_is_warned():
     ) as rig:
         assert rig.call(rig.client.singleton("plain").ask(Buy("7"), 30)) == 1
         assert rig.warned("Plain", "Wallet.add", "key=") == 1
+
+
+def test_a_declared_rename_keeps_the_key_of_an_inner_call():
+    def release(is_new):
+        class Meter(Entity[int], name="repeats-meter"):
+            if is_new:
+
+                @command(former={"count": "units"})
+                def add(self, units: int) -> int:
+                    self.state += units
+                    return self.state
+            else:
+
+                @command
+                def add(self, count: int) -> int:
+                    self.state += count
+                    return self.state
+
+            @command
+            async def use(self) -> int:
+                return await asyncio.sleep(8, await self.context.entities(Meter)["total"].add(5))
+
+        return Meter
+
+    with cluster(release(False)) as rig:
+        using = rig.start(rig.of(rig.classes[0]).use())
+        rig.world.run_for(s=1)
+        rig.classes = [release(True)]
+        rig.restart()
+        rig.world.run_until(using.done, within_s=30)
+        assert using.result() == 5

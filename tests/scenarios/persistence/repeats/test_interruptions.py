@@ -54,24 +54,26 @@ def test_only_a_safe_handler_gives_the_same_result(is_safe, way):
             await actor.wallet.add(2)
 
     with handling(body, interrupt=True) as rig:
+        faults = rig.world.journal_faults("a")
+        faults.delay_s = faults.reply_delay_s = 0  # so that only the interruption takes time
         send(rig, way)
         rig.world.run_for(s=2)
         assert (rig.entries(cls=Handler), rig.world.failures) == ([0], [])
         assert (rig.entries() == [1, 1, 1, 2]) == is_safe
 
 
-def test_a_plain_handler_runs_twice_and_commits_once():
+def test_a_plain_handler_runs_in_two_instances_and_commits_once():
     mails = []
 
     class Greeter(Entity[int], name="repeats-greeter"):
         @command
         def greet(self) -> int:
-            mails.append("hello")
+            mails.append(self)
             self.state += 1
             return self.state
 
     with cluster(Greeter, interrupt=True) as rig:
-        assert (rig.call(rig.of(Greeter).greet()), len(mails)) == (1, 2)
+        assert (rig.call(rig.of(Greeter).greet()), len(set(mails))) == (1, 2)
 
 
 def test_the_shop_charges_an_order_once(monkeypatch, tmp_path):

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 from pydantic import BaseModel
 
-from node import ActorFailedError, Entity, command, current_key
+from node import ActorFailedError, Entity, command, current_key, ref_of
 from node.persistence.work import step_log
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Unkeyed, Wallet, cluster
 from tests.support.marks import slow_after_first
@@ -131,6 +131,8 @@ def test_results_and_refusals_return_with_their_types_with_or_without_annotation
         (lambda run: run.step("first", int), "used twice"),
         (lambda run: run.step("called", asyncio.sleep(0)), "needs a function"),
         (lambda run: run.step("", int), "1 to 256"),
+        (lambda run: run.step("naive", datetime, 2030, 1, 1), "zone"),
+        (lambda run: run.step("built", Wallet.add.message, 1), "only built a message"),
         (lambda run: run.step("odd", object), "'odd' cannot be stored"),
         (lambda run: run.step("large", bytes, 2 << 20), "limit is 1048576"),
         (lambda run: asyncio.gather(*(run.step(c, int) for c in "abc")), "limits are 3 and"),
@@ -215,3 +217,67 @@ def test_many_concurrent_steps_let_an_async_command_in_and_are_all_read_again():
         rig.world.run_until(lambda: len(calls) == 2400)
         rig.restart()
         assert (rig.end().outcome, len(calls), rig.stored_steps()) == ("done", 2400, 0)
+
+
+@pytest.mark.parametrize("interrupt", [False, True])
+def test_an_inner_name_belongs_to_its_outer_step_and_a_failed_step_can_be_tried_again(interrupt):
+    errors = [ConnectionError()]
+
+    async def script(actor, run):
+        async def pay(cents):
+            await run.step("add", actor.wallet.add, cents)
+            if errors:
+                raise errors.pop()
+
+        for cents in (1, 2, 3):
+            try:
+                await run.step(str(cents), pay, cents)
+            except ConnectionError:
+                await run.step(str(cents), pay, cents)
+
+    with cluster(script=script, interrupt=interrupt) as rig:
+        rig.begin()
+        assert (rig.end().outcome, rig.entries(), rig.world.failures) == ("done", [1, 2, 3], [])
+
+
+def test_a_loop_with_one_name_fails_instead_of_skipping_items():
+    async def script(actor, run):
+        for number in range(len(actor.state), 3):
+            await run.step("add", actor.wallet.add, 1)
+            await run.commit(actor.add.message(number))
+
+    with cluster(script=script) as rig:
+        rig.begin()
+        assert (rig.end().outcome, rig.entries(cls=Scripted)) == ("failed", [0])
+
+
+def test_a_job_that_cannot_read_a_step_waits_for_a_rollback():
+    def old() -> int:
+        return 1
+
+    def new() -> Quote:
+        return Quote(Decimal(1))
+
+    releases = [old]
+
+    async def script(actor, run):
+        return await asyncio.sleep(2, await run.step("quote", releases[-1]))
+
+    with cluster(script=script) as rig:
+        rig.begin()
+        rig.world.run_for(s=1)
+        releases.append(new)
+        rig.restart()
+        rig.world.run_for(s=5)
+        assert (rig.ends, rig.world.system("a").counters()["journal: work parked"]) == ([], 1)
+        releases.append(old)
+        rig.restart()
+        assert (rig.end().result, rig.world.failures) == (1, [])
+
+
+def test_an_unkeyed_message_in_a_step_is_warned_of():
+    with cluster(
+        script=lambda actor, run: run.step("a", ref_of(actor.wallet).ask, Unkeyed(1))
+    ) as rig:
+        rig.begin()
+        assert (rig.end().outcome, rig.warned("Unkeyed", "key=")) == ("done", 1)
