@@ -9,6 +9,7 @@ from node import (
     Entity,
     JobNotFoundError,
     PersistentEntity,
+    PersistError,
     Singleton,
     command,
     message,
@@ -146,6 +147,39 @@ def test_its_jobs_have_no_result(after_s):
         shop.do(shop.ann.delete())
         with pytest.raises(JobNotFoundError):
             shop.do(shop.ann.collect.result("key"))
+
+
+def test_an_async_pre_start_runs_before_the_first_new_message_and_cannot_erase():
+    class Patient(Customer):
+        async def pre_start(self):
+            await asyncio.sleep(0.1)
+            with pytest.raises(PersistError, match="while it starts"):
+                self.erase()
+            self.log.append(self.exists)
+
+    with Shop(Patient) as shop:
+        shop.do(shop.ann.add(1))
+        for _ in range(2):
+            assert shop.do(shop.ann.once("delete", "bye")) == 1
+        assert shop.log == [False]
+        assert (shop.do(shop.ann.peek()), shop.log) == ((False, 0), [False, False])
+        assert shop.do(shop.ann.add(2)) == 2
+
+
+@pytest.mark.slow
+def test_a_named_subscriber_does_not_revive_it():
+    with Shop() as shop:
+
+        async def follow():
+            async with shop.ann.subscribe(Customer.news, name="bob"):
+                await shop.ann.add(1)
+                await shop.ann.delete()
+                await asyncio.sleep(5)
+                return await shop.ann.run("assert self.news.subscribers() == ['bob']")
+
+        assert not shop.do(follow())
+        shop.run_for(s=10)
+        assert (shop.ids(), shop.stored()) == ([], NOTHING)
 
 
 def test_a_handler_that_raises_erases_nothing():

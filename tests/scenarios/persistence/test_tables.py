@@ -5,7 +5,7 @@ import random
 
 import pytest
 
-from node import DurableActor, DurableMap, SettingsError
+from node import Ask, DurableActor, DurableMap, SettingsError, message, on
 from node.journal.store import Name, Range
 from node.projections import entities
 from node.testkit import World
@@ -116,8 +116,17 @@ def to_length(old: str) -> int:
     return len(old)
 
 
+@message("tables.forget")
+class Forget(Ask[None]):
+    key: str
+
+
 class Migrated(DurableActor[int], upgrades=[to_cents, DurableMap.upgrade(to_length)]):
     invoices = DurableMap[str, int]()
+
+    @on(Forget)
+    def forget(self, request):
+        del self.invoices[request.key]
 
 
 def migrated(system):
@@ -137,6 +146,17 @@ def test_it_shows_dormant_entities_as_each_release_reads_them():
         assert "a negative price" in bad[1]
         world.deploy(with_table)
         assert (world.rows("SELECT state, error FROM tenants ORDER BY id"), world.maps()) == before
+
+
+@pytest.mark.slow
+def test_it_stays_right_when_a_migration_is_stored():
+    with Billing() as world:
+        world.do("a", "self.state.old['x'] = 'due';" + FILL % 1)
+        world.deploy(migrated)
+        world.catch_up()
+        entity = world.system().cluster.sharding.get("tables.tenant")["a"]
+        world.run(entity.ask(Forget("x"), 30))
+        assert world.maps() == {"a": {"0": 4}}
 
 
 def test_damage_affects_only_its_row_also_in_a_rebuild():
