@@ -15,7 +15,7 @@ from node.methods.inheritance import declarations_of, options_of, rules_of
 from node.methods.messages import Generated, Options, generate
 from node.methods.notices import share_ends
 from node.methods.proxies import Proxies, Proxy, declaration_of
-from node.persistence.actor import DurableActor, PersistentActor
+from node.persistence.actor import DurableActor, PersistentActor, StoredActor
 from node.persistence.work import runs
 from node.singletons.declaration import SingletonType
 
@@ -131,7 +131,7 @@ def _marked_in(cls: type) -> dict[str, Marked]:
                 if name in reserved:
                     raise TypeError(f"{where} hides an attribute of every actor: rename the method")
                 found[name] = value
-            elif name in found:
+            elif name in found and base is not StoredActor:  # whose attributes give way
                 kind = found[name].options.kind
                 raise TypeError(f"{where} overrides a {kind}: decorate it with @{kind} too")
             elif inspect.isfunction(value) and isinstance(inner := inspect.unwrap(value), Marked):

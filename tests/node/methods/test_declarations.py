@@ -153,3 +153,26 @@ def test_a_member_without_the_role_calls_the_type():
     with Roles(1, "a b", setup=lambda it: it.settings.roles and it.host(Remote)) as world:
         remotes = world["a"].call(world.until_all_up().system("a").entities, Remote)
         assert world.run(remotes["x"].host()) == world["b"].address
+
+
+def test_a_mixin_behind_the_base_class_may_have_methods_named_erase_and_exists():
+    class Deletable:
+        @command
+        def erase(self) -> bool:
+            self.state = -1
+            return self.exists.inline()
+
+        @query
+        def exists(self) -> bool:
+            return self.state >= 0
+
+    class User(Entity[int], Deletable, name="deletable-user"):
+        pass
+
+    with World(1, "a", setup=[User]) as world:
+        user = world.until_all_up().system("a").entities(User)["ann"]
+        assert [world.run(call()) for call in (user.exists, user.erase, user.exists)] == [
+            True,
+            False,
+            False,
+        ]
