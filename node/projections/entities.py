@@ -21,7 +21,7 @@ from node.persistence.state.maps import change_log, stored
 from node.persistence.state.maps.change_log import NO_LOG, Place
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.form import ReadRecord
-from node.persistence.state_forms import Changed, form_of
+from node.persistence.state_forms import Changed, form_of, version_of
 from node.projections.marks import SKIPPED, Mark, Marks
 from node.projections.messages import MapChange, Page
 from node.projections.source import Batch, Damaged, Item, identify
@@ -47,6 +47,7 @@ class _Reading:
     scan: stored.Scan
     old: Mark | None
     state: object = None
+    form: str = ""  # for its new mark
     moved: dict[Any, Any] = field(default_factory=dict)
     keys: list[bytes] | None = None
     rows: stored.Rows = field(default_factory=list)
@@ -72,6 +73,7 @@ class EntityReader:
         source: Name,
         actor: type,
         marks: Callable[[Sequence[bytes]], Awaitable[dict[bytes, Mark]]],
+        uid: int,
     ) -> None:
         self.state_form = form_of(actor)
         self.map_form = map_form(actor)
@@ -80,6 +82,8 @@ class EntityReader:
         self._marks = marks
         shapes = self.state_form.kind.shape + (self.map_form.tag if self.map_form else b"")
         self._form = hashlib.sha256(shapes).hexdigest()[:16]
+        # The shapes do not show a corrected migration, so its results count only in this process.
+        self._migrated_form = f"{self._form}/{uid}"
 
     async def outdated(self, heads: list[Head], position: int) -> tuple[list[Item], Name]:
         """Return the last events of the first entities whose marks are behind, as items at
@@ -87,7 +91,7 @@ class EntityReader:
         behind = [
             each.scan.head
             for each in await self._begin([head for head in heads if head.seq > head.erased])
-            if each.old != SKIPPED and (not each.old or each.old[:2] != (self._form, each.place))
+            if each.old != SKIPPED and not self._is_current(each)
         ]
         last = behind[STATES_TOGETHER - 1] if len(behind) > STATES_TOGETHER else heads[-1]
         spans = [Span(head, head.seq - 1, reminders=False) for head in behind[:STATES_TOGETHER]]
@@ -99,6 +103,10 @@ class EntityReader:
                 error = RecoveryError(head.name, head.seq, str(found))
                 items.append(Damaged(position, head.name.entity_id, head.seq, error))
         return items, last.name
+
+    def _is_current(self, each: _Reading) -> bool:
+        old, forms = each.old, (self._form, self._migrated_form)
+        return old is not None and old.form in forms and old.place == each.place
 
     async def read(self, batch: Batch) -> Update:
         """Return the update for as much of a batch as fits a page."""
@@ -140,6 +148,8 @@ class EntityReader:
                 each = found[item.entity_id]
                 try:
                     each.state, each.moved = self.state_form.upgrade((item.kind, item.data))
+                    is_migrated = version_of(item.kind) != self.state_form.version
+                    each.form = self._migrated_form if is_migrated else self._form
                 except MessageError as error:
                     each.error = str(error)
                 summary = each.scan.summary or stored.Summary(0, 0, 0)
@@ -152,7 +162,7 @@ class EntityReader:
 
     def _changes_since_mark(self, each: _Reading, entries: int) -> int | None:
         old, new = each.old, each.place
-        if not old or old.form != self._form or old.has_moved or each.moved:
+        if not old or old.form != each.form or old.has_moved or each.moved:
             return None
         changes = new.changes - old.place.changes
         logged = entries if new.id else 0
@@ -191,7 +201,7 @@ class EntityReader:
                         wanted.append((each, request._replace(start=start)))
 
     async def _add(self, update: Update, item: Entry, each: _Reading) -> None:
-        entity_id, mark = identify(item)[0], Mark(self._form, each.place, bool(each.moved))
+        entity_id, mark = identify(item)[0], Mark(each.form, each.place, bool(each.moved))
         try:
             if each.error:
                 raise MessageError(each.error)

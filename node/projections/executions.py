@@ -34,6 +34,7 @@ class Executions:
         self.executor = executor
         self.name = f"the projection {name}"
         self.generation: bytes | None = None
+        self.limit: asyncio.Timeout | None = None  # of the current page
 
     async def load(self) -> None:
         """Read the generation, unless it is known."""
@@ -86,7 +87,7 @@ class _PageExecution(Execution):
         self._owner = owner
         self._entries: dict[tuple[str, int], _EntryExecution] = {}
         self._unfinished: _EntryExecution | None = None
-        self.is_running = True
+        self._is_running = True
 
     @property
     def key(self) -> str:
@@ -94,6 +95,13 @@ class _PageExecution(Execution):
             "a page has no key, because its bounds change when it is read again: call "
             "current_key() inside `for entry in page`"
         )
+
+    @property
+    def is_interrupted(self) -> bool:
+        """Whether a stop or the page's timeout is cancelling the handler."""
+        executor, limit = self._owner.executor, self._owner.limit
+        is_late = limit is not None and limit.expired()
+        return self._is_running and (is_late or executor.lifecycle.runner.is_interrupting)
 
     def automatic_key(self, path: str, message: object) -> None:
         self.warn(
@@ -133,7 +141,7 @@ class _PageExecution(Execution):
             each.has_ended = True
         self._entries = {}
         self._unfinished = None
-        self.is_running = False
+        self._is_running = False
 
 
 class _EntryExecution(Repeatable):
@@ -145,7 +153,7 @@ class _EntryExecution(Repeatable):
 
     @property
     def is_superseded(self) -> bool:
-        return self._page.is_running and self._executor.lifecycle.runner.is_interrupting
+        return self._page.is_interrupted
 
     def _request_for(self, key: str) -> bytes:
         """A task's failure cannot be traced to its entry, so no retry may be given it again."""

@@ -166,7 +166,7 @@ class Runner(DurableActor[Progress]):
     @on(_Step)
     async def _step(self, _step: _Step) -> None:
         self._step_at = math.inf
-        limit = asyncio.timeout(self._plan.timeout_s)
+        limit = self._executions.limit = asyncio.timeout(self._plan.timeout_s)
         self._attempted = []
         self._step_soon(POLL_S)  # in case this step is interrupted, and the instance continues
         try:
@@ -262,7 +262,8 @@ class Runner(DurableActor[Progress]):
                 f"it needs the class of {plan.source!r}: start that type on this member, or give "
                 "the projection the role of its hosts"
             )
-        return EntityReader(self._journal, self._stream(b""), actor, positions.marks)
+        source, uid = self._stream(b""), self._persistence.uid
+        return EntityReader(self._journal, source, actor, positions.marks, uid)
 
     def _stream(self, entity_id: bytes) -> Name:
         return Name(self._persistence.cluster, self._plan.source, entity_id)

@@ -259,3 +259,13 @@ def test_an_existing_projection_gets_the_maps_and_can_skip_one_for_good():
             ["a", "c"],
             [1] * 3,
         )
+
+
+def test_it_follows_a_corrected_migration(monkeypatch):
+    with Billing() as world:
+        world.do("a", FILL % 1)
+        world.deploy(migrated)
+        assert world.maps() == {"a": {"0": 4}}
+        monkeypatch.setattr(to_length, "__code__", (lambda old: 2 * len(old)).__code__)
+        world.deploy(migrated)
+        assert world.maps() == {"a": {"0": 8}}

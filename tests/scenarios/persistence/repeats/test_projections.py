@@ -65,3 +65,20 @@ def test_a_call_for_a_whole_page_is_warned_of():
     with projecting(lambda page, total: total.add(sum(1 for _ in page))) as (rig, _):
         rig.world.run_for(s=3)
         assert (rig.entries(cls=Scripted), rig.warned("sums", "key=")) == ([3], 1)
+
+
+def test_a_page_that_times_out_does_not_undo_what_its_repeat_skips():
+    waits_s = [0, 0, 0, 100]
+
+    async def handler(page, total):
+        for _ in page:
+            await total.add(1)
+            try:
+                await asyncio.sleep(waits_s.pop())
+            except asyncio.CancelledError:
+                await total.add(-1)
+                raise
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=35)
+        assert rig.entries(cls=Scripted) == [1, 1, 1]
