@@ -12,8 +12,7 @@ import itertools
 import logging
 import weakref
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
-from typing import Any, Protocol
+from typing import Any
 
 from gossip.membership import MembershipView, Status
 from node.actors.lifecycle import Lifecycle
@@ -31,16 +30,14 @@ from node.persistence.commits.cleaning import clean_up
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.empty_streams import EmptyStreams
 from node.persistence.commits.old_snapshots import SnapshotWatch
-from node.persistence.event_samples import Samples, Source
+from node.persistence.event_samples import Source
 from node.persistence.executor import PersistentExecutor
+from node.persistence.hosted_types import CHECK_EVERY_S, HostedTypes
+from node.persistence.hosted_types import Membership as Membership
 from node.persistence.losses import Losses
-from node.persistence.state.declared import why_unstorable
-from node.persistence.state.maps.samples import stored_entries
-from node.persistence.state.stored_events import StoredEvents
-from node.persistence.state_forms import DURABLE_CLASSES, known_form
+from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.unhosted import UnhostedWork
 from node.persistence.unused_streams import UnusedStreams
-from node.persistence.versions import PeerVersions, label_of
 from node.persistence.work.commands import Command
 from node.persistence.work.jobs import longest_drain_s
 from node.persistence.work.pending import PendingWork
@@ -51,50 +48,12 @@ from node.persistence.work.threads import JobThreads
 from node.persistence.work.turns import Turns
 from node.persistence.work.wait_markers import WaitMarkers
 from node.settings.model import Settings, is_unicode
-from sharding.settings import COORDINATOR_PREFIX
-from singleton.election import hosted
 
 logger = logging.getLogger(__name__)
 
 RECOVERIES_MAX = 256
 ID_MAX = 256
 AGREE_EVERY_S = 1.0
-CHECK_EVERY_S = 5.0
-
-
-class Membership(Protocol):
-    """The part of a cluster member that the agreement on a journal needs."""
-
-    def view(self) -> MembershipView | None:
-        """Return the current view."""
-
-    def advertise(self, label: str, key: str = ...) -> None:
-        """Show this label in the member record, in place of the previous one with that key."""
-
-
-@dataclass(slots=True)
-class _HostedType:
-    """A persistent singleton or sharded type that this member offers to host."""
-
-    name: str
-    actor: type
-    start: Callable[[], None]
-    stop: Callable[[], None]
-    unreadable: str | None = None  # why its stored events cannot be read; None until checked
-    is_hosted: bool = False
-    version: int = 1
-    waiting: str = ""  # why it leaves the type to members with another version
-    has_newer_peer: asyncio.Event = field(default_factory=asyncio.Event)
-
-    def follow(self, key: str, peers: PeerVersions) -> None:
-        """Note the versions of the other members."""
-        waiting = peers.why_wait(key, self.version, is_hosting=self.is_hosted)
-        if waiting and not self.waiting:
-            text = "forwarding a type's calls while members with another version host it"
-            logger.info(text, extra={"type": self.name, "why": waiting})
-        self.waiting = waiting
-        if peers.has_newer(key, self.version):
-            self.has_newer_peer.set()
 
 
 class Persistence:
@@ -146,13 +105,11 @@ class Persistence:
         self._snapshots = SnapshotWatch(runtime, journal)
         self._catalog = Catalog(journal, cluster, runtime.rng)
         self._unhosted = UnhostedWork(self.client, self._catalog, self._has_host)
-        self._types: dict[str, _HostedType] = {}
-        self._samples: dict[tuple[str, bool], list[Samples]] = {}  # by name and is_sharded
-        self._stored_items = stored_items
+        self.types = HostedTypes(self.client, self._catalog, settings, membership, stored_items)
         self._actors: dict[str, type] = {}  # by type name, for reading stored states
         self._agreed = asyncio.Event()
         self.refusal = ""  # why the journal does not admit this deployment
-        self._is_running = self._is_agreeing = self._is_admitted = self._has_hosted = False
+        self._is_running = self._is_agreeing = self._is_admitted = False
 
     @property
     def problem(self) -> str:
@@ -163,15 +120,13 @@ class Persistence:
     def unready(self) -> str:
         """Why this member is not ready. An outage affects all members alike, so it counts only
         before the checks at startup have passed."""
-        is_checked = self._agreement and all(t.unreadable is not None for t in self._types.values())
-        if self._own_problem or is_checked or self._has_hosted or not self._types:
+        if self._own_problem or self.types.is_checked(knows_journal=self._agreement is not None):
             return self._own_problem
         return self.client.problem or "it has not checked its journal yet"
 
     @property
     def _own_problem(self) -> str:
-        unreadable = (each.unreadable for each in self._types.values() if each.unreadable)
-        return self.excluded or self.refusal or next(unreadable, "")
+        return self.excluded or self.refusal or self.types.problem
 
     @property
     def uid(self) -> int:
@@ -218,7 +173,7 @@ class Persistence:
             "pending_bytes": self.client.queue.size,
             "snapshot_age_s": self._snapshots.age_s,
             "snapshot_age_transactions": self._snapshots.age_transactions,
-            "waiting": {each.name: each.waiting for each in self._types.values() if each.waiting},
+            "waiting": self.types.waiting(),
             "unhosted": dict(self._unhosted.counts),
         }
 
@@ -311,22 +266,14 @@ class Persistence:
             await self._unhosted.sweep()
 
     def _has_host(self, type_name: str) -> bool:
-        view = self._membership.view() if self._membership else None
-        members = [m for m in view.members if m.status < Status.DOWN] if view else []
-        keys = type_name, COORDINATOR_PREFIX + type_name
-        is_spawned = type_name in self.poller.sources and self.poller.sources[type_name].actors > 0
-        return is_spawned or any(hosted(member, key) for member in members for key in keys)
+        polled = self.poller.sources.get(type_name)  # also for spawned actors
+        return bool(polled and polled.actors) or self.types.has_host(type_name)
 
     # Singletons and sharded types
 
     def is_hosting(self, key: str) -> bool:
         """Return whether the `start` of `host` has been called, and not its `stop`."""
-        return key in self._types and self._types[key].is_hosted
-
-    def may_write(self, key: str) -> bool:
-        """Return whether an operator may store states of a type with this member's class."""
-        offered = self._types.get(key)
-        return offered is None or (self._is_admitted and not offered.waiting)
+        return self.types.is_hosting(key)
 
     def host(
         self, key: str, name: str, actor: type, start: Callable[[], None], stop: Callable[[], None]
@@ -341,19 +288,11 @@ class Persistence:
             self._is_agreeing = True
             self.client.start(self._agree)
         self._actors[name] = actor
-        offered = self._types.get(key)
-        if offered is None:
-            offered = self._types[key] = _HostedType(name, actor, start, stop)
-            self.client.start(functools.partial(self._check_type, key, offered))
-        offered.start = start
-        offered.stop = stop
-        if offered.is_hosted:
-            start()
+        self.types.offer(key, name, actor, start, stop)
 
     def withdraw(self, key: str) -> None:
         """Undo `host` without calling back."""
-        if offered := self._types.pop(key, None):
-            offered.has_newer_peer.set()  # ends its checks
+        self.types.withdraw(key)
 
     def poll_shards(
         self,
@@ -405,73 +344,14 @@ class Persistence:
         self.refusal = refusal
         self._start_or_stop_types()
 
-    async def _check_type(self, key: str, offered: _HostedType) -> None:
-        """Check a type's class and data, and the data again while a peer has a newer version."""
-        name, is_sharded = offered.name, key != offered.name
-        journal, actor = self.client.journal, offered.actor
-        if why := why_unstorable(actor):
-            offered.unreadable = f"this member does not host {name!r}, because {why}"
-            logger.error("this member cannot store a type", extra={"why": offered.unreadable})
-            return
-        form = known_form(actor) if actor in DURABLE_CLASSES else None
-        if form is not None and form.version > 1 and self._membership is not None:
-            offered.version = form.version
-            self._membership.advertise(label_of(key, form.version), f"version of {key}")
-        sources: list[Source] = [StoredEvents(journal, actor), *stored_entries(journal, actor)]
-        samples = self._samples[name, is_sharded] = [
-            Samples(self.client, self._catalog, source, name, is_sharded=is_sharded)
-            for source in (*sources, *self._stored_items(journal, actor))
-        ]
-        await self._check_events(key, offered, samples)
-        while self._types.get(key) is offered and not self._settings.allow_unreadable_events:
-            await offered.has_newer_peer.wait()
-            await asyncio.sleep(CHECK_EVERY_S)
-            offered.has_newer_peer.clear()
-            await self._check_events(key, offered, samples[:1])
-
-    async def _check_events(self, key: str, offered: _HostedType, samples: list[Samples]) -> None:
-        """Check a type's stored events until they can be read, as they can after an erase."""
-        name, searches = offered.name, offered.unreadable is None
-        while self._types.get(key) is offered:
-            checks = (functools.partial(each.check, searches=searches) for each in samples)
-            found = [await self.client.insist(f"check {key}", check) for check in checks]
-            why = next(filter(None, found), "")
-            if why and self._settings.allow_unreadable_events:
-                text = "hosting a type although some of its stored events cannot be read"
-                logger.warning(text, extra={"type": name, "why": why})
-                why = ""
-            unreadable = why and (
-                f"this member does not host {name!r}, because its code cannot read the stored "
-                f"events, entries or feed items: {why}. Deploy code that reads them, or pass "
-                f"--allow-unreadable-events to let only the streams and feeds with such data fail"
-            )
-            if unreadable and unreadable != offered.unreadable:
-                logger.error("this member cannot read stored events", extra={"why": unreadable})
-            offered.unreadable = unreadable
-            self._start_or_stop_types()
-            if not unreadable:
-                return
-            await asyncio.sleep(CHECK_EVERY_S)
-
     def _wrote(self, name: Name, commit: Commit) -> None:
         if self.followers and commit.events:
             for follower in self.followers.get(name.type_name, ()):
                 follower()
-        for samples in self._samples.get((name.type_name, bool(name.entity_id)), ()):
-            samples.wrote(name.entity_id, commit)
+        self.types.wrote(name, commit)
 
     def _start_or_stop_types(self) -> None:
-        view = self._membership.view() if self._membership else None
-        peers = PeerVersions(view, has_downing=self._settings.strategy() is not None)
-        for key, each in list(self._types.items()):
-            each.follow(key, peers)
-            is_fit = each.unreadable == "" and not each.waiting
-            may_host = self._is_admitted and not self.excluded and is_fit
-            if may_host != each.is_hosted:
-                each.is_hosted = may_host
-                self._runtime.isolate(each.start if may_host else each.stop)
-        types = self._types.values()
-        self._has_hosted |= bool(types) and all(each.is_hosted for each in types)
+        self.types.update(may_host=self._is_admitted and not self.excluded)
 
     def _update(self) -> None:
         agreement, membership = self._agreement, self._membership

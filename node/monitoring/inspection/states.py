@@ -62,7 +62,7 @@ class Keeper:
     def _may_write(self) -> bool:
         """A member that waits for older ones must store nothing that those cannot read."""
         prefix = "" if self._region is None else COORDINATOR_PREFIX
-        return self._persistence.may_write(prefix + self._type_name)
+        return self._persistence.types.may_write(prefix + self._type_name)
 
     async def describe(self, entity_id: str) -> Json:
         """Say what this member could do for an entity."""

@@ -1,7 +1,8 @@
 """Give an instance its own copy of what its initial state shares, such as a dict of defaults.
 
 Copying all of the state would detach what a constructor has built around it, such as a view or a
-bound method. So only the parts that something outside the instance refers to are copied.
+bound method. So only the parts that something outside the instance refers to are copied. This is
+for event-sourced actors and for `pre_start`; a `DurableActor`'s initial state is serialized.
 """
 
 from __future__ import annotations
