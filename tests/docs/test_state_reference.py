@@ -12,6 +12,7 @@ from node.persistence.commits import queue as commits
 from node.persistence.commits import transaction
 from node.persistence.receipts import keys as receipts
 from node.persistence.receipts import known_keys
+from node.persistence.state.maps import contents
 from node.persistence.work import reminders
 from tests.docs.pages import section
 
@@ -24,6 +25,7 @@ def test_the_limits_are_those_of_the_code():
     )
     assert re.findall(r"(?m)^\| [^|]+ \| (\d[^|]*) \|", tables) == [
         f"{transaction.COMMIT_BYTES_MAX >> 20} MiB",
+        f"{contents.START_BYTES_MAX >> 20} MiB",
         f"{reminders.REMINDERS_MAX:,}",
         *{f"{n} characters" for n in (receipts.KEY_MAX, reminders.KEY_MAX, service.ID_MAX)},
         f"{commits.STREAM_CHANGES_MAX:,} messages or {commits.STREAM_BYTES_MAX >> 20} MiB",
