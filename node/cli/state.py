@@ -35,7 +35,7 @@ def run_state(arguments: argparse.Namespace, get: Get, post: Post) -> int:
         found = get(route("/state", name=arguments.name), COMMAND_S)
         print(json.dumps(found, indent=2))
         if "problem" in found:
-            note(f"its actor cannot read this state: {found['problem']}")
+            note(f"its actor cannot start: {found['problem']}")
         return OK
     if arguments.file is None:
         return fail("set needs the new state: pass NAME FILE", USAGE)

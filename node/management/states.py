@@ -22,6 +22,7 @@ _HINTS = {
     400: "correct it and retry",
     404: "`tenure entities TYPE` lists the ids",
     409: "start again from `tenure state get`",
+    422: "no state can repair that; deploy a migration that accepts this entry",
     504: "the outcome is unknown, and `tenure state get` shows it",
 }
 

@@ -69,8 +69,8 @@ class Life:
         if seq > self._erased_seq or cell.runtime.publishing.has_items(cell):
             return True
         is_command = transaction and transaction is cell.runtime.output and not transaction.is_query
-        if is_command and isinstance(executor.policy, DurableState):
-            watch_state(cell.actor)  # a handler that returns now must not create the entity
+        if transaction and is_command and isinstance(executor.policy, DurableState):
+            watch_state(cell.actor, transaction.size)  # returning now must not create the entity
         return False
 
     def erase(self) -> None:

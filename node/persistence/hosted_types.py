@@ -192,7 +192,8 @@ class HostedTypes:
                 why = ""
             unreadable = why and (
                 f"this member does not host {name!r}, because its code cannot read the stored "
-                f"events, entries or feed items: {why}. Deploy code that reads them, or pass "
+                f"events, entries or feed items: {why}. Deploy code that reads them (a changed "
+                f"state or map needs upgrades=), or pass "
                 f"--allow-unreadable-events to let only the streams and feeds with such data fail"
             )
             if unreadable and unreadable != offered.unreadable:

@@ -62,6 +62,7 @@ class StateForm:
         is_plain = self._field.form == "class" and dataclasses.is_dataclass(cls)
         self._width = len(dataclasses.fields(cls)) if is_plain and cls.__dictoffset__ else 0
         self.kind = Kind(CHANGED, describe_stored(self.holder))
+        self._lacks_varying: dict[Kind, bool] = {}
         self._earlier: dict[int, StateForm] = {}
         for version in range(upgrades.oldest, self.version):
             steps = upgrades.steps_from(version)
@@ -81,7 +82,7 @@ class StateForm:
     @functools.cached_property
     def has_varying_defaults(self) -> bool:
         """Whether a field may get another default each time, as with `default_factory=uuid4`."""
-        return _has_varying_defaults(self._field, set())
+        return bool(_varying_fields(self._field, set()))
 
     @functools.cached_property
     def default_varies(self) -> bool:
@@ -93,18 +94,21 @@ class StateForm:
         except MessageError:
             return True
 
-    def may_vary(self, kind: Kind) -> bool:
-        """Return whether reading a kind may fill in such a default."""
-        return self.has_varying_defaults and kind != self.kind
+    def needs_migration(self, kind: Kind) -> bool:
+        """Return whether reading a kind runs a function of `upgrades`."""
+        return bool(self.upgrades.steps_from(version_of(kind)))
 
-    def needs_rewrite(self, event: Event) -> bool:
-        """Return whether two reads of a value could differ, so that the first must be stored."""
-        if self.upgrades.steps_from(version_of(event[0])):
+    def needs_rewrite(self, kind: Kind) -> bool:
+        """Return whether two reads of a kind could differ, so that the first must be stored."""
+        if kind == self.kind:
+            return False
+        if self.needs_migration(kind):
             return True
-        return self.may_vary(event[0]) and self._reread(event) != self._reread(event)
-
-    def _reread(self, event: Event) -> bytes:
-        return self.dump(self.load(event))
+        if kind not in self._lacks_varying:
+            classes = [raw for raw in msgpack.unpackb(kind.shape)[2] if raw[0] == "class"]
+            stored = {(raw[1], name) for raw in classes for name, _ in raw[3]}
+            self._lacks_varying[kind] = not _varying_fields(self._field, set()) <= stored
+        return self._lacks_varying[kind]
 
     def check_default(self) -> None:
         """Raise unless `default` is valid. No factory runs that could use up a number."""
@@ -197,15 +201,16 @@ def version_of(kind: Kind) -> int:
     return int(version)
 
 
-def _has_varying_defaults(kind: FieldKind, seen: set[object]) -> bool:
-    parts = list(kind.parts)
+def _varying_fields(kind: FieldKind, seen: set[object]) -> set[tuple[str, str]]:
+    """Return the class and name of each field whose default is not evidently constant."""
+    parts, found = list(kind.parts), set()
     if kind.record is not None and kind.record not in seen:
         seen.add(kind.record)
         for field, part in schema_of(kind.record).fields:
             if field.has_default and not field.is_default_constant:
-                return True
+                found.add((kind.record.__name__, field.name))
             parts.append(part)
-    return any(_has_varying_defaults(part, seen) for part in parts)
+    return found.union(*(_varying_fields(part, seen) for part in parts))
 
 
 def state_annotation(cls: type, state_type: type | None = None) -> Any:

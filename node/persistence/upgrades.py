@@ -7,6 +7,7 @@ converted by itself, and `StateForm` does that for all of its readers.
 from __future__ import annotations
 
 import inspect
+import types
 import typing
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
@@ -87,6 +88,7 @@ class Upgrades(NamedTuple):
 
 
 NO_UPGRADES = Upgrades()
+_UNIONS = typing.Union, types.UnionType
 
 
 def upgrades_of(cls: type, state_type: Any) -> Upgrades:
@@ -129,14 +131,31 @@ def _step(version: int, function: Any, wanted: Any, *, may_add: bool) -> Step:
     if len(parameters) != 1 or hints.keys() != {*parameters, "return"}:
         raise MessageError(f"the migration {name} needs one parameter and annotations: {usage}")
     new, parts = hints["return"], typing.get_args(hints["return"])
-    adds = may_add and typing.get_origin(new) is tuple and parts[:-1] == (wanted,)
-    if new != wanted and not adds:
+    is_pair = may_add and typing.get_origin(new) is tuple and len(parts) == 2
+    adds = new != wanted and not _fits(new, wanted)
+    if adds and not (is_pair and _fits(parts[0], wanted)):
         raise MessageError(
             f"the migration {name} returns {inspect.formatannotation(new)}, but version "
             f"{version + 1} is {inspect.formatannotation(wanted)}: list upgrades= oldest first, "
             f"and pass a function for the map's values to DurableMap.upgrade"
         )
     return Step(version, function, hints[parameters[0]], adds)
+
+
+def _fits(given: Any, wanted: Any) -> bool:
+    """Refuse only what is evidently another type. Each result is checked too."""
+    given, wanted = (type(None) if each is None else each for each in (given, wanted))
+    parts, wanted_parts = typing.get_args(given), typing.get_args(wanted)
+    origin, wanted_origin = (typing.get_origin(each) or each for each in (given, wanted))
+    if origin in _UNIONS:
+        return all(_fits(each, wanted) for each in parts)
+    if wanted_origin in _UNIONS:
+        return any(_fits(given, each) for each in wanted_parts)
+    if not all(isinstance(each, type) and each is not Any for each in (origin, wanted_origin)):
+        return origin is not tuple or wanted is Any  # such as Self, a Literal or an alias
+    is_same = origin is wanted_origin or (origin, wanted_origin) == (int, float)
+    is_same = is_same or (inspect.isabstract(wanted_origin) and issubclass(origin, wanted_origin))
+    return is_same and all(map(_fits, parts, wanted_parts))
 
 
 def _resolved(annotation: Any, cls: type) -> Any:

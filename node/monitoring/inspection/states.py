@@ -124,14 +124,14 @@ class Keeper:
     async def get(self, entity_id: str) -> Json:
         """Return the `seq` of a state, and its `StoredStates.export`."""
         if (found := await self._states.read(self._name(entity_id))) is None:
-            return _MISSING
-        return {"seq": found[0].seq, **self._states.export(found[1])}
+            return self._missing(entity_id)
+        return {"seq": found[0].seq, **await self._states.export(*found)}
 
     async def set(self, entity_id: str, seq: int, version: int, state: object, by: str) -> Json:
         """Replace the state that has the number `seq`. Invalid input fences no instance."""
         name = self._name(entity_id)
         if (found := await self._states.read(name)) is None:
-            return _MISSING
+            return self._missing(entity_id)
         seen, row = found
         if seen.seq != seq:
             return _changed(seq)
@@ -142,6 +142,8 @@ class Keeper:
                 self._restart(name)
                 return _changed(seq)
             rewrite = await self._states.replacement(head, row, version, state)  # with its last map
+        except rewriting.EntryError as error:
+            return {"status": 422, "explain": f"its map: {error}; nothing was changed"}
         except (*UNREADABLE, RecursionError) as error:
             return {"status": 400, "explain": f"invalid state: {error}; nothing was changed"}
         after = await rewriting.commit(self._client, head, rewrite)
@@ -157,13 +159,15 @@ class Keeper:
             return {"status": 504, "explain": "its actor has claimed the stream meanwhile"}
         return {"seq": after.seq}
 
+    def _missing(self, entity_id: str) -> Json:
+        if self._region is not None and not entity_id:
+            return {"status": 400, "explain": f"it has entities, so pass {self._type_name}/ID"}
+        return {"status": 404, "explain": "it has no stored state"}
+
     def _restart(self, name: Name) -> None:
         if running := self._persistence.executors.get(name):
             running.writer.give_up("an operator has claimed its stream")
             running.wake()
-
-
-_MISSING = {"status": 404, "explain": "it has no stored state"}
 
 
 def _changed(seq: int) -> Json:

@@ -139,6 +139,9 @@ async def _load_state(client: JournalClient, head: Head, actor: Any) -> Recovere
         last = await client.loads.submit(Span(head, max(head.seq - 1, head.erased)))
         if isinstance(last, JournalTrimmedError):
             raise RecoveryError(name, head.seq, _other_kind(type(actor)))
+        if isinstance(last, JournalDamagedError) and last.seq == head.seq:
+            why = f"its state is damaged, which `tenure state set` can repair. Otherwise: {last}"
+            raise RecoveryError(name, head.seq, why)
         page = _checked(name, last)
     stored = page.events[0] if page.events else None
     try:
@@ -159,7 +162,7 @@ async def _rewrite(
 ) -> Head | None:
     """Store what another recovery could read differently, before any handler sees it."""
     form = instance_form(actor)
-    is_current = version_of(stored[0]) == form.version and not form.needs_rewrite(stored)
+    is_current = version_of(stored[0]) == form.version and not form.needs_rewrite(stored[0])
     if is_current and not (entries and entries.needs_rewrite):
         return None
     if (after := await rewriting.migrate(client, head, type(actor), form, stored)) is None:

@@ -25,6 +25,10 @@ from node.persistence.state.maps.table import size_of
 from node.persistence.state_forms import StateForm
 
 
+class EntryError(MessageError):
+    """A stored entry cannot be converted, whatever the state is."""
+
+
 @dataclass(slots=True, eq=False, repr=False)
 class Rewrite:
     """A `node.persistence.commits.queue.Change`."""
@@ -100,11 +104,18 @@ class _MapRewrite:
         form = self._form
         if key in self._rows:
             raise MessageError(f"a migration adds {form.describe(key)}, which exists already")
-        event = form.event_of(its_format, record)
-        if form.values.needs_rewrite(event):
-            self._write(key, form.values.load(event))
-        else:
+        kind = form.kind_of(its_format)
+        # New defaults need not be stored together, and the recovery comes back for the rest.
+        has_room = self._rewrite.size < START_BYTES_MAX // 4
+        if not (
+            form.values.needs_migration(kind) or (has_room and form.values.needs_rewrite(kind))
+        ):
             self._note(key, record)
+            return
+        try:
+            self._write(key, form.values.load((kind, record[stored.TAG_BYTES :])))
+        except MessageError as error:
+            raise EntryError(f"{error} (at {form.describe(key)})") from error.__cause__
 
     def _write(self, key: bytes, value: object) -> None:
         record = self._rows[key] = self._form.record(value)

@@ -121,7 +121,17 @@ class StoredStates:
 
     # Repairs
 
-    def export(self, row: Row) -> Json:
+    async def export(self, head: Head, row: Row) -> Json:
+        """Like `_export`, and with a `problem` also if the map cannot be migrated."""
+        found = self._export(row)
+        if "problem" not in found and version_of(intact(row)[0]) != self.form.version:
+            try:
+                await self._try(head, intact(row))
+            except UNREADABLE as error:
+                return {"problem": str(error)} | found
+        return found
+
+    def _export(self, row: Row) -> Json:
         """Return the `state` and its `version`. With a `problem`, that is the nearest to be had."""
         form = self.form
         try:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 _SET_ASIDE = "_tenure_unused_state"
+_SIZE = "_tenure_unused_size"
 
 
 class _OnFirstUse:
@@ -20,15 +21,16 @@ class _OnFirstUse:
         return state
 
 
-def watch_state(actor: Any) -> None:
+def watch_state(actor: Any, commit_bytes: int) -> None:
     """Begin to watch. The state of a class with its own attribute `state` always counts as used."""
     cls = type(actor)
     if "state" in vars(actor) and not hasattr(cls, "state"):
         if "state" not in vars(cls):
             cls.state = _OnFirstUse()
         vars(actor)[_SET_ASIDE] = vars(actor).pop("state")
+        vars(actor)[_SIZE] = commit_bytes
 
 
-def is_unused(actor: object) -> bool:
-    """Return whether nothing has read or assigned the state since `watch_state`."""
-    return hasattr(actor, _SET_ASIDE) and "state" not in vars(actor)
+def is_unused(actor: object, commit_bytes: int) -> bool:
+    """Return whether nothing has used the state or added to the commit since `watch_state`."""
+    return getattr(actor, _SIZE, None) == commit_bytes and "state" not in vars(actor)

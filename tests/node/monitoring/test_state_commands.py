@@ -151,11 +151,18 @@ def test_a_state_whose_migration_fails_is_repaired_in_its_own_version(site):
     assert site.call("odd", "show") == IN_CENTS
 
 
+def test_an_entry_whose_migration_fails_is_named(site):
+    site.deploy(CENTS.replace("euros * 100", "1 / (euros - 2.5)"))
+    export = site.get("ann")
+    assert "self.invoices['jan']" in export["problem"]
+    assert "deploy a migration" in site.set("ann", export, code=1)
+
+
 def test_a_damaged_state_is_replaced(site):
     seq, _ = site.stored("ann")
     site.world.journal.damage_event(site.name("ann"), seq)
     site.deploy(CENTS)
-    with pytest.raises(ActorFailedError):
+    with pytest.raises(ActorFailedError, match="tenure state set"):
         site.call("ann", "show")
     assert "1 failed" in site.run("migrate", "migrated", code=1)
     assert "`state` is missing" in site.set("ann", site.get("ann"), code=2)
@@ -177,6 +184,7 @@ def test_refused_input_changes_and_fences_nothing(site):
     ]:
         assert error in site.set("ann", document, code=2)
     assert "no stored state" in site.set("bob", state, "--if-seq", "1", code=66)
+    assert "pass migrated/ID" in site.run("state", "get", "migrated", code=2)
     assert "did you mean 'migrated'" in site.run("migrate", "migrate", code=66)
     assert "needs the token" in site.run("state", "get", "migrated/ann", code=1, token=False)
     assert "token" in site.set("ann", export, code=1, token=False)

@@ -44,6 +44,51 @@ def test_a_new_random_field_keeps_its_first_value(releases, place):
     assert len(seen) == 1
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("place", ["self.state", "self.lines[8][0]"])
+@pytest.mark.parametrize(
+    ("new", "method"),
+    [
+        ("day: int = field(default_factory=lambda: DAY)", "see"),
+        ("day: int = 0\n    def __post_init__(self): self.day = self.day or DAY", "do"),
+    ],
+)
+def test_a_field_that_varies_slowly_keeps_its_first_value(
+    releases, monkeypatch, place, new, method
+):
+    monkeypatch.setattr("node.persistence.state.rewriting.START_BYTES_MAX", 400)  # several commits
+    releases.deploy(APP.format(USED))
+    releases.call("a", "do", "self.lines.update({n: [Account()] for n in range(9)})")
+    for day in (1, 2):
+        releases.deploy(f"DAY = {day}" + APP.format(f"{USED}; {new}"))
+        releases.call("a", method, place)
+    assert releases.call("a", "see", f"{place}.day") == "1"
+
+
+@pytest.mark.slow
+def test_reading_old_entries_exceeds_no_limit_and_allows_a_rollback_and_an_erasure(releases):
+    text = "text: str = ''"
+    releases.deploy(APP.format(text))
+    for name in "ab":
+        for key in range(3):
+            releases.call(name, "do", f"self.lines[{key}] = [Account('x' * 600_000)]")
+    releases.deploy(APP.format(f"{text}; {USED}"))
+    releases.call("a", "do", "dict(self.lines)")
+    releases.call("b", "do", "dict(self.lines); self.erase()")
+    releases.deploy(APP.format(text))
+    releases.call("b", "do", "pass")
+    assert [releases.call(name, "see", "len(dict(self.lines))") for name in "ab"] == ["3", "0"]
+
+
+def test_storing_work_creates_a_missing_entity(releases):
+    releases.deploy(APP.format(USED).replace("repr(self.state)", "''"))
+    releases.call("a", "do", "assert not self.exists; self.reminders.cancel('r')")
+    releases.call(
+        "a", "do", "assert not self.exists; self.reminders.once('r', 9, self.do.message(''))"
+    )
+    assert releases.stored("a") == (1, 1)
+
+
 def test_a_new_constant_field_allows_a_rollback(releases):
     releases.deploy(APP.format(USED))
     releases.call("a", "do", "self.state.used = 1")

@@ -2,10 +2,14 @@
 
 import asyncio
 import logging
+import typing
+from collections.abc import Sequence
+from typing import Self
 
 import pytest
 
-from node import ActorFailedError, Ask, DurableActor, Settings, message, on
+from node import ActorFailedError, Ask, DurableActor, DurableMap, Settings, message, on
+from node.persistence.state_forms import form_of
 from node.testkit import World, WorldError
 from tests.node.persistence.tenants import CENTS, EUROS, IN_CENTS, Releases
 
@@ -116,7 +120,7 @@ def test_migrations_can_be_removed_once_no_entity_needs_them(releases):
             (LIST, "[from_v1, None]", "only the oldest"),
             ("def from_v1", "async def from_v1", "not a plain function"),
             ("old: AccountV1", "old: 'Missing'", "cannot resolve"),
-            ("price: float = 0.0", "price: str = ''", "AccountV1.price"),
+            ("price: float = 0.0", "price: str = ''", "AccountV1.price.*needs upgrades="),
             ("Entity[Account]", "Entity", "needs a declared state type"),
         ]
     ),
@@ -125,6 +129,28 @@ def test_migrations_can_be_removed_once_no_entity_needs_them(releases):
 def test_wrong_declarations_make_the_release_unready(releases, old, new, error):
     with pytest.raises(WorldError, match=error):
         releases.deploy(CENTS.replace(old, new))
+
+
+@pytest.mark.parametrize(
+    ("returned", "state", "adds"),
+    [
+        (tuple[None, dict[str, int]], None, True),
+        (tuple[Self, dict], int, True),
+        (tuple[int, dict[str, int]], tuple[int, dict[str, int]], False),
+        (typing.List[str], list[str], False),  # noqa: UP006
+        (list, Sequence[str], False),
+        (int, int | None, False),
+        (Self, int, False),
+    ],
+)
+def test_other_spellings_of_a_type_are_accepted(returned, state, adds):
+    def convert(old: int) -> returned:
+        raise NotImplementedError
+
+    class Holder(DurableActor[state], upgrades=[convert]):
+        entries = DurableMap[str, int]()
+
+    assert form_of(Holder).upgrades.steps[0].adds_entries == adds
 
 
 # Rolling deploys. Both versions store an int, so only the version tells them apart.

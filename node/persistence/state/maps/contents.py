@@ -6,6 +6,7 @@ because a handler must not suspend after a change.
 
 from __future__ import annotations
 
+import contextlib
 import functools
 from dataclasses import dataclass, field
 from typing import Any
@@ -146,8 +147,12 @@ class Contents:
         self._lent.pop(transaction, None)
 
     def check_written_back(self, transaction: Transaction) -> None:
-        """Raise `PersistError` if a handler has changed a value without assigning it."""
-        for key, (value, data) in self._lent.pop(transaction, {}).items():
+        """Raise `PersistError` if a handler has changed a value without assigning it.
+
+        What a command has read in an earlier shape is stored, with the fields that were filled in.
+        """
+        lent = self._lent.pop(transaction, {})
+        for key, (value, data) in lent.items():
             if self.form.values.dump(value) != data:
                 entry = self.form.describe(key)
                 fix = "" if transaction.is_query else f"assign it afterwards ({entry} = value), or "
@@ -155,6 +160,20 @@ class Contents:
                     f"the value of {entry} was changed in place, which stores nothing, so this "
                     f"message was undone; {fix}change a copy"
                 )
+        if len(self.readers) > 1 and not transaction.is_query:
+            self._store_again(transaction, lent)
+
+    def _store_again(self, transaction: Transaction, lent: dict[bytes, tuple[Any, bytes]]) -> None:
+        """The handler has not asked for this, so no limit may fail it."""
+        size = 0
+        for key, (value, _) in lent.items():
+            record = self.table.records.get(key)
+            if record and not record.startswith(self.form.tag) and size < START_BYTES_MAX:
+                with contextlib.suppress(PersistError):
+                    self.assign(transaction, key, value)
+                    size += ROW_BYTES + size_of(key, self.table.records[key])
+        self.forget(transaction)
+        transaction.limit += size
 
     def write(self, transaction: Transaction, log_id: int) -> None:
         """Add the changes to a transaction. Raises `PersistError` if they do not fit.

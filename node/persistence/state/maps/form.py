@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 from node.errors import MessageError
-from node.journal.store import Event, Kind
+from node.journal.store import Kind
 from node.persistence import records
 from node.persistence.state.maps.keys import KeyForm
 from node.persistence.state.maps.stored import ENTRIES, TAG_BYTES, Format
@@ -55,19 +55,16 @@ class MapForm:
 
     def reader(self, stored: Format, *, migrates: bool = True) -> ReadRecord:
         """Return the function that builds the values of a format."""
-        kind = self._kind_of(stored)
+        kind = self.kind_of(stored)
         read = (self.values if migrates else self.values.at(version_of(kind))).reader(kind)
         return lambda record: read(records.unpack(record[TAG_BYTES:])).state
 
-    def event_of(self, stored: Format, record: bytes) -> Event:
-        """Return a record as `values` takes it."""
-        return self._kind_of(stored), record[TAG_BYTES:]
-
     def reads_all(self, stored: Format) -> bool:
         """Return whether one readable value of a format shows that all are."""
-        return self.values.reads_all(self._kind_of(stored))
+        return self.values.reads_all(self.kind_of(stored))
 
-    def _kind_of(self, stored: Format) -> Kind:
+    def kind_of(self, stored: Format) -> Kind:
+        """Return the kind of a format's values."""
         if stored.keys != self.format.keys:
             raise MessageError(
                 f"the stored keys are {stored.keys}, and the declared ones {self.format.keys}; "

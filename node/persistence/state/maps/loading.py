@@ -50,14 +50,12 @@ class MapLoad:
         contents, form, tag = self._contents, self._contents.form, record[:TAG_BYTES]
         try:
             stored = self._scan.format_of(record)
-            event = form.event_of(stored, record)
-            if form.values.needs_rewrite(event):
+            if form.values.needs_rewrite(form.kind_of(stored)):
                 self.needs_rewrite = True
                 return
             if tag not in self._readable:
                 contents.readers[tag] = form.reader(stored)
-                may_vary = form.values.may_vary(event[0])
-                self._readable[tag] = form.reads_all(stored) and not may_vary
+                self._readable[tag] = form.reads_all(stored)
             contents.readers[tag](record)
         except MessageError as error:
             self._problem = f"entry {len(contents.table.records)} cannot be read: {error}"
