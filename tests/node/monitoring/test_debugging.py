@@ -65,7 +65,13 @@ def test_stuck_transfer_leads_to_the_account_and_the_line(start, monkeypatch):
     culprits = {row["error"]: row["examples"][0]["path"] for row in state["failures"]}
     assert culprits["ZeroDivisionError"] == "/sharding/account/bob"
     text = operator.run("inspect", "transfer/1")
-    for part in ("jobs (1):", "move: due in", '"target": "bob"', "await accounts[target].post"):
+    for part in (
+        "jobs (1):",
+        "move: due in",
+        '"target": "bob"',
+        "accounts[target].post",
+        "steps (1):",
+    ):
         assert part in text
     assert [row["id"] for row in operator.entities("account", "--failing")] == ["bob"]
     text = operator.run("inspect", "account/bob")
