@@ -139,7 +139,8 @@ def test_every_other_message_of_the_runtime_is_forbidden():
     import node.projections.messages  # noqa: F401
 
     own = {n: c for n, c in messages._by_name.items() if c.__module__.startswith("node.")}
-    own = {n: c for n, c in own.items() if not n.startswith(("demo.", "tenure.testkit."))}
+    applications = "demo.", "tenure.testkit.", "tenure-testkit-"
+    own = {n: c for n, c in own.items() if not n.startswith(applications)}
     assert own.keys() > CLIENT_MESSAGES
     for name in own.keys() - CLIENT_MESSAGES:
         assert forbidden_in(blank(own[name])) == name
