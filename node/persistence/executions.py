@@ -19,7 +19,7 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.receipts.inline_calls import InlineCalls
 from node.persistence.receipts.keys import Found
 from node.persistence.receipts.run_keys import DERIVED, handler_key
-from node.serialization.messages import KEYED
+from node.serialization.messages import KEYED, wire_name
 
 if TYPE_CHECKING:
     from node.persistence.executor import PersistentExecutor
@@ -138,13 +138,13 @@ class HandlerExecution(Repeatable):
     )
 
     def __init__(
-        self, executor: PersistentExecutor, transaction: Transaction, name: str, item: object
+        self, executor: PersistentExecutor, transaction: Transaction, kind: type, item: object
     ) -> None:
-        if transaction.key is not None:
-            origin = b"k" + transaction.key[0]
+        if transaction.key is not None:  # two commands can share a key that one has used weakly
+            origin = b"k%b %b" % (str(wire_name(kind)).encode(), transaction.key[0])
         else:
             origin = b"" if transaction.stored is None else transaction.stored.origin
-        super().__init__(executor, name, origin)
+        super().__init__(executor, kind.__name__, origin)
         self.item = item
         self.inline: InlineCalls | None = None
         self.must_repeat = False

@@ -169,7 +169,7 @@ class Running:
         # A timer tick, a pipe or a `Terminated` has been unwrapped, which must not happen twice.
         is_intact = type(queued) is Delivery and type(message) is not Terminated
         item = queued if is_intact or transaction.stored is not None else message
-        execution = HandlerExecution(self._executor, transaction, type(message).__name__, item)
+        execution = HandlerExecution(self._executor, transaction, type(message), item)
         if self._executor.writer.returned:
             execution.follow(self._executor.writer.returned, message)
         transaction.execution = execution

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node import Entity, PersistentEntity, Run, command, job, query
-from tests.scenarios.persistence.repeats.rig import Unkeyed, cluster
+from tests.scenarios.persistence.repeats.rig import Unkeyed, Wallet, cluster
 from tests.support.marks import slow_after_first
 
 WAYS = ["inline", "async inline", "reminder", "every", "timer", "outbox", "commit", "later inline"]
@@ -97,3 +97,24 @@ def test_two_commands_may_still_share_a_key_if_one_has_no_caller(way):
         for invoice in ("second", "second", "first"):
             rig.call(billing.remind(invoice))
         assert (rig.call(billing.payments()), rig.warned("settle", "key=")) == (4, 1)
+
+
+def test_two_commands_that_share_a_key_do_not_share_their_inner_calls():
+    class Dunning(Entity[None], name="repeats-dunning"):
+        @command
+        def begin(self) -> None:
+            self.reminders.once("due", 0, self.remind.message("7"))
+
+        @command(key="invoice")
+        async def remind(self, invoice: str) -> None:
+            await self.context.entities(Wallet)["x"].add(1)
+
+        @command(key="invoice")
+        async def close(self, invoice: str) -> None:
+            await self.context.entities(Wallet)["x"].add(1)
+
+    with cluster(Dunning) as rig:
+        rig.call(rig.of(Dunning).begin())
+        rig.world.run_for(s=1)
+        rig.call(rig.of(Dunning).close("7"))
+        assert rig.entries() == [1, 1]
