@@ -106,6 +106,15 @@ def is_repeat(receipt: Receipt, message: object, sender_shape: bytes | None = No
     return _matches(column, [message], frozenset({type(message)}), unseen)
 
 
+def is_same_class(receipt: Receipt, message: object) -> bool:
+    """Return whether a receipt is known to answer a message with this one's wire name."""
+    fingerprint = stored_fingerprint(receipt.answer)
+    if fingerprint is None:
+        return False
+    (_, _, classes), _ = msgpack.unpackb(fingerprint)
+    return bool(classes[0][0] == wire_name(type(message)))
+
+
 def _ignored(message: object, sender_shape: bytes | None) -> frozenset[str]:
     if sender_shape is None:
         return frozenset()

@@ -2,7 +2,6 @@
 
 - `Run.key` names the row of its job. A receipt with one is kept while that row exists.
 - A handler's key names nothing that ends, so each repeat renews a receipt with one.
-- After `WHOLE_STEP`, a step's name identifies the call, and its arguments are not compared.
 """
 
 from __future__ import annotations
@@ -13,9 +12,8 @@ from node.journal.store import Hold
 
 JOB_PREFIX = b"\xffJ"
 RUN_ID_BYTES = 10
-DERIVED, WHOLE_STEP = "/#", "/!"  # these follow the key of the execution in an automatic key
+DERIVED = "/#"  # follows the key of the execution in an automatic key
 _RUN_KEY = re.compile(rb"job-([0-9]{1,18})-([0-9a-f]{%d})" % (2 * RUN_ID_BYTES))
-_WHOLE_STEP = re.compile(_RUN_KEY.pattern + rb"-[0-9a-f]{20}/![0-9a-f]{8}")
 _HANDLER_KEY = re.compile(rb"handler-[0-9a-f]{32}")
 
 
@@ -27,11 +25,6 @@ def handler_key(digest: bytes) -> str:
 def is_renewed(key: bytes) -> bool:
     """Return whether a repeat of this idempotency key gives its receipt another 24 hours."""
     return _HANDLER_KEY.search(key) is not None and hold_of(key) is None
-
-
-def is_whole_step(key: bytes) -> bool:
-    """Return whether an idempotency key is that of a step which consists of one call."""
-    return _WHOLE_STEP.fullmatch(key) is not None
 
 
 def run_key(stream: int, run_id: bytes) -> str:

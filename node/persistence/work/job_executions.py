@@ -7,24 +7,25 @@ import contextlib
 import enum
 import inspect
 import sys
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.addressed import Addressed
 from node.actors.digests import call_digest
 from node.actors.execution import EXECUTION, Execution, Send, cancel_caller, hash_of
-from node.actors.retrying import job_request
+from node.actors.retrying import job_request, step_request
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.receipts.keys import valid_key_of
-from node.persistence.receipts.run_keys import DERIVED, JOB_PREFIX, WHOLE_STEP, hold_of, run_key
+from node.persistence.receipts.keys import KEY_MAX, valid_key_of
+from node.persistence.receipts.run_keys import DERIVED, JOB_PREFIX, hold_of, run_key
 from node.persistence.work import payloads, results
 from node.persistence.work.pending import encode_key
 from node.persistence.work.progress import Progress
+from node.serialization.calls import KEY_FIELD
 from node.serialization.domain_errors import DomainError
-from node.serialization.messages import KEYED, READ_ONLY, wire_name
+from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS, ValueSchema
 
 if TYPE_CHECKING:
@@ -176,6 +177,8 @@ class Attempt(Execution):
             self.entry.log.check_room(self._running_steps)
             progress.label = hash_of(step.automatic_key("", message).encode())
             progress.is_in_step = True
+            if isinstance(message, Addressed) and KEYED.get(type(message)) == KEY_FIELD:
+                progress.message = replace(cast(Any, message), **{KEY_FIELD: step.call_key})
         try:
             reply = await progress.handled()
         except ActorFailedError:
@@ -313,14 +316,18 @@ class Attempt(Execution):
 class Step(Execution):
     """One run of a step's function. It counts while its attempt does."""
 
-    __slots__ = ("_is_one_call", "attempt", "inner_names", "label")
+    __slots__ = ("attempt", "call_key", "inner_names", "label")
 
     def __init__(self, attempt: Attempt, label: str, *, is_one_call: bool) -> None:
         super().__init__(attempt._diagnostics, attempt.name)
         self.attempt = attempt
         self.label = label
         self.inner_names: set[str] = set()
-        self._is_one_call = is_one_call
+        self.call_key: str | None = None  # of the one call that it consists of
+        if is_one_call:
+            # The key that a job without steps would write, so that running jobs can be rewritten.
+            named = f"{attempt.key}/{label}"
+            self.call_key = named if len(named) <= KEY_MAX else self.key
 
     @property
     def key(self) -> str:
@@ -334,9 +341,8 @@ class Step(Execution):
         return self.attempt.counts(is_keyed=is_keyed)
 
     def automatic_key(self, path: str, message: object) -> str:
-        if self._is_one_call:  # the name identifies it, even if a deploy changes its arguments
-            method = wire_name(type(message)) or ""
-            return f"{self.key}{WHOLE_STEP}{hash_of(method.encode())[:4].hex()}"
+        if self.call_key is not None:
+            return self.call_key
         return f"{self.key}{DERIVED}{self.number(call_digest(path, message)).hex()}"
 
     def promises_once(self, *, is_awaited: bool) -> bool:
@@ -349,8 +355,12 @@ class Step(Execution):
             del self._equal_calls[call]
 
     async def ask(self, path: str, message: object, send: Send) -> Any:
+        def send_as_step(message: object, request: bytes) -> Awaitable[Any]:
+            return send(message, step_request(request))
+
+        is_whole = self.call_key is not None and valid_key_of(message) == self.call_key.encode()
         try:
-            return await self.attempt.ask(path, message, send)
+            return await self.attempt.ask(path, message, send_as_step if is_whole else send)
         except ActorFailedError:
             if (valid_key_of(message) or b"").startswith(f"{self.key}{DERIVED}".encode()):
                 self.failed(path, replace(cast(Any, message), **{KEYED[type(message)]: None}))

@@ -1,6 +1,7 @@
 """Stored steps."""
 
 import asyncio
+import contextlib
 import enum
 import itertools
 import uuid
@@ -281,3 +282,37 @@ def test_an_unkeyed_message_in_a_step_is_warned_of():
     ) as rig:
         rig.begin()
         assert (rig.end().outcome, rig.warned("Unkeyed", "key=")) == ("done", 1)
+
+
+def test_a_running_job_can_be_rewritten_from_keys_to_steps_of_the_same_names():
+    async def old(actor, run):
+        with pytest.raises(ClosedError):
+            await actor.wallet.add.options(key=f"{run.key}/take")(-1)
+        await actor.wallet.add.options(key=f"{run.key}/give")(5)
+        await run.commit(actor.add.options(key=f"{run.key}/note").message(7))
+        await asyncio.sleep(100)
+
+    async def new(actor, run):
+        with contextlib.suppress(ClosedError):
+            await run.step("take", actor.wallet.add, -1, note="new")
+        await run.step("give", actor.wallet.add, 5, note="new")
+        await run.step("note", run.commit, actor.add.message(7))
+        await run.step("long" * 64, actor.wallet.add, 2)
+
+    with cluster(script=old) as rig:
+        rig.begin()
+        rig.world.run_for(s=1)
+        rig.script = new
+        rig.restart()
+        assert (rig.end().outcome, rig.world.failures) == ("done", [])
+        assert (rig.entries(), rig.entries(cls=Scripted)) == ([5, 2], [7])
+
+
+def test_a_step_does_not_take_the_reply_of_another_method_with_its_key():
+    async def script(actor, run):
+        await actor.wallet.charge(f"{run.key}/pay")
+        await run.step("pay", actor.wallet.add, 5)
+
+    with cluster(script=script) as rig:
+        rig.begin("limited")
+        assert "already used for a different message" in str(rig.end().error)
