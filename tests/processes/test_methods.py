@@ -20,11 +20,11 @@ import sys
 from node import BlockingClient
 from tests.processes.till_new import Till
 
-with BlockingClient(seeds=sys.argv[1:], connect_timeout_s=60) as client:
+with BlockingClient(seeds=sys.argv[2:], connect_timeout_s=60) as client:
     for name in "0123456789":
         till = client.entities(Till)[name]
         assert till.pay_in.options(key="first")(amount=1) == 1
-        assert till.pay_in(amount=1, note="new") == till.read().cents
+        assert till.pay_in(amount=1, note=sys.argv[1]) == till.read().cents
 """
 
 
@@ -92,7 +92,10 @@ def test_renames_survive_a_rolling_upgrade_and_its_rollback(members):
             assert members.wait_end(running[name]) == 0
             running[name] = start(name, release)
             members.wait_all_up(list(running.values()))
-            subprocess.run([sys.executable, "-c", NEW_CLIENT, *seeds], check=True, timeout=300)
+            note = "new" if step == 2 else ""  # a call with a note would wait for a new host
+            subprocess.run(
+                [sys.executable, "-c", NEW_CLIENT, note, *seeds], check=True, timeout=300
+            )
             assert {till.deposit.options(key="first")(1) for till in tills} == {1}
             for till in tills:
                 till.allow(step)
