@@ -79,6 +79,7 @@ class JournalClient:
         self._batch_bytes = BatchLimit(BATCH_BYTES_MAX)
         self._limits: dict[str, BatchLimit] = {}  # of `attempt_up_to`, by operation
         self._problems: dict[str, str] = {}  # the last error of each operation that is failing
+        self.in_flight: dict[object, str] = {}  # the operation of each unanswered request
         self._tasks: set[asyncio.Task[None]] = set()
         self._waiting_for_space: list[Callable[[], None]] = []
         self._context = runtime.context.copy()
@@ -102,11 +103,15 @@ class JournalClient:
 
     async def attempt(self, operation: str, call: Callable[[], Awaitable[Result]]) -> Result | None:
         """Make one request. If it fails, record the problem and return None."""
+        request = object()
+        self.in_flight[request] = operation
         try:
             result = await call()
         except Exception as error:  # noqa: BLE001 - a custom journal may raise anything
             self._failed(operation, error)
             return None
+        finally:
+            del self.in_flight[request]
         if self._problems:
             self.forget_problem(operation)
         if self._is_in_doubt:
