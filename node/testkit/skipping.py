@@ -61,6 +61,7 @@ _HOUSEKEEPING = {
     "node.feeds.host.markers.": Timer.POLL,
     "node.leases.": Timer.FROZEN,
     "node.persistence.commits.cleaning.": Timer.POLL,
+    "node.persistence.fitness_watch.": Timer.FROZEN,
     "node.persistence.hosted_types.": Timer.FROZEN,
     "node.persistence.service.": Timer.FROZEN,
     "node.persistence.work.attempts.Attempts.confirm": Timer.FROZEN,
