@@ -33,6 +33,8 @@ from lease.paths import exists
 _OPEN_RETRY_S = 0.005
 IDLE_CHECK_S = 0.2
 UPSERT_VERSION_MIN = (3, 24)
+LOG_BYTES_KEPT = 16 << 20
+"""The size to which the log returns after a long reader or a large transaction has made it grow."""
 
 # The bytes on which every open WAL connection holds a read lock. They are part of the file format.
 _DATABASE_IN_USE = (0x40000002, 510)
@@ -298,6 +300,7 @@ def write_ahead(connection: sqlite3.Connection) -> None:
         raise sqlite3.NotSupportedError(
             f"cannot enable the write-ahead log: journal mode is {mode!r}"
         )
+    connection.execute(f"PRAGMA journal_size_limit = {LOG_BYTES_KEPT}").fetchone()
 
 
 def file_system_of(file: Path) -> str | None:
