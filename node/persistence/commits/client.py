@@ -167,6 +167,10 @@ class JournalClient:
         delay_s = doubled_s(RETRY_S, failures, RETRY_MAX_S)
         await asyncio.sleep(delay_s * self.runtime.rng.uniform(0.5, 1.0))
 
+    async def try_claim(self, names: Sequence[Name]) -> list[Head | None]:
+        """Claim streams, however long the journal is unavailable. None means that one is busy."""
+        return await self.claims.submit_all(names)
+
     async def claim(self, name: Name) -> Head:
         """Claim a stream, however long it stays locked or the journal unavailable."""
         delay_s = BUSY_S
