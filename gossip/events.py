@@ -121,6 +121,8 @@ class Inquire:
 
     peer: NodeId
     also_ask: frozenset[NodeId] = frozenset()
+    is_routine: bool = False  # nothing is overdue, so the ack gets its usual time
+    trusts_dial: bool = True  # whatever listens at the peer's address is the peer
 
 
 @frozen

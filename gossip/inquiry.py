@@ -58,16 +58,23 @@ class Inquiries:
         self._open: dict[int, _Inquiry] = {}  # by the number of their pings and dial
 
     def begin(self, event: Inquire, now: float) -> None:
-        """Start an inquiry. A member that has left gracefully is never silent."""
+        """Start an inquiry, or hurry it. A member that has left gracefully is never silent."""
         state, peer = self._state, event.peer
-        if len(self._open) >= OPEN_MAX or any(i.request.peer == peer for i in self._open.values()):
+        due_at = now + (1.0 if event.is_routine else WIDEN_AFTER) * self._unit_s
+        if begun := next((i for i in self._open.values() if i.request.peer == peer), None):
+            begun.request = event
+            if not begun.panel:
+                begun.due_at = min(begun.due_at, due_at)
+                self.deadline = min(self.deadline, due_at)
+            return
+        if len(self._open) >= OPEN_MAX:
             return
         member, is_down = state.table.members.get(peer), not state.table.live(peer)
         cause = member.cause if member else state.table.gone.get(peer, Cause.LEFT)
         if is_down and cause is Cause.LEFT:
             state.publish(Inquired(peer))
             return
-        seq, due_at = state.next_seq(), now + WIDEN_AFTER * self._unit_s
+        seq = state.next_seq()
         self._open[seq] = _Inquiry(event, due_at, is_down)
         self.deadline = min(self.deadline, due_at)
         if not is_down:
@@ -107,7 +114,7 @@ class Inquiries:
         inquiry.panel = frozenset(ranked(others, peer.uid, PANEL_MAX))
         inquiry.witnesses.add(state.self_id)
         inquiry.is_down |= not state.table.live(peer)
-        if not inquiry.is_down:
+        if inquiry.request.trusts_dial and not inquiry.is_down:
             inquiry.awaits_dial = True
             state.out.append(Dial(peer, seq))
         for helper in sorted(inquiry.panel | inquiry.request.also_ask):
@@ -150,7 +157,7 @@ class Inquiries:
         inquiry = self._open.get(event.attempt)
         if inquiry is None or inquiry.request.peer != event.peer:
             return False
-        if event.control is DialOutcome.ANSWERED:
+        if event.control is DialOutcome.ANSWERED and inquiry.request.trusts_dial:
             self._end(event.attempt, Inquired(event.peer, has_answered=True))
         else:
             inquiry.awaits_dial = False

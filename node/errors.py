@@ -62,6 +62,7 @@ class HostLostError(DeadActorError):
     # For internal use: the member, and False if a client has only lost its connection to it.
     member: NodeId | None = None
     is_confirmed = True
+    _has_closed = False  # the member closed that connection, as a process does when it ends
 
     @classmethod
     def of(cls, member: NodeId, text: str, *, is_confirmed: bool = True) -> HostLostError:

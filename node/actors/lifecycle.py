@@ -38,6 +38,7 @@ from node.actors.cell import Cell
 from node.actors.context_vars import run_in
 from node.actors.driving import CANCELS_MAX, Driven
 from node.actors.events import Why
+from node.actors.fenced import FencedAuthority
 from node.actors.gating.hook import GATED_CELL, STOPPING
 from node.actors.gating.methods import gate_methods
 from node.actors.hand_over import GOES, HANDS_OVER, HandOver
@@ -528,12 +529,19 @@ class Lifecycle:
             cell.executor.settle(end_dependents)
 
     def _end_tasks(self, then: Callable[[], None]) -> None:
-        self.cell.actor = None
-        tasks = self.cell.scope
-        if tasks is None:
+        cell = self.cell
+
+        def ended() -> None:
+            if cell.parent is None and isinstance(authority := cell.authority, FencedAuthority):
+                authority.unbind()
             then()
+
+        cell.actor = None
+        tasks = cell.scope
+        if tasks is None:
+            ended()
             return
-        tasks.end(self.again_s * CANCELS_MAX, then)
+        tasks.end(self.again_s * CANCELS_MAX, ended)
         if self._ending.mode is StopMode.ABANDON:
             tasks.end_now()
 

@@ -30,6 +30,9 @@ class Publishing(Protocol[C_contra]):
     def has_items(self, cell: C_contra) -> bool:
         """Return whether an earlier commit has stored an item of a recovered instance's feeds."""
 
+    def is_followed(self, cell: C_contra) -> bool:
+        """Return whether a durable feed of the actor has subscribers here."""
+
     def non_durable_feeds(self, actor: type) -> list[str]:
         """Return the names of a class's feeds whose items are not stored."""
 
@@ -44,6 +47,10 @@ class NoFeeds:
         """Do nothing."""
 
     def has_items(self, cell: object) -> bool:
+        """Return False."""
+        return False
+
+    def is_followed(self, cell: object) -> bool:
         """Return False."""
         return False
 

@@ -14,6 +14,23 @@ from node.actors.mailbox import Delivery
 from node.actors.parts import Executor
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopReason, Supervision
+from sharding.settings import ShardingSettings
+
+
+def kind_of(path: str) -> str:
+    """Return the path of the singleton or sharded type that `path` belongs to."""
+    end = path.find("/", path.find("/", 1) + 1)
+    return path if end < 0 else path[:end]
+
+
+class Shards(Protocol):
+    """Where the shards of a type are; `node.entities.region` implements and documents it."""
+
+    count: int
+    last_hosts: list[NodeId | None]
+    settings: ShardingSettings
+
+    def is_between_hosts(self, number: int) -> bool: ...
 
 
 class PathRouter:
@@ -63,6 +80,14 @@ class PathRouter:
     def last_host_of(self, path: str) -> NodeId | None:
         """Like `host_of` for an entity, but a lost host counts until it has a successor."""
         return None
+
+    def shards_of(self, kind: str) -> Shards | None:
+        """Return the region of the sharded type with this path, if there is one."""
+        return None
+
+    def path_of(self, kind: str, entity_id: str) -> str:
+        """Reverse `stream_at`, given the path of the type."""
+        return kind
 
     def stream_at(self, path: str) -> tuple[str, str] | None:
         """Return the type and id that name the stream of a persistent actor at `path`."""
@@ -129,6 +154,22 @@ class StandingIn(Protocol):
     def running(self) -> dict[str, NodeId]: ...
     def silent(self) -> list[NodeId]: ...
     def evict(self, path: str) -> None: ...
+    def watch_poll(self, node: NodeId, poll: LocalAsk) -> None: ...
+    def disconnected(self, node: NodeId) -> None: ...
+
+
+class Absence(Protocol):
+    """What a stand-in knows of the silence of its `host`. It is promoted if that `is_lasting`."""
+
+    host: NodeId
+    is_lasting: bool
+
+    @property
+    def ended_at(self) -> float:
+        """The loop time at which the host's process ended, or -inf if it has only fallen silent."""
+
+    def is_alive(self, uid: int) -> bool:
+        """Return whether a member has answered during the silence, or has left gracefully."""
 
 
 class RemoteWatching(Protocol):

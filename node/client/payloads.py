@@ -11,8 +11,9 @@ from typing import Any
 from node.actors.ask import LocalAsk
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
+from node.actors.retrying import is_held_back
 from node.actors.runtime import Runtime
-from node.client.protocol import LOCAL_ERRORS
+from node.client.protocol import HELD_BACK, LOCAL_ERRORS
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.remote.codec import (
     HEADS_BYTES_MAX,
@@ -62,6 +63,8 @@ def encode_request(codec: Codec, kind: Kind, delivery: Delivery, corr: int) -> b
         extras[TRACE] = asker.trace
     if asker is not None and asker.request is not None:
         extras[REQUEST] = asker.request
+        if is_held_back(asker):
+            extras[HELD_BACK] = 1
     return codec.encode(envelope, shape, shape, extras)
 
 

@@ -3,6 +3,8 @@
 A connection that carries such an ask and has been quiet for `OVERDUE_S` is pinged. It is *late*
 once the pong has taken `LATE_S` and two round trips. That proves nothing: the asks merely go to
 another member as well, which decides whether a stand-in is needed. Prompt replies cause no traffic.
+
+A subscriber's poll waits by design, so it relies on the regular pings.
 """
 
 from __future__ import annotations
@@ -12,13 +14,15 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 OVERDUE_S, LATE_S = 0.07, 0.14
+PING_S = 1.0
 
 
 class Watched(NamedTuple):
-    """A keyed ask or a query that has no outcome yet."""
+    """A keyed ask, a query or a poll that has no outcome yet."""
 
     kind: str
     sent_at: float
+    is_poll: bool = False
 
 
 @dataclass(slots=True, eq=False)
@@ -42,7 +46,10 @@ class Watch:
         if not self.asks or self.is_late:
             return math.inf
         if self._pinged_at is None:
-            return max(next(iter(self.asks.values())).sent_at, self.heard_at) + OVERDUE_S
+            for each in self.asks.values():
+                if not each.is_poll:
+                    return max(each.sent_at, self.heard_at) + OVERDUE_S
+            return self.heard_at + PING_S
         # A busy member's pong may wait behind its replies.
         quiet_since = max(self._pinged_at, self.heard_at)
         return quiet_since + LATE_S + 2 * min(self._round_trips_s, default=0.0)

@@ -383,6 +383,8 @@ class Daemon:
     def link_lost(self, peer: NodeId, lane: Lane) -> None:
         """Count a lost link, and pass a lost control link to the failure detector."""
         self.counters[f"{lane.value}-links-lost"] += 1
+        if peer.uid and self._runtime.stand_ins is not None:
+            self._runtime.stand_ins.disconnected(peer)
         if lane is Lane.CONTROL and peer.uid:
             self.feed(LinkLost(peer))
 

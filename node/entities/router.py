@@ -144,6 +144,12 @@ class Regions(PathRouter):
         (region, rest), found = self.parse(path), self.entity_of(path)
         return region.last_hosts[found[1]] if region and found and "/" not in rest else None
 
+    def shards_of(self, kind: str) -> Region | None:
+        return self.parse(kind)[0]
+
+    def path_of(self, kind: str, entity_id: str) -> str:
+        return f"{kind}/{escaped(entity_id)}"
+
     def stream_at(self, path: str) -> tuple[str, str] | None:
         """Name an entity's stream by its type and id. Its children have none."""
         region, rest = self.parse(path)

@@ -53,7 +53,9 @@ class Update(NamedTuple):
 class Attached(NamedTuple):
     """The reply to `Attach`: the member, the token of its link and an update, or a refusal.
 
-    A host that `takes_changes` understands `NameChange`.
+    A host that `takes_changes` understands `NameChange`. If the actor `has_stand_ins`, the link's
+    polls carry a request id, which asks to be told of the host's silence. One that `is_stand_in`
+    reports no presence, so the process must leave its subscription on the host in place.
     """
 
     host: int = 0
@@ -62,6 +64,8 @@ class Attached(NamedTuple):
     update: Update | None = None
     refusal: str = ""
     takes_changes: bool = False
+    has_stand_ins: bool = False
+    is_stand_in: bool = False
 
 
 class NameChange(NamedTuple):

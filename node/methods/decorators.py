@@ -117,6 +117,7 @@ class _Rules(TypedDict, total=False):
     backoff_s: Delay | Sequence[Delay]
     timeout_s: Delay | None
     running_max: int | None
+    stand_in: bool
 
 
 class _JobOptions(_Names, _Rules):
@@ -234,6 +235,8 @@ def job(
         timeout_s: An attempt that takes longer is cancelled, and fails with `TimeoutError`.
         running_max: How many attempts of this method run at once on a member. The others wait,
             which uses neither attempts nor `timeout_s`.
+        stand_in: If the class has stand-ins, one may run the job while its host is silent. Its
+            outside effects can then overlap with those of an attempt on that host.
     """
     if unknown := rules.keys() - _Rules.__optional_keys__:
         raise TypeError(f"job() got an unexpected keyword argument {min(unknown)!r}")

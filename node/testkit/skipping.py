@@ -66,6 +66,7 @@ _HOUSEKEEPING = {
     "node.persistence.service.": Timer.FROZEN,
     "node.persistence.work.attempts.Attempts.confirm": Timer.FROZEN,
     "node.persistence.work.poller.DuePoller.run": Timer.POLL,
+    "node.routing.stand_ins.lookout.": Timer.FROZEN,
     "node.testkit.transport.": Timer.FROZEN,
 }
 _LIBRARIES = ("asyncio.", "contextlib.", "lease.", "node.")

@@ -56,6 +56,10 @@ class FeedHook:
         durable = (name for name, feed in feeds_of(cell.actor.__class__).items() if feed.durable)
         return any(_publisher(cell, name)._has_items() for name in durable)
 
+    def is_followed(self, cell: Cell) -> bool:
+        host = host_of(self._runtime, cell.path)
+        return host is not None and any(each.subscriptions for each in host.durable_at(cell.path))
+
     def non_durable_feeds(self, actor: type) -> list[str]:
         return [name for name, feed in feeds_of(actor).items() if not feed.durable]
 

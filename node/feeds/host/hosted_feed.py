@@ -56,6 +56,7 @@ class HostedFeed:
         "created_at",
         "has_instance",
         "is_closed",
+        "is_stand_in",
         "name",
         "path",
         "position",
@@ -75,6 +76,9 @@ class HostedFeed:
         self.reports: Reports | None = None  # from the first change of a stored roster
         self.created_at = owner.runtime.clock()
         self.has_instance = self.is_closed = False
+        # It then ends with its actor, and leaves the roster alone: the host may still have
+        # subscribers that the stand-in would report as gone.
+        self.is_stand_in = False
         self._owner = owner
         self._grace: asyncio.TimerHandle | None = None
         self._kept: KeptItems | None = None
@@ -128,7 +132,7 @@ class HostedFeed:
         """Whether its actor has changes of presence to report or to store."""
         reports = self.reports
         is_unstored = reports is not None and (bool(reports.failed) or reports.is_interrupted)
-        return is_unstored or bool(self.presence.changed)
+        return not self.is_stand_in and (is_unstored or bool(self.presence.changed))
 
     def rename(
         self, subscription: HostedSubscription, added: Collection[str], removed: Collection[str]

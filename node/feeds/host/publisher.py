@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Generic, TypeVar, cast
 from node.actors.call import Call
 from node.actors.cell import Cell
 from node.actors.runtime import Runtime
+from node.actors.spawning import has_stand_ins
 from node.entities.entity import PREFIX as SHARDED
 from node.errors import MessageError
 from node.feeds import cursors, items
@@ -16,7 +17,7 @@ from node.feeds.host import reporting
 from node.feeds.host.hosted_feed import HostedFeed
 from node.feeds.host.links import HostedSubscription
 from node.feeds.host.presence import Presence, size_of_names
-from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of, item_bytes_max
+from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of, is_stand_in
 from node.feeds.host.stored import Storage, stored_feed
 from node.feeds.protocol import Attach, Attached, Position
 
@@ -54,7 +55,7 @@ class Publisher(Generic[T]):
         self._position = self._confirmed = Position()  # with and without the pending commits
         self._origin = 0  # the offset before the first item that the recovery has found
         self._storage: Storage | None = None  # set by the recovery
-        self._roster: tuple[str, ...] = ()  # as stored, if it has no subscribers of its own
+        self._roster: tuple[str, ...] = ()  # as stored, if it reports no presence itself
         self._batch: tuple[Transaction, list[bytes]] | None = None  # of the latest message
 
     def publish(self, item: T) -> None:
@@ -73,10 +74,7 @@ class Publisher(Generic[T]):
     def publish_encoded(self, body: bytes) -> None:
         """Append the body of an item. For internal use."""
         runtime = self._cell.runtime
-        if self._host is None:
-            limit = item_bytes_max(cast(Runtime, runtime), self._cell.path)
-        else:
-            limit = self._host.budget.page_bytes
+        limit = items.PAGE_BYTES if self._host is None else self._host.budget.page_bytes
         if len(body) > limit:
             raise MessageError(
                 f"an item of the feed {self._feed.name} has {len(body)} bytes, and the limit is "
@@ -118,7 +116,8 @@ class Publisher(Generic[T]):
         if hosted is None and host is not None and not self._feed.durable:
             is_running = self._cell.actor is not None
             hosted = self._open(host) if is_running else None  # it may inherit a roster
-        return list(self._roster) if hosted is None else hosted.presence.names()
+        live = [] if hosted is None else hosted.presence.names()
+        return sorted({*self._roster, *live}) if self._roster else live
 
     @property
     def _hosted(self) -> HostedFeed | None:
@@ -195,8 +194,10 @@ class Publisher(Generic[T]):
         self._position = found.position
         self._confirmed = storage.kept(found.position)
         host, hosted = self._host, self._hosted
-        if host is None:
+        if host is None or is_stand_in(host.runtime, self._cell.path):
             self._roster = tuple(sorted(found.roster))
+            if hosted is not None:
+                hosted.close()  # an earlier instance's; its subscribers attach again
         elif hosted is not None:
             reporting.reload(self._open(host), found.roster)
             if hosted.position != self._confirmed and hosted.position.stamp < head.epoch:
@@ -249,7 +250,16 @@ class Publisher(Generic[T]):
             notify()
             if asker is not None:
                 uid, update = host.runtime.here.uid, link.update(subscription, is_poll=False)
-                asker.answer(Attached(uid, link.token, self._feed.durable, update, "", True))
+                attached = Attached(
+                    uid,
+                    link.token,
+                    self._feed.durable,
+                    update,
+                    takes_changes=True,
+                    has_stand_ins=has_stand_ins(self._cell.cls),
+                    is_stand_in=hosted.is_stand_in,
+                )
+                asker.answer(attached)
 
         call.emit(reply, notify)
         return ""

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from gossip.membership import MembershipView, NodeId, Status
-from node.actors.ask import Asker
+from node.actors.ask import Asker, LocalAsk
 from node.actors.cell import Cell
 from node.actors.events import Why
 from node.actors.flow.credits import KEPT
@@ -25,7 +25,7 @@ from node.feeds.host.links import HostedSubscription, LinkBudget, SubscriberLink
 from node.feeds.host.markers import Markers
 from node.feeds.host.rosters import RosterExchange
 from node.feeds.host.split_watch import SplitWatch
-from node.feeds.items import PAGE_BYTES, page_bytes
+from node.feeds.items import page_bytes
 from node.feeds.protocol import Attach, Drop, Poll, Position, Read, Recount, Rosters
 
 SWEEP_S = 1.0
@@ -96,6 +96,9 @@ class FeedHost(PathRouter):
             runtime.dead_letter(delivery, delivery.path, Why.NO_ACTOR)
         else:
             assert host is not None
+            asker = delivery.asker
+            if isinstance(asker, LocalAsk) and asker.request and runtime.stand_ins is not None:
+                runtime.stand_ins.watch_poll(host, asker)
             runtime.forward(delivery, host)
 
     def take_back(self, node: NodeId | None, delivery: Delivery) -> None:
@@ -111,7 +114,7 @@ class FeedHost(PathRouter):
         if asker is None:
             return
         if isinstance(request, Poll):
-            if self._suspended_sweeps >= SUSPENDED_SWEEPS and not self.runtime.gate.is_open_now:
+            if self._suspended_sweeps >= SUSPENDED_SWEEPS and not self._may_serve:
                 asker.fail(DeadActorError("its host has no quorum contact"))
             elif link is None or link.token != request.token:
                 asker.answer(None)
@@ -125,6 +128,10 @@ class FeedHost(PathRouter):
             self._read(subscription, request, asker)
         else:
             asker.fail(DeadActorError("its host has ended the subscription"))
+
+    @property
+    def _may_serve(self) -> bool:
+        return self.runtime.gate.is_open_now or self.runtime.reprieve.gate.is_open_now
 
     def _read(self, subscription: HostedSubscription, request: Read, asker: Asker) -> None:
         hosted, limit = subscription.hosted, self.budget.page_bytes
@@ -168,7 +175,8 @@ class FeedHost(PathRouter):
                 self._durable.setdefault(cell.path, []).append(hosted)
             elif roster := self._rosters.take(cell.path, name):
                 hosted.expect(roster)
-        if position is None or not cell.path.startswith(SHARDED):
+        hosted.is_stand_in = is_stand_in(self.runtime, cell.path)
+        if position is None or hosted.is_stand_in or not cell.path.startswith(SHARDED):
             self.watch(cell, hosted)
         return hosted
 
@@ -190,7 +198,7 @@ class FeedHost(PathRouter):
     def _marker_found(self, path: str, feed: str) -> None:
         for hosted in self.durable_at(path):
             self.recount(hosted)
-        if not self.durable_at(path):
+        if all(hosted.is_stand_in for hosted in self.durable_at(path)):
             self._wake(path, feed)
 
     def _wake(self, path: str, feed: str) -> None:
@@ -242,7 +250,7 @@ class FeedHost(PathRouter):
 
     def stopped(self, hosted: HostedFeed) -> None:
         """Close a feed whose actor has stopped, unless it outlives a passivation."""
-        if hosted.path.startswith(SHARDED):
+        if hosted.path.startswith(SHARDED) and not hosted.is_stand_in:
             hosted.close_if_unused()
         else:
             self._hand_over([hosted])
@@ -317,17 +325,13 @@ class FeedHost(PathRouter):
             pending.cancel()
 
 
+def is_stand_in(runtime: Runtime, path: str) -> bool:
+    """Return whether the local actor at `path` is a stand-in."""
+    return runtime.stand_ins is not None and runtime.stand_ins.runs(path)
+
+
 def host_of(runtime: Runtime, path: str) -> FeedHost | None:
     """Return what serves the feeds of a singleton or entity. Other actors have no subscribers."""
     router, host = runtime.router(path, 0), runtime.router(protocol.PREFIX, 0)
     is_routed = router is not None and router.stream_at(path) is not None
-    if runtime.stand_ins is not None and runtime.stand_ins.runs(path):
-        return None  # the subscribers stay with the host
     return host if is_routed and isinstance(host, FeedHost) else None
-
-
-def item_bytes_max(runtime: Runtime, path: str) -> int:
-    """Return the limit for an actor without `host_of`. A stand-in's items must suit its host."""
-    host = runtime.router(protocol.PREFIX, 0)
-    is_stand_in = runtime.stand_ins is not None and runtime.stand_ins.runs(path)
-    return host.budget.page_bytes if is_stand_in and isinstance(host, FeedHost) else PAGE_BYTES

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import functools
 from typing import Protocol
 
-from node.errors import HostLostError, TenureError
+from node.errors import AuthorityLostError, HostLostError, TenureError
 from node.feeds.protocol import Drop, Poll, Update, host_path
 from node.feeds.subscriber.requests import Requests
 
@@ -13,6 +14,8 @@ REFUSED_S = 0.05
 
 class Linked(Protocol):
     """`node.feeds.subscriber.shared` implements and documents it."""
+
+    has_stand_ins: bool
 
     def detached(self, why: str, *, is_expired: bool = False) -> None: ...
 
@@ -37,9 +40,15 @@ class HostLink:
         self.ref = owner.requests.runtime.ref_at(None, host_path(host))
         self.subscriptions: dict[Linked, None] = {}
         self._owner = owner
+        self._is_watched = False  # it has had a subscription that can follow a stand-in
         self._dropped: dict[int, int] = {}  # versions by number, until a poll has carried them
         self._turn = self._received = 0
         owner.requests.later(0.0, self._poll)
+
+    def add(self, shared: Linked) -> None:
+        """Add a subscription. Its host's news of it ends a poll that is not watched yet."""
+        self.subscriptions[shared] = None
+        self._is_watched |= shared.has_stand_ins
 
     def drop(self, number: int, version: int) -> None:
         """Remove a subscription."""
@@ -67,7 +76,8 @@ class HostLink:
         self._dropped = {}
         self._turn = owner.next_number()
         poll = Poll(owner.process, self.token, self._turn, self._received, dropped)
-        owner.requests.ask(self.ref, poll, self._replied, self._failed)
+        failed = functools.partial(self._failed, poll)
+        owner.requests.ask(self.ref, poll, self._replied, failed, is_watched=self._is_watched)
 
     def _replied(self, updates: list[Update] | None) -> None:
         if updates is None:
@@ -78,11 +88,22 @@ class HostLink:
             self._owner.updated(self, update)
         self._owner.requests.later(0.0, self._poll)  # after the readers, which may fall behind
 
-    def _failed(self, error: TenureError) -> None:
+    def _failed(self, poll: Poll, error: TenureError) -> None:
         if isinstance(error, HostLostError) and error.member and error.member.uid != self.host:
             self._received = (
                 -1
             )  # only a client's gateway was lost, so ask for all subscriptions again
+            self._poll()
+        elif self._is_watched and isinstance(error, AuthorityLostError):
+            # A client's connection is late. Another member finds out whether the host is silent.
+            self._dropped = dict(poll.dropped) | self._dropped
+            self._poll()
+        elif self._is_watched and isinstance(error, HostLostError) and not error.is_confirmed:
+            self._is_watched = False
+            for shared in [each for each in self.subscriptions if each.has_stand_ins]:
+                shared.detached(str(error))
+            self._dropped = dict(poll.dropped) | self._dropped
+            self._received = -1  # if the host returns, it mentions those subscriptions again
             self._poll()
         elif self._received:
             self._end(str(error))

@@ -6,11 +6,12 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from node.actors.ask import LocalAsk
+from node.actors.ask import COPY_BYTES, REQUEST_BYTES, LocalAsk
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.timer_wheel import TimerWheel
 from node.errors import TenureError
+from node.feeds.protocol import Poll
 from node.serialization.schema import ANSWERS
 
 TIMEOUT_S = 5.0
@@ -41,8 +42,19 @@ class Requests:
         if not self.is_closed:
             callback(*args)
 
-    def ask(self, ref: ActorRef[Any], message: object, replied: Replied, failed: Failed) -> None:
-        """Send an ask. `replied` runs in the callback that brings the reply, `failed` later."""
+    def ask(
+        self,
+        ref: ActorRef[Any],
+        message: object,
+        replied: Replied,
+        failed: Failed,
+        *,
+        is_watched: bool = False,
+    ) -> None:
+        """Send an ask. `replied` runs in the callback that brings the reply, `failed` later.
+
+        One that `is_watched` fails early if a stand-in can take over from its silent recipient.
+        """
         ask = _CallbackAsk(
             self.runtime.loop.create_future(), ANSWERS[type(message)], ref, TIMEOUT_S
         )
@@ -53,9 +65,22 @@ class Requests:
         ask.life_s = TIMEOUT_S
         ask.late_at = now + TIMEOUT_S * self.runtime.sweeper.late_part
         try:
-            ref.dispatch(message, ask)
+            if not (is_watched and self._divert(ref, message, ask)):
+                ref.dispatch(message, ask)
         except TenureError as error:
             ask.fail(error)
+
+    def _divert(self, ref: ActorRef[Any], message: object, ask: LocalAsk) -> bool:
+        """A client's gateway does the same for any ask with a request id."""
+        runtime = self.runtime
+        ask.request = runtime.rng.randbytes(REQUEST_BYTES + COPY_BYTES)
+        if runtime.diversion is None or runtime.stand_ins is None:
+            return False
+        if ref.path.startswith(runtime.diversion.prefixes):
+            return runtime.diversion.cover(ask, ref.path, message)
+        if type(message) is Poll and (node := ref.destination()) is not None:
+            runtime.stand_ins.watch_poll(node, ask)
+        return False
 
     def close(self) -> None:
         """Give up all asks without calling back."""

@@ -76,6 +76,7 @@ class SharedSubscription:
         self.shelf = Shelf()
         self.position = Position()
         self.is_durable = True
+        self.has_stand_ins = False
         self.link: HostLink | None = None
         self.trouble = ""
         self._owner = owner
@@ -86,7 +87,7 @@ class SharedSubscription:
         self._strays: dict[HostLink, int] | None = None
         self._reading: set[int] = set()
         self._version = self._serial = self._failures = 0
-        self._is_attaching = self._is_stale = False
+        self._is_attaching = self._is_stale = self._is_on_stand_in = False
 
     # Readers
 
@@ -137,7 +138,7 @@ class SharedSubscription:
             roster, stamp = sorted(names.roster), self.position.stamp
             request = Attach(*address, self._version, names.own(), roster, stamp, True)
         ref = owner.requests.runtime.ref_at(None, self.path)
-        owner.requests.ask(ref, request, self._attached, self._attach_failed)
+        owner.requests.ask(ref, request, self._attached, self._attach_failed, is_watched=True)
 
     def _attached(self, reply: Attached) -> None:
         if reply.update is None:
@@ -159,13 +160,18 @@ class SharedSubscription:
             self._attach_soon()
 
     def _accept(self, link: HostLink, reply: Attached, update: Update) -> None:
+        self.has_stand_ins = reply.has_stand_ins
+        self._is_on_stand_in = reply.is_stand_in
         if link is not self.link:
-            self._leave_link(self._version - 1)
+            if self.link is not None:
+                del self.link.subscriptions[self]
+                self._note_stray(self.link, self._version - 1)
             self.link = link
-            link.subscriptions[self] = None
+            link.add(self)
             self._serial = self._names.roster_serial = 0
             self._wake(None)
-        self._drop_strays(self._version - 1)
+        if not reply.is_stand_in:  # a silent host would report its names as gone
+            self._drop_strays(self._version - 1)
         self.is_durable = reply.is_durable
         self.trouble = ""
         self._failures = 0
@@ -195,11 +201,14 @@ class SharedSubscription:
         self._failures += 1
         self._owner.requests.later(delay_s, self._owner.attaches.add, self._attach)
 
-    def _leave_link(self, version: int | None = None) -> None:
+    def _leave_link(self) -> None:
         link, self.link = self.link, None
         if link is not None:
             del link.subscriptions[self]
-            link.drop(self.number, self._version if version is None else version)
+            link.drop(self.number, self._version)
+
+    def _note_stray(self, link: HostLink, version: int) -> None:
+        self._strays = {**(self._strays or {}), link: version}
 
     def _drop_strays(self, version_max: int) -> None:
         strays, self._strays = self._strays, None
@@ -226,10 +235,11 @@ class SharedSubscription:
         """Take the news of a poll."""
         if link is self.link:
             self._apply(update)
-        elif self._is_attaching and not update.is_ended:
-            self._is_stale = True  # it may have overtaken the reply that names this link
-            self._strays = {**(self._strays or {}), link: update.version}
+        elif (self._is_attaching or self._is_on_stand_in) and not update.is_ended:
+            # It may have overtaken the reply that names this link, or the silent host is back.
+            self._note_stray(link, update.version)
             self._names.start_over()
+            self._attach_soon()
         else:
             self._is_stale |= self._is_attaching
             self._names.start_over()

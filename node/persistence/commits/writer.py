@@ -12,6 +12,7 @@ from lease.backoff import doubled_s
 from node.actors.cell import Cell
 from node.actors.mailbox import Signal
 from node.actors.parts import State
+from node.actors.routing import Absence
 from node.errors import AuthorityLostError, MessageError
 from node.journal.store import Head
 from node.persistence.commits.client import Claim, JournalClient
@@ -39,7 +40,9 @@ class StreamWriter:
     claim: Claim | None = None  # from a recovery until that instance's commits have settled
     holds_messages: bool = False  # an unconfirmed commit has effects
     has_stand_ins: bool = False  # its type has them, so a fence must lose no message
-    is_stand_in: bool = False  # it stores work but starts none, and stops when it is fenced
+    is_stand_in: bool = False
+    absence: Absence | None = None  # of its host, if it is a stand-in
+    must_end: bool = False  # see `end_soon`
     repeats: Repeats | None = None  # from the first fence, with `has_stand_ins`
     # The messages that have returned to the mailbox, each with the execution that it had.
     returned: list[tuple[object, Any]] | None = None
@@ -54,6 +57,7 @@ class StreamWriter:
     def open(self, head: Head) -> None:
         """Start writing under a new claim."""
         self.claim = Stream(head, self)
+        self.must_end = False
 
     @property
     def is_settled(self) -> bool:
@@ -92,7 +96,7 @@ class StreamWriter:
             if self._keep_repeats([transaction], is_sent=False):
                 self._abandon(transaction, _FENCED)
             return
-        if self.is_stand_in:
+        if self.absence is not None:
             mark_first_commit(claim, transaction)
         if transaction.actions:
             self.holds_messages = True
@@ -125,6 +129,12 @@ class StreamWriter:
         check = Transaction(self.cell)
         check.emit(then)
         self.submit(check)
+
+    def end_soon(self) -> None:
+        """Have the instance replaced after its current message, without losing a commit."""
+        if self.claim is not None:
+            self.must_end = True
+            self.cell.push(_WAKE)
 
     def doubt_claim(self) -> None:
         """Replace the instance if it is fenced. One that is recovering may be so already."""
@@ -168,7 +178,7 @@ class StreamWriter:
         for each in fenced:
             if each.to_repeat is not None and each not in others:
                 self.note_return(each.to_repeat, each.execution)
-        if self.is_stand_in or len(others) < len(fenced):
+        if self.absence is not None or len(others) < len(fenced):
             self.cell.push(_WAKE)
         return others
 

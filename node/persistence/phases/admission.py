@@ -59,6 +59,9 @@ class Admission:
         if claim.is_fenced:
             self.end_instance("it was fenced", writer.reclaim_delay_s)
             return False
+        if writer.must_end:
+            self.end_instance("its jobs need contact, which is about to end", lambda: 0.0)
+            return False
         if executor.reads is not None and executor.reads.serves(item):
             return True
         message = item.message if kind is Delivery or kind is TimerTick else item
@@ -115,7 +118,7 @@ class Admission:
         lifecycle = self._executor.lifecycle
         if lifecycle.stop_reason is not None and lifecycle.hand_over is not None:
             lifecycle.begin_stop(lifecycle.stop_reason)  # its successor handles the rest
-        elif self._executor.writer.is_stand_in:
+        elif self._executor.writer.absence is not None:
             lifecycle.begin_stop(_FENCED_STAND_IN)
         else:
             lifecycle.replace(why, delay_s())

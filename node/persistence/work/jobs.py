@@ -38,6 +38,7 @@ from node.persistence.work.runs import JOB_RULES, Declared, JobEnded, JobOutcome
 from node.persistence.work.slots import Slot, Slots
 from node.persistence.work.state_watch import StateOwner, WatchedPipe
 from node.persistence.work.step_log import StepLog
+from node.persistence.work.withholding import bind_to_contact
 from node.serialization.definitions import nearest_base
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message_class
@@ -118,6 +119,10 @@ class JobEntry(WorkItem):
         return JOB_RULES if declared is None else declared.rules
 
     @property
+    def is_exclusive(self) -> bool:
+        return is_exclusive_row(self.work.cell.cls, self.key, self.kind)
+
+    @property
     def has_finished(self) -> bool:
         """Whether its method has returned or refused, and only the commit of that is missing."""
         outcome = self.attempt.outcome if self.attempt else None
@@ -141,7 +146,8 @@ class JobEntry(WorkItem):
 
     def added(self, transaction: Transaction | None) -> None:
         """Record the first attempt in the same commit, unless it has to wait or to be parked."""
-        if transaction is None or self.status is not NEW or not self.may_begin():
+        must_wait = self.status is not NEW or self.work.withholds(self)
+        if transaction is None or must_wait or not self.may_begin():
             self.work.arm(self)
         else:
             self.work.begin_attempt(self, transaction)
@@ -149,8 +155,8 @@ class JobEntry(WorkItem):
     def may_begin(self) -> bool:
         """Take a slot, or wait for one. That precedes the record, so a crash uses no attempt."""
         declared, work = self.declared, self.work
-        if work.writer.is_stand_in:
-            return False
+        if work.writer.has_stand_ins and self.is_exclusive:
+            bind_to_contact(work.writer)
         if declared is None or declared.running_max is None:
             return True
         if self.slot is None:
@@ -599,6 +605,14 @@ def longest_drain_s(work: PendingWork) -> float:
     """Return how long a leave should wait for the actor's running jobs."""
     jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
     return max((each.drain_s for each in jobs if each.has_record), default=0.0)
+
+
+def is_exclusive_row(cls: type, key: bytes, kind: Kind) -> bool:
+    """Return whether a row is a job that has not opted in to stand-ins."""
+    if not key.startswith(JOB_PREFIX):
+        return False
+    declared = _declared(cls, message_class(kind.name) or object)
+    return declared is None or not declared.stand_in
 
 
 def _declared(cls: Any, request: type) -> Declared | None:

@@ -204,9 +204,9 @@ class OutboxQueue:
         """Begin a round if there is something to send."""
         work, entries = self._queues.work, self.entries
         self.is_busy = work.queues is self._queues and bool(entries) and entries[0].is_durable
-        if not self.is_busy or work.writer.is_stand_in:
+        if not self.is_busy:
             return
-        if entries[0].status.phase is Phase.PARKED:
+        if entries[0].status.phase is Phase.PARKED or work.withholds(entries[0]):
             work.arm(entries[0])
             return
         try:
@@ -217,7 +217,8 @@ class OutboxQueue:
         self._queues.sending += 1
         size, after, runtime = 0, b"", ref._runtime
         cell: Any = self._is_direct and runtime.cell_at(self.path, 0)
-        self._is_direct = bool(cell) and cell.executor is not None
+        executor = cell.executor if cell else None
+        self._is_direct = executor is not None and executor.writer.absence is None
         for entry in itertools.islice(entries, self._window):
             if not entry.is_durable or size >= ROUND_BYTES or entry.status.phase is Phase.PARKED:
                 break

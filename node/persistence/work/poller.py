@@ -15,7 +15,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from lease.backoff import doubled_s
@@ -45,6 +45,8 @@ class PolledType:
     start: Starter | None = None
     backlog: Backlog | None = None  # from its first poll
     report_busy: Callable[[dict[str, float]], None] | None = None  # `drain_s` by id
+    # For stand-ins: which of the actors with due work to start.
+    screen: Callable[[Sequence[Name]], Awaitable[list[Name]]] | None = None
     actors: int = 0
     cursor: Due | None = None
     scanned: int | None = None  # the rows so far of a scan that is in progress
@@ -72,6 +74,7 @@ class DuePoller:
         # Entities whose work was due when their shard arrived, until they have started. Their start
         # may be what has ended the previous host.
         self.suspects: set[Name] = set()
+        self._for_others: dict[str, PolledType] = {}
         self._client = client
         self._cluster = cluster
         self._executors = executors
@@ -82,11 +85,22 @@ class DuePoller:
 
     def rewind(self, type_name: str, *, at_once: bool = False) -> None:
         """Scan all due rows of a type again, at the next poll, or `at_once` for a new shard."""
+        if source := self._for_others.get(type_name):
+            source.must_scan = True
         if source := self.sources.get(type_name):
             source.must_scan = True
             if at_once:  # a little later, because shards open in groups
                 source.has_new_shard = True
                 self._client.runtime.loop.call_later(HURRIED_S, self._hurried.set)
+
+    def poll_for_others(self, type_name: str, source: PolledType) -> None:
+        """Also poll the shards of a type that this member stands in for, beginning now."""
+        self._for_others[type_name] = source
+        self.hurry()
+
+    def hurry(self) -> None:
+        """Poll now."""
+        self._hurried.set()
 
     @property
     def stalled_count(self) -> int:
@@ -100,7 +114,7 @@ class DuePoller:
         try:
             await self._poll_for_ever()
         finally:
-            for source in self.sources.values():
+            for source in (*self.sources.values(), *self._for_others.values()):
                 if source.backlog is not None:
                     source.backlog.pause()
 
@@ -134,7 +148,7 @@ class DuePoller:
     def _next_sources(self) -> list[tuple[str, PolledType, list[int] | None]]:
         sharded: list[tuple[str, PolledType, list[int] | None]] = []
         others: list[tuple[str, PolledType, list[int] | None]] = []
-        for type_name, source in self.sources.items():
+        for type_name, source in (*self._for_others.items(), *self.sources.items()):
             shards = [] if source.shards is None else source.shards()
             if shards:
                 sharded.append((type_name, source, shards))
@@ -175,13 +189,18 @@ class DuePoller:
         page, limit = await self._client.attempt_up_to("poll", PAGE, lambda n: request(limit=n))
         if page is None:
             return False
+        absent = [due.name for due in page if due.name not in self._executors]
+        if source.screen is None:
+            wanted = {name for name in absent if name.entity_id}
+        else:
+            wanted = set(await source.screen(absent))
         now, backlog = self._client.runtime.clock(), self._backlog_of(source)
         for due in page:
             count, allowed_at = source.starts.get(due) or source.still_due.get(due, (0, now))
             if executor := self._executors.get(due.name):
                 executor.wake()
                 source.must_scan |= executor.cell.closed
-            elif backlog is not None and due.name.entity_id and now >= allowed_at:
+            elif backlog is not None and due.name in wanted and now >= allowed_at:
                 backlog.waiting.append(due.name)
                 if source.is_taking_over or source.has_new_shard:
                     self.suspects.add(due.name)

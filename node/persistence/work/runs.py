@@ -56,6 +56,7 @@ class Declared(NamedTuple):
     timeout_s: float | None
     running_max: int | None
     is_blocking: bool
+    stand_in: bool
     name: str = ""
 
 
@@ -67,6 +68,7 @@ def job(
     backoff_s: Delay | Sequence[Delay] = 1.0,
     timeout_s: Delay | None = None,
     running_max: int | None = None,
+    stand_in: bool = False,
 ) -> Callable[[Callable[[A, M, Run], R]], Callable[[A, M, Run], R]]:
     """Register a method `(self, request, run)` as the job for a `@message` class.
 
@@ -80,6 +82,8 @@ def job(
         raise ValueError(
             f"invalid running_max={running_max!r}: expected 1 or more, or None for no limit"
         )
+    if type(stand_in) is not bool:
+        raise ValueError(f"invalid stand_in={stand_in!r:.80}: expected True or False")
     drain_s = seconds(drain_s)
     if type(drain_s) not in (int, float) or not 0 <= drain_s <= math.inf:
         raise ValueError(f"invalid drain_s={drain_s!r}: expected 0 or more seconds")
@@ -101,7 +105,7 @@ def job(
             ) from None
         is_blocking = not any(map(inspect.iscoroutinefunction, layers))
         vars(method)["__job__"] = Declared(
-            request, rules, drain_s, limit_s, running_max, is_blocking
+            request, rules, drain_s, limit_s, running_max, is_blocking, stand_in
         )
         return method
 

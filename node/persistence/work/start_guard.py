@@ -19,6 +19,7 @@ from node.persistence.commits.writer import StreamWriter
 from node.persistence.work.attempts import Attempts, Member, Record, read_record
 from node.persistence.work.life_cycle import NEW, POSTPONED_MAX_S, Phase, Rules, Status
 from node.persistence.work.pending import PendingWork
+from node.persistence.work.withholding import counts_as_lost
 
 START_KEY = b"\xffS"  # it has a record, but no row
 LOOK_S = 0.25  # between two looks at the mailbox of a postponed actor
@@ -96,7 +97,9 @@ class StartGuard:
         """Store that this member starts the actor, or else return how long that is postponed."""
         runtime, status = self._writer.cell.runtime, record.status
         now = runtime.wall_clock()
-        if record.uid and self._member.is_lost(record.uid):
+        if record.uid and counts_as_lost(self._member, self._writer, record.uid):
+            if self._writer.absence is not None:  # the successor decides
+                return 0.0 if self._is_wanted() else POSTPONED_MAX_S
             status = status.was_lost(_RULES, record.uid, now, runtime.rng.random())
             if status.is_postponed:
                 status = status._replace(since=now + status.wait_s)  # no row has the wait's end

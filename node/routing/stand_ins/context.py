@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from gossip.membership import NodeId
+from node.actors.routing import Shards, kind_of
 from node.actors.runtime import Runtime
-from node.routing.stand_ins.offers import SINGLETON, Offers, kind_of
+from node.routing.stand_ins.offers import SINGLETON, Offers
 
 PREFIX = "/stand-in/"  # followed by the silent host's uid, and the recipient's path
 CHECK_S = 0.1
@@ -18,6 +19,18 @@ def last_host(runtime: Runtime, offers: Offers, path: str) -> NodeId | None:
         return offers.singleton_host(path)
     router = runtime.router(path, 0)
     return None if router is None else router.last_host_of(path)
+
+
+def shards_of(runtime: Runtime, kind: str) -> Shards | None:
+    """Return the region of a kind, unless it is a singleton or has none here."""
+    router = runtime.router(kind, 0)
+    return None if router is None else router.shards_of(kind)
+
+
+def last_hosts(runtime: Runtime, offers: Offers, kind: str) -> set[NodeId]:
+    """Return the `last_host` of all actors of a kind."""
+    shards = shards_of(runtime, kind)
+    return set(filter(None, shards.last_hosts if shards else [offers.singleton_host(kind)]))
 
 
 def is_moving(runtime: Runtime, offers: Offers, path: str) -> bool:

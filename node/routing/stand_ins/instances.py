@@ -1,7 +1,7 @@
 """The stand-ins that run on this member.
 
-One starts with its first ask. It yields when it is fenced, when it is no longer asked, or when its
-actor has a new host.
+One starts with its first ask or due work, and is promoted once the silence is lasting. It yields
+when it is fenced, when it has nothing to do, or when its actor has a host again.
 """
 
 from __future__ import annotations
@@ -16,13 +16,14 @@ from gossip.membership import NodeId
 from node.actors.cell import Cell
 from node.actors.hand_over import HandOver
 from node.actors.mailbox import Delivery
-from node.actors.routing import Recipe
+from node.actors.routing import Recipe, kind_of
 from node.actors.runtime import Runtime
 from node.actors.supervision import StopCause, StopMode, StopReason
 from node.errors import AuthorityLostError
 from node.routing.stand_ins.context import PREFIX, Ticker, is_moving, last_host
 from node.routing.stand_ins.events import StandInStarted, StandInStopped
-from node.routing.stand_ins.offers import Offers, key_of, kind_of
+from node.routing.stand_ins.lookout import HostAbsence, Lookout
+from node.routing.stand_ins.offers import Offers, key_of
 
 if TYPE_CHECKING:
     from node.persistence.executor import PersistentExecutor
@@ -37,18 +38,29 @@ _YIELDED = StopReason(StopCause.HANDED_OVER, "it was a stand-in")
 @dataclass(slots=True)
 class _StandIn:
     cell: Cell
-    host: NodeId
-    asked_at: float = 0.0
+    absence: HostAbsence
+    asked_at: float
+
+    @property
+    def host(self) -> NodeId:
+        return self.absence.host
+
+    @property
+    def executor(self) -> PersistentExecutor:
+        return cast("PersistentExecutor", self.cell.executor)
 
 
 class Instances:
     """`recipes` are by kind, and `running` is by path. `ended` gets the path of each that stops."""
 
-    def __init__(self, runtime: Runtime, offers: Offers, ended: Callable[[str], None]) -> None:
+    def __init__(
+        self, runtime: Runtime, offers: Offers, lookout: Lookout, ended: Callable[[str], None]
+    ) -> None:
         self.recipes: dict[str, Recipe] = {}
         self.running: dict[str, _StandIn] = {}
         self._runtime = runtime
         self._offers = offers
+        self._lookout = lookout
         self._ended = ended
         self._hand_over = HandOver(self.hand_back, is_shared=True)
         self._ticker = Ticker(runtime, self._check)
@@ -73,6 +85,18 @@ class Instances:
             return
         found.asked_at = runtime.clock()
         found.cell.put(delivery)
+
+    def duty(self, path: str) -> NodeId | None:
+        """Return the silent host of `path`, if this member should do all of its work."""
+        host = self._lookout.host(path)
+        deputy = None if host is None else self._lookout.deputy(path, host, for_work=True)
+        return host if deputy == self._runtime.here and kind_of(path) in self.recipes else None
+
+    def start_for_work(self, path: str) -> None:
+        """Start a stand-in without an ask. A guard then limits the members that its start ends."""
+        host = self.duty(path)
+        if host and self._runtime.cell_at(path, 0) is None and self._may_start(path, host):
+            self._start(path, host).executor.start.guard_start()
 
     def _has_moved(self, path: str, host: NodeId) -> bool:
         if is_moving(self._runtime, self._offers, path):
@@ -109,24 +133,45 @@ class Instances:
         )
         cell = runtime.cell_at(path, 0)
         assert cell is not None
-        cast("PersistentExecutor", cell.executor).start.become_stand_in()
+        each = self.running[path] = _StandIn(
+            cell, HostAbsence(self._lookout, host), runtime.clock()
+        )
+        each.executor.writer.absence = each.absence
+        each.executor.start.become_stand_in()
         runtime.count("stand-ins: started")
-        self.running[path] = _StandIn(cell, host)
+        self._promote_if_due(path, each)
         self._ticker.start()
-        return self.running[path]
+        return each
+
+    def _promote_if_due(self, path: str, each: _StandIn) -> None:
+        if not each.absence.is_lasting and self.duty(path) == each.host:
+            each.absence.is_lasting = True
+            self._runtime.count("stand-ins: promoted")
+            if (work := each.executor.loaded_work) is not None:
+                work.release()
 
     def _check(self) -> bool:
         now = self._runtime.clock()
         for path in list(islice(self.running, CHECKED_MAX)):
             each = self.running[path] = self.running.pop(path)
-            if not each.cell.closed and not self._is_needed(path, each, now):
+            if each.cell.closed:
+                continue
+            self._promote_if_due(path, each)
+            if not self._is_needed(path, each, now):
                 each.cell.stop(_YIELDED, StopMode.FINISH)
         return bool(self.running)
 
     def _is_needed(self, path: str, each: _StandIn, now: float) -> bool:
-        if now - each.asked_at >= (IDLE_S if each.cell.is_idle else BUSY_S):
+        if self._has_moved(path, each.host) or not self._may_run(kind_of(path), each.host):
             return False
-        return not self._has_moved(path, each.host) and self._may_run(kind_of(path), each.host)
+        if each.absence.is_lasting:
+            if self.duty(path) != each.host:
+                return False
+            work = each.executor.loaded_work
+            if (work and work.has_due(IDLE_S)) or self._runtime.publishing.is_followed(each.cell):
+                self._lookout.needed(each.host)
+                return True
+        return now - each.asked_at < (IDLE_S if each.cell.is_idle else BUSY_S)
 
     def evict(self, path: str) -> None:
         """End the stand-in at `path`, if there is one, within this call."""

@@ -13,9 +13,10 @@ from itertools import islice
 from gossip.membership import NodeId
 from node.actors.ask import LocalAsk
 from node.actors.retrying import start_ask
+from node.actors.routing import kind_of
 from node.actors.runtime import Runtime
 from node.routing.stand_ins.context import PREFIX, Ticker, is_moving, last_host
-from node.routing.stand_ins.offers import Offers, kind_of
+from node.routing.stand_ins.offers import Offers
 from node.serialization.messages import Ask, message
 
 PATHS_MAX = 200  # per check

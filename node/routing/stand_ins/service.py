@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, cast
 
 from gossip.membership import MembershipView, NodeId
+from node.actors.ask import LocalAsk
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter, Recipe
@@ -13,11 +15,16 @@ from node.actors.spawning import has_stand_ins
 from node.control.core import LabelChanged
 from node.routing.stand_ins.context import PREFIX
 from node.routing.stand_ins.diversion import Diversion
+from node.routing.stand_ins.due_work import DueWork
 from node.routing.stand_ins.instances import Instances
+from node.routing.stand_ins.lookout import Lookout
 from node.routing.stand_ins.notices import Notices, Yielded
-from node.routing.stand_ins.offers import LEAVES_LABEL, SINGLETON, Offers, label_of
+from node.routing.stand_ins.offers import LEAVES_LABEL, PROMOTES_LABEL, SINGLETON, Offers, label_of
 from singleton.events import SingletonStateChanged
 from singleton.state import ENDING, HOLDING
+
+if TYPE_CHECKING:
+    from node.persistence.service import Persistence
 
 _HOSTING = frozenset(map(str, HOLDING | ENDING))
 
@@ -36,8 +43,9 @@ class StandIns(PathRouter):
         self._feed = feed
         self._refresh_feeds = refresh_feeds
         self._offers = offers = Offers()
-        self._instances = Instances(runtime, offers, Notices(runtime, offers).add)
-        self.diversion = Diversion(runtime, offers, feed, self._instances.serve)
+        self._lookout = lookout = Lookout(runtime, offers, feed, self._find_work)
+        self._instances = Instances(runtime, offers, lookout, Notices(runtime, offers).add)
+        self.diversion = Diversion(runtime, offers, lookout, self._instances.serve)
         self._hosted: set[str] = set()  # the singletons whose instance is here
         runtime.add_router(self)
 
@@ -51,7 +59,20 @@ class StandIns(PathRouter):
 
     def silent(self) -> list[NodeId]:
         """Return the members from which this one diverts its asks."""
-        return sorted(self.diversion.silences.silent)
+        return sorted(self._lookout.silences.silent)
+
+    def watch_poll(self, node: NodeId, poll: LocalAsk) -> None:
+        """Fail a subscriber's poll with `HostLostError` when stand-ins take over from `node`."""
+        if self._offers.promoting:
+            self._lookout.watch_poll(node, poll)
+
+    def disconnected(self, node: NodeId) -> None:
+        """Note that an established connection to a member has ended."""
+        self.diversion.disconnected(node)
+
+    def _find_work(self) -> None:
+        for kind in self._instances.recipes:
+            DueWork(self._runtime, self._offers, self._lookout, self._instances, kind).poll()
 
     def evict(self, path: str) -> None:
         """Free `path` for the real instance, within this call."""
@@ -61,6 +82,7 @@ class StandIns(PathRouter):
         """Note how this member hosts a type. Must precede its candidacy."""
         if has_stand_ins(recipe.actor):
             self._instances.recipes[kind] = recipe
+            self._feed(LabelChanged("the work of stand-ins", PROMOTES_LABEL))
             self._advertise(kind)
         elif self._instances.recipes.pop(kind, None):
             self._advertise(kind)
@@ -87,12 +109,15 @@ class StandIns(PathRouter):
         before = self._offers.reachable
         self._offers.view_changed(view)
         self.diversion.prefixes = tuple(self._offers.able)
+        self._runtime.reprieve.kinds = self._offers.able.keys()
+        self._lookout.keep_watch()
         if before - self._offers.reachable:
             self._catch_up(None)  # that member may have owed notices
 
     def _catch_up(self, paths: Sequence[str] | None) -> None:
         if self._instances.recipes and not self._runtime.is_closing:
             self._runtime.persistence().check_claims(paths)
+            cast("Persistence", self._runtime.persistence()).poller.hurry()
             self._refresh_feeds()
 
     def deliver(self, node: NodeId | None, delivery: Delivery) -> None:

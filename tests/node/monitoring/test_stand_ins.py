@@ -43,7 +43,8 @@ def test_the_commands_and_metrics_show_a_stand_in_until_the_host_is_back(operato
     name = f"covered/{entity_id}"
     world.cut("a")
     keep_asking(world, world.system("b").cluster.sharding.get("covered")[entity_id])
-    assert [total(world, each) for each in ("running", "silent_hosts", "started")] == [1, 1, 1]
+    # Both deputies watch the host.
+    assert [total(world, each) for each in ("running", "silent_hosts", "started")] == [1, 2, 1]
     found = operator.inspect(name, code=1)  # the host cannot be asked
     assert (found["status"], found["stands_in_for"]) == ("stand-in", host)
     assert f"silent host:  {host}" in operator.run("inspect", name, code=1)
@@ -52,7 +53,7 @@ def test_the_commands_and_metrics_show_a_stand_in_until_the_host_is_back(operato
 
     world.heal_all()
     world.run_for(s=15)
-    assert [total(world, each) for each in ("running", "silent_hosts", "false_alarms")] == [0, 0, 1]
+    assert [total(world, each) for each in ("running", "silent_hosts", "false_alarms")] == [0, 0, 2]
     found = operator.inspect(name)
     assert (found["status"], found["member"], found.get("stands_in_for")) == ("running", host, None)
 

@@ -445,7 +445,7 @@ def test_false_alarms_use_no_attempt_of_a_job_and_lengthen_the_threshold():
             is_stand_in = world.ask(Add(str(number)), timeout_s=2) != world.host
             waits_s += [world.now - began_s] * is_stand_in
             world.run_for(s=1.5)
-        assert len(waits_s) == world.count("false alarms") == 3
+        assert len(waits_s) == world.count("false alarms") / len(world.others) == 3
         assert waits_s[2] > waits_s[0] + 0.25
         world.run_for(s=12)
         assert world.ask(Get())[-1] == "done"
