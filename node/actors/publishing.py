@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
 from node.actors.handlers import Handler
 from node.actors.mailbox import Delivery
 
 if TYPE_CHECKING:
-    from node.journal.store import Head
+    from node.journal.errors import JournalDamagedError
+    from node.journal.store import Head, Range
+
+    Rows = list[tuple[bytes, bytes]]
+    ReadValues = Callable[[Sequence[Range]], Awaitable[list[Rows | JournalDamagedError]]]
 
 C_contra = TypeVar("C_contra", contravariant=True)  # `Cell`
 
@@ -21,7 +25,10 @@ class Publishing(Protocol[C_contra]):
     def handlers(self) -> Mapping[type, Handler]:
         """The handlers of the feeds' messages to any actor. They precede `receive` and `become`."""
 
-    async def recover(self, cell: C_contra, head: Head) -> None:
+    def first_ranges(self, actor: type) -> list[tuple[bytes, bytes, int]]:
+        """Return the start, end and limit of the ranges that `recover` reads first."""
+
+    async def recover(self, cell: C_contra, head: Head, read: ReadValues | None = None) -> None:
         """Prepare a new instance, whose stream has just been claimed. Raises `RecoveryError`."""
 
     def ask_waits(self, cell: C_contra, delivery: Delivery) -> None:
@@ -43,7 +50,11 @@ class NoFeeds:
     def __init__(self) -> None:
         self.handlers: dict[type, Handler] = {}
 
-    async def recover(self, cell: object, head: Head) -> None:
+    def first_ranges(self, actor: type) -> list[tuple[bytes, bytes, int]]:
+        """Return none."""
+        return []
+
+    async def recover(self, cell: object, head: Head, read: ReadValues | None = None) -> None:
         """Do nothing."""
 
     def has_items(self, cell: object) -> bool:

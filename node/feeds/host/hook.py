@@ -14,6 +14,7 @@ from node.feeds.host.overtaking import Overtaking
 from node.feeds.host.publisher import Publisher
 from node.feeds.host.reporting import Waiting, executor_of
 from node.feeds.host.service import host_of
+from node.feeds.host.stored import ReadValues, stored_feed
 from node.feeds.protocol import Attach, Attached, Recount
 from node.journal.errors import JournalDamagedError, JournalUnsupportedError
 from node.journal.store import Head
@@ -31,7 +32,12 @@ class FeedHook:
         self._runtime = runtime
         self._overtaking = Overtaking(runtime, _attach_early)
 
-    async def recover(self, cell: Cell, head: Head) -> None:
+    def first_ranges(self, actor: type) -> list[tuple[bytes, bytes, int]]:
+        """Only durable feeds have any."""
+        durable = [stored_feed(name) for name, feed in feeds_of(actor).items() if feed.durable]
+        return [bounds for feed in durable for bounds in feed.first_ranges]
+
+    async def recover(self, cell: Cell, head: Head, read: ReadValues | None = None) -> None:
         """Load the durable feeds, and empty the others if the stream was erased."""
         feeds = feeds_of(cell.actor.__class__)
         host = host_of(self._runtime, cell.path) if feeds else None
@@ -40,8 +46,9 @@ class FeedHook:
         for name, feed in feeds.items():
             if feed.durable:
                 client = cast("Persistence", self._runtime.persistence()).client
+                read = read or client.values.submit_all
                 try:
-                    await _publisher(cell, name)._recover(client, head)
+                    await _publisher(cell, name)._recover(client, head, read)
                 except (JournalDamagedError, JournalUnsupportedError) as error:
                     raise RecoveryError(head.name, None, f"its feed {name}: {error}") from None
             # Not every erasure leaves a mark, so any stream without events counts as erased.

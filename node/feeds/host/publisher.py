@@ -18,7 +18,7 @@ from node.feeds.host.hosted_feed import HostedFeed
 from node.feeds.host.links import HostedSubscription
 from node.feeds.host.presence import Presence, size_of_names
 from node.feeds.host.service import SUBSCRIPTIONS_MAX, FeedHost, host_of, is_stand_in
-from node.feeds.host.stored import Storage, stored_feed
+from node.feeds.host.stored import ReadValues, Storage, stored_feed
 from node.feeds.protocol import Attach, Attached, Position
 
 if TYPE_CHECKING:
@@ -184,11 +184,11 @@ class Publisher(Generic[T]):
         own = len(batch[1]) if batch and batch[0] is self._cell.runtime.output else 0
         return self._visible.last - own > self._origin
 
-    async def _recover(self, client: JournalClient, head: Head) -> None:
+    async def _recover(self, client: JournalClient, head: Head, read: ReadValues) -> None:
         """Read the position and the roster of a durable feed."""
         client.journal.require("durable feeds")
         storage = Storage(stored_feed(self._feed.name), client, head, self._feed.keep)
-        found = await storage.feed.load(storage.values, head)
+        found = await storage.feed.load(read, head)
         self._storage = storage
         self._origin = found.position.first - 1
         self._position = found.position

@@ -23,7 +23,7 @@ from gossip.frozen import frozen
 from node.feeds.items import STAMPS, within
 from node.feeds.protocol import Position, Records
 from node.journal.errors import JournalDamagedError
-from node.journal.store import KEPT_PREFIX, Head, Range
+from node.journal.store import KEPT_PREFIX, PAGE_EVENTS, Head, Range
 
 if TYPE_CHECKING:
     from node.persistence.commits.client import JournalClient
@@ -50,6 +50,11 @@ class StoredFeed:
         self._items = b"F%b\0i" % name.encode()
         self._names = b"F%b\0n" % name.encode()
         self._counter = _COUNTERS + name.encode()
+        self.first_ranges = (  # the counter, the oldest item and the names
+            (self._counter, self._counter + b"\0", 1),
+            (self._items, self._items[:-1] + b"j", 1),
+            (self._names, self._names[:-1] + b"o", PAGE_EVENTS),
+        )
 
     def counter(self, head: Head) -> Range:
         """Return the range that holds the last offset."""
@@ -77,16 +82,9 @@ class StoredFeed:
         """Read the position and the roster. Raises `JournalDamagedError`."""
         if not head.version:
             return Found(Position(), set())
-        names_end = self._names[:-1] + b"o"
-        counter, oldest, names = _checked(
-            await read(
-                [
-                    self.counter(head),
-                    Range(head, self._items, self._items[:-1] + b"j", 1),
-                    Range(head, self._names, names_end),
-                ]
-            )
-        )
+        ranges = [Range(head, *bounds) for bounds in self.first_ranges]
+        names_end = ranges[-1].end
+        counter, oldest, names = _checked(await read(ranges))
         last, stamp = STAMPS.unpack(counter[0][1]) if counter else (0, 0)
         roster: set[str] = set()
         while names:

@@ -98,7 +98,7 @@ class Keeper:
         """An instance that starts here meanwhile claims later, so it is never the one fenced."""
         for _ in range(ATTEMPTS):
             if name not in self._persistence.executors:
-                head = await self._client.claims.submit(name)
+                (head,) = await self._client.try_claim([name])
                 if head is not None and await self._rewrite(head):
                     return ""
             elif self._persistence.executors[name].is_reliable:

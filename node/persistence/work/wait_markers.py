@@ -61,7 +61,7 @@ class WaitMarkers:
         while self._wanted:
             names = list(self._wanted)
             self._wanted.clear()
-            heads = await self._client.claims.submit_all(names)
+            heads = await self._client.try_claim(names)
             if busy := [name for name, head in zip(names, heads, strict=True) if head is None]:
                 self._wanted.update(dict.fromkeys(busy))
                 await self._client.pause(0)
