@@ -27,6 +27,7 @@ from node.journal.errors import (
     unavailable_error,
 )
 from node.journal.sqlite_database import Database, create_tables, upgrade_tables
+from node.journal.sqlite_deleting import Steps
 from node.journal.sqlite_operations import SqliteOperations
 from node.journal.store import Commit, Head, Name, Outcome
 
@@ -261,11 +262,11 @@ class MemoryJournal(SqliteOperations):
         free = [commit for commit in commits if commit.stream not in busy]
         return busy | super()._append(free, rows.Batch(free))
 
-    def _erase(self, head: Head) -> Outcome | None:
+    def _erase(self, head: Head) -> Steps[Outcome]:
         epochs = self._db.execute(sql.EPOCHS, head.id).fetchone() or ()
         if head.epoch in epochs and head.id in self._locked():
             return Outcome.BUSY
-        return super()._erase(head)
+        return (yield from super()._erase(head))
 
     def _discard(self, epochs: Sequence[tuple[int, int]]) -> None:
         super()._discard(epochs)

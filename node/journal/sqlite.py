@@ -21,6 +21,8 @@ from node.journal.store import REQUEST_TIMEOUT_S
 
 T = TypeVar("T")
 
+PAUSE_MIN_S, PAUSE_MAX_S = 0.005, 0.1
+
 
 class SqliteJournal(SqliteOperations):
     """The journal in the file `path`, which the first call creates. Its directory must exist.
@@ -51,6 +53,12 @@ class SqliteJournal(SqliteOperations):
         """The file's absolute URL."""
         return f"sqlite://{self.path}"
 
+    async def compact(self, limit: int = 10_000) -> int:
+        """Also shrink the write-ahead log, which otherwise only further commits do."""
+        count = await super().compact(limit)
+        await self._on_thread(self._file.shrink_log)
+        return count
+
     async def close(self) -> None:
         """Close the file, after the transactions that were already submitted."""
         if not self._closed:
@@ -59,14 +67,22 @@ class SqliteJournal(SqliteOperations):
             self._thread.shutdown(wait=False)
             await asyncio.wait([closed], timeout=self._timeout_s)
 
+    async def _let_others_write(self, step_s: float) -> None:
+        """Other processes poll for the file's lock, so they would miss a short gap. Waiting as long
+        as the step took also leaves about half of the time to commits."""
+        await asyncio.sleep(min(max(step_s, PAUSE_MIN_S), PAUSE_MAX_S))
+
     async def _run(self, method: str, work: Callable[[], T], *, writes: bool = False) -> T:
         if writes and self._read_only:
             raise errors.read_only_error(self.location)
+        return await self._on_thread(self._file.transact, work, writes)
+
+    async def _on_thread(self, function: Callable[..., T], *arguments: object) -> T:
         if self._closed:
             raise errors.unavailable_error(self.location, "it was closed by this process")
         try:
             async with asyncio.timeout(self._timeout_s):
-                job = self._thread.submit(self._file.transact, work, writes)
+                job = self._thread.submit(function, *arguments)
                 return await asyncio.wrap_future(job)
         except TimeoutError:
             raise errors.unavailable_error(

@@ -18,7 +18,13 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, TypeVar
 
-from lease.sqlite_file import SqliteFile, check_sqlite_version, inode_of, write_ahead
+from lease.sqlite_file import (
+    LOG_BYTES_KEPT,
+    SqliteFile,
+    check_sqlite_version,
+    inode_of,
+    write_ahead,
+)
 from node.journal import errors
 from node.journal import sqlite_statements as sql
 from node.journal import sqlite_tables as tables
@@ -127,6 +133,21 @@ class FileDatabase(Database):
         except (sqlite3.Error, OSError) as error:
             raise self._translate(error) from error
         return result
+
+    def shrink_log(self) -> None:
+        """Empty an oversized write-ahead log, unless a reader still needs it."""
+        try:
+            self._check_files()
+            if Path(f"{self._path.resolve()}-wal").stat().st_size <= LOG_BYTES_KEPT:
+                return
+            with self._file.writing():
+                self.execute("PRAGMA busy_timeout = 0").fetchone()
+                try:
+                    self.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
+                finally:
+                    self.execute(f"PRAGMA busy_timeout = {self._timeout_s * 1000:.0f}").fetchone()
+        except (sqlite3.Error, OSError) as error:
+            raise self._translate(error) from error
 
     def close(self) -> None:
         """Close the connection, if there is one."""

@@ -1,15 +1,17 @@
 """The operations of a journal in SQLite, whether its database is a file or in memory.
 
-Each call is one transaction. SQLite has one writer at a time, so no stream is ever locked, and an
-event's rowid is its position.
+Each call is one transaction, except for bulk deletions. SQLite has one writer at a time, so no
+stream is ever locked, and an event's rowid is its position.
 """
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import json
 from abc import abstractmethod
 from collections.abc import Callable, Iterable, Sequence
+from itertools import islice
 from typing import TypeVar
 
 from node.journal import errors, rows
@@ -17,6 +19,7 @@ from node.journal import sqlite_statements as sql
 from node.journal.errors import JournalDamagedError
 from node.journal.refusals import refusal
 from node.journal.sqlite_database import Database
+from node.journal.sqlite_deleting import Deletion, Steps, first_step
 from node.journal.sqlite_tables import KEEP_POSITION
 from node.journal.store import (
     PAGE_EVENTS,
@@ -37,9 +40,6 @@ from node.journal.store import (
 )
 
 T = TypeVar("T")
-
-ERASE_EVENTS = 10_000
-"""The number of events that one transaction of an erasure deletes."""
 
 
 class SqliteOperations(Journal):
@@ -85,15 +85,7 @@ class SqliteOperations(Journal):
     async def expire_receipts(self, age_s: float = RECEIPT_TTL_S, limit: int = 10_000) -> int:
         age_us = rows.microseconds("age", age_s)
         rows.check_number("limit", limit, 1)
-
-        def work() -> int:
-            before = self._db.now_us() - age_us
-            count = self._db.execute(sql.EXPIRE, before, limit).rowcount
-            held = self._db.execute(sql.EXPIRE_HELD, before, limit - count).rowcount
-            self._db.execute(sql.END_HOLDS, before, limit - count)
-            return count + held
-
-        return await self._run("expire_receipts", work, writes=True)
+        return await self._run_steps("expire_receipts", Deletion(self._db, limit).expire(age_us))
 
     async def due(
         self,
@@ -139,10 +131,7 @@ class SqliteOperations(Journal):
         return int(count)
 
     async def erase(self, head: Head) -> Outcome:
-        outcome = None
-        while outcome is None:
-            outcome = await self._run("erase", lambda: self._erase(head), writes=True)
-        return outcome
+        return await self._run_steps("erase", self._erase(head))
 
     async def head(self, name: Name) -> Head | None:
         rows.check_name(name)
@@ -250,20 +239,7 @@ class SqliteOperations(Journal):
 
     async def compact(self, limit: int = 10_000) -> int:
         rows.check_number("limit", limit, 1)
-
-        def work() -> int:
-            db = self._db
-            count = db.execute(sql.PURGE, limit).rowcount
-            floors = db.execute(sql.FLOORS, limit - count).fetchall()
-            db.execute(sql.TRIM, limit - count)
-            for type_id, floor, examined in floors:
-                db.execute(sql.SET_FLOOR, floor, type_id, type_id, type_id, floor)
-                count += examined
-            for statement in sql.SETTLE_MARKS:
-                db.execute(statement)
-            return count + db.execute(sql.PRUNE_CLAIMS, self._db.now_us(), limit).rowcount
-
-        return await self._run("compact", work, writes=True)
+        return await self._run_steps("compact", Deletion(self._db, limit).compact())
 
     async def _read(
         self, cluster: str, type_name: str, after: int, limit: int, *, is_whole: bool
@@ -294,6 +270,24 @@ class SqliteOperations(Journal):
     async def _run(self, method: str, work: Callable[[], T], *, writes: bool = False) -> T:
         """Run `work` in one transaction, for the method of `Journal` that is named `method`."""
 
+    async def _run_steps(self, method: str, steps: Steps[T]) -> T:
+        def step() -> list[T]:
+            try:
+                next(steps)
+            except StopIteration as end:
+                return [end.value]
+            return []
+
+        clock = asyncio.get_running_loop().time
+        began = clock()
+        while not (results := await self._run(method, step, writes=True)):
+            await self._let_others_write(clock() - began)
+            began = clock()
+        return results[0]
+
+    async def _let_others_write(self, step_s: float) -> None:
+        """Wait between two steps, if `_run` does not serve all writers in order."""
+
     # The methods below run inside a transaction.
 
     def _head(self, name: Name) -> Head | None:
@@ -306,20 +300,14 @@ class SqliteOperations(Journal):
         self._db.for_rows(sql.ADD_TYPES, sorted(types))
         epoch = self._db.least_epoch()
         found = self._db.for_rows(sql.CLAIM, [(*key, epoch) for key in by_key])
-        return {(name := by_key[row[:2]]): Head(name, *row[2:]) for row in found}
+        heads = {(name := by_key.pop(row[:2])): Head(name, *row[2:]) for row in found}
+        for key in islice(by_key, 1):  # it is being erased, perhaps by a process that has ended
+            (stream, *_) = self._db.execute(sql.HEAD, *key).fetchone()
+            first_step(Deletion(self._db).erase_receipts(stream))
+        return heads
 
-    def _erase(self, head: Head) -> Outcome | None:
-        """Do one step of an erasure. Returns None if events remain."""
-        db = self._db
-        epoch, erased_by = db.execute(sql.EPOCHS, head.id).fetchone() or (None, None)
-        if epoch == head.epoch:
-            db.execute(sql.ERASE_HEAD, db.least_epoch(), head.id)  # it also runs a trigger
-            for statement in sql.ERASE_ROWS:
-                db.execute(statement, head.id)
-        elif erased_by != head.epoch:
-            return Outcome.FENCED
-        count = db.execute(sql.PURGE_STREAM, head.id, ERASE_EVENTS).rowcount
-        return None if count == ERASE_EVENTS else Outcome.DONE
+    def _erase(self, head: Head) -> Steps[Outcome]:
+        return Deletion(self._db).erase(head)
 
     def _discard(self, epochs: Sequence[tuple[int, int]]) -> None:
         self._db.for_rows(sql.DISCARD, epochs)
@@ -378,6 +366,7 @@ class SqliteOperations(Journal):
                 db.execute(KEEP_POSITION)
                 for statement in sql.ERASE_EVENTS:
                     db.execute(statement, stream)
+                first_step(Deletion(db).erase_events(stream))
         if not is_repeat:
             db.newest += len(batch.events)
         return fenced

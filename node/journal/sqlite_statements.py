@@ -10,13 +10,25 @@ Placeholders have no numbers, because Python 3.12.0 to 3.12.3 mistake those for 
 from __future__ import annotations
 
 from node.journal.refusals import CLAIM_LOG_US
-from node.journal.rows import ERASED_AT_ONCE, HELD_US, INT_MAX, STREAM_TABLES
+from node.journal.rows import HELD_US, INT_MAX, STREAM_TABLES
+
+# A selection has the `place` (rowid) and `size` of rows to delete. Its last parameter is its limit.
+MEASURE = """SELECT count(*), coalesce(sum(size), 0) FROM (
+        SELECT size, sum(size) OVER (ROWS UNBOUNDED PRECEDING) AS total FROM ({selection}))
+    WHERE total - size < ?"""
+DELETE = "DELETE FROM tenure_journal_{table} WHERE rowid IN (SELECT place FROM ({selection}))"
+
+# No writer has the epoch that follows an erasure's, so any receipt of such a stream is erased.
+_IS_UNCLAIMED = "s.erased_by > 0 AND s.epoch = s.erased_by + 1"
+_IS_ERASING = f"""({_IS_UNCLAIMED}
+    AND EXISTS (SELECT 1 FROM tenure_journal_receipts r WHERE r.stream = s.id))"""
 
 ADD_TYPES = """INSERT OR IGNORE INTO tenure_journal_types
     SELECT * FROM ({values}) WHERE column1"""
-CLAIM = """INSERT OR FAIL INTO tenure_journal_streams (type, entity_id, epoch)
-    SELECT * FROM ({values}) WHERE column1
+CLAIM = f"""INSERT OR FAIL INTO tenure_journal_streams AS s (type, entity_id, epoch)
+    SELECT * FROM ({{values}}) WHERE column1
     ON CONFLICT (type, entity_id) DO UPDATE SET epoch = max(epoch + 1, excluded.epoch)
+        WHERE NOT {_IS_ERASING}
     RETURNING type, entity_id, id, epoch, version, seq, erased"""
 
 FAILED_CHECKS = """SELECT column1 FROM ({values}) LEFT JOIN tenure_journal_streams ON id = column1
@@ -59,8 +71,8 @@ KIND = "SELECT id, name, shape FROM tenure_journal_kinds WHERE id = ?"
 
 RECEIPTS = """SELECT stream, key, checksum, digest, answer FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
-EXPIRE = """DELETE FROM tenure_journal_receipts WHERE rowid IN (
-    SELECT rowid FROM tenure_journal_receipts WHERE at_us <= ? ORDER BY at_us LIMIT ?)"""
+EXPIRED = """SELECT rowid AS place, length(answer) AS size FROM tenure_journal_receipts
+    WHERE at_us <= ? ORDER BY at_us LIMIT ?"""
 DUE = """SELECT DISTINCT due_us, stream,
         (SELECT entity_id FROM tenure_journal_streams WHERE id = stream)
     FROM tenure_journal_reminders
@@ -75,11 +87,23 @@ READ = """SELECT position, entity_id, stream, e.seq, kind, checksum, data
 
 EPOCHS = "SELECT epoch, erased_by FROM tenure_journal_streams WHERE id = ?"
 ERASE_HEAD = """UPDATE tenure_journal_streams
-    SET erased = seq, erased_by = epoch, epoch = max(epoch + 1, ?) WHERE id = ?"""
-ERASE_ROWS = tuple(
-    f"DELETE FROM tenure_journal_{table} WHERE stream = ?"
-    for table in ("snapshots", "receipts", "reminders")
+    SET erased = seq, erased_by = epoch, epoch = epoch + 1 WHERE id = ?"""
+END_ERASURE = f"""UPDATE tenure_journal_streams AS s SET epoch = least FROM (SELECT ? AS least)
+    WHERE id = ? AND {_IS_UNCLAIMED} AND epoch < least"""
+ERASE_ROWS = (
+    "DELETE FROM tenure_journal_snapshots WHERE stream = ?",
+    "DELETE FROM tenure_journal_reminders WHERE stream = ?",
+    # These could never expire once the trigger has deleted their holds.
+    """DELETE FROM tenure_journal_receipts WHERE rowid IN (
+        SELECT r.rowid FROM tenure_journal_holds h
+        CROSS JOIN tenure_journal_receipts r USING (stream, key) WHERE h.stream = ?)""",
 )
+ERASED_RECEIPTS = f"""SELECT r.rowid AS place, length(answer) AS size
+    FROM tenure_journal_streams s CROSS JOIN tenure_journal_receipts r ON stream = id
+    WHERE id = ? AND ({_IS_UNCLAIMED} OR +at_us < ?) LIMIT ?"""
+ERASED_EVENTS = """SELECT position AS place, length(data) AS size
+    FROM tenure_journal_streams CROSS JOIN tenure_journal_events e
+    ON stream = id AND e.seq <= erased WHERE id = ? LIMIT ?"""
 # For an erasing commit. `erased_by` stays, because its trigger would delete the values too.
 ERASE_EVENTS = (
     """INSERT OR REPLACE INTO tenure_journal_erasures
@@ -88,8 +112,6 @@ ERASE_EVENTS = (
     "UPDATE tenure_journal_streams SET erased = seq WHERE id = ?",
     "INSERT OR REPLACE INTO tenure_journal_marks VALUES (?, 0, 0, 1)",
     "DELETE FROM tenure_journal_snapshots WHERE stream = ?",
-    f"""DELETE FROM tenure_journal_events WHERE position IN (
-        SELECT position FROM tenure_journal_events WHERE stream = ? LIMIT {ERASED_AT_ONCE})""",
 )
 
 HEAD = """SELECT id, epoch, version, seq, erased FROM tenure_journal_streams
@@ -147,6 +169,8 @@ HOLD_RECEIPTS = f"""UPDATE OR FAIL tenure_journal_receipts SET at_us = {HELD_US}
 _ENDED_HOLDS = """SELECT stream, key FROM tenure_journal_holds h WHERE at_us <= ? AND NOT EXISTS (
         SELECT 1 FROM tenure_journal_reminders r WHERE r.stream = holder AND r.key = holder_key)
     ORDER BY at_us LIMIT ?"""
+ENDED_HOLDS = f"""SELECT coalesce(length(answer), 0) AS size
+    FROM ({_ENDED_HOLDS}) LEFT JOIN tenure_journal_receipts USING (stream, key)"""
 EXPIRE_HELD = f"""DELETE FROM tenure_journal_receipts WHERE rowid IN (
     SELECT r.rowid FROM ({_ENDED_HOLDS}) CROSS JOIN tenure_journal_receipts r USING (stream, key)
     WHERE +at_us = {HELD_US})"""
@@ -179,36 +203,38 @@ SUPERSEDE = """DELETE FROM tenure_journal_events WHERE position IN (
 
 _PENDING = """tenure_journal_marks m INDEXED BY tenure_journal_marks_pending
     CROSS JOIN tenure_journal_streams s ON s.id = m.stream"""
-PURGE_STREAM = """DELETE FROM tenure_journal_events WHERE position IN (
-    SELECT position FROM tenure_journal_streams CROSS JOIN tenure_journal_events e
-    ON stream = id AND e.seq <= erased WHERE id = ? LIMIT ?)"""
-PURGE = f"""DELETE FROM tenure_journal_events WHERE position IN (
-    SELECT position FROM {_PENDING} CROSS JOIN tenure_journal_events e
-    ON e.stream = m.stream AND e.seq <= erased WHERE is_pending LIMIT ?)"""
+NEXT_PENDING = """SELECT count(*), max(stream) FROM (
+    SELECT stream FROM tenure_journal_marks INDEXED BY tenure_journal_marks_pending
+    WHERE is_pending AND stream > ? ORDER BY stream LIMIT ?)"""
+_IS_NEXT = "is_pending AND m.stream > ? AND m.stream <= ?"
+ERASING = f"SELECT id FROM {_PENDING} WHERE {_IS_NEXT} AND {_IS_ERASING}"
+HIDDEN_EVENTS = f"""SELECT position AS place, length(data) AS size
+    FROM {_PENDING} CROSS JOIN tenure_journal_events e
+    ON e.stream = m.stream AND e.seq <= erased WHERE {_IS_NEXT} LIMIT ?"""
 _HORIZON = f"""coalesce(
     (SELECT min(position) FROM tenure_journal_readers r WHERE r.type = s.type), {INT_MAX})"""
 # A stream whose oldest event a reader still needs is passed over, however many it has released.
-_RELEASED = f"""SELECT s.type, position, position <= {_HORIZON} AS is_free
+RELEASED = f"""SELECT s.type, position, length(data) AS size, position <= {_HORIZON} AS is_free
     FROM {_PENDING} CROSS JOIN tenure_journal_events e
         ON e.stream = m.stream AND e.seq > erased AND e.seq <= released
-    WHERE is_pending AND {_HORIZON} >= (SELECT position FROM tenure_journal_events f
+    WHERE {_IS_NEXT} AND {_HORIZON} >= (SELECT position FROM tenure_journal_events f
         WHERE f.stream = m.stream AND f.seq > erased ORDER BY f.seq LIMIT 1)
     ORDER BY m.stream, e.seq LIMIT ?"""
-FLOORS = f"""SELECT type, max(position) FILTER (WHERE is_free), count(*) FROM ({_RELEASED})
-    GROUP BY type"""
+FLOORS = f"SELECT type, max(position) FROM ({RELEASED}) WHERE is_free GROUP BY type"
 TRIM = f"""DELETE FROM tenure_journal_events WHERE position IN (
-    SELECT position FROM ({_RELEASED}) WHERE is_free)"""
+    SELECT position FROM ({RELEASED}) WHERE is_free)"""
 # An invalid event in the place of a type's last deleted one. It also stops readers of release 0.2.
 SET_FLOOR = """INSERT OR REPLACE INTO tenure_journal_events SELECT ?, ?, -?, 0, 0, 0, x''
     WHERE NOT EXISTS (SELECT 1 FROM tenure_journal_events
         WHERE stream = -? AND seq = 0 AND +position > ?)"""
-_SETTLED = f"""SELECT m.stream FROM {_PENDING} WHERE is_pending AND NOT EXISTS (
-    SELECT 1 FROM tenure_journal_events e
-    WHERE e.stream = m.stream AND e.seq <= max(erased, released))"""
+_SETTLED = f"""SELECT m.stream FROM {_PENDING} WHERE {_IS_NEXT} AND NOT {_IS_ERASING}
+    AND NOT EXISTS (SELECT 1 FROM tenure_journal_events e
+        WHERE e.stream = m.stream AND e.seq <= max(erased, released))"""
 SETTLE_MARKS = (
     f"""DELETE FROM tenure_journal_marks
         WHERE stream IN ({_SETTLED}) AND superseded = 0 AND released = 0""",
     f"UPDATE tenure_journal_marks SET is_pending = 0 WHERE stream IN ({_SETTLED})",
 )
-PRUNE_CLAIMS = f"""DELETE FROM tenure_journal_claims WHERE epoch <= ? - {CLAIM_LOG_US}
-    AND rowid < (SELECT min(rowid) FROM tenure_journal_claims) + ?"""
+OLD_CLAIMS = f"""SELECT rowid AS place, 0 AS size FROM tenure_journal_claims
+    WHERE epoch <= ? - {CLAIM_LOG_US}
+        AND rowid < (SELECT min(rowid) FROM tenure_journal_claims) + ? LIMIT ?"""

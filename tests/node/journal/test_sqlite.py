@@ -227,7 +227,10 @@ def test_no_statement_scans_a_growing_table(count):
         db.executescript(sqlite_tables.TABLES)
         db.executescript(sqlite_tables.ADDED_TABLES.format(database="main"))
         for statement in statements:
-            text = with_values(statement, count, widths.get(statement, 7))
+            whole = statement.replace("{selection}", sqlite_statements.EXPIRED)
+            text = with_values(
+                whole.replace("{table}", "receipts"), count, widths.get(statement, 7)
+            )
             numbers = len(re.findall(r"\?(?!\d)", text)) + len({*re.findall(r"\?\d", text)})
             for *_, step in db.execute(f"EXPLAIN QUERY PLAN {text}", [1] * numbers):
                 scan = r"SCAN (tenure_\w+|[cefhmrs])\b(?!.*_pending)|.*TEMP B-TREE FOR .*ORDER"

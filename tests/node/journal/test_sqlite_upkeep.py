@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from node.journal import errors, sqlite_operations
+from node.journal import errors, sqlite_deleting
 from node.journal.conformance import DONE, NAME, claim, read_all, replay, write
 from node.journal.conformance_full import TYPE, compact, values
 from node.journal.sqlite import SqliteJournal
@@ -52,7 +52,7 @@ async def test_size_is_flat_under_retention(connect, database, supersedes):
 
 
 async def test_interrupted_erasure_shows_nothing_and_is_completed(connect, database, monkeypatch):
-    monkeypatch.setattr(sqlite_operations, "ERASE_EVENTS", 10)
+    monkeypatch.setattr(sqlite_deleting, "STEP_ROWS", 10)
     journal = connect()
     head = await write(journal, await claim(journal), *[b"x"] * 35, values={b"k": b""})
     database.execute(
