@@ -9,10 +9,10 @@ from bench.harness.processes import spawn
 from bench.persistence.database.command import COMPARISONS
 
 
-def medians_of(tmp_path, name):
+def medians_of(tmp_path, name, *flags):
     result, log = tmp_path / "result.json", tmp_path / "log"
     outputs = ["--json", str(result), "--results", str(tmp_path)]
-    command = [sys.executable, "-m", "bench", name, "--quick", *outputs]
+    command = [sys.executable, "-m", "bench", name, "--quick", *flags, *outputs]
     assert spawn(command, log).wait(timeout=400) == 0, log.read_text()
     assert f"python -m bench {name}" in (tmp_path / f"{name}.md").read_text()
     return {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
@@ -22,11 +22,20 @@ def medians_of(tmp_path, name):
 def test_each_ratio_divides_the_rates_of_its_two_sides(tmp_path):
     medians = medians_of(tmp_path, "database")
 
-    for other in ("sql", "messages"):
+    for other in ("sql", "transaction", "messages"):
         for workload in COMPARISONS[other].targets:
             theirs = medians[f"{workload.replace('memory', 'read')}_{other}"]
             expected = medians[f"{workload}_methods"] / theirs
             assert medians[f"{workload}_vs_{other}"] == pytest.approx(expected, rel=0.02)
+    assert medians["python_calls"] > medians["cold_requests"] >= 2
+
+
+@pytest.mark.postgresql
+@pytest.mark.parametrize("other", ["release", "release_methods", "release_production"])
+def test_the_programs_also_run_on_the_previous_release(tmp_path, other):
+    medians = medians_of(tmp_path, "database", "--against", other)
+
+    assert all(medians[f"{workload}_vs_{other}"] > 0 for workload in COMPARISONS[other].targets)
 
 
 @pytest.mark.slow

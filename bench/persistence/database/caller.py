@@ -1,4 +1,4 @@
-"""The client of one member. Usage: `python -m bench.persistence.database.caller MODULE SEED`."""
+"""A client. Usage: `python -m bench.persistence.database.caller MODULE SEED [CLIENT_KEY]`."""
 
 from __future__ import annotations
 
@@ -7,15 +7,17 @@ import sys
 
 import uvloop
 
+from bench.persistence.database.counting import count
 from bench.persistence.database.workloads import serve
 from bench.persistence.timing import TIMEOUT_S
 from node import Client
 
 
-async def main(module: str, seed: str) -> None:
+async def main(module: str, seed: str, key: str | None = None) -> None:
     application = importlib.import_module(module)
-    async with Client(seeds=[seed], connect_timeout_s=TIMEOUT_S) as client:
-        await serve(application.calls_of(client))
+    async with Client(seeds=[seed], client_key=key, connect_timeout_s=TIMEOUT_S) as client:
+        calls = application.calls_of(client)
+        await serve(calls, lambda: count(client, calls))
 
 
 if __name__ == "__main__":

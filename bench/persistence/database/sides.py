@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import subprocess
 import sys
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
@@ -11,6 +12,8 @@ from bench.harness import environments
 from bench.harness.child import Child
 from bench.harness.facts import cpu_s
 from bench.harness.ports import free_port
+from bench.harness.processes import ROOT
+from bench.persistence.database.workloads import PRODUCTION_MEMBERS
 from bench.persistence.stores import Store
 
 DBOS = environments.Peer(name="dbos", requirement="dbos>=2,<3")
@@ -22,14 +25,15 @@ class Side:
     """`server` is the pid of PostgreSQL's first process."""
 
     caller: Child
-    member: Child | None
+    members: list[Child]
     server: int
 
     def measure(self, workload: str, for_s: float) -> tuple[float, dict[str, float]]:
         """Return the rate, and the µs of CPU that each part used per request."""
+        self.caller.ask("prepare", workload=workload)
         parts = {"caller": [self.caller.process.pid], "database": _children(self.server)}
-        if self.member is not None:
-            parts["member"] = [self.member.process.pid]
+        if self.members:
+            parts["member"] = [member.process.pid for member in self.members]
         before = {part: _times(pids) for part, pids in parts.items()}
         figures = self.caller.measure(workload, for_s)
         used = {}
@@ -53,17 +57,35 @@ def start(name: str, store: Store, peers: Path, stack: ExitStack) -> Side:
     if name == "dbos":
         interpreter = environments.interpreter_of(DBOS, peers)
         command = DBOS.command(interpreter, "bench.persistence.peers.dbos")
-        return Side(child("caller", *command, url), None, server)
-    if name in ("sql", "jobs"):
-        return Side(child("caller", *python, f"{PACKAGE}.{name}", url), None, server)
-    if name == "release":
+        return Side(child("caller", *command, url), [], server)
+    if name in ("sql", "transaction"):
+        return Side(child("caller", *python, f"{PACKAGE}.sql", url, name), [], server)
+    if name == "jobs":
+        return Side(child("caller", *python, f"{PACKAGE}.jobs", url), [], server)
+    if name.startswith("release"):
         python = [*_on_release(store.directory / name), *python]
-    module = f"{PACKAGE}.{'methods' if name == 'methods' else 'messages'}"
-    port = str(free_port())
-    flags = ["--port", port, "--found", "--journal", url, "--protection", "downing"]
-    member = child("member", *python, "node", *flags, "--app", f"{module}:setup")
-    caller = child("caller", *python, f"{PACKAGE}.caller", module, f"127.0.0.1:{port}")
-    return Side(caller, member, server)
+    application = "messages" if name == "release" else name.removeprefix("release_")
+    module, count, keys = f"{PACKAGE}.{application}", 1, []
+    flags = ["--found", "--journal", url, "--protection", "downing"]
+    if application == "production":
+        count, keys = PRODUCTION_MEMBERS, [str(store.directory / f"{name}-client.key")]
+        flags = _production_flags(url, str(store.directory / f"{name}.key"), *keys)
+    ports = [str(free_port()) for _ in range(count)]
+    member = [*python, "node", *flags, "--app", f"{module}:setup"]
+    members = [child(f"member-{port}", *member, "--port", port) for port in ports]
+    for each in members if count > 1 else ():
+        each.reply()  # all are up, so the first calls spread the shards
+    caller = child("caller", *python, f"{PACKAGE}.caller", module, f"127.0.0.1:{ports[0]}", *keys)
+    return Side(caller, members, server)
+
+
+def _production_flags(url: str, cluster_key: str, client_key: str) -> list[str]:
+    """Create the keys too."""
+    keygen = [sys.executable, "-m", "node", "keygen", "--cluster-key", cluster_key]
+    for command in (keygen, [*keygen, "--client-key", client_key]):
+        subprocess.run(command, cwd=ROOT, check=True, capture_output=True)
+    protection = ["--protection", "downing+lease", "--downing", "witness-majority"]
+    return ["--host", "127.0.0.1", "--store", url, "--cluster-key", cluster_key, *protection]
 
 
 def _on_release(directory: Path) -> list[str]:

@@ -6,6 +6,7 @@ import asyncio
 import itertools
 import os
 from collections.abc import Awaitable, Callable, Mapping
+from time import perf_counter
 from typing import NamedTuple
 
 from bench.harness.session import requests, say
@@ -14,6 +15,8 @@ from bench.persistence.timing import rate_of, require
 ACCOUNTS = 1024
 SHARDS = 32
 JOB_STEPS = 3
+PRODUCTION_MEMBERS = 3
+TELLS = 500
 
 Calls = Mapping[str, Callable[[int], Awaitable[int]]]
 """A side's call for each kind of workload. It takes the number of an account."""
@@ -34,6 +37,10 @@ WORKLOADS = {
     "read_many": Workload("read", 64, ACCOUNTS, "linearizable reads, 64 callers"),
     "memory_one": Workload("memory", 1, 1, "reads from memory, one caller"),
     "memory_many": Workload("memory", 64, ACCOUNTS, "reads from memory, 64 callers"),
+    "records_many": Workload("records", 64, ACCOUNTS, "writes to ten records, 64 callers"),
+    "cold_many": Workload("cold", 64, ACCOUNTS, "writes to passivated entities, 64 callers"),
+    "tell_one": Workload("tell", 1, 1, f"bursts of {TELLS} plain tells, one caller"),
+    "ask_hot": Workload("ask", 64, 1, "plain asks, 64 callers on one id"),
     "job_one": Workload("job", 1, 1, f"jobs of {JOB_STEPS} stored steps, one caller"),
     "job_many": Workload("job", 64, 1, f"jobs of {JOB_STEPS} stored steps, 64 callers"),
 }
@@ -43,29 +50,55 @@ def new_key() -> str:
     return os.urandom(16).hex()
 
 
-async def serve(calls: Calls) -> None:
+async def serve(
+    calls: Calls, count: Callable[[], Awaitable[dict[str, float]]] | None = None
+) -> None:
     """Run the requested workloads. `verify` checks that each write took effect once."""
     written = 0
     if "write" in calls:
-        await rate_of(ACCOUNTS, calls["write"], 0.0)
+        await call_each(calls["write"], WORKLOADS["write_many"])
         written = ACCOUNTS
-    if "memory" in calls:
-        await rate_of(ACCOUNTS, calls["memory"], 0.0)  # starts its entities
     say(ready=True)
     async for request in requests():
-        if request["row"] != "verify":
+        if request["row"] == "prepare":
+            workload = WORKLOADS[request["workload"]]
+            if workload.accounts > 1:  # starts the entities, which may have been idle for long
+                await call_each(calls[workload.kind], workload)
+                written += workload.accounts if workload.kind == "write" else 0
+            if workload.kind == "cold":
+                await call_each(calls["passivate"], workload)
+            say(prepared=True)
+        elif request["row"] == "count":
+            assert count is not None
+            say(**await count())
+            written += ACCOUNTS
+        elif request["row"] == "verify":
+            if written:
+                balances = await asyncio.gather(*map(calls["read"], range(ACCOUNTS)))
+                require("the sum of the balances", sum(balances), written)
+            say(verified=True)
+        else:
             workload = WORKLOADS[request["row"]]
-            rate, count = await _measure(calls, workload, request["for_s"])
-            written += count if workload.kind == "write" else 0
-            say(rate=rate, count=count)
-            continue
-        if written:
-            balances = await asyncio.gather(*map(calls["read"], range(ACCOUNTS)))
-            require("the sum of the balances", sum(balances), written)
-        say(verified=True)
+            rate, done = await _measure(calls, workload, request["for_s"])
+            written += done if workload.kind == "write" else 0
+            say(rate=rate, count=done)
+
+
+async def call_each(call: Callable[[int], Awaitable[int]], workload: Workload) -> float:
+    """Call each of a workload's accounts once, and return the rate."""
+    numbers, begun_at = iter(range(workload.accounts)), perf_counter()
+
+    async def work() -> None:
+        for number in numbers:
+            await call(number)
+
+    await asyncio.gather(*(work() for _ in range(workload.callers)))
+    return workload.accounts / (perf_counter() - begun_at)
 
 
 async def _measure(calls: Calls, workload: Workload, for_s: float) -> tuple[float, int]:
     call, accounts, numbers = calls[workload.kind], workload.accounts, itertools.count()
+    if workload.kind == "cold":  # only an account's first call is
+        return await call_each(call, workload), accounts
     rate = await rate_of(workload.callers, lambda _: call(next(numbers) * 7 % accounts), for_s)
     return rate, next(numbers)
