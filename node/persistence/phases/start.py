@@ -50,7 +50,6 @@ class Start:
 
     def become_stand_in(self) -> None:
         """Must precede the start. Only a caller repeats a stand-in's start, so it has no guard."""
-        self._executor.writer.is_stand_in = True
         self._guard = None
 
     def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
