@@ -13,6 +13,7 @@ from typing import (
     TypeVar,
     TypeVarTuple,
     Unpack,
+    cast,
     overload,
 )
 
@@ -46,6 +47,7 @@ if TYPE_CHECKING:
     from lease import LeaseBackend
     from node.actors.runtime import Runtime
     from node.entity_stores.store import EntityStore
+    from node.persistence.service import Persistence
     from node.settings.model import Settings
 
 M = TypeVar("M")
@@ -458,7 +460,13 @@ class Sharding:
                 type_name, region.count, region.local_shards, region.waking, region.report_busy
             )
         key = COORDINATOR_PREFIX + type_name
-        persistence.host(key, type_name, actor, start, lambda: self._evacuate(type_name))
+
+        def stop() -> None:
+            if type_name in cast("Persistence", persistence).types.given_up:
+                region.lifecycle.stop_waiting_for_store()
+            self._evacuate(type_name)
+
+        persistence.host(key, type_name, actor, start, stop)
 
     def _follow(self, type_name: str, settings: ShardingSettings) -> None:
         # The region must exist before it is told where the coordinator is.

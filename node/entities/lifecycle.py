@@ -264,6 +264,11 @@ class EntityLifecycle:
         elif force_after_s > 0.0:
             shard.force = self._runtime.loop.call_later(force_after_s, self._end_drain, shard)
 
+    def stop_waiting_for_store(self) -> None:
+        """Let the present shards close without the entity store, which may be out of reach."""
+        if self._remembering is not None:
+            self._remembering.stop_waiting()
+
     def is_closing(self, number: int) -> bool:
         """Return whether the shard's entities are stopping."""
         return number in self._closing

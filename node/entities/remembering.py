@@ -32,13 +32,13 @@ LOOK_S = 5.0
 class _Writes:
     """One shard's pending writes: each id, and whether to add or remove it."""
 
-    __slots__ = ("lost", "settled", "task", "then", "wanted")
+    __slots__ = ("is_awaited", "lost", "task", "then", "wanted")
 
     def __init__(self) -> None:
         self.lost = False  # all live ids must be written again
         self.wanted: dict[str, bool] = {}
         self.then: list[Callable[[], None]] = []
-        self.settled: list[Callable[[], None]] = []
+        self.is_awaited = False  # the shard is released after them
         self.task: asyncio.Task[None] | None = None
 
 
@@ -78,7 +78,9 @@ class Remembering:
         self._living: dict[int, set[str]] = {}  # the ids that the store should have, by shard
         self._losses: int | None = None  # the store's loss count at the last check
         self._watcher: asyncio.Task[None] | None = None
-        self._settling: list[tuple[int, Callable[[], None]]] = []
+        self._closing: dict[int, Callable[[], None]] = {}  # what to call at each one's release
+        self._settling: list[int] = []  # those that have yet to be checked for data loss
+        self._abandoned: set[int] = set()  # see `stop_waiting`
         self._settler: asyncio.Task[None] | None = None
         self._requests = asyncio.Semaphore(REQUESTS_MAX)
         self._refused: dict[int, dict[str, None]] = {}  # live ids that the full store rejected
@@ -114,9 +116,19 @@ class Remembering:
 
     def settled(self, shard: int, then: Callable[[], None]) -> None:
         """Call `then` after a check for data loss, once the shard's writes have completed."""
-        self._settling.append((shard, then))
+        self._closing[shard] = then
+        if shard in self._abandoned:
+            self._release(shard)
+            return
+        self._settling.append(shard)
         if self._settler is None:
             self._settler = self._runtime.loop.create_task(self._settle())
+
+    def stop_waiting(self) -> None:
+        """Release the present shards without their pending writes, as a crash would."""
+        self._abandoned = set(self._living)
+        for shard in list(self._closing):
+            self._release(shard)
 
     def close(self) -> None:
         """Cancel all requests."""
@@ -226,13 +238,12 @@ class Remembering:
             while self._settling:
                 batch, self._settling = self._settling, []
                 await self._check_for_loss()
-                for shard, then in batch:
+                for shard in filter(self._closing.__contains__, batch):
                     writes = self._writes.get(shard)
                     if writes is None:
-                        self._given_up(shard)
-                        self._runtime.isolate(then)
+                        self._release(shard)
                     else:
-                        writes.settled.append(then)
+                        writes.is_awaited = True
         finally:
             self._settler = None
 
@@ -249,15 +260,18 @@ class Remembering:
             for callback in then:
                 self._runtime.isolate(callback)
         del self._writes[shard]
-        if writes.settled:
-            self._given_up(shard)
-        for callback in writes.settled:
-            self._runtime.isolate(callback)
+        if writes.is_awaited:
+            self._release(shard)
 
-    def _given_up(self, shard: int) -> None:
+    def _release(self, shard: int) -> None:
+        if (writes := self._writes.pop(shard, None)) and writes.task is not None:
+            writes.task.cancel()
+            self._troubles.remove("lost", shard)
+        self._abandoned.discard(shard)
         self._living.pop(shard, None)
         self._refused.pop(shard, None)
         self._troubles.remove("full", shard)
+        self._runtime.isolate(self._closing.pop(shard))
 
     async def _write_all(self, shard: int, wanted: dict[str, bool]) -> None:
         remove = [entity_id for entity_id, lives in wanted.items() if not lives]

@@ -149,6 +149,8 @@ def _own(system: ActorSystem) -> Iterable[Metric]:
     if (journal := system.journal_state()) is not None:
         yield _gauge("journal_available", "1 while the journal works here", not journal["problem"])
         yield _gauge("journal_excluded", "1 if the journal cannot be used", journal["excluded"])
+        text = "1 while this member leaves its persistent actors to members that can commit"
+        yield _gauge("journal_unfit", text, journal["unfit"])
         yield _gauge("journal_actors", "persistent actors on this member", journal["actors"])
         yield _gauge("journal_pending_bytes", "unconfirmed commits", journal["pending_bytes"])
         for unit, key in (

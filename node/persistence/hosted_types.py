@@ -14,6 +14,7 @@ from node.journal.store import Commit, Journal, Name
 from node.persistence.catalog import Catalog
 from node.persistence.commits.client import JournalClient
 from node.persistence.event_samples import Samples, Source
+from node.persistence.fitness import Fitness, is_failing
 from node.persistence.state.declared import why_unstorable
 from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.stored_events import StoredEvents
@@ -48,6 +49,7 @@ class _HostedType:
     stop: Callable[[], None]
     unreadable: str | None = None  # why its stored events cannot be read; None until checked
     is_hosted: bool = False
+    is_given_up: bool = False  # because this member is unfit
     version: int = 1
     waiting: str = ""  # why it leaves the type to members with another version
     has_newer_peer: asyncio.Event = field(default_factory=asyncio.Event)
@@ -73,7 +75,10 @@ class HostedTypes:
         settings: Settings,
         membership: Membership | None,
         stored_items: Callable[[Journal, type], list[Source]],
+        fitness: Fitness,
     ) -> None:
+        self.given_up: set[str] = set()  # the names of the types that it leaves to fit members
+        self._fitness = fitness
         self._client = client
         self._catalog = catalog
         self._settings = settings
@@ -147,13 +152,24 @@ class HostedTypes:
         peers = PeerVersions(view, has_downing=self._settings.strategy() is not None)
         for key, each in list(self._types.items()):
             each.follow(key, peers)
-            is_fit = each.unreadable == "" and not each.waiting
+            each.is_given_up = view is not None and self._declines(key, view, peers)
+        self.given_up = {each.name for each in self._types.values() if each.is_given_up}
+        for each in list(self._types.values()):
+            is_fit = each.unreadable == "" and not (each.waiting or each.is_given_up)
             may_host = self._may_host and is_fit
             if may_host != each.is_hosted:
                 each.is_hosted = may_host
                 self._client.runtime.isolate(each.start if may_host else each.stop)
         types = self._types.values()
         self._has_hosted |= bool(types) and all(each.is_hosted for each in types)
+
+    def _declines(self, key: str, view: MembershipView, peers: PeerVersions) -> bool:
+        offered = self._types[key]
+        has_successor = self._fitness.is_unfit and any(
+            not is_failing(peer) and peer.id not in view.unreachable
+            for peer in peers.successors(key, offered.version)
+        )
+        return self._fitness.declines(is_hosted=offered.is_hosted, has_successor=has_successor)
 
     async def _check_type(self, key: str, offered: _HostedType) -> None:
         """Check a type's class and data, and the data again while a peer has a newer version."""

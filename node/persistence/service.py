@@ -32,6 +32,7 @@ from node.persistence.commits.empty_streams import EmptyStreams
 from node.persistence.commits.old_snapshots import SnapshotWatch
 from node.persistence.event_samples import Source
 from node.persistence.executor import PersistentExecutor
+from node.persistence.fitness_watch import FitnessWatch
 from node.persistence.hosted_types import CHECK_EVERY_S, HostedTypes
 from node.persistence.hosted_types import Membership as Membership
 from node.persistence.losses import Losses
@@ -105,7 +106,10 @@ class Persistence:
         self._snapshots = SnapshotWatch(runtime, journal)
         self._catalog = Catalog(journal, cluster, runtime.rng)
         self._unhosted = UnhostedWork(self.client, self._catalog, self._has_host)
-        self.types = HostedTypes(self.client, self._catalog, settings, membership, stored_items)
+        self._watch = FitnessWatch(self.client, cluster, self.uid, self._start_or_stop_types)
+        self.types = HostedTypes(
+            self.client, self._catalog, settings, membership, stored_items, self._watch.fitness
+        )
         self._actors: dict[str, type] = {}  # by type name, for reading stored states
         self._agreed = asyncio.Event()
         self.refusal = ""  # why the journal does not admit this deployment
@@ -114,19 +118,23 @@ class Persistence:
     @property
     def problem(self) -> str:
         """Why persistent actors cannot make progress on this member; empty if they can."""
-        return self._own_problem or self.client.problem
+        return self._own_problem or self._unfit or self.client.problem
 
     @property
     def unready(self) -> str:
-        """Why this member is not ready. An outage affects all members alike, so it counts only
+        """Why this member is not ready. An outage that affects all members counts only
         before the checks at startup have passed."""
         if self._own_problem or self.types.is_checked(knows_journal=self._agreement is not None):
-            return self._own_problem
+            return self._own_problem or self._unfit
         return self.client.problem or "it has not checked its journal yet"
 
     @property
     def _own_problem(self) -> str:
         return self.excluded or self.refusal or self.types.problem
+
+    @property
+    def _unfit(self) -> str:
+        return self._watch.explain() if self.types.given_up else ""
 
     @property
     def uid(self) -> int:
@@ -169,6 +177,7 @@ class Persistence:
             "location": self.client.journal.location,
             "problem": self.problem,
             "excluded": bool(self._own_problem),
+            "unfit": bool(self._unfit),
             "actors": len(self.executors),
             "pending_bytes": self.client.queue.size,
             "snapshot_age_s": self._snapshots.age_s,
@@ -262,7 +271,7 @@ class Persistence:
 
     async def _sweep(self) -> None:
         await self._markers.sweep()
-        if self._is_admitted and not self.excluded:
+        if self._may_host():
             await self._unhosted.sweep()
 
     def _has_host(self, type_name: str) -> bool:
@@ -287,6 +296,8 @@ class Persistence:
         if not self._is_agreeing:
             self._is_agreeing = True
             self.client.start(self._agree)
+            if (membership := self._membership) is not None:
+                self.client.start(lambda: self._watch.run(membership, self._may_host))
         self._actors[name] = actor
         self.types.offer(key, name, actor, start, stop)
 
@@ -351,7 +362,10 @@ class Persistence:
         self.types.wrote(name, commit)
 
     def _start_or_stop_types(self) -> None:
-        self.types.update(may_host=self._is_admitted and not self.excluded)
+        self.types.update(may_host=self._may_host())
+
+    def _may_host(self) -> bool:
+        return self._is_admitted and not self.excluded
 
     def _update(self) -> None:
         agreement, membership = self._agreement, self._membership

@@ -37,6 +37,11 @@ class PeerVersions:
         """Return whether a peer could store what this member cannot read."""
         return any(each > version for each in self._versions.get(key, {}).values())
 
+    def successors(self, key: str, version: int) -> list[Member]:
+        """Return the peers that host a type, or that may be waiting for this member to stop."""
+        versions = self._versions.get(key, {})
+        return [m for m in self._peers if hosted(m, key) or versions.get(m.id, 1) != version]
+
     def why_wait(self, key: str, version: int, *, is_hosting: bool) -> str:
         """Name a peer that keeps this member from hosting a type; empty if there is none."""
         versions = self._versions.get(key, {})

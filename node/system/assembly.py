@@ -47,6 +47,7 @@ from node.feeds.host.service import FeedHost
 from node.feeds.subscriber.service import Subscriber
 from node.leases.arbiter import LeaseArbiter
 from node.leases.registry import Leases
+from node.leases.relayed_release import RelayedReleases
 from node.leases.store_names import same_store
 from node.projections.api import Projections
 from node.remote.codec import HEADS_BYTES_MAX
@@ -181,6 +182,7 @@ class ClusterNode:
         self._remote = runtime.remote
         self._remote.backlog_notices.peers = self._reachable_peers
         self.singleton_leases = held = SingletonLeases(runtime, self.feed)
+        self._releases = RelayedReleases(runtime, held.leases, self.advertise)
         self.log = EventLog(settings, runtime, held.tokens, is_real=environment.is_real_time)
         self.core = core = self._build_core(self_id)
         self.arbiter = LeaseArbiter(
@@ -287,10 +289,14 @@ class ClusterNode:
             StopInstance: self.host.stop_instance,
             RouteSingleton: self.proxies.route,
             WantLease: self.singleton_leases.want,
-            DropLease: self.singleton_leases.drop,
+            DropLease: self._drop_lease,
             WatchLease: self.singleton_leases.watch,
             **dict.fromkeys(get_args(RegionEffect), self.regions.perform),
         }
+
+    def _drop_lease(self, effect: DropLease) -> None:
+        self._releases.releasing(effect.type_name)
+        self.singleton_leases.drop(effect)
 
     def _set_contact(self, effect: SetContact) -> None:
         self.runtime.gate.grace_limit_s = effect.grace_limit_s
@@ -310,7 +316,7 @@ class ClusterNode:
         return self.cluster.view
 
     def advertise(self, label: str, key: str = "the journal") -> None:
-        """Show a label of persistence in this member's record."""
+        """Show a label in this member's record, in place of the previous one with that key."""
         self.feed(LabelChanged(key, label))
 
     async def join(self) -> None:
@@ -380,6 +386,7 @@ class ClusterNode:
         if self._resolving is not None:
             self._resolving.cancel()
         self.subscriber.close("this system has stopped")
+        self._releases.close()
         self.feeds.close()
         self.proxies.close()
         self.regions.close()
@@ -414,6 +421,7 @@ class ClusterNode:
                 self._member_at = {m.id[:2]: m.id for m in event.members if m.status < Status.DOWN}
                 self.proxies.set_member_count(len(self._member_at))
                 self.cluster.view_changed(event)
+                self._releases.view_changed(event)
                 if self.discovery is not None:
                     self.discovery.view_changed(event)
             case SettingAdopted():
