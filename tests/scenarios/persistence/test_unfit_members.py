@@ -86,7 +86,7 @@ def test_an_idle_member_among_idle_peers_gives_up_and_reports_it(caplog):
     caplog.set_level(logging.INFO, "node.persistence")
 
     def gauge():
-        found = world["c"].call(lambda: list(_own(world.system("c"))))
+        found = world["c"].call(list, _own(world.system("c")))
         return next(m.samples[0].value for m in found if m.name == "tenure_journal_unfit")
 
     with Tallies() as world:
