@@ -52,6 +52,7 @@ from sharding.messages import (
     TermRefused,
     WantHomes,
 )
+from sharding.newcomers import Newcomers
 from sharding.outbox import Outbox
 from sharding.settings import ShardingSettings, mapping
 from sharding.shard_map import Shard as Shard
@@ -120,6 +121,7 @@ class CoordinatorMachine:
         self._allocate_at = math.inf
         self._refusals = 0
         self._waves = Waves(settings.shard_count)
+        self._newcomers = Newcomers()
         self._rendezvous = allocation.RendezvousPlanner(type_name)
         self._out = Outbox(settings.retry_s)
         self._map = ShardMap(self.type_name, self.term, self._out, self.counters)
@@ -282,6 +284,7 @@ class CoordinatorMachine:
 
     def _on_view(self, view: MembershipView, now: float) -> None:
         before, self._view = self._view, view
+        self._newcomers.view_changed(view, now)
         present = {member.id for member in self._members()}
         silent = view.unreachable | ((before or view).by_id.keys() - present)
         self._silent_since = {node: self._silent_since.get(node, now) for node in silent}
@@ -505,8 +508,8 @@ class CoordinatorMachine:
 
     # allocation and moves
 
-    def _eligible(self) -> dict[NodeId, int]:
-        """Return the nodes that may host, with their shard counts, including incoming shards."""
+    def _eligible(self, now: float) -> dict[NodeId, int]:
+        """Return the nodes that get shards, with their shard counts, including incoming shards."""
         view = self._view
         if view is None:
             return {}
@@ -516,14 +519,15 @@ class CoordinatorMachine:
             is_well = member is not None and member.status is Status.UP
             if is_well and region.hosts and not region.leaving and node not in view.unreachable:
                 eligible[node] = self._map.index.load[node]
-        return eligible
+        on_probation = self._newcomers.on_probation(now)
+        return {node: n for node, n in eligible.items() if node not in on_probation} or eligible
 
     def _allocate_wanted(self, now: float) -> None:
         """Allocate as many requested shards as is possible in one step."""
         self._allocate_at = math.inf
         if self.phase is not Phase.LEADING or not self._map.wanted:
             return
-        eligible = self._eligible()
+        eligible = self._eligible(now)
         if not eligible:
             return
         count = min(ALLOCATIONS_MAX, allocation.COMPARISONS_MAX // len(eligible) + 1)
@@ -545,13 +549,15 @@ class CoordinatorMachine:
         return allocation.least_shard(eligible)
 
     def _rebalance(self, now: float, *, requested: bool = False) -> None:
+        if requested:
+            self._newcomers.forget()
         view = self._view
         if self.phase is not Phase.LEADING or view is None or not self._is_quiet(view):
             if requested:
                 self.counters["sharding: rebalance put off"] += 1
             return
         settings = self._settings
-        owned = {node: self._map.index.at(node) for node in self._eligible()}
+        owned = {node: self._map.index.at(node) for node in self._eligible(now)}
         limit = allocation.round_limit(
             settings.shard_count,
             relative=settings.rebalance_relative_limit,
@@ -652,6 +658,9 @@ class CoordinatorMachine:
         if self._lost:
             names = ", ".join(node.address for node in sorted(self._lost))
             text += f"; {names} may still run shards"
+        if on_probation := sorted(self._newcomers.on_probation(now)):
+            names = ", ".join(node.address for node in on_probation[:8])
+            text += f"; on probation after newcomers died: {names}"
         if self._map.wanted and self._allocate_at == math.inf:
             text += f"; {len(self._map.wanted)} wait: no eligible member is up and reachable"
         return text
