@@ -11,7 +11,7 @@ from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.timer_wheel import TimerWheel
 from node.errors import TenureError
-from node.feeds.protocol import Poll
+from node.feeds.protocol import HOSTS
 from node.serialization.schema import ANSWERS
 
 TIMEOUT_S = 5.0
@@ -78,7 +78,7 @@ class Requests:
             return False
         if ref.path.startswith(runtime.diversion.prefixes):
             return runtime.diversion.cover(ask, ref.path, message)
-        if type(message) is Poll and (node := ref.destination()) is not None:
+        if ref.path.startswith(HOSTS) and (node := ref.destination()) is not None:
             runtime.stand_ins.watch_poll(node, ask)
         return False
 

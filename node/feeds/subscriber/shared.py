@@ -307,7 +307,7 @@ class SharedSubscription:
             retry()
         else:
             request = Read(owner.process, self.number, after, until)
-            owner.requests.ask(link.ref, request, replied, failed)
+            owner.requests.ask(link.ref, request, replied, failed, is_watched=self.has_stand_ins)
 
     def _page_of(self, after: int, reply: Records) -> DecodedPage:
         first, last, stamp = self.position

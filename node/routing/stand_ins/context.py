@@ -27,10 +27,10 @@ def shards_of(runtime: Runtime, kind: str) -> Shards | None:
     return None if router is None else router.shards_of(kind)
 
 
-def last_hosts(runtime: Runtime, offers: Offers, kind: str) -> set[NodeId]:
-    """Return the `last_host` of all actors of a kind."""
+def last_hosts(runtime: Runtime, offers: Offers, kind: str) -> list[NodeId | None]:
+    """Return the `last_host` of each shard of a kind, or that of its singleton."""
     shards = shards_of(runtime, kind)
-    return set(filter(None, shards.last_hosts if shards else [offers.singleton_host(kind)]))
+    return shards.last_hosts if shards else [offers.singleton_host(kind)]
 
 
 def is_moving(runtime: Runtime, offers: Offers, path: str) -> bool:

@@ -169,7 +169,6 @@ class Instances:
                 return False
             work = each.executor.loaded_work
             if (work and work.has_due(IDLE_S)) or self._runtime.publishing.is_followed(each.cell):
-                self._lookout.needed(each.host)
                 return True
         return now - each.asked_at < (IDLE_S if each.cell.is_idle else BUSY_S)
 

@@ -19,8 +19,9 @@ from node.actors.ask import LocalAsk
 from node.actors.routing import kind_of
 from node.actors.runtime import Runtime
 from node.errors import HostLostError
+from node.routing.stand_ins.briefing import Briefing
 from node.routing.stand_ins.context import Ticker, is_moving, last_host, last_hosts
-from node.routing.stand_ins.offers import Offers
+from node.routing.stand_ins.offers import SINGLETON, Offers
 from node.routing.stand_ins.silences import Change, Silences
 
 ROUTINE_S = 0.3
@@ -38,6 +39,7 @@ class Lookout:
         lasted: Callable[[], None],
     ) -> None:
         self.silences = Silences()
+        self.briefing = Briefing(runtime, offers, self.silences)
         self._runtime = runtime
         self._offers = offers
         self._feed = feed
@@ -83,7 +85,7 @@ class Lookout:
     def has_survived(self, uid: int, host: NodeId) -> bool:
         """Return whether a member is known not to have been lost with or after `host`."""
         node = self._offers.node_of(str(uid))
-        if node is None:
+        if node is None or node in self.silences.silent:
             return False
         return node in self.silences.silent.get(host, ()) or self._offers.has_left(node)
 
@@ -151,10 +153,18 @@ class Lookout:
         others = set(self._polls.values())
         if runtime.gate.until - runtime.gate.clock() < runtime.gate.longest_s / 2:
             others |= offers.live  # any of them may be why contact is running out
-        nodes = set(self.sample(others))
+        nodes: set[NodeId] = set()
         for kind in offers.promoting:
-            hosts = offers.able[kind] & offers.reachable | last_hosts(runtime, offers, kind)
+            hosts = set(filter(None, last_hosts(runtime, offers, kind)))
+            if not hosts:
+                self.briefing.request(kind)
+            if runtime.here not in offers.able[kind] and offers.has_opted_in(kind, runtime.here):
+                others |= hosts  # this member may be about to become their deputy
+            if not hosts <= offers.able[kind] or (not hosts and kind.startswith(SINGLETON)):
+                others |= self.silences.watched  # a move may be waiting for any of them
+            hosts |= offers.able[kind] & offers.reachable
             nodes.update(each for each in hosts if runtime.here in offers.deputies(kind, each))
+        nodes.update(self.sample(others))
         for node in nodes:
             self.needed(node)
         self.suspect(nodes, is_routine=True)

@@ -107,6 +107,11 @@ class Offers:
         """Return a singleton's host. A lost one counts until its successor starts the instance."""
         return self._hosts.get(path)
 
+    def learn_host(self, path: str, host: NodeId) -> None:
+        """Note a singleton's last host, if that was lost before this member saw its record."""
+        if self.is_lost(host):
+            self._hosts[path] = host
+
     def node_of(self, uid: str) -> NodeId | None:
         """Return the present or former member with this uid."""
         if not self._by_uid and self._view is not None:

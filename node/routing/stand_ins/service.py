@@ -13,6 +13,7 @@ from node.actors.routing import PathRouter, Recipe
 from node.actors.runtime import Runtime
 from node.actors.spawning import has_stand_ins
 from node.control.core import LabelChanged
+from node.routing.stand_ins.briefing import LastHosts
 from node.routing.stand_ins.context import PREFIX
 from node.routing.stand_ins.diversion import Diversion
 from node.routing.stand_ins.due_work import DueWork
@@ -34,7 +35,7 @@ class StandIns(PathRouter):
     items that another has stored in its feeds."""
 
     prefix = PREFIX
-    internal_messages = (Yielded,)
+    internal_messages = (Yielded, LastHosts)
 
     def __init__(
         self, runtime: Runtime, feed: Callable[[object], None], refresh_feeds: Callable[[], None]
@@ -113,6 +114,8 @@ class StandIns(PathRouter):
         self._lookout.keep_watch()
         if before - self._offers.reachable:
             self._catch_up(None)  # that member may have owed notices
+        if self._lookout.silences.lasting:
+            self._find_work()  # the deputies may have changed
 
     def _catch_up(self, paths: Sequence[str] | None) -> None:
         if self._instances.recipes and not self._runtime.is_closing:
@@ -121,11 +124,13 @@ class StandIns(PathRouter):
             self._refresh_feeds()
 
     def deliver(self, node: NodeId | None, delivery: Delivery) -> None:
-        """Take a notice, or a copy that another member has diverted."""
+        """Take a notice, a question, or a copy that another member has diverted."""
         asker = delivery.asker
         if asker is not None and type(delivery.message) is Yielded:
             self._catch_up(delivery.message.paths)
             asker.answer(None)
+        elif asker is not None and type(delivery.message) is LastHosts:
+            asker.answer(self._lookout.briefing.reply(delivery.message))
         elif node is None or asker is None or asker.request is None:
             self._runtime.dead_letter(delivery, delivery.path, Why.NO_ACTOR)
         else:

@@ -97,6 +97,10 @@ class Silences:
         """Return False if another process may be listening at the member's address by now."""
         return node not in self.ended_at and node not in self.silent
 
+    def watch(self, node: NodeId, now: float) -> None:
+        """Add a member to `watched`, until it answers."""
+        self._watched.setdefault(node, _Watched(now))
+
     def needed(self, node: NodeId, now: float) -> None:
         """Keep watching a member, because an ask depends on it."""
         if watched := self._watched.get(node):

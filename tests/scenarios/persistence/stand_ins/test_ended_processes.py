@@ -1,0 +1,91 @@
+"""A container is killed whole and returns at its address. Its work in flight may be the cause."""
+
+import pytest
+
+from node import Entity, HostLostError, command
+from tests.scenarios.persistence.stand_ins.site import BOSS, Site
+
+pytestmark = pytest.mark.slow
+REMOVAL_S = 2.5  # no member is removed sooner without a proof of its exit
+
+
+@pytest.mark.parametrize("back_after_s", [0.05, 1.5])
+@pytest.mark.parametrize("role", ["singleton", "entity"])
+def test_stand_ins_outlast_a_restart_at_the_same_address(role, back_after_s):
+    with Site() as site:
+        name, host = site.pick(role)
+        items = site.follow(name)
+        site.call(name, "remind", "reminder", 0.3)
+        site.kill_container(host, back_after_s)
+        site.run_until(lambda: items == ["reminder"], within_s=2)
+        for text in map(str, range(30)):
+            site.call(name, "note", text)
+            site.call(name, "lines", caller=site.besides(host))
+            site.run_for(s=0.4)
+            assert items[-1] == text
+
+
+@pytest.mark.parametrize("route", ["direct", "gateway", "member"])
+def test_a_call_ends_no_second_member_before_the_first_is_removed(route):
+    with Site(3 if route != "member" else 5) as site:
+        name, host = site.pick("entity")
+        caller = site.others[-1] if route == "member" else "web"
+        if route == "gateway":
+            site.cut("web", from_=host)
+            site.run_for(s=4)
+        task = site.spawn(caller, site.calling(name, "explode", caller=caller, within_s=60))
+        site.run_for(s=0.2)
+        assert site.call(name, "note", "later calls are not held back") != host
+        site.run_until(task.done, within_s=40)
+        assert isinstance(task.exception(), HostLostError)
+        site.run_for(s=10)
+        first, second = site.times("explosion")
+        assert second - first > REMOVAL_S
+        assert len(site.running) == len(site.nodes)
+
+
+@pytest.mark.parametrize("how", ["reminder", "job", "own post", "post"])
+def test_neither_does_stored_work(how):
+    with Site() as site:
+        name, host = site.pick("entity")
+        site.call(BOSS if how == "post" else name, "plant", how, name)
+        site.run_for(s=0.3)
+        site.call(name, "remind", "innocent", 0.1)
+        site.run_until(lambda: site.places("innocent"), within_s=2)
+        site.run_until(lambda: len(site.times("explosion")) == 2, within_s=20)
+        first, second = site.times("explosion")
+        assert site.places("explosion")[0] == host
+        assert second - first > REMOVAL_S
+
+
+@pytest.mark.parametrize("how", ["reminder", "job"])
+def test_work_that_hangs_machines_ends_no_more_of_them_than_without_stand_ins(how):
+    with Site(7) as site:
+        site.blow = site.lose
+        site.call(BOSS, "plant", how, BOSS)
+        site.run_for(s=25)
+        assert len(site.times("explosion")) == 2
+        assert len(site.running) == 5
+
+
+class Brittle(Entity[int], name="stand-ins-brittle", shard_count=1):
+    stand_in = True
+
+    def __init__(self, _entity_id):
+        site = Site.current
+        if site.places("armed"):
+            site.journal_faults(site.here().name).delay_s = 1  # so that the start never ends
+            site.explode()
+
+    @command
+    def arm(self) -> str:
+        self.reminders.once("wake", 0.5, self.arm.message())
+        return Site.current.did("armed")
+
+
+def test_a_start_that_hangs_machines_ends_only_one_deputy():
+    with Site(7, more=[Brittle]) as site:
+        site.blow = site.lose
+        site.lose(site.run(site["web"].call(site.web.entities, Brittle)["x"].arm(), node="web"))
+        site.run_for(s=6)
+        assert len(site.times("explosion")) == 1
