@@ -77,7 +77,7 @@ class StoredActor(Actor, Generic[S]):
     """`self.erase()` deletes this actor's data, reminders and jobs with the handler's commit. Its
     reply and outbox messages still leave. Raises `PersistError` outside a command's handler."""
     stand_in: ClassVar[bool] = False
-    """Let another member answer keyed asks and queries as soon as the host is silent. Two instances
+    """Let another member answer calls and do stored work while the host is silent. Two instances
     may then run at once, but only one can commit or reply. docs/stand-ins.md has the limits."""
     _tenure_is_persistent = True
     _tenure_jobs: ClassVar[dict[type, Declared]] = {}

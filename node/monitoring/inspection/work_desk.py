@@ -116,7 +116,7 @@ class WorkDesk:
             raise LookupError(f"no member hosts {type_name!r} as a persistent type")
 
     async def _send(self, survey: Survey, left_s: float, order: Json) -> Json:
-        hosts = hosts_among(survey.replies)  # a stand-in runs no work, so it could stop none
+        hosts = hosts_among(survey.replies)  # a stand-in could not stop the host's attempt
         hosts = hosts or [node for node, reply in survey.replies.items() if reply.get("is_home")]
         if len(hosts) != 1 or left_s <= 0:
             why = "it runs on several members" if len(hosts) > 1 else "its host has not answered"

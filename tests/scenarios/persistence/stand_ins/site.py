@@ -58,6 +58,10 @@ class Duties:
         await self.beat(run, "exclusive", beats)
 
     @command
+    async def linger(self, for_s: float) -> None:
+        await asyncio.sleep(for_s)
+
+    @command
     async def explode(self) -> None:
         self.site.explode()
         await asyncio.sleep(1)

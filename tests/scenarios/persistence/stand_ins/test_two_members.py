@@ -1,9 +1,11 @@
 """The survivor of two members has no contact for some seconds. Only fenced code runs meanwhile."""
 
+import contextlib
+
 import pytest
 
-from node import AskTimeoutError, Singleton, query
-from tests.scenarios.persistence.stand_ins.site import BOSS, Boss, Site
+from node import AskTimeoutError, DeadActorError, Singleton, query
+from tests.scenarios.persistence.stand_ins.site import BOSS, Site
 
 pytestmark = pytest.mark.slow
 
@@ -47,15 +49,16 @@ def test_a_type_without_stand_ins_is_suspended_as_before():
 def test_in_a_partition_an_exclusive_job_never_runs_without_contact(starts_after_s, is_busy):
     with Site(2) as site:
         host, cut_at = site.oldest, site.now
+
+        async def keep_busy():
+            with contextlib.suppress(DeadActorError):  # either side may lose the tie
+                await site.calling(BOSS, "linger", 4.0, caller=host, within_s=30)
+
         site.cut(host, from_=site.others)
         site.run_for(s=starts_after_s)
         site.call(BOSS, "begin", "exclusive", 60, caller=host)
         if is_busy:  # so the instance cannot be replaced in time
-            site.blow = lambda _: None
-            site.run_for(s=1.55)
-            boss = site[host].call(site[host].system.singleton, Boss)
-            for _ in range(2):
-                site[host].call(boss.explode.tell)
+            site.spawn(host, keep_busy())
         site.run_until(lambda: site.places("exclusive done"), within_s=30)
         assert not [at for at in site.times("exclusive") if 2.5 < at - cut_at < 5]
 
