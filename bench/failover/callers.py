@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from typing import NamedTuple
 
-from bench.failover import hosts
+from bench.failover import hosts, resume
 from bench.failover.callers_app import COVERED, PLAIN
 from bench.failover.callers_cluster import CalledCluster, open_database, stop
 from bench.harness import flags
@@ -143,6 +143,12 @@ def _wait_rounds(lab: Lab, levels: Sequence[str]) -> list[list[float]]:
         return found
 
 
+def resumption(lab: Lab) -> list[Row]:
+    """Time calls and stored work through each of `resume.FAULTS`."""
+    jobs = min(lab.plan.jobs, len(resume.FAULTS))
+    return resume.measure(lab.site, lab.new_database, lab.plan.rounds, jobs)
+
+
 def load(lab: Lab) -> list[Row]:
     """Lose a machine while the other members and the client ask many entities."""
     return _under_load(lab, "load", lab.plan.rate)
@@ -268,6 +274,7 @@ def _p99(ordered: list[float]) -> float:
 
 EXPERIMENTS: dict[str, tuple[Callable[[Lab], list[Row]], str]] = {
     "wait": (wait, "Stand-ins: a caller's wait after a lost machine"),
+    "resume": (resumption, "Stand-ins: calls and stored work with the production settings"),
     "load": (load, "Stand-ins: a lost machine at {rate:,} asks per second"),
     "overload": (overload, "Stand-ins: a lost machine without spare capacity"),
     "calm": (calm, "Stand-ins: false alarms under load"),
@@ -280,22 +287,25 @@ def run(arguments: argparse.Namespace) -> int:
     levels = [level for level in arguments.levels if level in hosts.LEVELS] or ["lease"]
     rounds = arguments.rounds or (1 if arguments.quick else ROUNDS)
     needed = rounds * len(levels) if "wait" in arguments.callers else 1
+    needed = max(needed, len(resume.FAULTS) if "resume" in arguments.callers else 1)
     jobs = min(arguments.jobs or JOBS, hosts.JOBS_MAX, needed)
     plan = Plan(levels, rounds, jobs, **flags.chosen_sizes(arguments, SIZES))
     words = f"--levels {','.join(levels)}"
     words += flags.spelled(arguments, "nodes", "rounds", "jobs", *SIZES, "quick")
     everything: list[Row] = []
     try:
-        with hosts.open_site(jobs, arguments.nodes) as site, open_database(site) as database:
-            for name in arguments.callers:
-                experiment, title = EXPERIMENTS[name]
-                title = title.format(rate=plan.rate)
+        for name in arguments.callers:
+            experiment, title = EXPERIMENTS[name]
+            title, nodes, own = title.format(rate=plan.rate), arguments.nodes, f" {words}"
+            if name == "resume":  # it has fixed levels and sizes
+                nodes, own = resume.HOSTS, flags.spelled(arguments, "rounds", "jobs", "quick")
+            with hosts.open_site(jobs, nodes) as site, open_database(site) as database:
                 rows = experiment(Lab(site, database, plan))
-                report.draw(title, rows, with_p95=False)
-                if arguments.out is not None:
-                    command = f"python -m bench failover --separate-hosts --callers {name} {words}"
-                    hosts.PAGE.write(arguments.out, title, command, rows)
-                everything += rows
+            report.draw(title, rows, with_p95=False)
+            if arguments.out is not None:
+                command = f"python -m bench failover --separate-hosts --callers {name}{own}"
+                hosts.PAGE.write(arguments.out, title, command, rows)
+            everything += rows
     except (NotPossibleError, NotMeasuredError) as error:
         print(error, file=sys.stderr)
         return 1

@@ -21,7 +21,7 @@ import uvloop
 
 from bench.harness.facts import boottime_s
 from bench.harness.session import report_failure, requests, say
-from node import ActorRef, ActorSystem, Ask, Client, DurableActor, TenureError, message, on
+from node import ActorSystem, Ask, Client, DurableActor, TenureError, message, on
 
 COVERED, PLAIN = "covered", "plain"  # each names a singleton and a sharded type
 SINGLETON = -1  # in place of an entity's number
@@ -69,7 +69,7 @@ class Caller:
 
     def __init__(
         self,
-        singletons: Mapping[str, ActorRef[Any]],
+        singletons: Mapping[str, Any],
         entities: Mapping[str, Any],
         counters: Callable[[], Mapping[str, float]] = dict,
     ) -> None:
@@ -79,7 +79,7 @@ class Caller:
         self._keys = map(f"{uuid.uuid4().hex[:12]}-{{}}".format, itertools.count())
         self._waits: list[tuple[float, float]] = []  # when an ask was due, and how long it took
         self._errors: Counter[str] = Counter()
-        self._load: asyncio.Task[None] | None = None
+        self._loads: list[asyncio.Task[None]] = []
         self._is_stopped = False
 
     async def serve(self) -> None:
@@ -90,7 +90,7 @@ class Caller:
 
     async def _ask(self, kind: str, number: int) -> str:
         ref = self._singletons[kind] if number == SINGLETON else self._entities[kind][str(number)]
-        return await ref.ask(Add(next(self._keys)), TIMEOUT_S)
+        return str(await ref.ask(Add(next(self._keys)), TIMEOUT_S))
 
     async def counters(self) -> Json:
         return dict(self._counters())
@@ -114,19 +114,20 @@ class Caller:
         await asyncio.gather(*(keep_asking() for _ in range(callers)))
         return {"rate": next(turns) / (boottime_s() - began_s)}
 
-    async def start(self, numbers: list[int], rate: float, sampled: int = 1) -> Json:
-        """Ask actors with stand-ins at a fixed rate until `stop`, and time one in `sampled`."""
-        self._load = asyncio.create_task(self._offer(numbers, rate, sampled))
+    async def start(
+        self, numbers: list[int], rate: float, sampled: int = 1, kind: str = COVERED
+    ) -> Json:
+        """Ask actors at a fixed rate until `stop`, and time one in `sampled`."""
+        self._loads.append(asyncio.create_task(self._offer(kind, numbers, rate, sampled)))
         return {}
 
     async def stop(self) -> Json:
         """Wait for the last replies, and return the times and the errors."""
-        assert self._load is not None
         self._is_stopped = True
-        await self._load
+        await asyncio.gather(*self._loads)
         return {"waits": self._waits, "errors": self._errors}
 
-    async def _offer(self, numbers: list[int], rate: float, sampled: int) -> None:
+    async def _offer(self, kind: str, numbers: list[int], rate: float, sampled: int) -> None:
         """A wait counts from when its ask was due, so that a caller's own delay hides nothing."""
         random.shuffle(numbers)
         began_s, count = boottime_s() + random.random() / rate, 0
@@ -135,13 +136,13 @@ class Caller:
                 now_s = boottime_s()
                 while (due_s := began_s + count / rate) <= now_s:
                     number = numbers[count % len(numbers)]
-                    group.create_task(self._timed(number, due_s, count % sampled == 0))
+                    group.create_task(self._timed(kind, number, due_s, count % sampled == 0))
                     count += 1
                 await asyncio.sleep(max(due_s - now_s, 0.002))
 
-    async def _timed(self, number: int, due_s: float, is_sampled: bool) -> None:
+    async def _timed(self, kind: str, number: int, due_s: float, is_sampled: bool) -> None:
         try:
-            await self._ask(COVERED, number)
+            await self._ask(kind, number)
         except TenureError as error:
             self._errors[type(error).__name__] += 1
         if is_sampled:

@@ -65,8 +65,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="count false downings under load, at the last preset and level")  # fmt: skip
     group = parser.add_argument_group(
         "callers of persistent actors with stand-ins",
-        f"Needs --separate-hosts and PostgreSQL. wait, load and overload have {callers.ROUNDS} "
-        f"rounds, and wait has {callers.JOBS} jobs; calm and cost use the last level.",
+        "Needs --separate-hosts and PostgreSQL. calm and cost use the last level, the others have "
+        f"{callers.ROUNDS} rounds, and wait has {callers.JOBS} jobs. resume has fixed settings.",
     )
     names = tuple(callers.EXPERIMENTS)
     group.add_argument("--callers", nargs="?", type=flags.names(names), const=names,

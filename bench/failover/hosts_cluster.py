@@ -18,7 +18,7 @@ from pathlib import Path
 
 from bench.failover import hosts_app
 from bench.harness.namespaces import Hosts
-from bench.harness.processes import ProcessGroup, Tail
+from bench.harness.processes import Process, ProcessGroup, Tail
 from bench.harness.step_writer import STEPS
 from bench.harness.steps import Instance, StepsFile
 
@@ -36,22 +36,29 @@ class HostedCluster(ProcessGroup):
     def __init__(self, directory: Path, hosts: Hosts, numbers: Sequence[int]) -> None:
         super().__init__(directory)
         self.steps = StepsFile(directory / "steps")
-        self.seed = f"{hosts.addresses[numbers[0]]}:{PORT}"
+        self.addresses = [f"{hosts.addresses[number]}:{PORT}" for number in numbers]
+        self.seed = self.addresses[0]
         self._hosts = hosts
-        self._numbers = numbers
-        self._is_unplugged = False
+        self._numbers = {f"m{index}": number for index, number in enumerate(numbers)}
+        self._repairs = contextlib.ExitStack()
 
-    def commands(self, app: str, flags: Sequence[str]) -> dict[str, tuple[str, ...]]:
+    def prefix(self, name: str) -> tuple[str, ...]:
+        """Return the command prefix that runs a program on the host of a member."""
+        return self._hosts.prefix(self._numbers[name])
+
+    def commands(
+        self, app: str, flags: Sequence[str], *, has_seed: bool = True
+    ) -> dict[str, tuple[str, ...]]:
         """Return the command of each member by its name. `app` is a module with a `setup`."""
         found = {}
-        for index, number in enumerate(self._numbers):
-            name = f"m{index}"
+        for name, number in self._numbers.items():
             boot_id = self.directory / f"{name}.boot"
             boot_id.write_text(f"{uuid.uuid4()}\n")
             found[name] = (
                 *(*self._hosts.prefix(number), *_CONTAINER, *_OWN_BOOT_ID, str(boot_id)),
                 *(sys.executable, "-m", "node", "--app", f"{app}:setup"),
-                *("--cluster-name", self.directory.name, "--name", name, "--seed", self.seed),
+                *("--cluster-name", self.directory.name, "--name", name),
+                *(("--seed", self.seed) if has_seed else ()),
                 *("--host", self._hosts.addresses[number], "--port", str(PORT)),
                 *("--history", str(self.directory / f"{name}.history"), *flags),
             )
@@ -84,18 +91,31 @@ class HostedCluster(ProcessGroup):
 
     def kill_supervised(self, name: str = "m0") -> None:
         """Kill the process of a member and leave its supervisor running."""
-        (container,) = (one for one in self.processes if one.name == name)
-        os.kill(_child_of(_child_of(container.process.pid)), signal.SIGKILL)
+        os.kill(_child_of(_child_of(self._container(name).process.pid)), signal.SIGKILL)
 
-    def kill(self) -> None:
-        """Kill everything in the container of `m0`. Its host then refuses connections."""
-        os.kill(_child_of(self.processes[0].process.pid), signal.SIGKILL)
+    def kill(self, name: str = "m0") -> None:
+        """Kill everything in a member's container. Its host then refuses connections."""
+        os.kill(_child_of(self._container(name).process.pid), signal.SIGKILL)
 
-    def lose(self) -> None:
-        """Disconnect the host of `m0`, and kill its container."""
-        self._is_unplugged = True
-        self._hosts.plug(self._numbers[0], connected=False)
-        self.kill()
+    def terminate(self, name: str) -> None:
+        """Stop a member gracefully, and wait for its exit."""
+        container = self._container(name)
+        os.kill(_child_of(container.process.pid), signal.SIGTERM)
+        self.wait_end(container)
+
+    def lose(self, name: str = "m0") -> None:
+        """Disconnect the host of a member, and kill its container."""
+        self._hosts.plug(self._numbers[name], connected=False)
+        self._repairs.callback(self._hosts.plug, self._numbers[name], connected=True)
+        self.kill(name)
+
+    def cut_off_store(self, name: str) -> None:
+        """Silently drop a member's packets to host 0, which has the stores."""
+        self._hosts.cut(self._numbers[name], 0)
+        self._repairs.callback(self._hosts.heal, self._numbers[name], 0)
+
+    def _container(self, name: str) -> Process:
+        return next(one for one in reversed(self.processes) if one.name == name)
 
     def close(self) -> None:
         """Kill the containers, and wait until they are empty so that the hosts can be reused."""
@@ -105,8 +125,7 @@ class HostedCluster(ProcessGroup):
                     os.kill(_child_of(one.process.pid), signal.SIGKILL)
                     self.wait_end(one)
         super().close()
-        if self._is_unplugged:
-            self._hosts.plug(self._numbers[0], connected=True)
+        self._repairs.close()
 
 
 def _child_of(pid: int) -> int:
