@@ -28,8 +28,8 @@ from node.settings.model import Settings
 
 HOSTS = 4  # the client has that of `m3`
 ENTITIES = 60
-RATE = 20.0  # calls per second
-SPREAD_S = 1.0, 2.0  # before each cluster's fault
+RATE = 8.0  # calls per second
+SPREAD_S = 2.5, 4.5  # before each cluster's fault, so that the takeovers do not coincide
 WATCH_S = 20.0  # longer than a failover that waits for a lease
 CALL_S, WORK_S, DATABASE_S = 1.0, 2.0, 15.0
 
@@ -55,7 +55,7 @@ class Fault:
         ]
 
 
-# The deploy comes first, so that its new process does not slow down the other failovers.
+# The faults that need the processor longest come first, while the other clusters are idle.
 FAULTS = (
     Fault("deploy", "the coordinator is lost while another member restarts", is_in_deploy=True),
     Fault("database", "the coordinator loses only the database", is_of_database=True),
@@ -174,7 +174,6 @@ def _side_by_side(
         time.sleep(SETTLE_PROBES * Settings().gossip().probe_interval_s)
         for trial in trials:
             trial.begin()
-        for trial in trials:
             time.sleep(random.uniform(*SPREAD_S))
             trial.strike()
         time.sleep(WATCH_S)

@@ -29,7 +29,7 @@ from node import (
 )
 
 WORK = OUTBOX, REMINDER, JOB, SUBSCRIBER = "outbox", "reminder", "job", "subscriber"
-BEAT_S = 0.1
+BEAT_S = 0.2
 
 
 @dataclass

@@ -7,8 +7,10 @@ import sys
 
 import pytest
 
-from bench.failover import hosts
+from bench.failover import hosts, resume
+from bench.failover.callers_cluster import open_database
 from bench.harness.processes import spawn
+from node.persistence.fitness import GRACE_S
 
 pytestmark = pytest.mark.namespaces
 
@@ -61,3 +63,13 @@ def test_load_is_measured_in_every_round(tmp_path) -> None:
     command += ["--quick", "--levels", "downing", "--rounds", "2", "--json", str(result)]
     assert spawn(command, log).wait(timeout=300) == 0, log.read_text()
     assert {row["n"] for row in json.loads(result.read_text())["rows"]} == {2}
+
+
+@pytest.mark.postgresql
+def test_calls_and_stored_work_are_timed_on_a_member_that_loses_the_database(monkeypatch) -> None:
+    faults = tuple(fault for fault in resume.FAULTS if fault.is_of_database)
+    monkeypatch.setattr(resume, "FAULTS", faults)
+    with hosts.open_site(1, resume.HOSTS) as site, open_database(site) as database:
+        *times, failed = resume.measure(site, database, rounds=1, jobs=1)
+    assert (failed.error, failed.max) == (None, 0)
+    assert [row.min > GRACE_S for row in times] == [True] * 5
