@@ -42,6 +42,7 @@ class Verdict:
         explain: Callable[[float], str],
     ) -> None:
         self.proposal: Proposal | None = None  # set only while the view stays stable
+        self._has_all_replies = False
         self._state = state
         self._seen_by = seen_by
         self._explain = explain
@@ -70,6 +71,7 @@ class Verdict:
             return
         known = state.known(now)
         unknown = state.unknown(known)
+        self._has_all_replies = not unknown
         proposal = self._ask_strategy(state.lost, known)
         worst = functools.partial(self._ask_strategy, state.lost | unknown, known)
         if state.arbiter.uses_lease and not state.contact.survives(known - {*proposal.downed}):
@@ -95,6 +97,11 @@ class Verdict:
                 state.decided(proposal)
         if by_lease and state.leads:
             state.arbiter.ask(proposal, state.stability.stable_at, now)
+
+    @property
+    def is_losing(self) -> bool:
+        """True while this side will exit unless an unreachable member returns."""
+        return self._has_all_replies and self._state.stability.exit_at < math.inf
 
     def on_store(self, event: object, now: float) -> None:
         """Apply a reply of the lease store. Raises `KeyError` for any other event."""

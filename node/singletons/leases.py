@@ -54,6 +54,9 @@ class SingletonLeases:
 
         lease.follow(on_event)
         lease.may_hold = lambda: runtime.gate.is_open_now
+        # A lost holder's ttl counts from the first read, and a persistent type is offered only
+        # after the join, which may first wait for a bootstrap.
+        lease.watch(True)
 
     def authority(self, type_name: str) -> Authority | None:
         """Return the authority for a new instance, or None if the type has no lease."""
