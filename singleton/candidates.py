@@ -7,14 +7,14 @@ A *claim* records that a member hosts, or that the host named it as successor. I
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from gossip.frozen import frozen
 from gossip.membership import Member, MembershipView, NodeId, Status
-from singleton.election import elected, eligible, hosted, in_reach, referee
+from singleton.election import elected, eligible, hosted, in_reach, preferred_terms, referee
 from singleton.events import TermsDiffer
-from singleton.settings import differing
+from singleton.settings import differing, without_ttl
 from singleton.state import Context
 
 
@@ -35,12 +35,13 @@ class Candidates:
         self.doubted: frozenset[NodeId] = frozenset()  # suspect or unreachable, under a strategy
         self.claims: dict[NodeId, _Claim] = {}
         self.differs: tuple[NodeId | None, str] = (None, "")  # see `TermsDiffer`
+        self.terms: dict[NodeId, str] = {}  # of the electorate's offers, oldest first
+        self.is_mixed = False  # they differ
         self._context = context
         self._members: tuple[Member, ...] = ()  # the result of `in_reach`
         self._rivals: set[NodeId] = set()  # sent a claim while they were unreachable
         self._withdrawn: dict[NodeId, float] = {}  # sent `WITHDRAWN`; valid until this time
         self._resigned: set[NodeId] = set()  # removed the type from their records
-        self._last_terms: str | None = None  # the configuration of the last known host
 
     def view_changed(self, view: MembershipView) -> frozenset[NodeId]:
         """Apply a new view. Return the members that became reachable."""
@@ -78,6 +79,9 @@ class Candidates:
         """Recompute the electorate after a change of view or settings."""
         if self.view is not None:
             self._members = in_reach(self.view, undecided=self._has_strategy)
+            records = ((m.id, hosted(m, self._context.type_name)) for m in self._members)
+            self.terms = {node: record.terms for node, record in records if record}
+            self.is_mixed = len(set(self.terms.values())) > 1
 
     @property
     def _has_strategy(self) -> bool:
@@ -134,11 +138,11 @@ class Candidates:
         return min((*claims, *self._withdrawn.values()), default=math.inf)
 
     def _eligible(
-        self, members: Iterable[Member], holders: Collection[NodeId], without_self: bool
+        self, members: Sequence[Member], holders: Collection[NodeId], without_self: bool
     ) -> list[Member]:
         name, me = self._context.type_name, self._context.self_id
         out = {*self._withdrawn, me} if without_self else self._withdrawn
-        return eligible(members, name, holders=holders, withdrawn=out, last_terms=self._last_terms)
+        return eligible(members, name, holders=holders, withdrawn=out)
 
     def _members_and_rivals(self) -> tuple[Member, ...]:
         if self.view is None or not (rivals := self._rivals & self.claims.keys()):
@@ -168,30 +172,23 @@ class Candidates:
         return found[0].id if found and found[0].id != me else None
 
     def another_reaches_store(self) -> bool:
-        """True if the record of a healthy, eligible peer shows that it reaches the lease store."""
-        healthy = self.reachable - self.doubted
-        found = self._eligible(self._members, (), without_self=False)
-        records = (hosted(m, self._context.type_name) for m in found if m.id in healthy)
-        return any(record is not None and record.reaches_store for record in records)
+        """True if a healthy peer that could take over the lease shows that it reaches the store."""
+        healthy = self.reachable - self.doubted - self._withdrawn.keys()
+        ours = without_ttl(self._context.settings.terms)
+        records = (hosted(m, self._context.type_name) for m in self._members if m.id in healthy)
+        return any(r and r.reaches_store and without_ttl(r.terms) == ours for r in records)
 
-    def note_terms(self, *, is_host: bool) -> None:
-        """Remember the configuration of the current host."""
-        if is_host:
-            self._last_terms = self._context.settings.terms
-            return
-        for member in self._members_and_rivals():
-            hosts = member.id in self.claims and not self.is_successor(member.id)
-            if hosts and (record := hosted(member, self._context.type_name)) is not None:
-                self._last_terms = record.terms
-                return
+    def shows_preference(self, peer: NodeId) -> bool:
+        """True if the record of `peer` has a preference, and so that it elects from the view."""
+        assert self.view is not None
+        return preferred_terms(self.view.by_id[peer], self._context.type_name) is not None
 
     def compare_terms(self, *, is_waiting: bool) -> None:
         """Publish whether the configuration of this member, if it waits to host, excludes it."""
         name = self._context.type_name
         differs: tuple[NodeId | None, str] = (None, "")
         if is_waiting:
-            members = (member for member in self._members if member.id not in self._withdrawn)
-            other = referee(members, name, holders=self.claims, last_terms=self._last_terms)
+            other = referee(self._members, name, holders=self.claims, withdrawn=self._withdrawn)
             if other and other.id != self._context.self_id and (record := hosted(other, name)):
                 text = differing(self._context.settings.terms, record.terms)
                 differs = (other.id, text) if text else differs

@@ -88,7 +88,8 @@ class SingletonReleased:
 
 @frozen
 class OfferType:
-    """Show the type as `label` in this node's member record, provided that it has `role`."""
+    """Show `label` in this node's member record, provided that it has `role`. It replaces the label
+    with the same `type_name`, for which a type's second label uses a key of its own."""
 
     type_name: str
     label: str

@@ -2,12 +2,15 @@
 
 The oldest current host is elected, or else the oldest eligible member. An older member therefore
 does not displace a running host, and the younger of two hosts stands down.
+
+While no member hosts, the result depends only on the view. Otherwise two members could each wait
+for the other.
 """
 
 from __future__ import annotations
 
 import functools
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import TypeGuard
 
@@ -19,6 +22,7 @@ ASKABLE = frozenset({Status.UP, Status.LEAVING, Status.EXITING})
 
 
 _PREFIX = "singleton:"
+_PREFERS = "prefers:"
 _SILENT, _UNDER = "!", "@"  # these never occur in a type name
 
 
@@ -57,6 +61,22 @@ def _read(label: str) -> tuple[str, Hosted]:
     return name.removesuffix(_SILENT), Hosted(terms, not name.endswith(_SILENT))
 
 
+def preference_label(type_name: str, terms: str) -> str:
+    """Encode the configuration that a member wants the type's next host to have."""
+    return f"{_PREFERS}{type_name}{_UNDER}{terms}"
+
+
+def preferred_terms(member: Member, type_name: str) -> str | None:
+    """The configuration in the member's `preference_label`, or None."""
+    return _preferences(member.types).get(type_name)
+
+
+@functools.lru_cache(maxsize=1024)
+def _preferences(types: tuple[str, ...]) -> Mapping[str, str]:
+    labels = (label.removeprefix(_PREFERS) for label in types if label.startswith(_PREFERS))
+    return {name: terms for name, _, terms in (label.partition(_UNDER) for label in labels)}
+
+
 def concerned(before: MembershipView, after: MembershipView) -> set[str] | None:
     """The types that a change of view affects, or None if it may affect all.
 
@@ -71,7 +91,8 @@ def concerned(before: MembershipView, after: MembershipView) -> set[str] | None:
     }
     if not labels or _besides_types(before) != _besides_types(after):
         return None
-    return set(_hosted(tuple(sorted(labels))))
+    changed = tuple(sorted(labels))
+    return {*_hosted(changed), *_preferences(changed)}
 
 
 def _besides_types(view: MembershipView) -> tuple[object, ...]:
@@ -97,12 +118,11 @@ def in_reach(view: MembershipView, *, undecided: bool = False) -> tuple[Member, 
 
 
 def eligible(
-    members: Iterable[Member],
+    members: Sequence[Member],
     type_name: str,
     *,
     holders: Collection[NodeId] = (),
     withdrawn: Collection[NodeId] = (),
-    last_terms: str | None = None,
 ) -> list[Member]:
     """The members that may be elected, in the given order.
 
@@ -116,7 +136,7 @@ def eligible(
         if member.id not in withdrawn
         and (member.id in holders or hosted(member, type_name) is not None)
     ]
-    oldest = referee(found, type_name, holders=holders, last_terms=last_terms)
+    oldest = referee(members, type_name, holders=holders, withdrawn=withdrawn)
     if oldest is None:
         return found
     terms = (hosted(oldest, type_name) or Hosted()).terms
@@ -124,23 +144,26 @@ def eligible(
 
 
 def referee(
-    members: Iterable[Member],
+    members: Sequence[Member],
     type_name: str,
     *,
     holders: Collection[NodeId] = (),
-    last_terms: str | None = None,
+    withdrawn: Collection[NodeId] = (),
 ) -> Member | None:
     """The member whose configuration is the reference: the oldest holder, else the oldest member
-    with the last host's configuration, else the oldest member.
+    with a preferred configuration, else the oldest member. Older members' preferences come first.
     """
-    shown = [(member, found) for member in members if (found := hosted(member, type_name))]
-    for member, _ in shown:
-        if member.id in holders:
-            return member
-    for member, found in shown:
-        if found.terms == last_terms:
-            return member
-    return shown[0][0] if shown else None
+    oldest_with: dict[str | None, Member] = {}
+    for member in members:
+        if member.id not in withdrawn and (record := hosted(member, type_name)):
+            if member.id in holders:
+                return member
+            oldest_with.setdefault(record.terms, member)
+    if len(oldest_with) > 1:
+        for member in members:
+            if preferred := oldest_with.get(preferred_terms(member, type_name)):
+                return preferred
+    return next(iter(oldest_with.values()), None)
 
 
 def elected(candidates: list[Member], holders: Collection[NodeId]) -> Member | None:

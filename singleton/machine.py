@@ -8,10 +8,10 @@ It confirms that no other instance runs (`hand_over`), acquires the lease if the
 (`lease_tracker`) and starts the actor (`instance`). `state` has the transition table.
 
 A host sends `HOLDS` when it starts, to members that become reachable, and periodically while an
-older eligible member or a possible second host exists. It stands down when its own view no longer
-elects it, never because a peer demands it. To move, it names a successor, which all members treat
-as a claim. A member that withdraws notifies the next two eligible members, so that they can collect
-the other replies while its instance stops.
+older eligible member, another configuration (`preference`) or a possible second host exists. It
+stands down when its own view no longer elects it, never because a peer demands it. To move, it
+names a successor, which all members treat as a claim. A member that withdraws notifies the next two
+eligible members, so that they can collect the other replies while its instance stops.
 """
 
 from __future__ import annotations
@@ -32,6 +32,7 @@ from singleton.hand_over import DOWNED_CAUSES, HELPERS, RECORDS_SPREAD_S, HandOv
 from singleton.instance import STATE_BYTES_MAX, Instance
 from singleton.lease_tracker import DRAIN_LATE_MAX_S, HEARSAY_S, LeaseTracker, StoreHealth
 from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk, HostNotice, NoticeKind
+from singleton.preference import Preference
 from singleton.settings import SingletonSettings
 from singleton.state import CANDIDATE, ENDING, HOLDING, TRANSITIONS, Context, State, Trigger
 
@@ -57,6 +58,7 @@ class SingletonMachine:
     ) -> None:
         self._context = context = Context(type_name, self_id, settings, rng)
         self._candidates = Candidates(context)
+        self._preference = Preference(context, self._candidates)
         self._round = HandOverRound(context, self._candidates)
         self._lease = LeaseTracker(context)
         self._store = StoreHealth(context, self._candidates)
@@ -80,7 +82,7 @@ class SingletonMachine:
         self._waiting: dict[NodeId, int] = {}  # requests to answer once the instance has stopped
         self._relays: dict[NodeId, NodeId | None] = {}  # the route of the message being handled
         # The values last emitted, so that only changes are.
-        self._label: str | None = None
+        self._labels: dict[str, str | None] = {}
         self._route: NodeId | None = None
         self._shown: tuple[State, NodeId | None] | None = None
         self._is_suspended = self._is_released = False
@@ -315,6 +317,7 @@ class SingletonMachine:
             self._remember_early(sender, ask, now)
         elif self._is_fresh(sender, ask.round):
             self._candidates.readmit(sender)
+            self._preference.asked_by(sender)
             self._answer_ask(member, ask, now)
 
     def _remember_early(self, sender: NodeId, ask: HandOverAsk, now: float) -> None:
@@ -443,14 +446,15 @@ class SingletonMachine:
             self._fire(trigger, now)
         self._schedule_notices(now)
         is_host, may_host = self.state in HOLDING, self.is_offered and not self._latch
-        self._candidates.note_terms(is_host=is_host)
+        elected = self._elected()
+        self._preference.update(elected, now)
         self._lease.watch(context.settings.leased and (may_host or self._is_unfit))
         self._update_record(may_host)
         self._candidates.compare_terms(is_waiting=may_host and not is_host)
         if self._is_leaving and self.state is State.LATCHED and not self._is_released:
             self._is_released = True
             context.out.append(SingletonReleased(self.type_name))
-        self._publish_changes(now)
+        self._publish_changes(elected, now)
         self.deadline = self._next_deadline(now)
         effects, context.out = context.out, []
         return effects
@@ -501,24 +505,31 @@ class SingletonMachine:
         next_at = now + self._context.settings.announce_interval_s
         if self.state in ENDING and self.has_instance and (self._moving_to or self._is_leaving):
             self._announce_at = min(self._announce_at, next_at)
-        elif self.state not in HOLDING or not (self._unproven or self._candidates.elder()):
+        elif self.state not in HOLDING or not self._may_be_overlooked():
             self._announce_at = math.inf
         elif self._announce_at == math.inf:
             self._announce_at = next_at
             self._notify(NoticeKind.HOLDS)
 
+    def _may_be_overlooked(self) -> bool:
+        return bool(self._unproven or self._candidates.is_mixed or self._candidates.elder())
+
     def _update_record(self, may_host: bool) -> None:
         settings, name = self._context.settings, self.type_name
         reached = self._store.is_reached or not settings.leased
         label = hosted_type(name, settings.terms, reaches_store=reached) if may_host else None
-        if label != self._label and not self._is_leaving:  # a leaver's record is removed anyway
-            self._label = label
-            effect = OfferType(name, label, settings.role) if label else WithdrawType(name)
-            self._context.out.append(effect)
+        if not self._is_leaving:  # a leaver's record is removed anyway
+            self._show(name, label, settings.role)
+            self._show(f"preference for {name}", self._preference.label, None)
 
-    def _publish_changes(self, now: float) -> None:
+    def _show(self, key: str, label: str | None, role: str | None) -> None:
+        if label != self._labels.get(key):
+            self._labels[key] = label
+            self._context.out.append(OfferType(key, label, role) if label else WithdrawType(key))
+
+    def _publish_changes(self, elected: NodeId | None, now: float) -> None:
         name, risk = self.type_name, self._lease.risk
-        self.host = host = self._current_host()
+        self.host = host = self._current_host(elected)
         # While the lease is at risk, messages wait in the proxy, where they are not lost.
         route = None if risk and host == self.self_id else host
         if route != self._route:
@@ -538,16 +549,15 @@ class SingletonMachine:
             state, attempt, why = str(self.state), self.running_attempt, self.explain(now)
             self._context.publish(events.SingletonStateChanged(name, state, host, attempt, why))
 
-    def _current_host(self) -> NodeId | None:
+    def _current_host(self, elected: NodeId | None) -> NodeId | None:
         if self.state is State.RUNNING:
             return self.self_id
-        host = self._elected()
-        if host is None or host == self.self_id or host in self._candidates.undecided:
+        if elected is None or elected == self.self_id or elected in self._candidates.undecided:
             return None
-        return None if self.is_promised_to(host) else host
+        return None if self.is_promised_to(elected) else elected
 
     def _next_deadline(self, now: float) -> float:
-        due = [self._announce_at, self._candidates.deadline]
+        due = [self._announce_at, self._candidates.deadline, self._preference.deadline]
         if self.state is State.STARTING:
             due.append(self._instance.restart_at)
         if self.state is State.RELEASING:

@@ -92,6 +92,11 @@ def terms_of(
     return ";".join((role or "", _short(store), _short(lease), f"{ttl_s:g}"))
 
 
+def without_ttl(terms: str) -> str:
+    """Hosts that agree in this part exclude each other, because a lease's record has its ttl."""
+    return terms.rsplit(";", 1)[0]
+
+
 def differing(ours: str, theirs: str) -> str:
     """Describe the differences between two results of `terms_of`, if there are any."""
     if ours == theirs:

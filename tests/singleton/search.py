@@ -33,6 +33,7 @@ from singleton.instance import Instance
 from singleton.lease_tracker import LeaseTracker, StoreHealth
 from singleton.machine import SingletonMachine
 from singleton.messages import HandOverAsk
+from singleton.preference import Preference
 from singleton.settings import SingletonSettings
 from singleton.state import Context, State
 from tests.singleton.worlds import TYPE, node
@@ -298,12 +299,15 @@ def search(scene: Scene, *, states_max: int = 2_000_000) -> Found:
     return made.run(states_max)
 
 
-_PARTS = (Context, Candidates, AskSet, HandOverRound, LeaseTracker, StoreHealth, Instance)
+_PARTS = (
+    Context, Candidates, AskSet, HandOverRound, LeaseTracker, StoreHealth, Instance, Preference,
+)  # fmt: skip
 _IGNORED = {
     "ignored", "deadline", "host", "type_name", "self_id", "started_at", "_context", "view",
-    "_view", "up_number", "_members", "reachable", "_peers", "_shown",
+    "_view", "up_number", "_members", "reachable", "_peers", "_shown", "terms", "is_mixed",
+    "_preference", "_labels",
 }  # fmt: skip
-"""Attributes that follow from the view variant or are only for display."""
+"""Attributes that follow from the view variant, or are only for display or the member record."""
 
 
 def _frozen(owner: object) -> tuple[Hashable, ...]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 from dataclasses import replace
 from typing import Any
 
@@ -17,9 +18,12 @@ from singleton.election import (
     hosted_type,
     in_reach,
     peers_to_ask,
+    preference_label,
 )
+from singleton.messages import NoticeKind
 from singleton.settings import SingletonSettings, differing, terms_of
-from tests.singleton.worlds import TYPE, A, B, C, member, node, view
+from singleton.state import State
+from tests.singleton.worlds import TYPE, A, B, C, machine, member, node, notice_from, view
 
 WORKER: dict[str, Any] = {"roles": ("worker",), "types": (hosted_type(TYPE, "worker"),)}
 WORKERS = [member("a", types=()), member("b", **WORKER), member("c", **WORKER)]
@@ -125,6 +129,38 @@ def test_member_with_a_different_configuration_is_not_eligible(
     assert [each.name for each in found] == expected.split()
 
 
+def configured(name, terms, preferred):
+    """A member's record. "-" leaves a label out."""
+    labels = {hosted_type(TYPE, terms): terms, preference_label(TYPE, preferred): preferred}
+    return member(name, types=tuple(label for label, each in labels.items() if each != "-"))
+
+
+@pytest.mark.parametrize(
+    ("terms", "preferred", "expected"),
+    [("xyy", "---", A), ("xyy", "--y", B), ("xyy", "xyy", A), ("xyy", "zy-", B), ("-xy", "yxx", C)],
+)
+def test_oldest_preference_that_a_member_meets_decides(terms, preferred, expected):
+    members = list(map(configured, "abc", terms, preferred))
+    assert host(members) == expected
+    assert host(members, holders=(C,)) == C
+
+
+def test_members_with_one_view_elect_one_host_whatever_they_remember(how_many):
+    for seed in range(how_many(short=100, long=20_000)):
+        rng = random.Random(seed)
+        terms = {name: rng.choice("xyz") for name in "bcde"[: rng.randint(2, 4)]}
+        members = [configured(name, each, rng.choice("xyz--")) for name, each in terms.items()]
+        choices = set()
+        for me, own in terms.items():
+            made, _ = machine(me, settings=SingletonSettings(terms=own))
+            if rng.random() < 0.7:  # otherwise the process is new
+                made.handle(view(me, [configured("a", rng.choice("xyz"), "-"), *members]), 0.0)
+                made.handle(notice_from("a", NoticeKind.HOLDS), 0.0)
+            made.handle(view(me, members, gone={A: Cause.CRASHED}), 1.0)
+            choices.add(node(me) if made.state is State.ASKING else made.host)
+        assert choices == {host(members)}, f"seed {seed}"
+
+
 @pytest.mark.parametrize(
     ("ours", "theirs", "words"),
     [
@@ -202,6 +238,7 @@ def test_on_lease_lost_accepts_two_values() -> None:
         ((hosted_type(TYPE, reaches_store=False),), {TYPE}),
         ((hosted_type(TYPE, "worker"),), {TYPE}),
         ((), {TYPE}),
+        ((hosted_type(TYPE), preference_label("other", "x")), {"other"}),
     ],
 )
 def test_record_change_affects_only_its_types(types: tuple[str, ...], names: set[str]) -> None:

@@ -1107,7 +1107,9 @@ def test_misconfigured_member_does_not_take_over() -> None:
             member("a", types=right), member("b", types=wrong), member("c", types=right),
         ]  # fmt: skip
         made.handle(view(me, members), 0.0)
-        made.handle(notice_from("a", NoticeKind.HOLDS), 0.0)
+        effects = made.handle(notice_from("a", NoticeKind.HOLDS), 0.0)
+        shown = tuple(each.label for each in effects if isinstance(each, OfferType))
+        members = [replace(m, types=m.types + shown) if m.name == me else m for m in members]
         made.handle(view(me, members[1:], gone={A: Cause.CRASHED}), 1.0)
         assert at(made) is state
         alone = [each for each in members if each.id == node(me)]
