@@ -171,6 +171,13 @@ class Candidates:
         found = eligible(self._members, self._context.type_name, holders={me})
         return found[0].id if found and found[0].id != me else None
 
+    def needs_notices(self) -> bool:
+        """True if a peer that does not know that this member hosts could elect another one."""
+        if not self.is_mixed:
+            return self.elder() is not None
+        preferred = referee(self._members, self._context.type_name)
+        return {next(iter(self.terms)), preferred and preferred.id} != {self._context.self_id}
+
     def another_reaches_store(self) -> bool:
         """True if a healthy peer that could take over the lease shows that it reaches the store."""
         healthy = self.reachable - self.doubted - self._withdrawn.keys()

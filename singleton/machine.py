@@ -8,7 +8,7 @@ It confirms that no other instance runs (`hand_over`), acquires the lease if the
 (`lease_tracker`) and starts the actor (`instance`). `state` has the transition table.
 
 A host sends `HOLDS` when it starts, to members that become reachable, and periodically while an
-older eligible member, another configuration (`preference`) or a possible second host exists. It
+older candidate, a `preference` for another one or a possible second host exists. It
 stands down when its own view no longer elects it, never because a peer demands it. To move, it
 names a successor, which all members treat as a claim. A member that withdraws notifies the next two
 eligible members, so that they can collect the other replies while its instance stops.
@@ -505,14 +505,11 @@ class SingletonMachine:
         next_at = now + self._context.settings.announce_interval_s
         if self.state in ENDING and self.has_instance and (self._moving_to or self._is_leaving):
             self._announce_at = min(self._announce_at, next_at)
-        elif self.state not in HOLDING or not self._may_be_overlooked():
+        elif self.state not in HOLDING or not (self._unproven or self._candidates.needs_notices()):
             self._announce_at = math.inf
         elif self._announce_at == math.inf:
             self._announce_at = next_at
             self._notify(NoticeKind.HOLDS)
-
-    def _may_be_overlooked(self) -> bool:
-        return bool(self._unproven or self._candidates.is_mixed or self._candidates.elder())
 
     def _update_record(self, may_host: bool) -> None:
         settings, name = self._context.settings, self.type_name
