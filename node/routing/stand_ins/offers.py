@@ -10,6 +10,7 @@ from __future__ import annotations
 from gossip.inquiry import ranked
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 from node.control.core import COORDINATOR_PREFIX, STAND_IN_LABEL
+from node.persistence.fitness import is_failing
 from singleton.election import hosted
 
 SINGLETON = "/singleton/"
@@ -75,6 +76,7 @@ class Offers:
         self.promoting: list[str] = []  # see `promoted_by`
         self.live: frozenset[NodeId] = frozenset()  # empty while `kinds` is
         self.reachable: frozenset[NodeId] = frozenset()
+        self._failing: set[NodeId] = set()  # those that cannot commit
         self._view: MembershipView | None = None
         self._hosts: dict[str, NodeId | None] = {}  # by singleton
         self._by_uid: dict[str, NodeId] = {}
@@ -89,6 +91,7 @@ class Offers:
         live = [m for m in view.members if m.status < Status.DOWN] if self.kinds else []
         self.live = frozenset(member.id for member in live)
         self.reachable = self.live - view.unreachable
+        self._failing = {member.id for member in live if is_failing(member)}
         singletons = (kind for kind in self.kinds if kind.startswith(SINGLETON))
         self._hosts = {kind: self._find_host(kind, live) for kind in singletons}
         self._by_uid = {}
@@ -160,5 +163,6 @@ class Offers:
         found = self._deputies.get((kind, host))
         if found is None:
             able = self.able[kind] & self.reachable if self.allows(kind, host) else set()
-            found = self._deputies[kind, host] = ranked(able - {host}, host.uid, DEPUTIES_MAX)
+            able = able - {host} - self._failing or able - {host}  # all fail in an outage
+            found = self._deputies[kind, host] = ranked(able, host.uid, DEPUTIES_MAX)
         return found

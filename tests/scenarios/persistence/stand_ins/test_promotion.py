@@ -95,6 +95,16 @@ def test_a_member_that_joins_without_a_coordinator_does_its_share():
             assert len(site.places(str(number))) == len(names)
 
 
+def test_a_member_that_cannot_commit_is_no_deputy():
+    with Site(protection="downing") as site:
+        names = [f"x/{n}" for n in range(16) if site.call(f"x/{n}", "where") == site.oldest]
+        broken, healthy = site.others
+        site.journal_faults(broken).unavailable = True
+        site.run_for(s=3)
+        site.lose(site.oldest)
+        assert {site.call(name, "where") for name in [BOSS, *names]} == {healthy}
+
+
 # False alarms
 
 
