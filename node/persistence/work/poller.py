@@ -29,6 +29,7 @@ from node.persistence.work.pending import PendingWork
 
 POLL_S = 1.0
 NEXT_PAGE_S = 0.1  # while a type has more due reminders than one page
+FOR_OTHERS_S = 0.25  # while this member stands in: the timers of those actors were lost
 PAGE = 1000
 HURRIED_S = 0.05  # from the opening of a shard until the next poll
 RESCAN_ROWS_PER_S, RESCAN_MAX_S = 100.0, 60.0
@@ -119,16 +120,19 @@ class DuePoller:
                     source.backlog.pause()
 
     async def _poll_for_ever(self) -> None:
-        has_more = False
+        wait_s = POLL_S
         while True:
             with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(NEXT_PAGE_S if has_more else POLL_S):
+                async with asyncio.timeout(wait_s):
                     await self._hurried.wait()
             self._hurried.clear()
             self._report_busy()
             has_more, polled = False, self._next_sources()
             for type_name, source, shards in polled:
                 has_more |= await self._poll(type_name, source, shards)
+            wait_s = FOR_OTHERS_S if any(source.screen for _, source, _ in polled) else POLL_S
+            if has_more:
+                wait_s = NEXT_PAGE_S
             if not polled:
                 await self._client.attempt("poll", self._client.journal.identity)
 
