@@ -18,7 +18,8 @@ from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Delivery, Signal
 from node.actors.parts import State
 from node.errors import AuthorityLostError
-from node.persistence.commits.transaction import Transaction, frozen
+from node.persistence.commits.transaction import Transaction
+from node.serialization.freezing import frozen
 
 _IN_DOUBT = "a fenced actor does not repeat a message whose commit may have been stored"
 

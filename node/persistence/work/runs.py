@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, ParamSpec, TypeVar, 
 from node.actors.addressed import Addressed, Uncalled, check_work
 from node.actors.delays import Delay, seconds
 from node.errors import TenureError
-from node.persistence.commits.transaction import frozen
 from node.persistence.errors import PersistError
 from node.persistence.work.life_cycle import DELAYS_S, Rules
+from node.serialization.freezing import frozen
 from node.serialization.messages import Ask
 from node.serialization.schema import CHECKS
 

@@ -15,7 +15,7 @@ import typing_extensions
 
 from node import Ask, MessageError, PersistentActor, message, on
 from node.actors.digests import digest_of
-from node.persistence.commits.transaction import frozen
+from node.serialization.freezing import frozen
 from node.serialization.json_form import json_form
 from node.serialization.messages import report_unsupported
 from node.serialization.schema import schema_of

@@ -15,8 +15,8 @@ import pytest
 
 from node import Ask, DomainError, MessageError, PersistentActor, message, on
 from node.persistence import records
-from node.persistence.commits.transaction import frozen
 from node.serialization.domain_errors import decode_error, encode_error
+from node.serialization.freezing import frozen
 from node.serialization.json_messages import message_from_json
 from node.serialization.schema import schema_of, value_schema
 from node.serialization.shapes import SHAPES, Shape
