@@ -16,6 +16,7 @@ from lease.backoff import doubled_s
 FAILING_S = 1.0  # without a successful test commit
 GRACE_S = 4.0  # an outage may reach the members this far apart
 REPLY_S = 3.0  # a later second confirmation counts as a first one
+RESPITE_S = 2.0  # commits that back off after an error can miss a shorter one
 # A peer confirms nothing this soon after its own failure. With `GRACE_S` that exceeds the journal's
 # request timeout, for which a member can remain stuck after an outage.
 SETTLE_S = 7.0
@@ -52,7 +53,7 @@ class Fitness:
         self._uid = uid
         self._number = 0
         self._unproven_since = math.inf  # the start of the first test since the last success
-        self._failed_at = self._recovered_at = -math.inf
+        self._failed_at = self._refused_at = self._recovered_at = -math.inf
         self._confirmed_at = -math.inf  # the first confirmation of the present failure
         self._ask_again_at = math.inf
         self._relapses = 0
@@ -75,7 +76,8 @@ class Fitness:
     @property
     def wants_test(self) -> bool:
         """Whether a test commit is needed even if all other requests succeed."""
-        return self.is_unfit or self._unproven_since < math.inf or self._asked != self._answered
+        is_in_doubt = self._unproven_since < math.inf or self._confirmed_at > -math.inf
+        return self.is_unfit or is_in_doubt or self._asked != self._answered
 
     def declines(self, *, is_hosted: bool, has_successor: bool) -> bool:
         """Return whether to leave a type to others. One that no peer can take stays here, or
@@ -95,10 +97,16 @@ class Fitness:
         self._unproven_since = min(self._unproven_since, now)
         self._testing = self._asked
 
+    def test_refused(self, now: float) -> None:
+        """Note that a test commit has raised an error. A slow one may only mean overload."""
+        self._refused_at = now
+
     def test_succeeded(self, now: float) -> None:
         """Note the success of the latest test commit."""
-        self._unproven_since = self._ask_again_at = math.inf
-        self._confirmed_at = -math.inf
+        self._unproven_since = math.inf
+        if now >= self._refused_at + RESPITE_S:
+            self._confirmed_at = -math.inf
+            self._ask_again_at = math.inf
         self.is_failing = self.is_alone = False
         if now >= self._failed_at + SETTLE_S:
             self._answered = self._testing & self._asked
@@ -115,6 +123,7 @@ class Fitness:
         if not self.is_failing or now >= self._ask_again_at:
             self.is_failing = True
             self._number += 1
+        if now >= self._ask_again_at:
             self._ask_again_at = math.inf
         is_waiting = self._ask_again_at == math.inf and not self.is_alone
         if is_waiting and self._question in self._confirmations:

@@ -84,6 +84,7 @@ class FitnessWatch:
             self._error = ""
         except Exception as error:  # noqa: BLE001 - a custom journal may raise anything
             self._error = str(error) if isinstance(error, JournalError) else describe(error)
+            self.fitness.test_refused(self._clock())
         finally:
             self._is_testing = False
 

@@ -143,6 +143,7 @@ def test_a_slow_database_and_a_locked_stream_move_nothing(caplog):
             world.journal_faults(name).delay_s = 4.0
         world.run_for(s=20)
         heal(world, "abc")
+        world.journal_faults("b").delay_s = 1.5
         locked = world.journal_faults("c").busy
         locked.update(Name("tenure", "placed-tally", each.encode()) for each in IDS)
         world.run_for(s=20)
@@ -164,6 +165,17 @@ def test_a_flapping_member_stays_out_and_waits_longer_after_a_relapse(caplog):
         world.run_for(s=18)
         assert (world.ready(), times_unfit(caplog)) == ("ab", 2)
         world.run_until(lambda: world.shards("c"), within_s=10)
+        assert world.longest_wait_s() < WAIT_MAX_S
+
+
+def test_moments_of_access_do_not_keep_the_actors_on_a_member():
+    with Tallies() as world:
+        for _ in range(3):
+            cut(world, "a")
+            world.run_for(s=4)
+            heal(world, "a")
+            world.run_for(s=0.4)
+        assert world.ready() == "bc"
         assert world.longest_wait_s() < WAIT_MAX_S
 
 
