@@ -42,6 +42,8 @@ from node.journal.store import (
     KEPT_PREFIX,
     KEY_BYTES_MAX,
     PAGE_BYTES,
+    Claimed,
+    ClaimRequest,
     Commit,
     Head,
     Hold,
@@ -49,6 +51,7 @@ from node.journal.store import (
     Loaded,
     Outcome,
     Range,
+    Receipt,
     Snapshot,
     Span,
 )
@@ -77,6 +80,14 @@ async def release(journal: Journal, head: Head, *data: bytes) -> Head:
     return await write(journal, head, *data, snapshot=Snapshot(seq, b"s", b"state"), released=seq)
 
 
+def _comparable(result: object) -> object:
+    if isinstance(result, Loaded):
+        return *result[:3], {
+            key: each._replace(delay_s=0) for key, each in result.reminders.items()
+        }
+    return repr(result) if isinstance(result, Exception) else result
+
+
 class FullJournalContract(JournalContract):
     """The tests that a journal with revision 2 or 3 must pass. `damage` also gets a "value"."""
 
@@ -86,6 +97,70 @@ class FullJournalContract(JournalContract):
         That function may replace `self.journal`. Without this method the tests of loss are skipped.
         """
         pytest.skip("this journal's tests do not implement backup()")
+
+    # Claims with reads
+
+    async def _claim_and_compare(self, requests: list[ClaimRequest]) -> list[Claimed]:
+        """Check each read that came with a claim against the separate one."""
+        journal = self.journal
+        found = [each for each in await journal.claim_and_load(requests) if each is not None]
+        for request, claimed in zip(requests, found, strict=True):
+            head = claimed.head
+            assert head == await journal.head(request.name)
+            receipts = await journal.receipts([(head, key) for key in claimed.receipts])
+            ranges = await journal.values([Range(head, *bounds) for bounds in claimed.values])
+            (page,) = [None] if claimed.page is None else await journal.load([request.span(head)])
+            combined = [*claimed.receipts.values(), *claimed.values.values(), claimed.page]
+            assert [*map(_comparable, combined)] == [*map(_comparable, (*receipts, *ranges, page))]
+        return found
+
+    @pytest.mark.parametrize("shape", [None, b"s", b"other"])
+    async def test_reads_with_a_claim_equal_separate_ones(self, shape: bytes | None) -> None:
+        """One batch has new, long, erased, superseded and released streams."""
+        journal, heads = self.journal, []
+        for head in await claim_all(journal, names(6)):
+            own = head.name.entity_id
+            stored = {"receipts": {b"k": Receipt(b"", own)}, "values": {b"a": own, b"b": b""}}
+            heads.append(await write(journal, head, own, b"x", reminders={own: DUE}, **stored))
+        await write(journal, heads[0], *[b"x"] * 1100, snapshot=Snapshot(3, b"s", b"state"))
+        await write(journal, heads[1], b"state", superseded=2)
+        await release(journal, heads[2], b"x")
+        await journal.erase(heads[3])
+        ranges = [(b"a", b"z", 1), (b"", b"z", 9), (b"x", b"z", 9)]
+        requests = [ClaimRequest(name, shape, [b"new", b"k"], ranges) for name in names(7)[::-1]]
+        requests[1] = ClaimRequest(requests[1].name, page=False)
+        await self._claim_and_compare(requests)
+        assert await journal.append([check(head) for head in heads]) == [FENCED] * 6
+        first, last = await journal.claim_and_load([ClaimRequest(NAME)] * 2)
+        assert (first, last and last.head) == (None, await journal.head(NAME))
+        assert await journal.claim_and_load([]) == []
+
+    async def test_damage_fails_no_claim(self) -> None:
+        """It is reported as by the separate reads."""
+        stored = {"receipts": {b"k": RECEIPT}, "values": {b"k": b"v"}}
+        for head in await claim_all(self.journal, names(2)):
+            await write(self.journal, head, b"x", **stored)
+        await self.damage("event", head, 1)
+        await self.damage("receipt", head, b"k")
+        await self.damage("value", head, b"k")
+        await self._claim_and_compare(
+            [ClaimRequest(name, None, [b"k"], [(b"", b"z", 9)]) for name in names(2)[::-1]]
+        )
+
+    @pytest.mark.parametrize("large", ["event", "receipt", "value"])
+    async def test_the_reply_to_a_claim_is_bounded(self, large: str) -> None:
+        """All streams are claimed all the same."""
+        data = {"event": b"", "receipt": b"", "value": b"", large: b"x" * (PAGE_BYTES * 2 // 3)}
+        stored = {
+            "receipts": {b"k": Receipt(b"", data["receipt"])},
+            "values": {b"k": data["value"]},
+        }
+        for head in await claim_all(self.journal, names(3)):
+            await write(self.journal, head, data["event"], **stored)
+        found = await self._claim_and_compare(
+            [ClaimRequest(name, None, [b"k"], [(b"", b"z", 9)]) for name in names(3)]
+        )
+        assert repr(found).count(repr(data[large])) <= 2
 
     # Values
 

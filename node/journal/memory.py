@@ -12,7 +12,7 @@ import sqlite3
 import threading
 import time
 import weakref
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TypeVar
 
@@ -29,7 +29,7 @@ from node.journal.errors import (
 from node.journal.sqlite_database import Database, create_tables, upgrade_tables
 from node.journal.sqlite_deleting import Steps
 from node.journal.sqlite_operations import SqliteOperations
-from node.journal.store import Commit, Head, Name, Outcome
+from node.journal.store import Claimed, ClaimRequest, Commit, Head, Name, Outcome
 
 T = TypeVar("T")
 
@@ -247,6 +247,11 @@ class MemoryJournal(SqliteOperations):
 
     def _claim(self, names: Sequence[Name]) -> dict[Name, Head]:
         return super()._claim([name for name in names if name not in self.faults.busy])
+
+    def _read_claimed(self, streams: Sequence[tuple[ClaimRequest, Claimed]]) -> Iterator[int]:
+        """A read whose requests are to be lost must be a request of its own."""
+        is_separate = self.faults.only in ("load", "receipts", "values")
+        return super()._read_claimed([] if is_separate else streams)
 
     def _append(self, commits: Sequence[Commit], batch: rows.Batch) -> dict[int, Outcome]:
         if not (self.faults.busy or self.faults.no_fencing):

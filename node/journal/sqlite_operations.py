@@ -10,8 +10,8 @@ import asyncio
 import contextlib
 import json
 from abc import abstractmethod
-from collections.abc import Callable, Iterable, Sequence
-from itertools import islice
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import accumulate, islice
 from typing import TypeVar
 
 from node.journal import errors, rows
@@ -22,8 +22,11 @@ from node.journal.sqlite_database import Database
 from node.journal.sqlite_deleting import Deletion, Steps, first_step
 from node.journal.sqlite_tables import KEEP_POSITION
 from node.journal.store import (
+    PAGE_BYTES,
     PAGE_EVENTS,
     RECEIPT_TTL_S,
+    Claimed,
+    ClaimRequest,
     Commit,
     Due,
     Head,
@@ -40,6 +43,9 @@ from node.journal.store import (
 )
 
 T = TypeVar("T")
+
+ROW_BYTES = 32
+"""What a row adds to the size of a reply besides its data, so that tiny rows are limited too."""
 
 
 class SqliteOperations(Journal):
@@ -59,6 +65,22 @@ class SqliteOperations(Journal):
             rows.check_name(name)
         heads = await self._run("claim", lambda: self._claim(names), writes=True)
         return rows.claimed(names, heads)
+
+    async def claim_and_load(self, requests: Sequence[ClaimRequest]) -> list[Claimed | None]:
+        rows.check_claims(requests)
+        names = [request.name for request in requests]
+
+        def work() -> list[Claimed | None]:
+            heads = rows.claimed(names, self._claim(names))
+            found = [None if head is None else Claimed(head) for head in heads]
+            pairs = zip(requests, found, strict=True)
+            used = [(request, its) for request, its in pairs if its and its.head.version]
+            for total in accumulate(self._read_claimed(used)):
+                if total >= PAGE_BYTES:
+                    break
+            return found
+
+        return await self._run("claim", work, writes=True)
 
     async def load(self, spans: Sequence[Span]) -> list[Loaded | JournalDamagedError | None]:
         rows.check_spans(spans)
@@ -305,6 +327,30 @@ class SqliteOperations(Journal):
             (stream, *_) = self._db.execute(sql.HEAD, *key).fetchone()
             first_step(Deletion(self._db).erase_receipts(stream))
         return heads
+
+    def _read_claimed(self, streams: Sequence[tuple[ClaimRequest, Claimed]]) -> Iterator[int]:
+        """Make the requested reads, and yield the size of each."""
+        db = self._db
+        keys = [(its.head.id, key) for request, its in streams for key in request.keys]
+        sizes = {row[:2]: row[2] for row in db.for_rows(sql.RECEIPT_SIZES, keys)}
+        for request, claimed in streams:
+            head = claimed.head
+            for key in request.keys:
+                claimed.receipts[key] = None
+                if (head.id, key) in sizes:
+                    (row,) = db.for_rows(sql.RECEIPTS, [(head.id, key)])
+                    claimed.receipts[key] = rows.receipt(head, key, row[2:])
+                    yield sizes[head.id, key] + ROW_BYTES
+            for bounds in request.ranges:
+                values = rows.values(head, self._page(sql.VALUES, head.id, *bounds))
+                claimed.values[bounds] = values
+                if isinstance(values, list):
+                    yield sum([len(key) + len(data) + ROW_BYTES for key, data in values])
+            page = claimed.page = self._load(request.span(head)) if request.page else None
+            if isinstance(page, Loaded):
+                stored: tuple[rows.Row, ...] = (*page.events, *page.reminders.values())
+                size = sum([len(row[1]) + ROW_BYTES for row in stored])
+                yield size + (len(page.snapshot.data) if page.snapshot else 0)
 
     def _erase(self, head: Head) -> Steps[Outcome]:
         return Deletion(self._db).erase(head)

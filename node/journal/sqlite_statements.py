@@ -71,6 +71,8 @@ KIND = "SELECT id, name, shape FROM tenure_journal_kinds WHERE id = ?"
 
 RECEIPTS = """SELECT stream, key, checksum, digest, answer FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
+RECEIPT_SIZES = """SELECT stream, key, length(answer) FROM ({values})
+    CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
 EXPIRED = """SELECT rowid AS place, length(answer) AS size FROM tenure_journal_receipts
     WHERE at_us <= ? ORDER BY at_us LIMIT ?"""
 DUE = """SELECT DISTINCT due_us, stream,

@@ -15,7 +15,7 @@ from __future__ import annotations
 import enum
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import ClassVar, NamedTuple
 
 from node.journal.errors import JournalDamagedError, unsupported_error
@@ -112,6 +112,10 @@ class Range(NamedTuple):
     limit: int = PAGE_EVENTS
 
 
+Bounds = tuple[bytes, bytes, int]
+"""The `start`, `end` and `limit` of a `Range`."""
+
+
 @dataclass(slots=True)
 class Commit:
     """An atomic change to one stream or, if `version` is None, only a check of `epoch`.
@@ -203,6 +207,37 @@ class Loaded(NamedTuple):
     """All current reminders by key, if the span asked for them."""
     snapshot_error: JournalDamagedError | None = None
     """Set if the snapshot was ignored because it is damaged."""
+
+
+class ClaimRequest(NamedTuple):
+    """A stream to claim, and what its new writer will read first."""
+
+    name: Name
+    shape: bytes | None = None
+    """As in `Span`. None asks for the last event only, which is the state of a durable actor."""
+    keys: Sequence[bytes] = ()
+    """The keys of receipts."""
+    ranges: Sequence[Bounds] = ()
+    page: bool = True
+    """Whether to load `span`."""
+
+    def span(self, head: Head) -> Span:
+        """Return the request for the first page."""
+        if self.shape is None:
+            return Span(head, max(head.seq - 1, head.erased))
+        return Span(head, shape=self.shape)
+
+
+@dataclass(slots=True)
+class Claimed:
+    """A claimed stream, and the results of those reads that the store has made with the claim."""
+
+    head: Head
+    receipts: dict[bytes, Receipt | JournalDamagedError | None] = field(default_factory=dict)
+    values: dict[Bounds, list[tuple[bytes, bytes]] | JournalDamagedError] = field(
+        default_factory=dict
+    )
+    page: Loaded | JournalDamagedError | None = None
 
 
 class Due(NamedTuple):
@@ -400,6 +435,16 @@ class Journal(ABC):
         limit: int = 1000,
     ) -> list[Head]:
         """List streams in bytewise order of name, without claiming them. None matches any."""
+
+    async def claim_and_load(self, requests: Sequence[ClaimRequest]) -> list[Claimed | None]:
+        """As `claim`, and make the requests' reads before any other writer can change a stream.
+
+        This only saves round trips. A store may leave out any read, which the caller then makes
+        separately, and this default leaves out all. The reply ends with the receipt, range or page
+        that brings it to `PAGE_BYTES`.
+        """
+        heads = await self.claim([request.name for request in requests])
+        return [None if head is None else Claimed(head) for head in heads]
 
     async def heads(self, names: Sequence[Name]) -> list[Head | None]:
         """As `head`, for many streams."""

@@ -26,7 +26,7 @@ from node.journal.conformance_full import TYPE, compact, values
 from node.journal.copying.postgresql import PostgresRows
 from node.journal.postgresql_tables import SCHEMA
 from node.journal.postgresql_upgrade import PREDECESSORS
-from node.journal.store import Outcome, Span
+from node.journal.store import ClaimRequest, Outcome, Span
 from node.persistence.reader import erase_stream
 from tests import compat
 from tests.compat import record_journal
@@ -131,6 +131,23 @@ async def test_role_that_may_not_upgrade_keeps_all_features_of_0_3(
     head = await write(journal, await claim(journal), b"a", values={b"k": b"v"})
     assert (await values(journal, head), len(await read_all(journal))) == ({b"k": b"v"}, 1)
     assert "cannot upgrade" in caplog.text
+
+
+async def test_claims_bring_no_reads_until_the_upgrade_from_0_4(
+    connect, server, schema, sql, install, monkeypatch
+):
+    install("0.4")
+    monkeypatch.setattr(postgresql_calls, "UPGRADE_EVERY_S", 3600.0)
+    journal, request = connect(add_member(sql, server, schema)), ClaimRequest(NAME, keys=[b"k"])
+    await write(journal, await claim(journal), b"a", receipts={b"k": RECEIPT})
+    before = journal.requests
+    (claimed,) = await journal.claim_and_load([request])
+    assert (claimed.head.seq, claimed.page, journal.requests - before) == (1, None, 1)
+    await connect().identity()
+    later = postgresql_calls.boot_time_s() + 3600
+    monkeypatch.setattr(postgresql_calls, "boot_time_s", lambda: later)
+    (claimed,) = await journal.claim_and_load([request])
+    assert (claimed.page.seq, claimed.receipts) == (1, {b"k": RECEIPT})
 
 
 async def test_only_an_erasing_commit_waits_for_the_upgrade_from_0_4(

@@ -15,7 +15,18 @@ from node.actors.runtime import Runtime
 from node.actors.supervision import describe
 from node.journal.errors import JournalError, JournalFormatError, JournalReplacedError
 from node.journal.refusals import CLAIM_LOG_US
-from node.journal.store import PAGE_EVENTS, Commit, Head, Journal, Name, Outcome, Range, Span
+from node.journal.store import (
+    PAGE_EVENTS,
+    Claimed,
+    ClaimRequest,
+    Commit,
+    Head,
+    Journal,
+    Name,
+    Outcome,
+    Range,
+    Span,
+)
 from node.persistence.commits.batch_limit import BatchLimit
 from node.persistence.commits.doubts import clear_doubts, needs_proof
 from node.persistence.commits.queue import BATCH_BYTES_MAX, CommitQueue, Stream
@@ -65,7 +76,7 @@ class JournalClient:
     ) -> None:
         self.journal = journal
         self.queue = CommitQueue[Transaction, Writer]()
-        self.claims = _Batcher(self, "claim", journal.claim)
+        self._claims = _Batcher(self, "claim", self._claim_and_load)
         self.loads = _Batcher(self, "load", journal.load, PAGE_EVENTS)
         self.values = _Batcher(self, "values", journal.values, PAGE_EVENTS)
         self.receipts = _Batcher(self, "receipts", journal.receipts)
@@ -169,15 +180,26 @@ class JournalClient:
 
     async def try_claim(self, names: Sequence[Name]) -> list[Head | None]:
         """Claim streams, however long the journal is unavailable. None means that one is busy."""
-        return await self.claims.submit_all(names)
+        found = await self._claims.submit_all([ClaimRequest(name, page=False) for name in names])
+        return [None if each is None else each.head for each in found]
 
     async def claim(self, name: Name) -> Head:
         """Claim a stream, however long it stays locked or the journal unavailable."""
+        return (await self.claim_and_load(ClaimRequest(name, page=False))).head
+
+    async def claim_and_load(self, request: ClaimRequest) -> Claimed:
+        """As `claim`, with as many of the request's reads as the journal makes at once."""
         delay_s = BUSY_S
-        while (head := await self.claims.submit(name)) is None:
+        while (claimed := await self._claims.submit(request)) is None:
             await asyncio.sleep(delay_s)
             delay_s = min(2 * delay_s, BUSY_MAX_S)
-        return head
+        return claimed
+
+    def _claim_and_load(self, requests: Sequence[ClaimRequest]) -> Awaitable[list[Claimed | None]]:
+        """After a failure, only claim: separate reads can shrink, and delay no other claim."""
+        if "claim" in self._problems or not _has_combined_reads(self.journal):
+            return Journal.claim_and_load(self.journal, requests)
+        return self.journal.claim_and_load(requests)
 
     def commit(self, claim: Claim, change: Transaction) -> None:
         """Queue a change. The claim's owner is notified when it has finished."""
@@ -448,6 +470,15 @@ class _Batcher(Generic[Item, Result]):
                 batch.append((request, part))
                 left -= len(part)
         return batch
+
+
+def _has_combined_reads(journal: Journal) -> bool:
+    """An inherited `claim_and_load` would bypass a subclass that, say, decrypts in its `load`."""
+    for owner in (journal, *type(journal).__mro__):
+        names = getattr(owner, "__dict__", {}).keys()
+        if not names.isdisjoint(("claim_and_load", "claim", "load", "receipts", "values")):
+            return "claim_and_load" in names
+    return False
 
 
 def _shortened(item: Any, rows: int) -> Any:

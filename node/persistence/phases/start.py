@@ -20,6 +20,7 @@ from node.persistence.commits.transaction import (
 )
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.memory_reads import MemoryReads, has_memory_reads
+from node.persistence.receipts.keys import first_keys
 from node.persistence.state.ownership import own_state
 from node.persistence.state.policies import UNRECOVERED
 from node.persistence.state.recovery import StreamErasedError, recover
@@ -101,8 +102,11 @@ class Start:
                 executor,
                 is_simulated=executor.persistence.is_simulated,
                 claimed=None if self._guard is None else self._guard.head,
+                keys=first_keys(executor.cell.mailbox or ()),
             )
         executor.writer.open(found.head)
+        if found.receipts:
+            executor.admission.ensure_receipts().adopt(found.receipts)
         if found.reminders:
             load_work(executor.work, found.reminders, found.loaded_at)
         executor.is_unreliable = False

@@ -5,21 +5,35 @@ from __future__ import annotations
 import functools
 import types
 import typing
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, Protocol
 
 from node.actors.supervision import describe
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError, JournalUnsupportedError
-from node.journal.store import Event, Head, Kind, Loaded, Name, Reminder, Snapshot, Span
+from node.journal.store import (
+    Claimed,
+    ClaimRequest,
+    Event,
+    Head,
+    Kind,
+    Loaded,
+    Name,
+    Receipt,
+    Reminder,
+    Snapshot,
+    Span,
+)
 from node.persistence import records
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.state import retention, rewriting
 from node.persistence.state.event_sourced import EventSourced
+from node.persistence.state.first_reads import FirstReads
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.loading import MapLoad
+from node.persistence.state.maps.stored import FIRST_PAGE
 from node.persistence.state.ownership import own_state
 from node.persistence.state.policies import (
     DurableState,
@@ -50,6 +64,7 @@ class Recovered(NamedTuple):
     reminders: dict[bytes, Reminder]
     loaded_at: float
     state: StatePolicy
+    receipts: dict[bytes, Receipt | JournalDamagedError | None]
 
 
 @functools.lru_cache(maxsize=1024)
@@ -109,34 +124,39 @@ async def recover(
     *,
     is_simulated: bool,
     claimed: Head | None,
+    keys: Sequence[bytes],
 ) -> Recovered:
     """Claim the stream unless it is `claimed`, and give `actor` its state.
 
+    It also looks up the receipts of `keys`, as far as that needs no further request.
     Raises `RecoveryError`, `StreamErasedError`, or `PersistError` if it could store nothing.
     """
-    if type(actor) not in DURABLE_CLASSES:
-        if type(actor).retain_events is not None:
-            _require(client, "retain_events")
-            retention.check_policy(actor)
-        own_state(actor, keeps_aliases=True)
-        policy = WatchedState() if is_simulated else EventState()
-        head = await _claim(client, name, actor, claimed)
-        return await _replay(client, head, actor, cursor, policy)
-    _require(client, "a DurableActor")
-    head = await _claim(client, name, actor, claimed)
-    return await _load_state(client, head, actor)
+    cls: Any = type(actor)
+    if cls in DURABLE_CLASSES:
+        _require(client, "a DurableActor")
+        request = ClaimRequest(name, None, keys, [] if map_form(cls) is None else [FIRST_PAGE])
+        return await _load_state(await _claim(client, request, actor, claimed), actor)
+    if cls.retain_events is not None:
+        _require(client, "retain_events")
+        retention.check_policy(actor)
+    own_state(actor, keeps_aliases=True)
+    snapshots = snapshots_of(actor)
+    shape = retention.RETAINED if isinstance(snapshots, str) else snapshots.shape
+    reads = await _claim(client, ClaimRequest(name, shape, keys), actor, claimed)
+    return await _replay(reads, actor, cursor, WatchedState() if is_simulated else EventState())
 
 
-async def _load_state(client: JournalClient, head: Head, actor: Any) -> Recovered:
+async def _load_state(reads: FirstReads, actor: Any) -> Recovered:
+    client, head = reads.client, reads.head
     name, form = head.name, map_form(type(actor))
     entries = None if form is None else MapLoad(form, head)
     if entries is not None:
-        await entries.read(client.values.submit_all)
+        await entries.read(reads.values)
         if entries.is_outdated:
             raise StreamErasedError
     page = Loaded(None, [], head.seq, {})
     if head.version:
-        last = await client.loads.submit(Span(head, max(head.seq - 1, head.erased)))
+        last = await reads.page()
         if isinstance(last, JournalTrimmedError):
             raise RecoveryError(name, head.seq, _other_kind(type(actor)))
         if isinstance(last, JournalDamagedError) and last.seq == head.seq:
@@ -148,13 +168,14 @@ async def _load_state(client: JournalClient, head: Head, actor: Any) -> Recovere
         if stored is not None and stored[0].name != CHANGED:
             reader_for(type(actor), stored[0])
         if stored is not None and (after := await _rewrite(client, head, actor, stored, entries)):
-            return await _load_state(client, after, actor)
+            rewritten = Claimed(after, reads.receipts if after.epoch == head.epoch else {})
+            return await _load_state(FirstReads(client, reads.request, rewritten), actor)
         state = DurableState.of(actor, stored)
     except (MessageError, JournalDamagedError) as error:
         raise RecoveryError(name, head.seq, str(error)) from error.__cause__
     if entries is not None:
         state = entries.attach(actor, state)
-    return Recovered(head, page.reminders, client.runtime.loop.time(), state)
+    return Recovered(head, page.reminders, reads.loaded_at, state, reads.receipts)
 
 
 async def _rewrite(
@@ -171,17 +192,16 @@ async def _rewrite(
 
 
 async def _replay(
-    client: JournalClient, head: Head, actor: EventSourced, cursor: Cursor, policy: EventState
+    reads: FirstReads, actor: EventSourced, cursor: Cursor, policy: EventState
 ) -> Recovered:
-    name = head.name
+    client, head, name = reads.client, reads.head, reads.head.name
     if not head.version:
         policy.snapshot_seq = head.seq
         policy.applied(actor)
-        return Recovered(head, {}, 0.0, policy)
-    snapshots = snapshots_of(actor)
-    shape = retention.RETAINED if isinstance(snapshots, str) else snapshots.shape
-    page = _checked(name, await client.loads.submit(Span(head, shape=shape)))
-    reminders, loaded_at, snapshot_seq = page.reminders, client.runtime.loop.time(), head.erased
+        return Recovered(head, {}, 0.0, policy, {})
+    snapshots, shape = snapshots_of(actor), reads.request.shape
+    page = _checked(name, await reads.page())
+    reminders, snapshot_seq = page.reminders, head.erased
     unusable: Exception | None = page.snapshot_error
     if page.snapshot is not None and (isinstance(snapshots, str) or page.snapshot.shape != shape):
         _restore_retained(name, actor, page.snapshot)
@@ -206,13 +226,19 @@ async def _replay(
     client.runtime.count("journal: events replayed", head.seq - snapshot_seq)
     policy.snapshot_seq = snapshot_seq
     policy.applied(actor)
-    return Recovered(head, reminders, loaded_at, policy)
+    return Recovered(head, reminders, reads.loaded_at, policy, reads.receipts)
 
 
-async def _claim(client: JournalClient, name: Name, actor: Any, claimed: Head | None) -> Head:
-    head = claimed or await client.claim(name)
-    await client.runtime.publishing.recover(actor.context._cell, head)
-    return head
+async def _claim(
+    client: JournalClient, request: ClaimRequest, actor: Any, head: Head | None
+) -> FirstReads:
+    feeds = client.runtime.publishing
+    if ranges := feeds.first_ranges(type(actor)):
+        request = request._replace(ranges=[*ranges, *request.ranges])
+    claimed = await client.claim_and_load(request) if head is None else Claimed(head)
+    reads = FirstReads(client, request, claimed)
+    await feeds.recover(actor.context._cell, reads.head, reads.values)
+    return reads
 
 
 def _require(client: JournalClient, what: str) -> None:

@@ -76,7 +76,8 @@ def test_a_reminder_whose_delivery_was_lost_is_delivered_again(world):
     assert stored(world) == ["bank.rang"]
 
 
-def test_a_loss_between_claim_and_load_does_not_stop_the_actor(world):
+@pytest.mark.parametrize("loads_separately", [True, False])
+def test_a_loss_during_a_recovery_does_not_stop_the_actor(world, loads_separately):
     first = account(world)
     ask(world, first, Deposit(5))
     backup = world.journal.backup()
@@ -84,9 +85,13 @@ def test_a_loss_between_claim_and_load_does_not_stop_the_actor(world):
     world.stop(first)
     world.run(world.system().runtime.stopped(first))
     world.journal_faults().reply_delay_s = 0.5
+    world.journal_faults().only = "load" if loads_separately else None
     second = account(world)
     world.run_for(s=0.25)
     world.journal.restore(backup)
+    if not loads_separately:
+        with pytest.raises(AuthorityLostError, match="went back"):
+            ask(world, second, Balance())
     assert ask(world, second, Balance()) == 5
 
 

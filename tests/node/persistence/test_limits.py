@@ -4,6 +4,7 @@ import pytest
 
 from node.journal.errors import unavailable_error
 from node.journal.memory import MemoryJournal
+from node.journal.store import PAGE_EVENTS
 from node.persistence.commits.batch_limit import BatchLimit
 from tests.node.persistence.accounts import (
     Balance,
@@ -22,6 +23,7 @@ from tests.node.persistence.accounts import (
 COSTS = {
     "append": lambda commits: sum(len(each.events) + 1 for each in commits),
     "claim": len,
+    "claim_and_load": lambda requests: sum(1 + PAGE_EVENTS * each.page for each in requests),
     "load": lambda spans: sum(min(each.limit, each.head.seq - each.after) for each in spans),
     "receipts": len,
     "due": lambda *_, limit, **__: limit,

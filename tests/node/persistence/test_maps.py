@@ -222,7 +222,7 @@ def test_a_recovery_never_mixes_the_pages_of_two_versions(erases):
         second = account(world, cls=notebook(int, int), node="b")
         ends = Glance("[self.lines.get(0), self.lines.get(1099)]")
         read = start(world, second, ends, node="b", timeout_s=30)
-        world.run_for(s=2.5)  # it has claimed the stream, and read the first page
+        world.run_for(s=1.5)  # it has claimed the stream, and read the first page
         if erases:
             world.run(erase_stream(world.journal, NAME), node="a")
         else:

@@ -29,6 +29,7 @@ from node.serialization.shapes import Shape
 
 FORMATS, ENTRIES, ENTRIES_END, SUMMARY, END = b"Mf", b"Mk", b"Ml", b"Mz", b"N"
 TAG_BYTES = 8
+FIRST_PAGE = (FORMATS, END, PAGE_EVENTS)  # of a `Scan`
 
 Rows = list[tuple[bytes, bytes]]
 ReadValues = Callable[[Sequence[Range]], Awaitable[list[Rows | JournalDamagedError]]]
