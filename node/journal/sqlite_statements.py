@@ -22,6 +22,8 @@ DELETE = "DELETE FROM tenure_journal_{table} WHERE rowid IN (SELECT place FROM (
 _IS_UNCLAIMED = "s.erased_by > 0 AND s.epoch = s.erased_by + 1"
 _IS_ERASING = f"""({_IS_UNCLAIMED}
     AND EXISTS (SELECT 1 FROM tenure_journal_receipts r WHERE r.stream = s.id))"""
+_SHOWS_RECEIPTS = f"""NOT EXISTS (
+    SELECT 1 FROM tenure_journal_streams s WHERE id = column1 AND {_IS_UNCLAIMED})"""
 
 ADD_TYPES = """INSERT OR IGNORE INTO tenure_journal_types
     SELECT * FROM ({values}) WHERE column1"""
@@ -69,8 +71,9 @@ FIRST_REMINDERS = """SELECT key, due_us - ?, shard, kind, checksum, data
     FROM tenure_journal_reminders WHERE stream = ? AND key >= ? AND key < ? ORDER BY key LIMIT ?"""
 KIND = "SELECT id, name, shape FROM tenure_journal_kinds WHERE id = ?"
 
-RECEIPTS = """SELECT stream, key, checksum, digest, answer FROM ({values})
-    CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
+RECEIPTS = f"""SELECT stream, key, checksum, digest, answer FROM ({{values}})
+    CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2
+    WHERE {_SHOWS_RECEIPTS}"""
 RECEIPT_SIZES = """SELECT stream, key, length(answer) FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
 EXPIRED = """SELECT rowid AS place, length(answer) AS size FROM tenure_journal_receipts
@@ -161,9 +164,9 @@ CLAIM_UNUSED = f"""UPDATE tenure_journal_streams SET epoch = max(epoch + 1, ?), 
 USED_KEYS = """SELECT stream FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
 # One row per stream, because each row of a result releases the GIL.
-RECEIPT_KEYS = """SELECT column1, (SELECT group_concat(hex(key)) FROM (
+RECEIPT_KEYS = f"""SELECT column1, (SELECT group_concat(hex(key)) FROM (
         SELECT key FROM tenure_journal_receipts WHERE stream = column1 LIMIT ?))
-    FROM ({values}) WHERE column1"""
+    FROM ({{values}}) WHERE column1 AND {_SHOWS_RECEIPTS}"""
 SET_HOLDS = """INSERT OR REPLACE INTO tenure_journal_holds
     SELECT column1, column2, ?, column3, column4 FROM ({values}) WHERE column1"""
 HOLD_RECEIPTS = f"""UPDATE OR FAIL tenure_journal_receipts SET at_us = {HELD_US}

@@ -113,6 +113,8 @@ async def test_no_writer_sees_the_receipts_of_an_interrupted_erasure(connect, da
         await journal.erase(head)
     database.execute("DROP TRIGGER fail")
     assert await journal.append([commit(head, b"late")]) != [DONE]
+    assert not any(await journal.receipts([(head, key) for key in receipts()]))
+    assert await journal.receipt_keys([head], ROWS) == [[]]
     assert await journal.compact(1) == 1
     assert [each is None for each in await journal.claim(names(2))] == [True, False]
     if finisher == "claim":
