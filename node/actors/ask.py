@@ -21,6 +21,7 @@ from node.actors.timer_wheel import Bucket
 from node.errors import ActorFailedError, AskTimeoutError, MessageError, TenureError
 from node.serialization.schema import ValueSchema
 
+TIMEOUT_MAX_S = 1e9
 TRACE_BYTES_MAX = 600
 REQUEST_BYTES, COPY_BYTES = 16, 4
 WITHDRAWN = -inf  # the `late_at` of a copy whose caller has its outcome, or has cancelled a query
@@ -51,6 +52,7 @@ class LocalAsk:
     """An ask that a local coroutine awaits in `ActorRef.ask`."""
 
     is_remote: ClassVar[bool] = False  # whether the reply is serialized
+    is_held_back = False  # from stand-ins, because an earlier copy may have ended a process
     future: asyncio.Future[None]
     schema: ValueSchema
     asked: Asked | None = None  # for the timeout error, like `timeout_s`
@@ -168,6 +170,14 @@ class RemoteAsk:
 
 
 Asker = LocalAsk | RemoteAsk
+
+
+def invalid_timeout(timeout_s: object) -> ValueError:
+    """Return the error for an ask whose timeout is out of range."""
+    return ValueError(
+        f"invalid timeout_s={timeout_s!r}: every ask needs a timeout greater than 0 and "
+        f"less than {TIMEOUT_MAX_S:g} seconds"
+    )
 
 
 def trace_from(value: object) -> bytes | None:

@@ -35,11 +35,13 @@ class Backlog:
 
     def check_s(self) -> float:
         """Return the seconds until an ask should check its route again."""
-        return max(CHECK_S, self.pending / CHECKS_PER_S_MAX)
+        shared_s = self.pending / CHECKS_PER_S_MAX
+        return shared_s if shared_s > CHECK_S else CHECK_S
 
     def replied(self, node: NodeId, cls: type, waited_s: float, now: float) -> None:
         """Note the reply to a copy that was sent to `node` `waited_s` ago."""
-        mean_s = self._mean_s(node, cls, now)
+        recent_s = self._means.get((node, cls)) if now < self._ends_at else None
+        mean_s = recent_s or self._mean_s(node, cls, now)
         self._means[node, cls] = mean_s + WEIGHT * (waited_s - mean_s)
 
     def explains(self, node: NodeId, cls: type, waited_s: float, now: float) -> bool:

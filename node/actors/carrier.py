@@ -132,6 +132,7 @@ class Carrier(Scheduler, Protocol[R_contra]):
     """The delivery of messages; `node.actors.runtime` implements and documents it."""
 
     _thread: int
+    self_id: NodeId | None
     rng: random.Random
     meters: Meters
     tracer: Tracer | None

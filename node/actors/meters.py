@@ -40,10 +40,6 @@ class Meters:
         self.remote_asks = Histogram(ASK_BOUNDS_S)
         self.ask_timeouts = self.ask_failures = 0
 
-    def ask_ended(self, took_s: float, *, is_remote: bool) -> None:
-        """Time an ask that got a reply or an error."""
-        (self.remote_asks if is_remote else self.local_asks).observe(took_s)
-
     def ask_failed(self, error: BaseException) -> None:
         """Count an ask that raises `error`. A `DomainError` is a reply, not a failure."""
         if isinstance(error, AskTimeoutError):

@@ -5,10 +5,11 @@ from __future__ import annotations
 import asyncio
 from bisect import bisect_left
 from threading import get_ident
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk
+from node.actors.ask import TIMEOUT_MAX_S as TIMEOUT_MAX_S
+from node.actors.ask import LocalAsk, invalid_timeout
 from node.actors.carrier import Carrier, Recipient
 from node.actors.execution import cancel_caller, is_dropped
 from node.actors.mailbox import BATCH, Delivery
@@ -28,8 +29,6 @@ if TYPE_CHECKING:
 
 M_contra = TypeVar("M_contra", contravariant=True)
 T = TypeVar("T")
-
-TIMEOUT_MAX_S = 1e9
 
 
 class ActorRef(Extension, Generic[M_contra]):
@@ -229,21 +228,19 @@ class ActorRef(Extension, Generic[M_contra]):
             MailboxFullError: The mailbox is full; with `when_full="wait"` the ask waits instead.
             ValueError: `timeout_s` is not between 0 and 1e9. Other errors are as for `tell`.
         """
+        kind = type(message)
+        runtime = self._runtime
+        if kind in REPEATED and (not (key := REPEATED[kind]) or getattr(message, key) is not None):
+            reply: T = await ask_with_retries(runtime, self, message, timeout_s)
+            return reply
         try:
             is_bounded = 0.0 < timeout_s < TIMEOUT_MAX_S
         except TypeError:
             is_bounded = False
         if not is_bounded:
-            raise ValueError(
-                f"invalid timeout_s={timeout_s!r}: every ask needs a timeout greater than 0 and "
-                f"less than {TIMEOUT_MAX_S:g} seconds"
-            )
-        kind = type(message)
-        runtime = self._runtime
+            raise invalid_timeout(timeout_s)
         if get_ident() != runtime._thread and (output := runtime.check_thread(True)):
             output.before_await(self)
-        if kind in REPEATED and (not (key := REPEATED[kind]) or getattr(message, key) is not None):
-            return cast(T, await ask_with_retries(runtime, self, message, timeout_s))
         pending = LocalAsk(runtime.loop.create_future(), ANSWERS[kind], self, timeout_s)
         now = runtime.ask_timers.add(pending, timeout_s)
         pending.life_s = timeout_s
@@ -268,7 +265,7 @@ class ActorRef(Extension, Generic[M_contra]):
                 pending.bucket.pop(pending, None)
             if pending.corr:
                 runtime.remote.forget(pending)
-        took_s = runtime.clock() - now  # `Meters.ask_ended`, inlined
+        took_s = runtime.clock() - now  # `Histogram.observe`, inlined
         asks = runtime.meters.local_asks if pending.node is None else runtime.meters.remote_asks
         asks.counts[bisect_left(ASK_BOUNDS_S, took_s)] += 1
         asks.sum += took_s

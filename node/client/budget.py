@@ -54,6 +54,8 @@ class Budget:
         shared = self._shared
         self._used += size
         shared.used += size
+        if shared.used <= shared.size and not self._is_paused:
+            return
         is_crowded = shared.used > CROWDED_BUDGETS * shared.size
         limit = shared.size * (CROWDED_PART if is_crowded else 1)
         is_paused = self._used > (limit * 0.9 if self._is_paused else limit)

@@ -1,23 +1,25 @@
 """Serialize the messages, replies and errors that pass between a client and a member.
 
-Each carries its shape, so it does not depend on its connection and can be sent on another.
+A request's fields are packed once. Its connection adds the header, so it can be sent on another.
 """
 
 from __future__ import annotations
 
+import contextlib
 import functools
+from collections.abc import Callable
+from dataclasses import dataclass
 from typing import Any
 
 from node.actors.ask import LocalAsk
-from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
-from node.actors.retrying import is_held_back
 from node.actors.runtime import Runtime
-from node.client.protocol import HELD_BACK, LOCAL_ERRORS
+from node.client.permissions import needs_search
+from node.client.protocol import HELD_BACK, LOCAL_ERRORS, SENDER
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.remote.codec import (
     HEADS_BYTES_MAX,
-    REQUEST,
+    ITEMS_MAX,
     TEMP,
     TRACE,
     Codec,
@@ -28,12 +30,15 @@ from node.remote.codec import (
 )
 from node.remote.links import invalid_sender
 from node.remote.replies import failure_body, packed_reply, read_failure, read_reply
-from node.serialization.payloads import message_parts
-from node.serialization.schema import ValueSchema
-from node.serialization.shapes import MESSAGE_SHAPES, Shape
+from node.serialization.messages import message_class
+from node.serialization.payloads import check_path, require_wire_name
+from node.serialization.schema import ANSWERS, ValueSchema, schema_of
+from node.serialization.shapes import MESSAGE_SHAPES, SHAPES, Shape
 
 _cached_shape = functools.lru_cache(maxsize=256)(Shape)
 _CACHED_BYTES_MAX = 16 * 1024
+_HEADER_BYTES_MAX = 8 * 1024  # of an envelope, apart from its body and shape
+_TEN_VALUES = b"\x9a"  # the msgpack header of an envelope with its shape and extras
 
 
 def request_codec(runtime: Runtime, frame_bytes_max: int | None) -> Codec:
@@ -50,22 +55,74 @@ def shape_from(data: object) -> Shape | None:
     return _cached_shape(data) if len(data) <= _CACHED_BYTES_MAX else Shape(data)
 
 
-def encode_request(codec: Codec, kind: Kind, delivery: Delivery, corr: int) -> bytes:
-    """Serialize a message. Raises `MessageError`."""
-    message, sender, asker = delivery.message, delivery.sender, delivery.asker
-    if sender is not None and not isinstance(sender, ActorRef):
-        raise invalid_sender(sender)
-    tag, body = message_parts(message)
-    shape = MESSAGE_SHAPES[type(message)]
-    envelope = Envelope(kind, delivery.path, 0, sender, corr, tag, body, 0)
-    extras: Extras = {}
-    if asker is not None and asker.trace is not None:
-        extras[TRACE] = asker.trace
-    if asker is not None and asker.request is not None:
-        extras[REQUEST] = asker.request
-        if is_held_back(asker):
-            extras[HELD_BACK] = 1
-    return codec.encode(envelope, shape, shape, extras)
+def unchecked_bytes_max(codec: Codec) -> int:
+    """Return the size up to which a packed value and its shape cannot exceed any limit."""
+    return min(ITEMS_MAX, codec.envelope_bytes_max) - _HEADER_BYTES_MAX
+
+
+class SentClass:
+    """What a client needs to send one message class. Raises `MessageError` if it cannot."""
+
+    __slots__ = ("kind", "pack", "reply_shape", "shape", "tag")
+
+    def __init__(self, cls: type, *, is_tell: bool) -> None:
+        self.kind = Kind.TELL if is_tell else Kind.ASK
+        self.tag = require_wire_name(cls)
+        self.pack: Callable[[Any], list[Any]] = schema_of(cls).pack
+        self.shape = MESSAGE_SHAPES[cls]
+        self.reply_shape = None if is_tell else SHAPES[ANSWERS[cls]]
+
+    def check(self, codec: Codec, path: str, sender: object, fields: list[Any]) -> None:
+        """Raise `MessageError` for a request that a member would refuse."""
+        if sender is not None and not isinstance(sender, ActorRef):
+            raise invalid_sender(sender)
+        check_path(path)
+        envelope = Envelope(self.kind, path, 0, sender, 0, self.tag, fields, 0)
+        codec.encode(envelope, self.shape, self.shape)
+
+    def envelope(self, codec: Codec, corr: int, path: str, body: bytes, extras: Extras) -> bytes:
+        """Wrap packed fields for a member of release 0.2 to 0.4."""
+        before = (self.kind, path, 0, extras.get(SENDER), corr, self.tag)
+        after = (0, self.shape, {key: extras[key] for key in extras if key != SENDER})
+        return b"".join((_TEN_VALUES, *map(codec.pack, before), body, *map(codec.pack, after)))
+
+
+@dataclass(slots=True, eq=False)
+class ReceivedClass:
+    """What a member knows of a client's message class.
+
+    `unpack` is set if its messages need neither a conversion nor a search for forbidden ones.
+    `replies` is the member's type of reply, if the client has the same.
+    """
+
+    tag: str
+    shape: Shape | None
+    is_ask: bool
+    unpack: Callable[[Any], object] | None = None
+    replies: ValueSchema | None = None
+
+    @classmethod
+    def defined(cls, tag: str, shape: bytes, reply_shape: bytes | None) -> ReceivedClass:
+        """Compare a definition with this member's class. Each request reports any problem."""
+        written, own = shape_from(shape), message_class(tag)
+        received = cls(tag, written, reply_shape is not None)
+        if own is not None and written is not None:
+            with contextlib.suppress(MessageError):
+                if written.is_that_of(own) and not needs_search(own):
+                    received.unpack = schema_of(own).unpack
+                if received.is_ask and reply_shape == SHAPES[ANSWERS[own]]:
+                    received.replies = ANSWERS[own]
+        return received
+
+
+def extras_of(ask: LocalAsk | None, sender: object) -> Extras:
+    """Return the parts of a request that most requests lack."""
+    extras: Extras = {} if sender is None else {SENDER: sender}
+    if ask is not None and ask.trace is not None:
+        extras[TRACE] = ask.trace
+    if ask is not None and ask.is_held_back:
+        extras[HELD_BACK] = 1
+    return extras
 
 
 def encode_reply(codec: Codec, corr: int, schema: ValueSchema, value: object) -> bytes:

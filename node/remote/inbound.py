@@ -169,7 +169,7 @@ class Inbound:
                 else:
                     self._complete(ask, packed, None)
                 continue
-            if (length == 6 or length == 5) and raw[0] == SHORT_ASK:
+            if 5 <= length <= 8 and raw[0] == SHORT_ASK:
                 if now is None:
                     now = self._runtime.clock()
                 if self._short_ask(sender, raw, memory, now):
@@ -183,7 +183,7 @@ class Inbound:
 
     def _short_ask(self, node: NodeId, raw: list[Any], memory: LinkMemory, now: float) -> bool:
         """Fast path for a valid ask to a running actor. Returns False in any other case."""
-        fields: list[Any] = raw if len(raw) == 6 else [*raw, inf]
+        fields: list[Any] = raw if len(raw) == 6 else [*raw, inf][:6]
         _, number, tag, body, corr, life_s = fields
         try:
             cell = memory.cells[number]
@@ -197,6 +197,8 @@ class Inbound:
         target: Any = memory.names[number]  # a `_KnownTarget`, or it would have no cell
         late_at = now + life_s * self._sweeper.late_part
         asker = RemoteAsk(self._replies, node, corr, type(message), life_s, late_at)
+        if len(raw) > 6:
+            self._identify(asker, *raw[6:])
         cell.put(Delivery(message, None, asker, target.path, target.uid))
         return True
 
@@ -211,14 +213,18 @@ class Inbound:
     ) -> RemoteAsk:
         """Build the asker of an incoming ask. An invalid time, trace context or id is ignored."""
         life_s = float(life) if type(life) is float or type(life) is int else inf
-        context = None if trace is None else trace_from(trace)  # most asks save the call
         late_at = self._runtime.clock() + life_s * self._sweeper.late_part
-        asker = RemoteAsk(
-            self._replies, node, corr, cls, life_s, late_at, context, request_from(request)
-        )
-        if cls in READ_ONLY:
-            self._queries.received(asker)
+        asker = RemoteAsk(self._replies, node, corr, cls, life_s, late_at)
+        self._identify(asker, trace, request)
         return asker
+
+    def _identify(self, asker: RemoteAsk, trace: object, request: object = None) -> None:
+        if trace is not None:
+            asker.trace = trace_from(trace)
+        if request is not None:
+            asker.request = request_from(request)
+            if asker.cls in READ_ONLY:
+                self._queries.received(asker)
 
     def skip(self, sender: NodeId, frame: bytes | memoryview, memory: LinkMemory) -> None:
         """Read only the definitions in a refused frame; later frames may depend on them."""

@@ -21,7 +21,7 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node import ActorSystem
 from node.transport.cluster_key import generate_file
-from tests.compat import app, durable_app, methods_app, persistent_app, release
+from tests.compat import app, durable_app, killed_app, methods_app, persistent_app, release
 from tests.postgresql.conftest import schema, server, url
 
 __all__ = ["schema", "server", "url"]
@@ -109,7 +109,11 @@ class Deployment:
                 seeds=self.seeds,
                 app=f"{self.application.__name__}:setup",
                 arguments=[
-                    *(PATIENT_TIMINGS if self.application is methods_app else TIMINGS),
+                    *(
+                        PATIENT_TIMINGS
+                        if self.application in (methods_app, killed_app)
+                        else TIMINGS
+                    ),
                     *self.flags,
                     *self.own_flags[version],
                     "--state-dir",
@@ -300,6 +304,43 @@ def test_rolling_upgrade_with_persistence_and_clients(
         assert sorted(deposited) == sorted(settled) == sorted(set(deposited))
     served = {(each["member"], version_of(each["host"])) for each in cluster.named("answered")}
     assert {("client-old", "new"), ("client-new", "old")} <= served
+
+
+@pytest.mark.slow
+@pytest.mark.linux("the kernel reports the exit of a killed member")
+@pytest.mark.parametrize("old_source", ["0.4"], indirect=True)
+def test_each_call_counts_once_in_an_upgrade_that_kills_members(old_source, tmp_path):
+    flags = ["--protection=downing", f"--journal=sqlite://{tmp_path}/journal.db"]
+    with Members(tmp_path) as members:
+        cluster = Deployment(members, old_source, flags, application=killed_app)
+
+        def wait_for_calls():
+            since = len(cluster.read_events())
+
+            def have_replies():
+                counts = Counter((e["member"], e["caller"]) for e in cluster.named("added", since))
+                return sum(count >= 2 for count in counts.values()) == 2 * killed_app.CALLERS
+
+            cluster.wait("every caller of both clients gets replies", have_replies)
+
+        for slot in "abc":
+            cluster.start(slot, "old")
+        for version in ("old", "new"):
+            cluster.start_client(version, {"seeds": [e.address for e in cluster.running.values()]})
+        for slot, version in [("a", "new"), ("b", "new"), ("a", "old"), ("c", "new")]:
+            wait_for_calls()
+            members.end(cluster.running.pop(slot), signal.SIGKILL)
+            wait_for_calls()
+            cluster.seeds = [cluster.ports[each] for each in cluster.running]
+            cluster.start(slot, version)
+        wait_for_calls()
+        cluster.stop_clients()
+    replies = defaultdict(list)
+    for each in cluster.named("added"):
+        replies[each["subject"]].append(each["own"])
+        replies["total"].append(each["total"])
+    for subject, numbers in replies.items():
+        assert sorted(numbers) == list(range(1, len(numbers) + 1)), subject
 
 
 def wait_until_settled(cluster, journal):

@@ -142,7 +142,8 @@ class MailboxLimits:
         for item, taken in blocked or ():
             if not taken.done():
                 self.cell.refuse(item, Why.STOPPED)  # which fails an ask
-            if not taken.done():
+            is_ask = isinstance(item, Delivery) and item.asker is not None
+            if not taken.done() and not is_ask:
                 text = f"{self.cell.path}: {Why.STOPPED}, so the message became a dead letter"
                 taken.set_exception(DeadActorError(text))
 
