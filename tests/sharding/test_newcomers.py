@@ -2,9 +2,14 @@
 
 import pytest
 
+from gossip.effects import PeerMessage
 from gossip.membership import Cause, Status
+from sharding.coordinator import CoordinatorMachine
+from sharding.events import Lead
+from sharding.messages import Report
 from sharding.newcomers import FORGET_S, YOUNG_S, Newcomers
-from tests.sharding.worlds import C, D, member, view
+from sharding.settings import ShardingSettings
+from tests.sharding.worlds import TYPE, A, C, D, member, view
 
 
 def after(lived_s, cause=Cause.DOWNED, arrived_at=100.0):
@@ -49,3 +54,17 @@ def test_a_member_that_came_before_the_death_was_known_is_on_probation(status, e
     newcomers.view_changed(view("a c d"), 10.0)
     newcomers.view_changed(view([member("a"), member("c", status=status), member("d")]), 15.0)
     assert newcomers.on_probation(15.0) == expected
+
+
+@pytest.mark.parametrize(("hosts", "expected"), [({A, D}, A), ({D}, D)])
+def test_shards_go_to_a_member_on_probation_only_if_no_other_hosts(hosts, expected):
+    settings = ShardingSettings(shard_count=4, eager=True)
+    machine = CoordinatorMachine(TYPE, A, settings, lambda: True)
+    machine.handle(view("a"), 0.0)
+    machine.handle(view("a c"), 10.0)
+    machine.handle(view("a d", gone={C: Cause.CRASHED}), 15.0)
+    machine.handle(Lead(TYPE, 0), 15.0)
+    for node in (A, D):
+        report = Report(TYPE, machine.term, 4, hosts=node in hosts, is_region=True)
+        machine.handle(PeerMessage(node, report), 15.0)
+    assert [home for _, home in machine.shards().values()] == [expected] * 4
