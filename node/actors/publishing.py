@@ -28,7 +28,7 @@ class Publishing(Protocol[C_contra]):
     def first_ranges(self, actor: type) -> list[tuple[bytes, bytes, int]]:
         """Return the start, end and limit of the ranges that `recover` reads first."""
 
-    async def recover(self, cell: C_contra, head: Head, read: ReadValues | None = None) -> None:
+    async def recover(self, cell: C_contra, head: Head, read: ReadValues) -> None:
         """Prepare a new instance, whose stream has just been claimed. Raises `RecoveryError`."""
 
     def ask_waits(self, cell: C_contra, delivery: Delivery) -> None:
@@ -54,7 +54,7 @@ class NoFeeds:
         """Return none."""
         return []
 
-    async def recover(self, cell: object, head: Head, read: ReadValues | None = None) -> None:
+    async def recover(self, cell: object, head: Head, read: ReadValues) -> None:
         """Do nothing."""
 
     def has_items(self, cell: object) -> bool:

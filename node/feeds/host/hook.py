@@ -37,7 +37,7 @@ class FeedHook:
         durable = [stored_feed(name) for name, feed in feeds_of(actor).items() if feed.durable]
         return [bounds for feed in durable for bounds in feed.first_ranges]
 
-    async def recover(self, cell: Cell, head: Head, read: ReadValues | None = None) -> None:
+    async def recover(self, cell: Cell, head: Head, read: ReadValues) -> None:
         """Load the durable feeds, and empty the others if the stream was erased."""
         feeds = feeds_of(cell.actor.__class__)
         host = host_of(self._runtime, cell.path) if feeds else None
@@ -46,7 +46,6 @@ class FeedHook:
         for name, feed in feeds.items():
             if feed.durable:
                 client = cast("Persistence", self._runtime.persistence()).client
-                read = read or client.values.submit_all
                 try:
                     await _publisher(cell, name)._recover(client, head, read)
                 except (JournalDamagedError, JournalUnsupportedError) as error:

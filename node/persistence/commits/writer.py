@@ -40,7 +40,6 @@ class StreamWriter:
     claim: Claim | None = None  # from a recovery until that instance's commits have settled
     holds_messages: bool = False  # an unconfirmed commit has effects
     has_stand_ins: bool = False  # its type has them, so a fence must lose no message
-    is_stand_in: bool = False
     absence: Absence | None = None  # of its host, if it is a stand-in
     must_end: bool = False  # see `end_soon`
     repeats: Repeats | None = None  # from the first fence, with `has_stand_ins`
