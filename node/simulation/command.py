@@ -25,7 +25,7 @@ from downing.strategies import LeaseMajority, StaticQuorum
 from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
-from node.simulation import feeds, persistence, sharded, stand_ins
+from node.simulation import feeds, operations, persistence, sharded, stand_ins
 from node.simulation.outcome import Run
 from node.simulation.partition import run_partition
 from node.simulation.sabotage import (
@@ -45,6 +45,7 @@ COVERED = (
     "takeover", "suspension", "heal near a decision", "minority host", "restart", "one-way",
     "relay", "pause", "leave", "join", "order", "two candidates", "move", "one host",
     "members replaced", "new address", "supervised", "rejecting firewall", "healthy majority",
+    operations.DEPLOY, operations.KILLED,
 )  # fmt: skip
 PLAYERS = {
     "singleton": run_partition,

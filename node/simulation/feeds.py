@@ -20,6 +20,7 @@ from node.journal.store import Journal, Loaded, Name, Span
 from node.persistence import records
 from node.settings.model import Settings
 from node.simulation import feeds_checker as checker
+from node.simulation import operations, probes
 from node.simulation.feeds_workload import KEEP, Emit, Emitter, Record, Who, listen, visit, write
 from node.simulation.outcome import Run
 from node.simulation.persistence import JOURNAL_FAULTS, PROGRESS_WITHIN_S, PersistentWorld
@@ -44,7 +45,7 @@ _COUNTED = {
 }
 COVERED = (
     *JOURNAL_FAULTS, *_COUNTED.values(), "gap", "moved by leave", "moved by rebalance",
-    "moved by crash", "one-way", "pause", "leave", "join", "reset",
+    "moved by crash", "one-way", "pause", "leave", "join", "reset", *operations.KINDS,
 )  # fmt: skip
 
 Refs = dict[str, ActorRef[Any]]  # by feed
@@ -83,7 +84,9 @@ class FeedsWorld(PersistentWorld):
         if self.store is not None:
             lease = system.lease(SINGLETON, store=self.store.door(node.name))
         entities = self.start_entities(system)
-        singleton = system.cluster.singleton.start(type_name=SINGLETON, actor=Emitter, lease=lease)
+        singleton = system.cluster.singleton.start(
+            type_name=SINGLETON, actor=Emitter, lease=lease, role=self._operations.role
+        )
         refs = [*(entities[each] for each in ENTITIES), singleton]
         self._refs[node.name] = dict(zip(FEEDS, refs, strict=True))
         system.events.subscribe(ShardsMoved, self._on_moved)
@@ -149,6 +152,9 @@ class FeedsWorld(PersistentWorld):
         """Return the running nodes once an item has been delivered."""
         has_item = any(session.received for session in reversed(self.record.sessions))
         return [node.name for node in self.running] if has_item else []
+
+    async def _probe(self, stream: str, ref: ActorRef[Any]) -> object:
+        return await ref.ask(Emit(f"probe-{next(self._numbers)}"), probes.ASK_S)
 
     def _ask_everything(self) -> None:
         self.record.is_closed = True

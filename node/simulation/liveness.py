@@ -1,9 +1,9 @@
 """Check that a healthy, connected majority keeps running. Every campaign applies this.
 
 The *healthy* members are those that were up when the faults began and that no fault has touched
-since. As long as they are a surviving side in each of their views, none of them may exit, and every
-singleton and shard must run again within a limit after the last fault. The crash of a process that
-is not a voter does not count as a fault. Once they are too few, nothing is expected any more.
+since. As long as they are a surviving side in each of their views, none of them may exit, and each
+must get a reply from every singleton and entity within a limit after the last fault. The crash of a
+process that is not a voter does not count as a fault. Once they are too few, nothing is expected.
 """
 
 from __future__ import annotations
@@ -14,9 +14,11 @@ from typing import Protocol
 from downing.strategies import KeepMajority, LeaseMajority, Strategy
 from gossip.membership import MembershipView, NodeId
 from node.simulation.outcome import Run
+from node.simulation.probes import Probes
 from node.testkit.sim_node import SimNode
 
 CHECK_EVERY_S = 0.5
+PROBED_S = 10.0  # calls are made only this long before the limit, which keeps runs cheap
 ALONE_FACTOR = 3
 """A sole voter or a referee can win alone. Its failure detector slows down when no peer replies."""
 
@@ -24,6 +26,7 @@ ALONE_FACTOR = 3
 class _World(Protocol):
     told: Run
     healed: bool
+    probes: Probes
 
     @property
     def now(self) -> float: ...
@@ -34,7 +37,6 @@ class _World(Protocol):
     def __getitem__(self, name: str, /) -> SimNode: ...
     def views(self) -> Mapping[str, MembershipView | None]: ...
     def every(self, s: float, call: Callable[[], None], /) -> object: ...
-    def running_lately(self) -> Iterable[str]: ...
     def may_be_replaced(self, names: Iterable[str], /) -> bool: ...
 
 
@@ -48,7 +50,8 @@ class Liveness:
         self._has_lease = type(strategy) is LeaseMajority
         self._strategy = KeepMajority() if self._has_lease else strategy
         self._healthy: dict[str, NodeId] = {}
-        self._ran_at: dict[str, float] = {}
+        self._answered_at = self._excused_until = 0.0
+        self._is_probing = False
         self._fault_at = 0.0
         self._is_partly_cut = False  # messages are lost without any member being unreachable
 
@@ -58,9 +61,22 @@ class Liveness:
         if self._strategy is None:
             return
         self._healthy = {name: view.self_id for name, view in world.views().items() if view}
-        self._ran_at = dict.fromkeys(world.running_lately(), world.now)
         self._fault_at = world.now
         world.every(CHECK_EVERY_S, self._check)
+
+    @property
+    def healthy(self) -> Collection[str]:
+        """The names of the members whose calls must succeed."""
+        return self._healthy.keys()
+
+    @property
+    def awaits_replies(self) -> bool:
+        """True while the limit is near. A further fault of the journal would prevent a verdict."""
+        return self._is_probing and bool(self._healthy)
+
+    def excuse(self, for_s: float) -> None:
+        """The journal has a fault, so no reply is due within this time."""
+        self._excused_until = max(self._excused_until, self._world.now + for_s)
 
     def touched(self, names: Collection[str], *, for_s: float = 0.0) -> None:
         """These processes crash, pause, leave or are ordered down."""
@@ -134,12 +150,16 @@ class Liveness:
 
     def _stall(self) -> str | None:
         world = self._world
-        self._ran_at.update(dict.fromkeys(world.running_lately(), world.now))
         if self._is_partly_cut or world.is_workload_over:
             self._fault_at = max(self._fault_at, world.now)
-        since = max(self._fault_at, world.store_fault_at)
+        since = max(self._fault_at, world.store_fault_at, self._answered_at)
         within_s = self.within_s * (ALONE_FACTOR if len(self._healthy) == 1 else 1)
-        for subject, at in self._ran_at.items():
-            if (idle_s := world.now - max(at, since)) > within_s:
-                return f"{subject} has not run for {idle_s:.0f} s beside a healthy majority"
+        probed_from = since + within_s - PROBED_S
+        self._is_probing = world.now >= probed_from
+        if not self._is_probing:
+            return None
+        if not (missing := world.probes.unanswered(self._healthy, probed_from)):
+            self._answered_at = world.now
+        elif world.now > max(since + within_s, self._excused_until):
+            return f"no reply at {world.now:.0f} s beside a healthy majority to {missing[0]}"
         return None

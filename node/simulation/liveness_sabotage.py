@@ -1,4 +1,4 @@
-"""Injected bugs that stop a healthy majority. `node.simulation.liveness` must detect them."""
+"""Injected bugs that leave the callers of a healthy majority without replies."""
 
 from __future__ import annotations
 
@@ -9,6 +9,10 @@ from typing import Any
 from downing.joiners import Joiners
 from downing.view import PartitionView
 from gossip.membership import NodeId
+from node.persistence.fitness import Fitness
+from singleton import election
+from singleton.machine import SingletonMachine
+from singleton.preference import Preference
 
 Patches = list[tuple[object, str, Any]]
 
@@ -30,10 +34,34 @@ def _joiners_count() -> Patches:
     return [(Joiners, name, lambda *_: frozenset()) for name in names]
 
 
+def _elect_from_memory() -> Patches:
+    elected, remembered = SingletonMachine._elected, None
+
+    def from_memory(self: SingletonMachine) -> NodeId | None:
+        nonlocal remembered
+        remembered = self._preference._terms
+        return elected(self)
+
+    return [
+        (SingletonMachine, "_elected", from_memory),
+        (election, "preferred_terms", lambda *_: remembered),
+        (Preference, "_is_confirmed", lambda self, node: node in self._candidates.claims),
+        (Preference, "_may_be_unaware", lambda *_: False),
+    ]
+
+
 SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "last-words-count": (
         "a lost member that was another's only accuser is taken for a failed link",
         _last_words_count,
     ),
     "joiners-count": ("every lost joiner restarts the wait for a stable view", _joiners_count),
+    "elect-from-memory": (
+        "with downing+lease: each member prefers the configuration of the last host that it saw",
+        _elect_from_memory,
+    ),
+    "unfit-keeps-actors": (
+        "with persistence: a member that alone cannot commit keeps its persistent actors",
+        lambda: [(Fitness, "declines", lambda *_, **__: False)],
+    ),
 }

@@ -5,7 +5,7 @@ checks the recorded steps and the published views for these properties:
 
 - Two instances never act at once, and none acts after its lease could have been taken.
 - A fully connected side that the strategy keeps loses no member.
-- A healthy majority keeps running during the faults (`node.simulation.liveness`).
+- A healthy majority gets replies during the faults (`node.simulation.liveness`).
 - Within a bounded time after the last fault, one instance acts and all views converge.
 """
 
@@ -15,7 +15,7 @@ import dataclasses
 import functools
 import random
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from itertools import pairwise, takewhile
+from itertools import pairwise
 from typing import Any
 
 from downing.strategies import DownAll, KeepReferee, StaticQuorum
@@ -27,8 +27,10 @@ from node.actors.ref import ActorRef
 from node.errors import TenureError
 from node.exit_codes import DOWNED_BY_OPERATOR, DOWNED_BY_STRATEGY, REMOVED
 from node.settings.model import Settings
-from node.simulation.liveness import CHECK_EVERY_S, Liveness
+from node.simulation import operations
+from node.simulation.liveness import Liveness
 from node.simulation.outcome import Run
+from node.simulation.probes import ASK_S, Probe, Probes
 from node.simulation.scenario_world import ScenarioWorld
 from node.simulation.scenarios import KINDS, ONE_HOST_KINDS, SCENARIOS, inject_store_faults
 from node.simulation.store_faults import REPLACED_WITHIN_S, StoreFaults
@@ -38,7 +40,7 @@ from node.testkit.checkers import StepLog, view_differences
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import Where
 from node.testkit.stores import SimStore
-from node.testkit.subject import PlainSubject, Subject
+from node.testkit.subject import PlainSubject, Subject, Work
 from node.testkit.timeline import WorldError
 
 NAMES = "abcdefghijklmnopqrstuvwxyz"
@@ -71,6 +73,7 @@ ATTRITION_SEEDS = {10: "staggered loss", 16: "crash loop"}
 ATTRITION_SIZES = (3, 5, 7, 7, 9, 10, 12)
 LARGE_SEED = 19
 """Likewise, the runs of any scenario with 8 to 12 members. Above nine, hubs carry the grants."""
+OPERATIONS_EVERY = 23  # seeds; coprime to the other periods, so that all combinations occur
 
 
 def _is_exiting(node: SimNode) -> bool:
@@ -86,18 +89,26 @@ class PartitionWorld(ScenarioWorld):
 
     kinds: tuple[str, ...] = KINDS  # the seed draws one
     scenarios: Mapping[str, Callable[[ScenarioWorld], None]] = SCENARIOS
+    operation_seeds: Mapping[int, str] = {  # modulo `OPERATIONS_EVERY`
+        3: operations.DEPLOY,
+        4: operations.KILLED,
+        21: operations.DEPLOY,
+        22: operations.KILLED,
+    }
 
     def __init__(
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
     ) -> None:
         dice = self.dice = random.Random(f"partition {seed}")
         attrition = ATTRITION_SEEDS.get(seed % 20) if settings.strategy() else None
+        is_operated = operations.tolerates_restarts(settings) and not attrition
+        operation = self.operation_seeds.get(seed % OPERATIONS_EVERY) if is_operated else None
         count = nodes or _draw_size(dice, seed, is_attrition=attrition is not None)
         if not nodes and isinstance(quorum := settings.strategy(), StaticQuorum):
             count = min(max(count, quorum.quorum_size), quorum.members_max)  # or nothing runs
         kind = dice.choice(self.kinds)
         layout = random.Random(f"layout {seed}")
-        one_host = layout.random() < ONE_HOST_SHARE and not attrition
+        one_host = layout.random() < ONE_HOST_SHARE and not (attrition or operation)
         if one_host and layout.random() < 0.5:
             kind = layout.choice(ONE_HOST_KINDS)
         hosts = random.Random(f"hosts {seed}")
@@ -105,11 +116,12 @@ class PartitionWorld(ScenarioWorld):
         if is_supervised and hosts.random() < 0.5:
             kind = hosts.choice(ONE_HOST_KINDS)
         self.store_faults = faults = StoreFaults(self, seed, settings) if settings.lease else None
-        kind = (faults and faults.kind) or attrition or kind
+        kind = operation or (faults and faults.kind) or attrition or kind
         self._rejects = seed % 20 in REJECTING_SEEDS and not one_host
         self._is_plain = self._rejects and hosts.random() < 0.5 and not leased and kind != "move"
         has_referee = isinstance(settings.strategy(), KeepReferee)  # its address is fixed
         is_moving = not one_host and layout.random() < MOVING_SHARE and not has_referee
+        is_moving &= not operation
         seeds = dice.randint(1, min(3, count))
         spare = " ".join(NAMES[count : count + 2])
         self.told = Run(seed, kind, count)
@@ -156,6 +168,8 @@ class PartitionWorld(ScenarioWorld):
             into_cut="lost" if kind == "move" else dice.choice(["held", "lost"]),
         )
         self.log = StepLog(self)
+        self.probes = Probes(self, self._probes_of)
+        self._operations = operations.Operations(self, self._expect_replies)
         if leased and faults:
             self.store = self.lease_store
         self.spare = [node.name for node in self.nodes[count:]]
@@ -170,7 +184,7 @@ class PartitionWorld(ScenarioWorld):
             settings = dataclasses.replace(settings, seeds=tuple(seeds))
         if self.store_faults is not None:
             settings = self.store_faults.vary(settings, self[where].name, self[where].starts)
-        return settings
+        return self._operations.vary(settings, self[where].name)
 
     def start(self, where: Where | Iterable[Where]) -> None:
         """Start processes, at new addresses if this run moves them, and record the time."""
@@ -224,13 +238,13 @@ class PartitionWorld(ScenarioWorld):
     def start_subject(self, system: ActorSystem) -> ActorRef[Any]:
         """Start the singleton on a node."""
         args: tuple[object, ...] = (self.log, SUBJECT, TICK_S)
-        singleton = system.cluster.singleton
+        singleton, role = system.cluster.singleton, self._operations.role
         if self.store is None:
             actor = PlainSubject if self._is_plain else Subject
-            return singleton.start(type_name=SUBJECT, actor=actor, args=args)
+            return singleton.start(type_name=SUBJECT, actor=actor, args=args, role=role)
         lease = self._lease(system, SUBJECT)
         return singleton.start(
-            type_name=SUBJECT, actor=Leased, args=(*args, self.tokens), lease=lease
+            type_name=SUBJECT, actor=Leased, args=(*args, self.tokens), lease=lease, role=role
         )
 
     def _lease(self, system: ActorSystem, name: str) -> Lease | None:
@@ -284,12 +298,19 @@ class PartitionWorld(ScenarioWorld):
         self.every(0.5, self._supervise)
         self.timeline.watchers.append(self._watch)
         self._first_fault_at = self.now
-        self.liveness.begin()
         self._hosts_before = {instance.number for instance in self.log.instances}
-        if self._faulty_store is not None:
-            inject_store_faults(self, self._faulty_store)
-        self.scenarios[self.told.kind](self)
+        if self.told.kind in operations.KINDS:
+            self.told.covered.add(self.told.kind)
+            self._operations.play(self.told.kind, self._faulty_store)
+        else:
+            self.liveness.begin()
+            if self._faulty_store is not None:
+                inject_store_faults(self, self._faulty_store)
+            self.scenarios[self.told.kind](self)
         self._recover()
+
+    def _expect_replies(self, names: list[str], kind: str) -> None:
+        self.told.violations += self.probes.expect(names, self.liveness.within_s, f"({kind})")
 
     @property
     def _faulty_store(self) -> SimStore | None:
@@ -367,11 +388,9 @@ class PartitionWorld(ScenarioWorld):
         """Whether these members need the store to remain the cluster, and none reaches it."""
         return self._discovers and self.lease_store.cut_off.issuperset(names)
 
-    def running_lately(self) -> Iterable[str]:
-        """Return the singletons and entities that have acted since the last liveness check."""
-        since = self.now - CHECK_EVERY_S
-        steps = takewhile(lambda step: step.at_s >= since, reversed(self.log.steps))
-        return [step.subject for step in steps if step.kind != "stop"]
+    def _probes_of(self, node: SimNode) -> Mapping[str, Probe]:
+        subject = node.system.cluster.singleton.start_proxy(type_name=SUBJECT)
+        return {SUBJECT: lambda: subject.ask(Work(), ASK_S)}
 
     def _has_side(self) -> bool:
         """Return whether the running members include a side that the strategy keeps. A leftover

@@ -20,7 +20,7 @@ import itertools
 import random
 import sqlite3
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, get_args
 
 from node.actors.ref import ActorRef
@@ -28,6 +28,7 @@ from node.errors import MemberEndedError, TenureError
 from node.journal.memory import Faults
 from node.journal.store import Name
 from node.settings.model import Settings
+from node.simulation import operations
 from node.simulation import persistence_checker as checker
 from node.simulation import persistence_deploys as deploys
 from node.simulation.outcome import Run
@@ -55,9 +56,11 @@ from node.simulation.persistence_workload import (
     Write,
     stored_events,
 )
+from node.simulation.probes import Probe
 from node.simulation.sharded import ShardedWorld
 from node.simulation.workloads import IDS, TYPE
 from node.system.actor_system import ActorSystem
+from node.testkit.sim_node import SimNode
 from node.testkit.stage import Where
 from sharding.events import ShardsMoved
 
@@ -72,6 +75,7 @@ HELD_CRASH_SHARE, EFFECT_WITHIN_S = 0.7, 10.0  # of the runs
 READ_EVERY_S = 2.0
 DEPLOY_EVERY = 3  # seeds
 PROGRESS_WITHIN_S = 30.0
+RESUMED_WITHIN_S = 15.0  # after a fault of the journal, in which a request may time out
 DRAINED_WITHIN_S = 270.0  # a reminder that has lost three members is postponed by 240 s
 JOURNAL_FAULTS = (
     "journal outage", "journal full", "journal busy", "journal slow", "lost requests",
@@ -97,13 +101,18 @@ COVERED = (
     *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "refusal", "cancelled",
     "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
     "reset", "returned", "refund", "outbox repeat", "held stream", "crash while held",
-    "queued job", "undone call", *deploys.COVERED,
+    "queued job", "undone call", *deploys.COVERED, *operations.KINDS,
 )  # fmt: skip
 
 
 class PersistentWorld(ShardedWorld):
     """One seeded run, with the arguments of `ShardedWorld`. `verdict` is set at its end."""
 
+    operation_seeds: Mapping[int, str] = {
+        **ShardedWorld.operation_seeds,
+        6: operations.NO_JOURNAL,
+        13: operations.NO_JOURNAL,
+    }
     held_crash_share = HELD_CRASH_SHARE
     plays_deploys = True  # False in a subclass with another application
 
@@ -158,7 +167,7 @@ class PersistentWorld(ShardedWorld):
         entities = self.start_entities(system)
         refs = self._refs[node.name] = {f"{TYPE}/{each}": entities[each] for each in ENTITIES}
         refs[f"{SINGLETON}/"] = system.cluster.singleton.start(
-            type_name=SINGLETON, actor=Ledger, lease=lease
+            type_name=SINGLETON, actor=Ledger, lease=lease, role=self._operations.role
         )
         system.events.subscribe(ShardsMoved, self._on_moved)
         purses = start_transfers(
@@ -218,14 +227,19 @@ class PersistentWorld(ShardedWorld):
         """Sample the counters, and sometimes start a fault on one node or on all."""
         self._sample_counters()
         dice = self._journal_dice
-        if self.healed or not self._first_fault_at or dice.random() > 0.25:
+        if any(self.journal_faults(name).unavailable for name in self.liveness.healthy):
+            self.liveness.excuse(RESUMED_WITHIN_S)  # also in a partition that includes the journal
+        is_calm = self.healed or self.liveness.awaits_replies or self.told.kind in operations.KINDS
+        if is_calm or not self._first_fault_at or dice.random() > 0.25:
             return
         fault = dice.choice(JOURNAL_FAULTS)
         self.told.covered.add(fault)
         names = self.core + self.spare if dice.random() < 0.4 else [dice.choice(self.core)]
         for name in names:
             self._inject(fault, self.journal_faults(name))
-        self.after(dice.choice([0.2, 1.0, 3.0, 12.0]), self._heal_journal, names)
+        for_s = dice.choice([0.2, 1.0, 3.0, 12.0])
+        self.liveness.excuse(for_s + RESUMED_WITHIN_S)
+        self.after(for_s, self._heal_journal, names)
 
     def _inject(self, fault: str, faults: Faults) -> None:
         dice = self._journal_dice
@@ -320,15 +334,12 @@ class PersistentWorld(ShardedWorld):
         """Whether the callers have stopped."""
         return self.history.is_closed
 
-    def running_lately(self) -> Iterable[str]:
-        """Return the singletons and shards that have a host with authority. Replies would not
-        tell, because the journal has faults of its own."""
-        for node in self.running:
-            if node.opened and not node.paused and node.system.runtime.gate.is_open_now:
-                singletons = node.call(node.system.cluster.singletons_state)
-                yield from (each["name"] for each in singletons if each["instance_id"])
-                for each in node.call(node.system.cluster.sharding.state):
-                    yield from (f"shard {shard} of {each['type']}" for shard in each["here"])
+    def _probes_of(self, node: SimNode) -> Mapping[str, Probe]:
+        refs = self._refs[node.name].items()
+        return {stream: functools.partial(self._probe, stream, ref) for stream, ref in refs}
+
+    async def _probe(self, stream: str, ref: ActorRef[Any]) -> object:
+        return await self.history.probe(stream, ref)
 
     def _check_recovery(self) -> None:
         self._heal_journal(self.core + self.spare)

@@ -25,6 +25,7 @@ from node.simulation.persistence_queues import COURIER
 from node.simulation.persistence_releases import INVOICE, SUBSCRIPTION
 from node.simulation.persistence_repeats import SHOP
 from node.simulation.persistence_transfers import PURSE, TALLY
+from node.simulation.probes import ASK_S
 
 SINGLETON = "ledger"
 _OTHER_TYPES = (catalog.TYPE_NAME, PURSE, TALLY, SUBSCRIPTION, INVOICE, COURIER, SHOP)
@@ -195,6 +196,11 @@ class History:
             call.error = type(error).__name__
         call.ended_s = self._clock()
         return call
+
+    async def probe(self, stream: str, ref: ActorRef[Any]) -> object:
+        """Make a keyed write, and return its reply or None."""
+        command = f"probe-{len(self.calls)}"
+        return (await self.ask(stream, ref, Write(command, command), ASK_S)).reply
 
     def add_page(self, type_name: str, position: int, events: list[Event]) -> None:
         """Record a page together with its position, as a projection does."""

@@ -10,14 +10,16 @@ It extends `PartitionWorld` and checks these properties:
 from __future__ import annotations
 
 import asyncio
+import functools
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from gossip.membership import MembershipView, NodeId
 from node.entities.api import Entities
 from node.errors import TenureError
 from node.settings.model import Settings
+from node.simulation import operations, probes
 from node.simulation.outcome import Run
 from node.simulation.partition import PartitionWorld
 from node.simulation.sharded_scenarios import SCENARIOS
@@ -49,7 +51,7 @@ COVERED = (
     "moved by leave", "moved by rebalance", "moved by crash", "coordinator takeover",
     "coordinator move", "term refused", "suspension", "coordinator suspended", "passivation",
     "heal near a decision", "restart", "one-way", "pause", "leave", "join", "one host",
-    "members replaced", "new address", "healthy majority",
+    "members replaced", "new address", "healthy majority", operations.DEPLOY, operations.KILLED,
 )  # fmt: skip
 COVERED_AT_NONE = ("claimed twice", "overlap")
 NOT_AT_NONE = (
@@ -121,6 +123,7 @@ class ShardedWorld(PartitionWorld):
             shard_count=self.shard_count,
             allocation=self.allocation,
             idle_s=self.idle_s,
+            role=self._operations.role,
             lease=self._lease(system, COORDINATOR),
             **self._entity_options(),
         )
@@ -181,6 +184,14 @@ class ShardedWorld(PartitionWorld):
             self._acting_at = self.now
             self._where = [] if self._unsettled() else sorted({i.node for i in self.log.running()})
         return self._where
+
+    def _probes_of(self, node: SimNode) -> Mapping[str, probes.Probe]:
+        async def buy(entity: str) -> object:
+            buyer = f"{node.name}{node.starts}-probe"
+            ref = node.system.cluster.sharding.get(TYPE)[entity]
+            return await ref.ask(Buy(buyer, self.book.next(buyer, entity)), probes.ASK_S)
+
+        return {entity: functools.partial(buy, entity) for entity in IDS}
 
     def _is_recovered(self) -> bool:
         if self.now >= self._seen_at + LOOK_S:

@@ -9,6 +9,7 @@ from node.persistence.commits import writer
 from node.persistence.commits.repeats import Repeats
 from node.persistence.commits.transaction import Transaction
 from node.persistence.receipts.keys import Receipts
+from node.persistence.work import withholding
 from node.persistence.work.inbox import Arrival
 
 Patches = list[tuple[object, str, Any]]
@@ -55,6 +56,10 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "unmarked-stand-in": (
         "with stand-ins: a host cannot tell a stand-in's commit from its own, and drops its tells",
         lambda: [(writer, "mark_first_commit", lambda _claim, _transaction: None)],
+    ),
+    "every-job-stands-in": (
+        "with stand-ins: a stand-in also runs the jobs that have not opted in",
+        lambda: [(withholding, "is_withheld", lambda *_, **__: False)],
     ),
     "fenced-ask-repeated": (
         "with stand-ins and feeds: a fenced host handles an ask that its stand-in has answered",

@@ -1,7 +1,8 @@
 """The stand-in mode of the persistence and feed simulations: short runs full of false alarms.
 
 It has the workloads and checkers of those simulations, with classes that have opted in. Most faults
-are too short to make a member unreachable, and some runs also lose one or let it leave.
+are too short to make a member unreachable, and some runs also lose one, let it leave or play one of
+the `operations`. After a loss, the other members must get replies before any successor can start.
 
 Tells are checked too. None may be stored twice. Unless a member was lost, each that has reached its
 handler must be stored, and one sender's in the order in which they first reached it. That may
@@ -12,6 +13,7 @@ from __future__ import annotations
 
 import asyncio
 import dataclasses
+import functools
 import itertools
 import random
 from collections.abc import Callable, Coroutine
@@ -22,21 +24,23 @@ from node.actors.actor import Actor, on
 from node.actors.ref import ActorRef
 from node.errors import TenureError
 from node.journal.store import Name
+from node.persistence.work import runs
 from node.serialization.messages import message
 from node.settings.model import LEASED_LEVEL, Settings
-from node.simulation import feeds_checker, feeds_workload, persistence_checker
+from node.simulation import feeds_checker, feeds_workload, operations, persistence_checker, probes
 from node.simulation import persistence_transfers as transfers
 from node.simulation import persistence_workload as workload
 from node.simulation.feeds import committed_items
 from node.simulation.outcome import Run
-from node.simulation.partition import ERROR_CHARS_MAX, RESTARTED
+from node.simulation.partition import ERROR_CHARS_MAX, RESTARTED, RUNS_AGAIN_WITHIN_S
 from node.simulation.persistence_repeats import SHOP, Shop, check_repeats, start_shops
 from node.simulation.persistence_streams import stored_streams
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_witness import read_now
 from node.simulation.workloads import IDS, TYPE
 from node.system.actor_system import ActorSystem
-from node.testkit.sim_node import SimNode
+from node.testkit.checkers import StepLog
+from node.testkit.sim_node import SimNode, Where
 from node.testkit.timeline import WorldError
 from node.testkit.world import World
 
@@ -44,15 +48,18 @@ SHARDS, PURSES = 3, 3
 FAULTS_PER_RUN = 3
 FAULT_S = (0.6, 1.8)
 DRAINED_WITHIN_S, DRAINED_AFTER_LOSS_S = 20.0, 60.0
+STOOD_IN_WITHIN_S = 3.0
+AUDIT_STEPS, AUDIT_STEP_S = 10, 0.2  # an audit outlasts a fault
 FAULTS = ("pause", "pause", "isolation", "isolation", "inbound cut", "outbound cut", "split")
-KINDS = (*["false alarms"] * 6, "lost machine", "leave")
+KINDS = (*["false alarms"] * 6, "lost machine", "leave", *operations.KINDS)
 _COUNTED = {
     "stand-ins: started": "stand-in",
+    "stand-ins: promoted": "promotion",
     "stand-ins: false alarms": "false alarm",
     "stand-ins: messages repeated": "repeated message",
     "journal: fenced": "fenced",
 }
-COVERED = (*dict.fromkeys(FAULTS), *KINDS[-2:], "journal cut", *_COUNTED.values())
+COVERED = (*dict.fromkeys(FAULTS), *KINDS[6:], "journal cut", *_COUNTED.values())
 
 Refs = dict[str, ActorRef[Any]]  # by stream
 
@@ -78,7 +85,25 @@ class _Ledger(workload.Ledger):
 
 
 class _Purse(transfers.Purse):
+    """Its sagas have opted in. Its audits have not, and record their steps."""
+
     stand_in = True
+
+    def __init__(self, entity_id: str, peers: Callable[[], Any], log: StepLog) -> None:
+        super().__init__(entity_id, peers, None)
+        self._log = log
+
+    @runs.job(transfers.Move, attempts=None, drain_s=1.0, stand_in=True)
+    async def move(self, move: transfers.Move, run: runs.Run) -> None:
+        await super().move(move, run)
+
+    @runs.job(transfers.Audit, attempts=None, drain_s=0.0)
+    async def audit(self, audit: transfers.Audit, run: runs.Run) -> None:
+        attempt = self._log.begin(audit.transfer)
+        for _ in range(AUDIT_STEPS):
+            attempt.step("audit")
+            await asyncio.sleep(AUDIT_STEP_S)
+        await super().audit(audit, run)
 
 
 class _Shop(Shop):
@@ -104,7 +129,9 @@ class StandInWorld(World):
     ) -> None:
         dice = self._dice = random.Random(f"stand-ins {seed}")
         count = nodes or dice.choice([*[3] * 9, 4, 4, 5])
-        self.told = Run(seed, dice.choice(KINDS), count)
+        self._tolerates_restarts = operations.tolerates_restarts(settings)
+        kinds = [each for each in KINDS if self._tolerates_restarts or each not in operations.KINDS]
+        self.told = Run(seed, dice.choice(kinds), count)
         self.has_lost_member = False
         self._idle_s = dice.choice([None, None, 1.0])
         if leased:
@@ -112,6 +139,14 @@ class StandInWorld(World):
             settings = dataclasses.replace(settings, protection=LEASED_LEVEL, lease=store)
         super().__init__(seed, nodes=count, settings=settings, setup=self._set_up)
         self._store = self.journal
+        self._numbers = itertools.count()
+        self._refs: dict[str, Refs] = {}  # by node
+        self._probes = probes.Probes(self, self._probes_of)
+        self._operations = operations.Operations(self, self._expect_replies)
+
+    def settings_of(self, where: Where) -> Settings:
+        """Return a node's settings, which a deploy may have changed."""
+        return self._operations.vary(super().settings_of(where), self[where].name)
 
     def _set_up(self, system: ActorSystem) -> None:
         def changed(_event: ReachabilityChanged) -> None:
@@ -123,12 +158,29 @@ class StandInWorld(World):
     def host(self, system: ActorSystem, actor: type[Actor], *args: object) -> Refs:
         """Start a class as a singleton and as a sharded type."""
         options: dict[str, Any] = {"actor": actor, "args": args, "supervision": workload.RESUME}
+        options["role"] = self._operations.role
         entities = system.cluster.sharding.start(
             type_name=TYPE, shard_count=SHARDS, idle_s=self._idle_s, **options
         )
         singleton = system.cluster.singleton.start(type_name=workload.SINGLETON, **options)
         refs: Refs = {f"{TYPE}/{each}": entities[each] for each in IDS[:2]}
-        return refs | {f"{workload.SINGLETON}/": singleton}
+        refs[f"{workload.SINGLETON}/"] = singleton
+        self._refs[self.here().name] = refs
+        return refs
+
+    def _probes_of(self, node: SimNode) -> dict[str, probes.Probe]:
+        refs = self._refs[node.name].items()
+        return {stream: functools.partial(self.write, stream, ref) for stream, ref in refs}
+
+    def _expect_replies(self, names: list[str], kind: str) -> None:
+        within_s = STOOD_IN_WITHIN_S
+        if kind in (operations.DEPLOY, operations.NO_JOURNAL):  # no member is silent
+            within_s = RUNS_AGAIN_WITHIN_S + self.settings.lease_ttl_s
+        self.told.violations += self._probes.expect(names, within_s, f"({kind})")
+
+    async def write(self, stream: str, ref: ActorRef[Any]) -> object:
+        """Make a call that commits, as a `Probe`."""
+        raise NotImplementedError
 
     def participate(self, system: ActorSystem, name: str) -> None:
         """Start the types and the callers of one process, whose `name` is unique."""
@@ -166,13 +218,26 @@ class StandInWorld(World):
             faults.delay_s = faults.reply_delay_s = latency_s
         self.until_all_up().run_for(s=dice.uniform(0.5, 1.0))
         self.every(1.0, self._restart_downed)
+        if self.told.kind in operations.KINDS:
+            self._operate()
+        else:
+            self._raise_false_alarms()
+        self.end_workload()
+
+    def _operate(self) -> None:
+        self.told.covered.add(self.told.kind)
+        self.has_lost_member = True
+        self._expect_replies([node.name for node in self.running], "start")  # allocates the shards
+        self._operations.play(self.told.kind, self.lease_store if self.settings.lease else None)
+
+    def _raise_false_alarms(self) -> None:
+        dice = self._dice
         for number in range(FAULTS_PER_RUN):
             self._disturb(dice.choice(FAULTS), dice.uniform(*FAULT_S))
             if number == FAULTS_PER_RUN - 1 and self.told.kind != KINDS[0]:
                 self._lose_member()
             elif number < FAULTS_PER_RUN - 1 or dice.random() < 0.5:  # or the host stays idle
                 self.run_for(s=dice.uniform(0.2, 1.0))
-        self.end_workload()
 
     def _disturb(self, fault: str, for_s: float) -> None:
         dice, nodes = self._dice, self.running
@@ -206,12 +271,15 @@ class StandInWorld(World):
         """It may be a host that has just been fenced, or have stand-ins that owe their notices."""
         node = self._dice.choice(self.running)
         self.told.covered.add(self.told.kind)
+        is_only_loss = not self.has_lost_member
         self.has_lost_member = True
         if self.told.kind == "leave":
             self.leave(node)
         else:
             self.crash(node, silent=True)
-            self.run_for(s=1.5)
+            if is_only_loss and self._tolerates_restarts:
+                self._expect_replies([each.name for each in self.running], self.told.kind)
+            self.run_for(s=1.0)
         self.restart(node, after_s=1.0)
 
     def _restart_downed(self) -> None:
@@ -244,8 +312,8 @@ class PersistentStandInWorld(StandInWorld):
         super().__init__(*args, **options)
         self.history = workload.History(lambda: self.now)
         self._handled: dict[str, int] = {}  # the tells, numbered at their first run
-        self._refs: dict[str, tuple[Refs, Any]] = {}  # with the purses, by node
-        self._numbers = itertools.count()
+        self._purses: dict[str, Any] = {}  # by node
+        self._audits = StepLog(self)
 
     def participate(self, system: ActorSystem, name: str) -> None:
         """Start a caller, a sender of tells, a payer and a shopper."""
@@ -254,11 +322,11 @@ class PersistentStandInWorld(StandInWorld):
         purses: Any = cluster.sharding.start(
             type_name=transfers.PURSE,
             actor=_Purse,
-            args=(lambda: (purses, tally), None),
+            args=(lambda: (purses, tally), self._audits),
             shard_count=SHARDS,
             idle_s=self._idle_s,
         )
-        self._refs[self.here().name] = refs, purses
+        self._purses[self.here().name] = purses
         pace = workload.Pace(
             0.4, 3.0, 0.03, 0.2, keyed_share=0.85, query_share=0.8, remind_max_s=3.0
         )
@@ -271,13 +339,20 @@ class PersistentStandInWorld(StandInWorld):
         system.spawn(transfers.Payer, name, purses, PURSES, is_closed, 2.0, (0.0, 0.3), 2)
         start_shops(system, name, is_closed, pause_s=3.0, idle_s=self._idle_s, actor=_Shop)
 
-    def provoke(self, victim: SimNode, other: SimNode) -> None:
-        """Give each ledger a tell in flight, each purse a post, and all of them a stand-in."""
-        for ref in self._refs[victim.name][0].values():
-            victim.call(ref.tell, Note(f"{victim.name}#{next(self._numbers)}"))
-        other.call(other.loop.create_task, self._write_everywhere(*self._refs[other.name]))
+    async def write(self, stream: str, ref: ActorRef[Any]) -> object:
+        """Write to a ledger."""
+        return await self.history.probe(stream, ref)
 
-    async def _write_everywhere(self, refs: Refs, purses: Any) -> None:
+    def provoke(self, victim: SimNode, other: SimNode) -> None:
+        """Give each ledger a tell in flight, each purse a post, one an audit, and all stand-ins."""
+        for ref in self._refs[victim.name].values():
+            victim.call(ref.tell, Note(f"{victim.name}#{next(self._numbers)}"))
+        audit = transfers.Audit(f"audit-{next(self._numbers)}", 0.0)
+        victim.call(self._purses[victim.name][str(self._dice.randrange(PURSES))].tell, audit)
+        other.call(other.loop.create_task, self._write_everywhere(other.name))
+
+    async def _write_everywhere(self, name: str) -> None:
+        refs, purses = self._refs[name], self._purses[name]
         await asyncio.sleep(0.05)
         key = f"fault-{next(self._numbers)}"
         asks = [self.history.ask(*each, workload.Write(key, key), 3.0) for each in refs.items()]
@@ -308,6 +383,9 @@ class PersistentStandInWorld(StandInWorld):
         found = verdict.describe()
         if is_drained and steps.pending:
             found.append(f"{steps.pending} rows of work are unfinished")
+        if self.settings.strategy() or not self.has_lost_member:
+            audits = sorted({each.subject for each in self._audits.instances})
+            found += [f"two attempts of {a} overlapped" for a in audits if self._audits.overlaps(a)]
         if self.has_lost_member:
             return found
         last: dict[tuple[str, str], int] = {}
@@ -336,6 +414,10 @@ class FeedStandInWorld(StandInWorld):
         names = self._subscribers[self.here().name] = [f"{name}-0", f"{name}-1"]
         for each, feed in zip(names, dice.sample(list(refs), 2), strict=True):
             system.spawn(_Task, feeds_workload.listen, each, feed, refs[feed], self.record, dice)
+
+    async def write(self, stream: str, ref: ActorRef[Any]) -> object:
+        """Emit an item."""
+        return await ref.ask(feeds_workload.Emit(f"probe-{next(self._numbers)}"), probes.ASK_S)
 
     def _name(self, feed: str) -> Name:
         type_name, _, entity_id = feed.partition("/")

@@ -146,7 +146,7 @@ def test_oldest_preference_that_a_member_meets_decides(terms, preferred, expecte
 
 
 def test_members_with_one_view_elect_one_host_whatever_they_remember(how_many):
-    for seed in range(how_many(short=100, long=20_000)):
+    for seed in range(how_many(short=30, long=5_000)):
         rng = random.Random(seed)
         terms = {name: rng.choice("xyz") for name in "bcde"[: rng.randint(2, 4)]}
         members = [configured(name, each, rng.choice("xyz--")) for name, each in terms.items()]

@@ -104,6 +104,7 @@ FOUND_BY = {
     "term-from-up-number": 54,
     "last-words-count": 130,
     "joiners-count": 56,
+    "elect-from-memory": 21,
 }
 """A seed that detects each bug. After changing the scenarios, rerun `simulate`."""
 

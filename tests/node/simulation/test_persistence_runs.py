@@ -74,6 +74,7 @@ DEPLOY_ANOMALY_OF = {
     "unreadable-work-dropped": "work_unfinished",
     "stored-shard-count": "work_unfinished",
 }
+NO_JOURNAL_SEED = 6
 DEPLOY_SEEDS = (2, 11, 14, 8, 5, 20)
 
 
@@ -99,6 +100,13 @@ def test_deploys_and_rollbacks_lose_no_stored_work():
     run, _ = play(DEPLOY_SEEDS[0], 3)
     assert run.violations == []
     assert run.covered >= {"mixed releases", "rollback", "parked", "new shard count"}
+
+
+@pytest.mark.slow
+def test_member_without_the_journal_must_give_up_its_actors():
+    assert play(NO_JOURNAL_SEED, 3)[0].violations == []
+    with sabotage("unfit-keeps-actors"):
+        assert "(no journal)" in play(NO_JOURNAL_SEED, 3)[0].violations[0]
 
 
 @pytest.mark.slow

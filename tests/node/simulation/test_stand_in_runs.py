@@ -11,6 +11,7 @@ VIOLATION_OF = {
     "fenced-post-repeated": "transfers",
     "doubtful-tell-repeated": "stored more than once",
     "unmarked-stand-in": "handled and lost",
+    "every-job-stands-in": "two attempts",
     "fenced-ask-repeated": "stored twice",
 }
 
