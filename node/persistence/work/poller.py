@@ -195,7 +195,7 @@ class DuePoller:
             return False
         absent = [due.name for due in page if due.name not in self._executors]
         if source.screen is None:
-            wanted = {name for name in absent if name.entity_id}
+            wanted = {name for name in absent if name.entity_id and shards}  # else none is local
         else:
             wanted = set(await source.screen(absent))
         now, backlog = self._client.runtime.clock(), self._backlog_of(source)

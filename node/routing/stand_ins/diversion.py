@@ -28,10 +28,18 @@ from node.routing.stand_ins.events import HostAnswered, HostSilent
 from node.routing.stand_ins.lookout import Lookout
 from node.routing.stand_ins.offers import Offers
 from node.routing.stand_ins.silences import Change
+from node.serialization.messages import KEYED
 from node.serialization.schema import CHECKS
 
 CHECKED_MAX = 500  # copies per check; those of a longer backlog take turns
 HELD_BACK_S = 120.0  # longer than a failover
+HELD_BACK_MAX, KEY_CHARACTERS_MAX = 100_000, 512
+
+
+def _identity(ask: LocalAsk, path: str, message: object) -> tuple[str, object]:
+    """A caller that tries again after a timeout makes a new request, but keeps its key."""
+    key = getattr(message, KEYED.get(type(message), ""), None)
+    return path, request_id(ask) if key is None else str(key)[:KEY_CHARACTERS_MAX]
 
 
 class Diversion:
@@ -46,9 +54,9 @@ class Diversion:
     ) -> None:
         self.prefixes: tuple[str, ...] = ()
         # With the recipient's path, the stand-in's member, the number of the previous check, and
-        # whether only a promoted stand-in takes it.
-        self.covered: dict[LocalAsk, tuple[str, NodeId | None, int, bool]] = {}
-        self._held_back: dict[tuple[bytes, str], float] = {}  # by request and path, until when
+        # the message.
+        self.covered: dict[LocalAsk, tuple[str, NodeId | None, int, object]] = {}
+        self._held_back: dict[tuple[str, object], float] = {}  # by `_identity`, until when
         self._silent = lookout.silences.silent
         self._runtime = runtime
         self._offers = offers
@@ -63,12 +71,14 @@ class Diversion:
         Raises `MessageError`.
         """
         runtime, cls = self._runtime, type(message)
-        if self._held_back and self._held_back.get((request_id(ask), path), 0.0) > runtime.clock():
+        if (
+            self._held_back
+            and self._held_back.get(_identity(ask, path, message), 0.0) > runtime.clock()
+        ):
             return False
-        for_work = cls is Post or cls in runtime.publishing.handlers
         host = self._lookout.host(path) if self._silent else None
-        deputy = None if host is None else self._lookout.deputy(path, host, for_work=for_work)
-        self.covered[ask] = path, deputy, self._checks, for_work
+        deputy = None if host is None else self._deputy(path, host, message)
+        self.covered[ask] = path, deputy, self._checks, message
         if not self._ticker.is_running:
             self._ticker.start()
         if host is None or deputy is None:
@@ -84,6 +94,10 @@ class Diversion:
             runtime.remote.send(deputy, delivery)
         return True
 
+    def _deputy(self, path: str, host: NodeId, message: object) -> NodeId | None:
+        for_work = type(message) is Post or type(message) in self._runtime.publishing.handlers
+        return self._lookout.deputy(path, host, for_work=for_work)
+
     def presence(self, path: str, node: NodeId) -> Presence:
         """Return what is known of a member that had a copy for `path`."""
         if kind_of(path) not in self._offers.able:
@@ -98,13 +112,18 @@ class Diversion:
         """Hold back the asks that a member had when it closed a connection."""
         if not self._lookout.disconnected(node):
             return
-        now = self._runtime.clock()
-        self._held_back = {key: until for key, until in self._held_back.items() if until > now}
-        for ask, (path, *_) in list(self.covered.items()):
+        for ask, (path, *_, message) in list(self.covered.items()):
             if ask.corr and ask.node == node and not ask.future.done():
                 del self.covered[ask]
-                self._held_back[request_id(ask), path] = now + HELD_BACK_S
-                self._runtime.count("stand-ins: asks held back")
+                self.hold_back(ask, path, message)
+
+    def hold_back(self, ask: LocalAsk, path: str, message: object) -> None:
+        """Divert no further copy of an ask."""
+        now, held = self._runtime.clock(), self._held_back
+        while held and (len(held) >= HELD_BACK_MAX or next(iter(held.values())) <= now):
+            del held[next(iter(held))]
+        held.setdefault(_identity(ask, path, message), now + HELD_BACK_S)
+        self._runtime.count("stand-ins: asks held back")
 
     def inquired(self, result: Inquired) -> None:
         """Apply the result of an inquiry."""
@@ -127,8 +146,8 @@ class Diversion:
         """Fail a copy that waits for a silent member, if the next one can go elsewhere."""
         if ask.future.done():
             return
-        path, deputy, _, for_work = self.covered[ask]
-        if deputy is None and self._lookout.deputy(path, node, for_work=for_work) is None:
+        path, deputy, _, message = self.covered[ask]
+        if deputy is None and self._deputy(path, node, message) is None:
             return
         text = f"{path}: {node.address} is silent, and may have processed the message"
         ask.late_at = WITHDRAWN

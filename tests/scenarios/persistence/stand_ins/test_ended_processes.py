@@ -2,8 +2,8 @@
 
 import pytest
 
-from node import Entity, HostLostError, command
-from tests.scenarios.persistence.stand_ins.site import BOSS, Site
+from node import AskTimeoutError, Entity, HostLostError, command
+from tests.scenarios.persistence.stand_ins.site import BOSS, Site, actor
 
 pytestmark = pytest.mark.slow
 REMOVAL_S = 2.5  # no member is removed sooner without a proof of its exit
@@ -42,6 +42,32 @@ def test_a_call_ends_no_second_member_before_the_first_is_removed(route):
         first, second = site.times("explosion")
         assert second - first > REMOVAL_S
         assert len(site.running) == len(site.nodes)
+
+
+@pytest.mark.parametrize("is_member", [False, True])
+def test_a_caller_that_repeats_its_key_after_a_timeout_is_held_back_too(is_member):
+    with Site() as site:
+        name, _ = site.pick("entity")
+        caller = site.oldest if is_member else "web"
+        explode = site[caller].call(actor, site.source(caller), name).explode
+        for _ in range(2):
+            with pytest.raises(AskTimeoutError):
+                site.run(explode.options(key="once", timeout_s=1)(), node=caller)
+        assert len(site.times("explosion")) == 1
+
+
+def test_a_restarted_member_starts_the_work_of_its_first_shards_at_once():
+    """It runs stand-ins before it has a shard, and must not back off from the others' work."""
+    with Site() as site:
+        names = [f"x/{n}" for n in range(16) if site.call(f"x/{n}", "where") == site.oldest]
+        for name in names:
+            site.call(name, "begin", "exclusive", 10)
+        for number in range(30):
+            site.call(f"y/{number}", "begin", "shared", 300)
+        site.kill_container(site.oldest)
+        site.run_until(lambda: site.places("exclusive done"), within_s=30)
+        site.run_for(s=0.5)
+        assert len(site.places("exclusive done")) == len(names)
 
 
 @pytest.mark.parametrize("how", ["reminder", "job", "own post", "post"])
