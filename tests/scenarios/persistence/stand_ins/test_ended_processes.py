@@ -56,20 +56,6 @@ def test_a_caller_that_repeats_its_key_after_a_timeout_is_held_back_too(is_membe
         assert len(site.times("explosion")) == 1
 
 
-def test_a_restarted_member_starts_the_work_of_its_first_shards_at_once():
-    """It runs stand-ins before it has a shard, and must not back off from the others' work."""
-    with Site() as site:
-        names = [f"x/{n}" for n in range(16) if site.call(f"x/{n}", "where") == site.oldest]
-        for name in names:
-            site.call(name, "begin", "exclusive", 10)
-        for number in range(30):
-            site.call(f"y/{number}", "begin", "shared", 300)
-        site.kill_container(site.oldest)
-        site.run_until(lambda: site.places("exclusive done"), within_s=30)
-        site.run_for(s=0.5)
-        assert len(site.places("exclusive done")) == len(names)
-
-
 @pytest.mark.parametrize("how", ["reminder", "job", "own post", "post"])
 def test_neither_does_stored_work(how):
     with Site() as site:

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node import Entity, Feed, command, job
-from tests.scenarios.persistence.stand_ins.site import BOSS, Site, actor
+from tests.scenarios.persistence.stand_ins.site import BOSS, Duties, Site, actor
 
 pytestmark = pytest.mark.slow
 ROLES = ["singleton", "entity", "coordinator's entity"]
@@ -103,6 +103,24 @@ def test_a_member_that_cannot_commit_is_no_deputy():
         site.run_for(s=3)
         site.lose(site.oldest)
         assert {site.call(name, "where") for name in [BOSS, *names]} == {healthy}
+
+
+class Lone(Duties, Entity[list[str]], name="stand-ins-lone", shard_count=1):
+    stand_in = True
+    notes = Feed[str]()
+
+
+def test_a_deputy_without_shards_starts_all_work_as_soon_as_it_gets_one():
+    with Site(2, more=[Lone]) as site:
+        lone = site["web"].call(site.web.entities, Lone)
+        host = site.run(lone["busy"].where(), node="web")
+        site.run(lone["busy"].begin("shared", 300), node="web")
+        for name in ("busy", "waiting"):
+            site.run(lone[name].begin("exclusive", 5), node="web")
+        site.lose(host)
+        site.run_until(lambda: len(site.times("exclusive done")) == 2, within_s=30)
+        first, second = site.times("exclusive done")
+        assert second - first < 0.5
 
 
 # False alarms
