@@ -231,6 +231,9 @@ class OutboxQueue:
             else:
                 ask = start_ask(runtime, ref, post, self._timeout_s, self._replied)
             self._asks.append(ask)
+            if work.queues is not self._queues:  # a stand-in's post has started its own successor
+                self.cancel()
+                return
             size, after = size + len(entry.data), post.number
         self._unanswered = len(self._asks)
 
