@@ -48,6 +48,21 @@ class Deletion:
             self._db.execute(sql.END_HOLDS, before, count)
         return deleted
 
+    def expire_digests(
+        self, start: bytes, end: bytes, after_us: int, until_us: int, limit: int
+    ) -> Steps[int]:
+        """See `Journal._expire_digests`. A row that is only examined also takes time."""
+        while limit > 0 and after_us < until_us:
+            count = min(limit, STEP_ROWS)
+            last = self._db.execute(sql.NTH_RECEIPT, after_us, until_us, count).fetchone()
+            period = after_us, last[0] if last else until_us
+            yield from self._delete("receipts", sql.BY_DIGEST, *period, start, end, len(end))
+            after_us = period[1]
+            limit -= count
+            if last:
+                yield from self._end_step()
+        return after_us
+
     def erase(self, head: Head) -> Steps[Outcome]:
         """See `Journal.erase`. The first step hides everything that it does not delete."""
         db, erased_at = self._db, -INT_MAX
@@ -102,12 +117,12 @@ class Deletion:
         for statement in sql.SETTLE_MARKS:
             db.execute(statement, after, last)
 
-    def _delete(self, table: str, selection: str, *arguments: int) -> Steps[None]:
+    def _delete(self, table: str, selection: str, *arguments: int | bytes) -> Steps[None]:
         statement = sql.DELETE.format(table=table, selection=selection)
         while count := (yield from self._reserve(selection, *arguments)):
             self._db.execute(statement, *arguments, count)
 
-    def _reserve(self, selection: str, *arguments: int) -> Steps[int]:
+    def _reserve(self, selection: str, *arguments: int | bytes) -> Steps[int]:
         """Return how many of the selected rows fit into this step, or if it is full the next."""
         if self.count >= self._limit:
             return 0

@@ -109,6 +109,15 @@ class SqliteOperations(Journal):
         rows.check_number("limit", limit, 1)
         return await self._run_steps("expire_receipts", Deletion(self._db, limit).expire(age_us))
 
+    async def _clock_us(self) -> int:
+        return await self._run("clock", self._db.now_us)
+
+    async def _expire_digests(
+        self, start: bytes, end: bytes, after_us: int, until_us: int, limit: int
+    ) -> int:
+        steps = Deletion(self._db).expire_digests(start, end, after_us, until_us, limit)
+        return await self._run_steps("expire_receipts", steps)
+
     async def due(
         self,
         cluster: str,

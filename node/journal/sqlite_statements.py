@@ -78,6 +78,11 @@ RECEIPT_SIZES = """SELECT stream, key, length(answer) FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""
 EXPIRED = """SELECT rowid AS place, length(answer) AS size FROM tenure_journal_receipts
     WHERE at_us <= ? ORDER BY at_us LIMIT ?"""
+NTH_RECEIPT = """SELECT at_us FROM tenure_journal_receipts
+    WHERE at_us > ? AND at_us <= ? ORDER BY at_us LIMIT 1 OFFSET ? - 1"""
+BY_DIGEST = """SELECT rowid AS place, length(answer) AS size FROM tenure_journal_receipts
+    WHERE at_us > ? AND at_us <= ? AND digest >= ? AND digest < ? AND length(digest) = ?
+    ORDER BY at_us LIMIT ?"""
 DUE = """SELECT DISTINCT due_us, stream,
         (SELECT entity_id FROM tenure_journal_streams WHERE id = stream)
     FROM tenure_journal_reminders

@@ -519,6 +519,19 @@ class Journal(ABC):
         """
         return 0
 
+    async def _clock_us(self) -> int | None:
+        """Return the store's time, or None if it lacks `_expire_digests`."""
+        return None
+
+    async def _expire_digests(
+        self, start: bytes, end: bytes, after_us: int, until_us: int, limit: int
+    ) -> int:
+        """Examine about `limit` receipts that were stored in a period, and return the time reached.
+
+        Delete those with `start <= digest < end` whose digest is as long as `end`.
+        """
+        return until_us
+
     async def _oldest_snapshot(self) -> OldestSnapshot | None:
         """Return None if other sessions cannot slow down this kind of store's commits."""
         return None

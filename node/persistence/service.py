@@ -36,6 +36,7 @@ from node.persistence.fitness_watch import FitnessWatch
 from node.persistence.hosted_types import CHECK_EVERY_S, HostedTypes
 from node.persistence.hosted_types import Membership as Membership
 from node.persistence.losses import Losses
+from node.persistence.receipts.early_expiry import EarlyExpiry
 from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.unhosted import UnhostedWork
 from node.persistence.unused_streams import UnusedStreams
@@ -141,12 +142,15 @@ class Persistence:
         """The number that identifies this process in the journal."""
         return self._runtime.here.uid or self._own_uid
 
+    def _view(self) -> MembershipView | None:
+        return self._membership.view() if self._membership else None
+
     def is_lost(self, uid: int) -> bool:
         """Return whether the process with this `uid` is neither this one nor a reachable member.
 
         Without downing, a member's actors move while it is merely unreachable.
         """
-        view = self._membership.view() if self._membership else None
+        view = self._view()
         return uid != self.uid and not (
             view is not None
             and any(
@@ -159,7 +163,7 @@ class Persistence:
         """Raise `JournalError` unless this member's journal is the one that the cluster uses."""
         if self.excluded or self.refusal:
             raise JournalError(self.excluded or self.refusal)
-        view = self._membership.view() if self._membership else None
+        view = self._view()
         shared = None if view is None else cluster_identity(view)
         if shared is None or shared == self._verified:
             return
@@ -266,7 +270,9 @@ class Persistence:
             self.client.start(self.poller.run)
             journal, types = self.client.journal, self.poller.sources
             unused = UnusedStreams(journal, self.cluster, types, self.executors)
-            self.client.start(lambda: clean_up(self.client, self._sweep, unused.sweep))
+            early = EarlyExpiry(self.client, self._view)
+            self.client.start(early.read_clock)
+            self.client.start(lambda: clean_up(self.client, early.sweep, self._sweep, unused.sweep))
             self.client.start(self._snapshots.run)
 
     async def _sweep(self) -> None:

@@ -34,6 +34,7 @@ Version 4 adds flow control and tracing:
 - `[27, {path: shards}, None]` announces backlogs (`node.remote.backlog_notices`).
 
 Version 5 adds `[28, request id, None]`, which withdraws a query (`node.remote.queries`).
+Version 6 has the same format, and its members refuse an expired key (`node.actors.dated_keys`).
 
 A large message (`node.transport.chunking`) has the general form, with extension type 2 as the
 placeholder for its n-th part.

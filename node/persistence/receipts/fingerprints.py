@@ -96,6 +96,15 @@ def _template(cls: type) -> tuple[str, bytes, list[tuple[Any, ...]]] | None:
     return f"({wire_name(cls)!a}, [", start + msgpack.Packer().pack_map_header(len(fields)), fields
 
 
+@functools.lru_cache(maxsize=1024)
+def blank_fingerprint(cls: type) -> bytes:
+    """Return a fingerprint that ignores all fields, for a key that only one message can have."""
+    column = [_hash([("record", 0)]), [], [[wire_name(cls), "", {}, {}]]]
+    names = [*(field.name for field, _ in _fields(cls)), *_former(cls)]
+    data: bytes = msgpack.packb([column, names])
+    return data
+
+
 def is_repeat(receipt: Receipt, message: object, sender_shape: bytes | None = None) -> bool:
     """Return whether the message has the content of the one that this receipt answers."""
     fingerprint = stored_fingerprint(receipt.answer)

@@ -1,0 +1,71 @@
+"""Follow the journal's clock, and delete the receipts of dated keys once every host refuses them.
+
+Such a receipt has `MARK` and its key's date in place of a digest, as part of the journal's format.
+One that is missed here expires after 24 hours, like any other. See `node.actors.dated_keys`.
+"""
+
+from __future__ import annotations
+
+import functools
+from collections import deque
+from collections.abc import Callable
+
+from gossip.membership import MembershipView
+from node.actors.dated_keys import VALID_S
+from node.persistence.commits.cleaning import delete_all
+from node.persistence.commits.client import JournalClient
+
+MARK = b"\xff\x00date"
+KEPT_S = VALID_S + 300.0
+SETTLE_S = 300.0  # by then, every host has seen a jump of the journal's clock
+LEAD_S = 60.0  # how far a key's date may be ahead of its commit
+LOOK_BACK_S = 3600.0  # before this member's start
+VERSION_MIN = 6  # of the data lane; an older member accepts a key of any age
+
+
+class EarlyExpiry:
+    """For one member. `view` returns None in a local system."""
+
+    def __init__(self, client: JournalClient, view: Callable[[], MembershipView | None]) -> None:
+        self._client = client
+        self._view = view
+        self._readings: deque[tuple[float, float]] = deque()  # own time, and the journal's offset
+        self._examined_us = 0  # the receipts that were stored until then
+
+    async def read_clock(self) -> None:
+        """Set the runtime's `journal_offset_s`, if the journal shows its time."""
+        client, runtime, readings = self._client, self._client.runtime, self._readings
+        asked_at = runtime.clock()
+        now_us = await client.attempt("clock", client.journal._clock_us)
+        client.forget_problem("clock")
+        if now_us is None:
+            return
+        if not readings or now_us < self._examined_us:
+            self._examined_us = now_us - int(LOOK_BACK_S * 1e6)
+        # The reply may have been delayed. Refusing errs towards a later time, and deleting towards
+        # an earlier one.
+        runtime.journal_offset_s = now_us / 1e6 - asked_at
+        now = runtime.clock()
+        readings.append((now, now_us / 1e6 - now))
+        while len(readings) > 1 and readings[1][0] <= now - SETTLE_S:
+            readings.popleft()
+
+    async def sweep(self) -> None:
+        """Delete what has expired since the last sweep."""
+        await self.read_clock()
+        readings, view = self._readings, self._view()
+        if not readings or readings[-1][0] - readings[0][0] < SETTLE_S:
+            return
+        if view is None or all(each.protocol_max >= VERSION_MIN for each in view.members):
+            now_s = readings[-1][0] + min(offset_s for _, offset_s in readings)
+            delete = functools.partial(self._delete, max(0, int(now_s - KEPT_S)))
+            await delete_all(self._client, "expire", delete)
+
+    async def _delete(self, before_s: int, limit: int) -> int:
+        """Return `limit` if more receipts remain to be examined."""
+        until_us = int((before_s - LEAD_S) * 1e6)
+        if self._examined_us < until_us:
+            self._examined_us = await self._client.journal._expire_digests(
+                MARK, MARK + b"%08x" % before_s, self._examined_us, until_us, limit
+            )
+        return limit if self._examined_us < until_us else 0
