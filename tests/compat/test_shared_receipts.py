@@ -1,20 +1,20 @@
-"""Release 0.2 and this one take turns on a journal, as in an upgrade and its rollback."""
+"""An earlier release and this one take turns on a journal, as in an upgrade and its rollback."""
 
 import os
+import random
 import subprocess
 import sys
+import time
 
 import pytest
 
+from node.actors.dated_keys import new_key
 from tests.compat import release
 
 
-@pytest.mark.slow
-def test_each_release_reads_the_events_and_matches_the_receipts_of_the_other(tmp_path):
-    (tmp_path / "old").mkdir()
-    old = release.extract(tmp_path / "old", "0.2")
-
-    def pay(source, version, orders):
+@pytest.fixture
+def pay(tmp_path):
+    def run(source, version, orders):
         journal = f"sqlite:///{tmp_path}/journal.db"
         command = [sys.executable, "-m", "tests.compat.shared_journal_app", journal, version]
         return subprocess.check_output(
@@ -23,6 +23,24 @@ def test_each_release_reads_the_events_and_matches_the_receipts_of_the_other(tmp
             text=True,
             timeout=200,
         ).split()
+
+    return run
+
+
+@pytest.mark.slow
+def test_release_0_4_and_this_one_answer_the_repeats_of_each_others_dated_keys(pay, tmp_path):
+    (tmp_path / "old").mkdir()
+    old = release.extract(tmp_path / "old", "0.4")
+    a, b, late = (new_key(random.Random(age), time.time() - age) for age in (0, 1, 3600))
+    assert pay(release.ROOT, "renamed", f"{a}:1") == ["1"]
+    assert pay(old, "renamed", f"{a}:1 {b}:2 {late}:4") == ["1", "3", "7"]
+    assert pay(release.ROOT, "renamed", f"{a}:1 {b}:2 {late}:4") == ["1", "3", "7"]
+
+
+@pytest.mark.slow
+def test_each_release_reads_the_events_and_matches_the_receipts_of_the_other(pay, tmp_path):
+    (tmp_path / "old").mkdir()
+    old = release.extract(tmp_path / "old", "0.2")
 
     reused, flagged = "IdempotencyKeyError", "FlaggedError"
     assert pay(old, "first", "a:1") == ["1"]

@@ -1,5 +1,6 @@
 """Helpers shared by the tests of the SQLite and PostgreSQL journals."""
 
+import asyncio
 import contextlib
 import os
 import subprocess
@@ -22,7 +23,7 @@ from node.journal.conformance import (
 )
 from node.journal.conformance_full import compact
 from node.journal.errors import JournalFullError
-from node.journal.store import Snapshot
+from node.journal.store import Receipt, Snapshot
 from tests.docs.pages import block
 
 PAGE = "docs/journal-stores.md"
@@ -87,3 +88,20 @@ async def fill_and_recover(journal, disk):
     (disk / "ballast").unlink()
     assert await journal.append([commit(head, data)]) == [DONE]
     assert await replay(journal, advanced(head, 1)) == [*acknowledged, data]
+
+
+async def check_expiry_by_digest(journal):
+    head, began_us = await claim(journal), await journal._clock_us() - 1
+    digests = [b"d1", b"c9", b"d2", b"d1 longer", b"d5", b"d3", b"d4"]
+    for digest in digests:
+        until_us = await journal._clock_us()
+        await asyncio.sleep(0.002)  # so that each commit has its own time
+        head = await write(journal, head, receipts={digest: Receipt(digest, b"")})
+
+    async def deleted():
+        return set(digests) - set((await journal.receipt_keys([head], 100))[0])
+
+    reached_us = await journal._expire_digests(b"d", b"d5", began_us, until_us, 2)
+    assert await deleted() == {b"d1"}
+    assert await journal._expire_digests(b"d", b"d5", reached_us, until_us, 100) == until_us
+    assert await deleted() == {b"d1", b"d2", b"d3"}

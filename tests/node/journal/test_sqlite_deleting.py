@@ -10,6 +10,7 @@ from node.journal.conformance import DONE, NAME, RECEIPT, claim, claim_all, comm
 from node.journal.conformance_full import release
 from node.journal.sqlite_database import FileDatabase
 from node.journal.store import Hold, Receipt
+from tests.node.journal.support import check_expiry_by_digest
 from tests.node.journal.test_sqlite_upkeep import connect, count, database
 
 __all__ = ["connect", "database"]
@@ -158,3 +159,7 @@ async def test_the_log_shrinks_after_a_long_reader(connect, database, tmp_path, 
     else:
         await write(journal, await write(journal, head, b"x"), b"x")
     assert log.stat().st_size <= LOG_BYTES
+
+
+async def test_receipts_expire_by_digest_within_a_period(connect):
+    await check_expiry_by_digest(connect())
