@@ -43,7 +43,7 @@ _EVENT = "seq kind checksum *data"
 
 
 def _page(counters: str, after: str, is_snapshot_required: str) -> str:
-    """Build a statement that reads the counters, snapshot, reminders and events of `span`.
+    """Build a query that reads the counters, snapshot, reminders and events of `span`.
 
     One statement reads them, so an erase cannot come between. The running total that ends a page is
     slow, so it is computed only if some event is larger than its share of the page.
@@ -64,7 +64,6 @@ def _page(counters: str, after: str, is_snapshot_required: str) -> str:
                     (SELECT {sql_list(_EVENT)} FROM (
                         SELECT *, sum(length(data)) OVER (ORDER BY seq) AS size {page}
                         ) e WHERE size - length(data) < {PAGE_BYTES}))
-            INTO reply
             FROM (SELECT) one
             LEFT JOIN {T}_streams s ON s.id = span.stream
             LEFT JOIN {T}_marks m ON m.stream = span.stream
@@ -73,7 +72,7 @@ def _page(counters: str, after: str, is_snapshot_required: str) -> str:
                 ORDER BY e.seq LIMIT 1) beyond ON true
             LEFT JOIN {T}_snapshots p ON p.stream = span.stream AND span.wants_snapshot = 1 AND (
                 p.shape = span.shape AND p.seq BETWEEN {after} AND span.last
-                OR {is_snapshot_required});"""
+                OR {is_snapshot_required})"""
 
 
 _PAGE = _page(
@@ -86,6 +85,7 @@ _PAGE = _page(
 def _load(page: str) -> Procedure:
     body = f"""
         FOR span IN SELECT *, {_SHARE} FROM {_SPANS} w LOOP{page}
+            INTO reply;
             EXIT WHEN array_length(spans, 2) = 1;{_COLLECT}"""
     return procedure(body, tables="spans", declare=f"span record; {_COLLECTED}")
 
@@ -172,12 +172,15 @@ _CLAIM_AND_LOAD = f"""{_CLAIM}
                     EXIT WHEN total >= {PAGE_BYTES};{_RANGE}{_KEEP}
                 END LOOP;
             END IF;
-            FOR span IN SELECT *, 1 AS wants_reminders, {_SHARE} FROM {_WANTED} w, LATERAL (
-                SELECT id AS stream, seq AS last, least(seq, {PAGE_EVENTS}) AS count,
-                    greatest(erased, CASE wants_snapshot WHEN 0 THEN seq - 1 END) AS after
-                FROM {T}_streams WHERE id = ids[place] AND wants_page = 1 LIMIT 1) s ORDER BY place
-            LOOP
-                EXIT WHEN total >= {PAGE_BYTES};{_PAGE}{_KEEP}
+            -- One cursor reads all pages, because starting their query costs more than running it.
+            FOR reply IN SELECT ({_PAGE.replace("span.", "wanted.")}) FROM (
+                SELECT *, 1 AS wants_reminders, {_SHARE} FROM {_WANTED} w, LATERAL (
+                    SELECT id AS stream, seq AS last, least(seq, {PAGE_EVENTS}) AS count,
+                        greatest(erased, CASE wants_snapshot WHEN 0 THEN seq - 1 END) AS after
+                    FROM {T}_streams WHERE id = ids[place] AND wants_page = 1 LIMIT 1) s
+                WHERE total < {PAGE_BYTES} ORDER BY place OFFSET 0) wanted ORDER BY place
+            LOOP{_KEEP}
+                EXIT WHEN total >= {PAGE_BYTES};
             END LOOP;
             {_JOIN}
         END IF;"""
