@@ -25,10 +25,12 @@ class Backlog:
     repeats of the others.
     """
 
-    __slots__ = ("_earlier", "_ends_at", "_means", "pending")
+    __slots__ = ("_earlier", "_ends_at", "_means", "_slow_until", "is_slow", "pending")
 
     def __init__(self) -> None:
         self.pending = 0
+        self.is_slow = False  # a recent reply was. Otherwise a prompt one need not be noted.
+        self._slow_until = 0.0
         self._means: _Means = {}  # of the period until `_ends_at`
         self._earlier: _Means = {}  # of the period before
         self._ends_at = 0.0
@@ -40,8 +42,10 @@ class Backlog:
 
     def replied(self, node: NodeId, cls: type, waited_s: float, now: float) -> None:
         """Note the reply to a copy that was sent to `node` `waited_s` ago."""
-        recent_s = self._means.get((node, cls)) if now < self._ends_at else None
-        mean_s = recent_s or self._mean_s(node, cls, now)
+        if waited_s >= CHECK_S:
+            self._slow_until = now + 2 * RECENT_S
+        self.is_slow = now < self._slow_until
+        mean_s = self._mean_s(node, cls, now)
         self._means[node, cls] = mean_s + WEIGHT * (waited_s - mean_s)
 
     def explains(self, node: NodeId, cls: type, waited_s: float, now: float) -> bool:

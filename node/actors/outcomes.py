@@ -45,13 +45,13 @@ class Outcomes:
     def __init__(self, clock: Callable[[], float]) -> None:
         self.slow_posts: dict[tuple[str, bytes], int] = {}  # see `node.actors.posts`
         self._clock = clock
-        self._kept: OrderedDict[_Key, Repeat] = OrderedDict()  # oldest first
+        self.kept: OrderedDict[_Key, Repeat] = OrderedDict()  # oldest first
         self._size = 0
 
     def find(self, path: str, message: object, asker: Asker) -> Repeat | None:
         """Return an earlier copy's outcome, if this ask is a new copy."""
         assert asker.request is not None
-        kept = self._kept.get(_key(path, message, asker)) if self._kept else None
+        kept = self.kept.get(_key(path, message, asker)) if self.kept else None
         if kept is None or asker.request in kept.served:
             return None
         kept.served.add(asker.request)
@@ -65,28 +65,28 @@ class Outcomes:
         key, now = _key(path, message, asker), self._clock()
         served = self._forget(key) | {asker.request}
         until = now + min(time_left_s(asker, now), KEPT_MAX_S)
-        self._kept[key] = Repeat(apply, size, until, served)
+        self.kept[key] = Repeat(apply, size, until, served)
         self._size += size
         while self._size > BYTES_MAX:
-            self._forget(next(iter(self._kept)))
+            self._forget(next(iter(self.kept)))
         return lambda: self._forget(key)
 
     def forget_actors(self, paths: Container[str]) -> None:
         """Forget the outcomes of these actors, because the state behind them is lost."""
-        for key in [key for key in self._kept if key[0] in paths]:
+        for key in [key for key in self.kept if key[0] in paths]:
             self._forget(key)
 
     def _forget(self, key: _Key) -> set[bytes]:
-        kept = self._kept.pop(key, None)
+        kept = self.kept.pop(key, None)
         if kept is None:
             return set()
         self._size -= kept.size
         return kept.served
 
     def sweep(self, now: float) -> int:
-        for key in [key for key, kept in self._kept.items() if kept.until <= now]:
+        for key in [key for key, kept in self.kept.items() if kept.until <= now]:
             self._forget(key)
-        return len(self._kept)
+        return len(self.kept)
 
 
 def _key(path: str, message: object, asker: Asker) -> _Key:

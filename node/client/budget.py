@@ -12,6 +12,7 @@ from node.actors.flow.window import Window
 from node.actors.flow.windows import OwnCredit
 from node.actors.runtime import Runtime
 
+ASKS_MAX = 32_768  # of all clients; half of what a member may have pending
 TELL_BYTES = 512  # charged besides a tell's content; the number of asks has a limit of its own
 CROWDED_BUDGETS = 2  # above this total, each client has only `CROWDED_PART` of its budget
 CROWDED_PART = 1 / 64
@@ -29,6 +30,7 @@ class Budgets:
         self.size = size
         self.slack = IN_FLIGHT_BYTES + frame_bytes_max
         self.used = 0
+        self.asks = 0
 
 
 class Budget:
@@ -42,18 +44,26 @@ class Budget:
         self._is_paused = False
         self._window: Window | None = None  # of the last tell; it only names the recipient
 
-    def accepts(self, *, is_tell: bool) -> bool:
+    def accepts_tell(self) -> bool:
         """Return False if the client has ignored a pause, or if all clients have told too much."""
         shared = self._shared
-        if is_tell and shared.used > TOTAL_BUDGETS * shared.size + shared.slack:
-            return False
-        return self._used <= shared.size + shared.slack
+        is_full = shared.used > TOTAL_BUDGETS * shared.size + shared.slack
+        return not is_full and self._used <= shared.size + shared.slack
 
-    def add(self, size: int) -> None:
+    def take_ask(self, size: int) -> bool:
+        """Count an ask. Return False if the client has ignored a pause, or there are too many."""
+        shared = self._shared
+        if shared.asks >= ASKS_MAX or self._used > shared.size + shared.slack:
+            return False
+        self.add(size, asks=1)
+        return True
+
+    def add(self, size: int, asks: int = 0) -> None:
         """Count bytes, or free them if `size` is negative. 0 only applies the others' changes."""
         shared = self._shared
         self._used += size
         shared.used += size
+        shared.asks += asks
         if shared.used <= shared.size and not self._is_paused:
             return
         is_crowded = shared.used > CROWDED_BUDGETS * shared.size

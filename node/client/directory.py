@@ -5,10 +5,14 @@ A *kind* names a singleton or a sharded type by its path: `/singleton/counter`, 
 
 from __future__ import annotations
 
+import functools
+
 from gossip.frozen import frozen
 from gossip.membership import NodeId
+from sharding.settings import shard_of
 
 SINGLETON, SHARDED = "/singleton/", "/sharding/"
+PATHS_MAX = 4096  # whose parts are cached, because each call needs them
 
 
 @frozen
@@ -38,6 +42,20 @@ class Directory:
     covered: tuple[str, ...] = ()
 
 
+@functools.lru_cache(maxsize=PATHS_MAX)
+def entity_at(path: str) -> tuple[str, str, int]:
+    """Return an entity's type name and id, and the number whose remainder is its shard.
+
+    The name is empty if the path is not an entity's, or if its id has an escape.
+    """
+    type_name, _, segment = path[len(SHARDED) :].partition("/")
+    if not path.startswith(SHARDED) or "%" in segment or "/" in segment:
+        type_name = ""
+        segment = segment.replace("%2F", "/").replace("%25", "%")
+    return type_name, segment, shard_of(segment, 1 << 32)
+
+
+@functools.lru_cache(maxsize=PATHS_MAX)
 def kind_of(path: str) -> str:
     """Return the kind of the singleton or entity at `path`."""
     end = path.find("/", path.find("/", 1) + 1)

@@ -9,7 +9,6 @@ A reply is a sequence of MessagePack values that SQL concatenates and the C exte
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
 from itertools import accumulate
 from typing import Any
@@ -17,8 +16,6 @@ from typing import Any
 import msgpack
 
 from node.journal.rows import Row
-
-_to_json = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
 
 
 def pack_tables(*tables: Sequence[Row]) -> list[str | bytes | None]:
@@ -51,7 +48,9 @@ def pack_tables(*tables: Sequence[Row]) -> list[str | bytes | None]:
                 parts += column
             else:
                 columns.append(column)
-        arguments.append(_to_json(columns).replace("[", "{").replace("]", "}"))
+        form = b"{%b%%d}" % (b"%d," * (len(table) - 1))
+        text = b",".join([form % tuple(column) for column in columns])
+        arguments.append(f"{{{text.decode()}}}")
     arguments.append(b"".join(parts))
     return arguments
 

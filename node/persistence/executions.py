@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import asyncio
 import dataclasses
+import functools
 from typing import TYPE_CHECKING, Any
 
 from node.actors.digests import call_digest
@@ -34,7 +35,7 @@ class Repeatable(Execution):
     __slots__ = ("_called", "_erased", "_executor", "_key", "_round", "has_ended", "origin")
 
     def __init__(self, executor: PersistentExecutor, name: str, origin: bytes) -> None:
-        super().__init__(executor.persistence.client.runtime.diagnostics, name)
+        Execution.__init__(self, executor.persistence.client.runtime.diagnostics, name)
         claim = executor.writer.claim
         self.origin = origin
         self.has_ended = False
@@ -124,6 +125,11 @@ class Repeatable(Execution):
             )
 
 
+@functools.lru_cache(maxsize=4096)
+def _origin_prefix(kind: type) -> bytes:
+    return f"k{wire_name(kind)} ".encode()
+
+
 class HandlerExecution(Repeatable):
     """One run of a handler. `item` is what returns to the mailbox if it `must_repeat`."""
 
@@ -141,10 +147,10 @@ class HandlerExecution(Repeatable):
         self, executor: PersistentExecutor, transaction: Transaction, kind: type, item: object
     ) -> None:
         if transaction.key is not None:  # two commands can share a key that one has used weakly
-            origin = b"k%b %b" % (str(wire_name(kind)).encode(), transaction.key[0])
+            origin = _origin_prefix(kind) + transaction.key[0]
         else:
             origin = b"" if transaction.stored is None else transaction.stored.origin
-        super().__init__(executor, kind.__name__, origin)
+        Repeatable.__init__(self, executor, kind.__name__, origin)
         self.item = item
         self.inline: InlineCalls | None = None
         self.must_repeat = False

@@ -170,13 +170,14 @@ def encode_answer(cls: type, value: object, fingerprint: bytes | None = None) ->
     Raises `MessageError`.
     """
     schema = ANSWERS[cls]
-    value = schema.accept(value)
+    is_plain = type(value) is schema.as_is and (type(value) is not int or value.bit_length() < 64)
+    value = value if is_plain else schema.accept(value)
     answer: list[Any]
     if schema.takes_any and wire_name(type(value)) is not None:
         kind, fields = _WRITERS[type(value)]
         answer = [_MESSAGE, kind.shape, fields.pack(value), kind.name]
     else:
-        answer = [_VALUE, SHAPES[schema], schema.pack(value)]
+        answer = [_VALUE, SHAPES[schema], value if is_plain else schema.pack(value)]
     if (
         fingerprint is not None
         and len(noted := with_note(answer[1], fingerprint)) <= SHAPE_BYTES_MAX

@@ -361,11 +361,18 @@ class Persistence:
         self.refusal = refusal
         self._start_or_stop_types()
 
-    def _wrote(self, name: Name, commit: Commit) -> None:
-        if self.followers and commit.events:
-            for follower in self.followers.get(name.type_name, ()):
+    def _wrote(self, written: Sequence[tuple[Name, Commit]]) -> None:
+        """Followers and samples learn nothing from a further event of the same type and kind."""
+        last = None
+        for name, commit in written:
+            if len(commit.events) == 1 and not (commit.values or commit.snapshot):
+                news = name.type_name, not name.entity_id, commit.events[0][0]
+                if news == last:
+                    continue
+                last = news
+            for follower in self.followers.get(name.type_name, ()) if commit.events else ():
                 follower()
-        self.types.wrote(name, commit)
+            self.types.wrote(name, commit)
 
     def _start_or_stop_types(self) -> None:
         self.types.update(may_host=self._may_host())

@@ -107,7 +107,11 @@ def read_attribute(record: object, name: str) -> object:
 
 def shallow_copy(record: object) -> Any:
     """Copy an instance of a dataclass. `copy.copy` would pass slots through `__setattr__`."""
-    result = blank(type(record))
+    cls: type = type(record)
+    result = blank(cls)
+    if cls.__dictoffset__ and not slots_of(cls):
+        vars(result).update(vars(record))
+        return result
     for name, value in attributes(record).items():
         set_attribute(result, name, value)
     return result

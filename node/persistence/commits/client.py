@@ -63,7 +63,7 @@ class JournalClient:
     """The driver of a `CommitQueue`, and of one batch in flight for each kind of read.
 
     `unusable` is called once if the journal was replaced or has an unsupported format. `wrote`
-    is called with each durable commit that writes.
+    is called with the durable commits of a batch that write.
     """
 
     def __init__(
@@ -71,7 +71,7 @@ class JournalClient:
         runtime: Runtime,
         journal: Journal,
         unusable: Callable[[str, JournalError], None],
-        wrote: Callable[[Name, Commit], None],
+        wrote: Callable[[Sequence[tuple[Name, Commit]]], None],
         losses: LossHandler,
     ) -> None:
         self.journal = journal
@@ -94,6 +94,7 @@ class JournalClient:
         self._tasks: set[asyncio.Task[None]] = set()
         self._waiting_for_space: list[Callable[[], None]] = []
         self._context = runtime.context.copy()
+        self._idle: asyncio.Future[None] | None = None
         self._is_writing = self._is_closed = False
 
     @property
@@ -210,7 +211,10 @@ class JournalClient:
     def _start_writing(self) -> None:
         if not self._is_writing:
             self._is_writing = True
-            self.start(self._write)
+            if self._idle is None:
+                self.start(self._keep_writing)
+            elif not self._idle.done():
+                self._idle.set_result(None)
 
     def give_up(self, claim: Claim) -> list[Transaction]:
         """Drop a claim, and return its unconfirmed changes."""
@@ -227,6 +231,16 @@ class JournalClient:
             callbacks, self._waiting_for_space = self._waiting_for_space, []
             for callback in callbacks:
                 callback()
+
+    async def _keep_writing(self) -> None:
+        """Stay between batches, because a new task would delay each lone commit."""
+        while True:
+            await self._write()
+            self._idle = self.runtime.loop.create_future()
+            try:
+                await self._idle
+            finally:
+                self._idle = None
 
     async def _write(self) -> None:
         failures, busy_s = 0, BUSY_S
@@ -297,7 +311,8 @@ class JournalClient:
             self._batch_bytes.failed(size)
         else:
             self._batch_bytes.succeeded()
-        writes = events = 0
+        events = 0
+        written: list[tuple[Name, Commit]] = []
         now = runtime.wall_clock()
         lost: list[Claim] = []
         results: Sequence[Outcome | None] = outcomes or [None for _ in batch]
@@ -305,24 +320,25 @@ class JournalClient:
             results = await self._clear_doubts([claim for claim, _ in batch], results)
         for (claim, commit), outcome in zip(batch, results, strict=True):
             if changes := queue.resolve(claim, outcome):
-                if outcome is Outcome.WENT_BACK:
+                went_back = claim.is_fenced and outcome is Outcome.WENT_BACK
+                if went_back:
                     lost.append(claim)
                 elif claim.is_fenced:
                     runtime.count("journal: fenced")
                 elif commit.version is not None:
-                    writes += 1
                     self._last_write = claim.head, claim.version, claim.seq, now
                     events += len(commit.events)
-                    self._wrote(claim.head.name, commit)
+                    written.append((claim.head.name, commit))
                 try:
-                    if outcome is Outcome.WENT_BACK:
+                    if went_back:
                         claim.owner.went_back(changes)
                     else:
                         claim.owner.finished(changes, is_durable=not claim.is_fenced)
                 except Exception as error:  # noqa: BLE001 - the other streams must be resolved
                     runtime.turn_failed(lambda: None, error)
+        self._wrote(written)
         runtime.count("journal: batches")
-        runtime.count("journal: commits", writes)
+        runtime.count("journal: commits", len(written))
         runtime.count("journal: events", events)
         self._notify_space()
         for claim in lost:

@@ -20,6 +20,7 @@ COMMIT_BYTES = 64  # what a commit adds to the size of a batch, besides its data
 PENDING_BYTES_MAX = 64 << 20  # unconfirmed data per member
 STREAM_CHANGES_MAX = 1000  # unconfirmed messages per stream
 STREAM_BYTES_MAX = 4 << 20  # unconfirmed data per stream
+DONE = Outcome.DONE  # a global is faster to look up than an enum member
 
 
 @dataclass(slots=True)
@@ -29,7 +30,6 @@ class Extras:
     values: dict[bytes, bytes | None] = field(default_factory=dict)
     cleared: list[tuple[bytes, bytes]] = field(default_factory=list)
     holds: dict[bytes, Hold] = field(default_factory=dict)
-    superseded: int = 0
     released: int = 0
     erases: bool = False  # no later change of its claim has events
 
@@ -44,7 +44,6 @@ class Extras:
             self.clear(start, end)
         self.values |= later.values
         self.holds |= later.holds
-        self.superseded = max(self.superseded, later.superseded)
         self.released = max(self.released, later.released)
         self.erases |= later.erases
 
@@ -57,6 +56,7 @@ class Change(Protocol):
     unused_key: bytes | None  # the one of `receipts` that must be new
     work_rows: dict[bytes, Reminder | None] | None
     snapshot: Snapshot | None
+    superseded: int
     extras: Extras | None
     size: int
 
@@ -191,12 +191,9 @@ class CommitQueue(Generic[C, Writer]):
         commit = stream.commit
         if commit is None:
             return ()  # dropped while it was in flight
-        if outcome is Outcome.FENCED or outcome is Outcome.WENT_BACK:
-            return self.drop(stream)
-        done: list[C] = []
-        if outcome is None and commit.version is not None:
-            stream.doubts = len(stream.sent)
-        elif outcome is Outcome.DONE:
+        done: Sequence[C] = ()
+        if outcome is DONE:
+            size = stream.sent_size if stream.waiting else stream.size
             stream.doubts = 0
             done = stream.sent
             stream.sent = []
@@ -204,9 +201,12 @@ class CommitQueue(Generic[C, Writer]):
             if commit.version is not None:
                 stream.version += 1
                 stream.seq += len(commit.events)
-                size = sum([change.size for change in done])
                 stream.size -= size
                 self.size -= size
+        elif outcome is Outcome.FENCED or outcome is Outcome.WENT_BACK:
+            return self.drop(stream)
+        elif outcome is None and commit.version is not None:
+            stream.doubts = len(stream.sent)
         if stream.waiting or stream.sent:
             self._ready[stream] = None
         return done
@@ -239,7 +239,8 @@ def _keep_first(stream: Stream[C, Writer], limit: int) -> int:
 
 def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
     head = stream.head
-    commit = Commit(head.id, head.epoch, confirmed=stream.version)
+    commit = Commit(head.id, head.epoch)
+    commit.confirmed = stream.version
     if not writes:
         return commit
     commit.version = stream.version
@@ -258,6 +259,8 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
                 unused.append(change.unused_key)
         if change.work_rows:
             reminders |= change.work_rows
+        if change.superseded > commit.superseded:
+            commit.superseded = change.superseded
         if change.snapshot:
             commit.snapshot = change.snapshot
         if change.extras and len(stream.sent) == 1:
@@ -272,8 +275,8 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
         if extras.erases:
             commit.erases = True
             commit.snapshot = None
+            commit.superseded = 0
         else:
-            commit.superseded = extras.superseded
             commit.released = extras.released
     commit.unused_keys = unused
     commit.events = events

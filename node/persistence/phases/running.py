@@ -46,7 +46,7 @@ from node.persistence.work.jobs import has_running_job
 from node.persistence.work.pending import WorkItem
 from node.persistence.work.progress import Progress
 from node.serialization.domain_errors import DomainError
-from node.serialization.messages import READ_ONLY
+from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS
 
 if TYPE_CHECKING:
@@ -81,19 +81,22 @@ class Running:
         content = item if stored is None else stored.open()
         if stored is not None and content is None:
             return None
-        return self._handle(
-            Transaction(executor.cell, content, policy=executor.policy), stored, item
-        )
+        return self._handle(content, executor.policy, stored, item, is_from_memory=False)
 
     def read(self, item: object, policy: StatePolicy) -> None:
         """Answer a read from memory. `policy` is that of the state that the actor has now."""
-        cell = self._executor.cell
-        self._handle(Transaction(cell, item, policy=policy, is_from_memory=True), None, item)
+        self._handle(item, policy, None, item, is_from_memory=True)
 
     def _handle(
-        self, transaction: Transaction, stored: StoredMessage | None, queued: object
+        self,
+        item: object,
+        policy: StatePolicy,
+        stored: StoredMessage | None,
+        queued: object,
+        *,
+        is_from_memory: bool,
     ) -> Driven | None:
-        executor, cell, item = self._executor, transaction.cell, transaction.item
+        executor, cell = self._executor, self._executor.cell
         runtime, result = cell.runtime, None
         if type(item) is Delivery and item.original and turns_away(cell, item, runtime.diagnostics):
             return None
@@ -104,11 +107,13 @@ class Running:
             return None
         runtime.meters.handled += 1
         is_query = type(message) in READ_ONLY
-        if not (is_query and transaction.policy.trusts(cell.actor, type(message))):
-            executor.undo_stray_change(transaction.policy)
-        transaction.asker = item.asker if type(item) is Delivery else None
-        transaction.owes_reply = True
+        is_trusted = is_query and policy.trusts(cell.actor, type(message))
+        if not is_trusted and policy.restore(cell.actor):
+            executor.report_stray_change()
+        asker = item.asker if type(item) is Delivery else None
+        transaction = Transaction(cell, item, asker, True, policy)
         transaction.is_query = is_query
+        transaction.is_from_memory = is_from_memory
         if executor.writer.has_stand_ins and stored is None:
             keep_message(transaction, message)
         if self._savepoints is not None and not is_query:
@@ -120,7 +125,8 @@ class Running:
             if stored is not None:
                 transaction.stored = stored
                 stored.begin(transaction)
-            if isinstance(handler, Repeat) or not self._has_receipt(transaction, message):
+            is_keyed = type(message) in KEYED and type(handler) is not Repeat
+            if not (is_keyed and self._has_receipt(transaction, message)):
                 if not is_query:
                     self._begin_execution(transaction, message, queued)
                 result = handler(cell.actor, message)
@@ -138,17 +144,19 @@ class Running:
             claim = executor.writer.claim
             is_early = executor.writer.holds_messages or (claim is not None and claim.size > 0)
             return self._after_commits(result) if is_early else result
-        if _has_doubts(transaction):  # `drive` awaits the lookup
+        execution = transaction.execution
+        if execution is not None and execution.inline and _has_doubts(transaction):
+            # `drive` awaits the lookup.
             returning = transaction.coroutine = _returning(result)
             return returning
-        if (failure := self._finish(transaction, result)) is not None:
+        if (failure := self._finish(transaction, message, result)) is not None:
             executor.lifecycle.fail(failure, message)
         return None
 
     def _has_receipt(self, transaction: Transaction, message: object) -> bool:
         """Answer a repeated key. A reminder or a timer has one only in the call of a method."""
         item, receipts = transaction.item, self._executor.admission.receipts
-        is_own = isinstance(item, Signal) or (transaction.stored and transaction.asker is None)
+        is_own = transaction.asker is None and (isinstance(item, Signal) or transaction.stored)
         if not is_own:
             return receipts is not None and receipts.replay(transaction, message, item, False)
         if not isinstance(message, Addressed) or valid_key_of(message) is None:
@@ -250,7 +258,8 @@ class Running:
             begin()
         if type(result) is Failed:
             transaction.error = transaction.error or result.error
-        failure = self._finish(transaction, result) if is_open else transaction.error
+        message = message_of(transaction.item)
+        failure = self._finish(transaction, message, result) if is_open else transaction.error
         if failure is not None:
             return Failed(failure)
         return None if is_open else result
@@ -264,20 +273,22 @@ class Running:
 
     # The end of a transaction
 
-    def _finish(self, transaction: Transaction, result: object) -> BaseException | None:
+    def _finish(
+        self, transaction: Transaction, message: object, result: object
+    ) -> BaseException | None:
         """Commit a handler that has ended, or have it run again. Return why it has failed."""
         execution = transaction.execution
-        if execution is not None:
+        if execution is not None and self._executor.persistence.client.runtime.interrupter:
             # Undoing events can restart the actor, and so the job that would send them again.
             is_of_job = type(transaction.stored) is Progress
             if transaction.error is None and not (
                 is_of_job and isinstance(transaction.policy, EventState)
             ):
                 execution.is_stopped_by_test(is_end=True)
-            if execution.must_repeat:
-                self._repeat(transaction)
-                return None
-        return self.commit(transaction, message_of(transaction.item), result)
+        if execution is not None and execution.must_repeat:
+            self._repeat(transaction)
+            return None
+        return self.commit(transaction, message, result)
 
     def _repeat(self, transaction: Transaction) -> None:
         executor, execution = self._executor, transaction.execution

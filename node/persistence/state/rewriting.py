@@ -36,6 +36,7 @@ class Rewrite:
     events: list[Event]
     extras: Extras
     size: int
+    superseded: int
     receipts: dict[bytes, Receipt] | None = None
     unused_key: bytes | None = None
     work_rows: dict[bytes, Reminder | None] | None = None
@@ -61,7 +62,7 @@ async def plan(
             f"the new state has {len(data)} bytes, and the limit is {COMMIT_BYTES_MAX}; move a "
             f"collection into the map"
         )
-    rewrite = Rewrite([(form.kind, data)], Extras(superseded=head.seq), len(data))
+    rewrite = Rewrite([(form.kind, data)], Extras(), len(data), superseded=head.seq)
     entries = map_form(actor)
     if entries and (added or entries.values.upgrades.steps or entries.values.has_varying_defaults):
         await _MapRewrite(rewrite, entries).run(read, head, added)

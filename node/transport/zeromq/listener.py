@@ -359,16 +359,17 @@ class Listener:
                 else:
                     left_bytes -= self._take_piece(socket, connection, frame)
                 continue
-            if connection is None or frame.startswith(MAGIC) or not frame:
+            if connection is not None and frame and not frame.startswith(MAGIC):
+                introduced.move_to_end(first)
+                inbox = self._inbox
+                assert inbox is not None
+                if is_data:
+                    inbox.data_frame(connection.sender, frame, connection.memory)
+                else:
+                    inbox.control_frame(connection.sender, frame)
+            elif connection or self._clients is None or not self._clients.take(first, frame):
                 self._take_irregular(first, frame, connection, whole)
                 continue
-            introduced.move_to_end(first)
-            inbox = self._inbox
-            assert inbox is not None
-            if is_data:
-                inbox.data_frame(connection.sender, frame, connection.memory)
-            else:
-                inbox.control_frame(connection.sender, frame)
             taken += 1
             if self._alone_count >= _ALONE_MIN and size < _SPARSE_BYTES:
                 # The socket is probably empty. Checking takes as long as replying, so reply first.
@@ -411,14 +412,12 @@ class Listener:
         known: _Connection | None,
         whole: zmq.Frame,
     ) -> None:
-        """Handle a Hello, an empty frame, or a frame of a client or an unaccepted connection."""
+        """Handle a Hello, an empty frame, or a frame of an unaccepted connection."""
         if not frame:
             self._refuse("malformed", "an empty frame")
             return
         if known is not None:
             self._renew_credentials(routing_id, known, frame)
-            return
-        if self._clients is not None and self._clients.take(routing_id, frame):
             return
         if self._clients is not None and frame.startswith(CLIENT_HELLO):
             source = self._source_of(whole)

@@ -77,7 +77,7 @@ async def test_a_client_that_does_not_read_is_dropped(cluster, raw):
 
 
 async def test_connections_and_asks_are_limited(cluster, monkeypatch):
-    monkeypatch.setattr(gateway_module, "ASKS_MAX", 3)
+    monkeypatch.setattr("node.client.budget.ASKS_MAX", 3)
     member = await cluster.member()
     counter = (await cluster.client(member)).singleton("counter")
     asks = [counter.ask(Wait(0.0), LONG_S) for _ in range(500)]

@@ -17,6 +17,7 @@ class Change:
     snapshot: object
     size: int = 100
     receipts = unused_key = None
+    superseded = 0
 
 
 @dataclass

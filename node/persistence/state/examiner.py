@@ -1,0 +1,123 @@
+"""Serialize and survey a state, without repeating that for one that consists of the same objects.
+
+A `DurableActor`'s state is examined before and after each message. For a small state of built-ins
+and plain dataclasses, the identities of its parts show more cheaply that a result still holds.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+import datetime
+import decimal
+import enum
+import functools
+import uuid
+from itertools import chain, compress, count
+from operator import is_not
+from typing import Any
+
+from node.persistence.state_forms import StateForm
+from node.serialization.freezing import IMMUTABLE
+from node.serialization.instances import allocator, managed_fields, slots_of
+from node.serialization.restorable import Flaw, survey
+
+REMEMBERED_BYTES_MAX = 2048  # of a serialized state, because each of its parts takes memory here
+_ATOMS = IMMUTABLE | {uuid.UUID, decimal.Decimal, datetime.datetime, datetime.date}
+_SCALAR_OUTLINE = survey(None)[0]
+_NOTHING = object()
+_flatten = chain.from_iterable
+
+Examined = tuple[bytes, int, list[Flaw]]
+"""The results of `StateForm.dump` and `survey`."""
+
+_Containers = tuple[list[Any], list[Any], list[Any]]  # records, dicts, and lists or sets
+
+
+class Examiner:
+    """Remembers its last result, whether or not that state was committed."""
+
+    __slots__ = ("_containers", "_data", "_form", "_outline", "_parts", "_state")
+
+    def __init__(self, form: StateForm) -> None:
+        self._form = form
+        self._state: object = _NOTHING
+        self._containers: _Containers | None = None  # None for a scalar
+        self._parts: list[Any] | None = None
+        self._data = b""
+        self._outline = 0
+
+    def examine(self, state: object, drops_caches: bool = True) -> Examined:
+        """Examine any value, which need not be a valid state."""
+        if state is self._state and (self._containers is None or self._follow(self._containers)):
+            return self._data, self._outline, []
+        self._state = _NOTHING
+        self._containers = self._parts = None
+        data = self._data = self._form.dump(state)
+        if type(state) in IMMUTABLE:
+            self._state = state
+            self._outline = _SCALAR_OUTLINE
+            return data, _SCALAR_OUTLINE, []
+        self._outline, flaws = survey(state, drops_caches=drops_caches)
+        if not flaws and 0 < len(data) <= REMEMBERED_BYTES_MAX and (found := _containers(state)):
+            self._state = state
+            self._containers = found
+            self._parts = _parts(found)[0]
+        return data, self._outline, flaws
+
+    def _follow(self, containers: _Containers) -> bool:
+        """Return whether at most some atoms were replaced, each by another of its class."""
+        (parts, value_count), before = _parts(containers), self._parts
+        if before is None or len(parts) != len(before):
+            return False
+        changed = list(compress(count(), map(is_not, parts, before)))
+        for at in changed:
+            cls = type(parts[at])
+            if at >= value_count or cls is not type(before[at]) or cls not in _ATOMS:
+                return False
+        if changed:
+            self._parts = parts
+            self._data = self._form.dump(self._state)
+        return True
+
+
+def _parts(containers: _Containers) -> tuple[list[Any], int]:
+    """Return all values, followed by the keys, lengths and classes, and the number of values."""
+    records, dicts, collections = containers
+    dicts = [*map(vars, records), *dicts]
+    parts = [*_flatten(map(dict.values, dicts)), *_flatten(collections)]
+    value_count = len(parts)
+    parts += chain(_flatten(dicts), map(len, dicts), map(len, collections), map(type, records))
+    return parts, value_count
+
+
+def _containers(state: object) -> _Containers | None:
+    """Return None if the state has a part that could change unnoticed."""
+    found: _Containers = [], [], []
+    records, dicts, collections = found
+    pending: list[Any] = [state]
+    for value in pending:  # which grows meanwhile
+        cls: Any = type(value)
+        if cls in _ATOMS:
+            continue
+        if cls in (list, set, tuple, frozenset):
+            collections.append(value)
+            pending += value
+        elif cls is dict:
+            dicts.append(value)
+            pending += chain(value, value.values())
+        elif (width := _plain_width(cls)) and len(vars(value)) == width:
+            records.append(value)
+            pending += vars(value).values()
+        elif not isinstance(value, enum.Enum):
+            return None
+        if len(pending) > REMEMBERED_BYTES_MAX:  # an invalid state can have a cycle
+            return None
+    return found
+
+
+@functools.lru_cache(maxsize=1024)
+def _plain_width(cls: Any) -> int:
+    """Return the number of fields of a dataclass that has them all in its `__dict__`, or else 0."""
+    if allocator(cls) is not object.__new__ or slots_of(cls) or managed_fields(cls):
+        return 0
+    return len(dataclasses.fields(cls)) if dataclasses.is_dataclass(cls) else 0
