@@ -117,3 +117,4 @@ class ClientEnvironment:
     rng: random.Random
     open_sockets: Callable[[], ClientSockets]
     open_store: Callable[[str], LeaseStore] = open_store
+    actor_clock: Callable[[], float] | None = None  # of calls, as in `Environment`

@@ -329,7 +329,11 @@ class SimLoop(asyncio.AbstractEventLoop):
         context: Context | None = None,
     ) -> asyncio.TimerHandle:
         """Run `callback` after `delay` seconds of this host's clock."""
-        return self.call_at(self.time() + delay, callback, *args, context=context)
+        now = self.time()
+        when = now + delay
+        if when == now and delay > 0:  # from `unskipped_time`, which is smaller and so more precise
+            when = math.nextafter(now, math.inf)
+        return self.call_at(when, callback, *args, context=context)
 
     def call_at(
         self,

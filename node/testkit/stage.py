@@ -281,7 +281,8 @@ class Stage:
             raise WorldError("a client needs a cluster to connect to: pass nodes=1 or more")
         rng = random.Random(own.rng.getrandbits(64))
         sockets = partial(SimClientSockets, transport)
-        return ClientEnvironment(own.clock, rng, sockets, partial(self._open_store, node))
+        open_store = partial(self._open_store, node)
+        return ClientEnvironment(own.clock, rng, sockets, open_store, own.actor_clock)
 
     def _open_store(self, node: SimNode, url: str) -> LeaseStore:
         raise WorldError(f"{node.name} cannot open a store on a Stage: use a World")

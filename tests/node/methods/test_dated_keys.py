@@ -152,3 +152,24 @@ def test_receipts_stay_if_asks_never_expire():
         world.run(till_of(world.until_all_up()).add(1), node="web")
         world.skip(s=3600)
         assert stored_keys(world)
+
+
+class CoveredTill(Till, name="dated-covered-till"):
+    stand_in = True
+
+
+@pytest.mark.parametrize("cls", [Till, CoveredTill])
+@pytest.mark.parametrize("s", [590, 7200])
+def test_a_clients_calls_survive_a_failover_just_after_a_skip(cls, s):
+    with World(1, "a b c", setup=cls) as world:
+        client = world.until_all_up().client("web")
+        tills = client.entities(cls)
+
+        async def add_to_all():
+            return await asyncio.gather(*(tills[str(number)].add(1) for number in range(9)))
+
+        world.run(add_to_all(), node="web")
+        world.skip(s=s)
+        assert client.runtime.key_time_s() == pytest.approx(world.now, abs=1)
+        world.after(0, lambda: world.crash("a", silent=cls is CoveredTill))
+        assert world.run(add_to_all(), node="web") == [2] * 9
