@@ -42,6 +42,7 @@ from node.testkit.stage import Where
 from node.testkit.stores import SimStore
 from node.testkit.subject import PlainSubject, Subject, Work
 from node.testkit.timeline import WorldError
+from node.testkit.world import AGREED_WITHIN_S
 
 NAMES = "abcdefghijklmnopqrstuvwxyz"
 ROLE = "core"
@@ -291,6 +292,8 @@ class PartitionWorld(ScenarioWorld):
         self.run_for(s=1.0)
         if dice.random() < 0.4 and self._may_restart_first():
             # Make the leader (lowest address) differ from the host (oldest member).
+            if not self._have_agreed():
+                self.run_until(self._have_agreed, within_s=AGREED_WITHIN_S)
             self.restart(self.core[0], after_s=dice.random())
             self.until_all_up(within_s=ALL_UP_WITHIN_S, agreed=False)
             self.run_until(lambda: bool(self.acting()), within_s=ALL_UP_WITHIN_S)
@@ -315,6 +318,11 @@ class PartitionWorld(ScenarioWorld):
     @property
     def _faulty_store(self) -> SimStore | None:
         return self.store if self.store_faults is None else self.lease_store
+
+    def _have_agreed(self) -> bool:
+        """Under a strategy, a cluster survives no crash before its first agreed view."""
+        states: list[Any] = [node.system.cluster.state()["downing"] for node in self.running]
+        return all(each["strategy"] == "none" or each["agreed_members"] for each in states)
 
     def _may_restart_first(self) -> bool:
         """Whether a process may be killed before the faults begin."""
