@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import contextvars
 import os
 import signal
 import socket
@@ -33,6 +34,8 @@ class Signals:
         self._interrupting = False
         self._loop: asyncio.AbstractEventLoop | None = None
         self._act: Callable[[], None] | None = None
+        # A handler has the context of the code that it interrupts, which may be an actor's.
+        self._context = contextvars.copy_context()
         self._before: dict[signal.Signals, Any] = {}
 
     def __enter__(self) -> Self:
@@ -122,7 +125,7 @@ class Signals:
             raise InterruptedBySignalError
         if self._loop is not None and self._act is not None:
             with contextlib.suppress(RuntimeError):  # the loop is already closed
-                self._loop.call_soon_threadsafe(self._act)
+                self._loop.call_soon_threadsafe(self._act, context=self._context)
 
 
 def _before_fork() -> None:

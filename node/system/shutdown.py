@@ -20,6 +20,7 @@ from gossip.events import Exit, LeaveRequested
 from gossip.frozen import frozen
 from node import exit_codes
 from node.actors.ask import LocalAsk
+from node.actors.gating.hook import create_unguarded
 from node.actors.runtime import Runtime
 from node.control.core import AllReleased
 from node.environment.interface import Environment
@@ -42,6 +43,7 @@ KEPT_STOPS = 4  # jobs leave the later phases this many stop timeouts, or half o
 PATHS_LOGGED_MAX = 100
 _NOT_STOPPED = "a singleton or a shard did not stop, so the leave was not announced"
 _CUT_SHORT = "the graceful shutdown timed out, so the leave was not announced"
+_FAILED = "the graceful shutdown failed, so the leave was not announced"
 _NO_SUCCESSOR = "this node is leaving, and no other member took over"
 _NOT_ACKNOWLEDGED = "left; the others did not acknowledge it in time"
 
@@ -100,7 +102,9 @@ class CoordinatedShutdown:
     def start(self, forced: Exit | None = None) -> asyncio.Task[None]:
         """Start the shutdown unless it is running. A `forced` one announces no leave."""
         if self._task is None:
-            self._task = self._loop.create_task(self._run(forced))
+            # It must not become a task of the calling actor, which it is about to stop.
+            context = self._runtime.context.copy()
+            self._task = create_unguarded(self._loop)(self._run(forced), context=context)
             self._runtime.events.publish(ShutdownStarted())
         return self._task
 
@@ -156,6 +160,11 @@ class CoordinatedShutdown:
                     "count": len(not_ended),
                 },
             )
+        except Exception:
+            end = forced or Exit(exit_codes.BUG, _FAILED)
+            self._leases.releases_at_close = False
+            logger.exception("a bug in tenure: the graceful shutdown failed; please report it")
+            runtime.abandon_all()
         # Forwarding stays possible until here: a member that has not seen the leave may still send.
         runtime.close()
         await self._close()

@@ -2,6 +2,7 @@
 
 A *record* is an object that only stores values. The walk ends at any object that has async methods
 or has started one of the tasks: such a client may serve other actors, so its tasks are its own.
+It also ends at tenure's objects, such as a map, through which it would reach every task.
 """
 
 from __future__ import annotations
@@ -64,5 +65,7 @@ def _ends(items: Collection[object], limit: int) -> Iterable[object]:
 @functools.lru_cache(maxsize=1_024)
 def _is_record(kind: type) -> bool:
     if kind.__flags__ & _BUILT_IN or issubclass(kind, type | ModuleType):
+        return False
+    if kind.__module__.startswith("node."):
         return False
     return not any(frames.is_async(each) for base in kind.__mro__ for each in vars(base).values())
