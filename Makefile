@@ -80,7 +80,7 @@ help:
 	@echo 'make bench-failover   each protection level against each fault, in $$(FAILOVER_OUT)'
 	@echo 'make bench-sharding   entity cost, rolling restarts, crashes and a lost lease'
 	@echo 'make bench-scale      join, rebalance, leave and crash with up to a million entities'
-	@echo 'make bench-overload   twice the capacity with rolling restarts, for ten minutes'
+	@echo 'make bench-overload   goodput, latency and fairness beyond the capacity'
 	@echo 'make bench-messaging  tells, asks and bulk; PEERS=casty,xoscar,ray measures those too'
 	@echo 'make bench-persistence-faults  kills, pauses, partitions and PostgreSQL crashes'
 	@echo 'make bench-persistence-speed   writes, replay and memory; PEERS=all compares them'
@@ -240,7 +240,7 @@ bench-failover: $(STAMP)
 	$(BIN)/python -m bench failover --rounds 10 --out $(FAILOVER_OUT)
 
 bench-overload: $(STAMP)
-	$(BIN)/python -m bench overload $(PAGE)
+	$(BIN)/python -m bench overload --only all $(PAGE)
 
 bench-sharding: $(STAMP)
 	$(BIN)/python -m bench sharding --json $(SHARDING_JSON)

@@ -40,7 +40,7 @@ BENCHMARKS = {
     "sharding": (sharding, "entity overhead, rolling restarts, crashes and lease loss"),
     "scale": (scale, "join, rebalance, leave and crash with many entities and shards"),
     "size": (size, "the cost of a member, of joins and of a crash as the cluster grows"),
-    "overload": (overload, "twice the capacity with rolling restarts, for ten minutes"),
+    "overload": (overload, "goodput, latency and fairness beyond the capacity"),
     "persistence": (persistence, "persistent actors under faults, and their speed"),
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),

@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from node.actors.events import LoopBlocked as LoopBlocked
     from node.actors.events import Why as Why
     from node.actors.execution import current_key as current_key
+    from node.actors.overload.waiting import fail_fast as fail_fast
     from node.actors.ref import ActorRef as ActorRef
     from node.actors.routers import Broadcast as Broadcast
     from node.actors.routers import ConsistentHash as ConsistentHash
@@ -66,6 +67,7 @@ if TYPE_CHECKING:
     from node.errors import MemberEndedError as MemberEndedError
     from node.errors import MessageError as MessageError
     from node.errors import NoSeedError as NoSeedError
+    from node.errors import OverloadedError as OverloadedError
     from node.errors import SendTimeoutError as SendTimeoutError
     from node.errors import SettingsError as SettingsError
     from node.errors import TenureError as TenureError
@@ -148,6 +150,7 @@ _HOMES = {
         "EntityStoreUnavailableError",
         "JoinRefusedError",
         "LinkFullError",
+        "OverloadedError",
         "MailboxFullError",
         "MemberEndedError",
         "MessageError",
@@ -160,6 +163,7 @@ _HOMES = {
         "WrongProcessError",
         "WrongThreadError",
     ),
+    "node.actors.overload.waiting": ("fail_fast",),
     "node.actors.execution": ("current_key",),
     "node.actors.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
     "node.actors.subscribing": ("Subscription",),

@@ -107,6 +107,13 @@ class LinkFullError(TenureError):
     """Too many bytes or asks are pending for the peer. The message was not sent."""
 
 
+class OverloadedError(AskTimeoutError, LinkFullError):
+    """No host has admitted the call, so it was not handled and never will be.
+
+    It is raised at the call's timeout, or at once inside `fail_fast`.
+    """
+
+
 class SendTimeoutError(TenureError, TimeoutError):
     """`send` found no capacity within `timeout_s`. The message was not sent."""
 

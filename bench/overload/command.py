@@ -1,97 +1,94 @@
-"""`python -m bench overload`: twice the capacity for ten minutes, while the hosts restart in turn.
+"""`python -m bench overload`: method calls and messages beyond the capacity.
 
-It exits with 1 if a job has no outcome or two, a job from `send` is dropped, or a member fails.
+It exits with 1 if a call or message has the wrong outcome.
 """
 
 from __future__ import annotations
 
 import argparse
+import asyncio
 import tempfile
-from dataclasses import asdict, replace
+from contextlib import AsyncExitStack
+from dataclasses import replace
 from pathlib import Path
 
-from bench.harness import flags, stalls
-from bench.overload.run import Outcome, Plan
-from bench.overload.run import run as run_plan
-from bench.reporting import report
+from bench.harness import flags
+from bench.overload import messages
+from bench.overload.calls.rig import Rig
+from bench.overload.calls.scenarios import GOODPUT_MIN, LOADS, SCENARIOS
+from bench.persistence.stores import open_store
+from bench.reporting import plots, report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row
+from node.cli.member import loop_factory
 
 PAGE = Page(
     "overload.md",
     "Overload",
     "Written by `python -m bench overload`. "
     "[Running the benchmarks](../README.md#overload) describes the method.",
+    order=[title for title, _ in SCENARIOS.values()],
 )
-FULL = Plan(for_s=600.0, peak_s=10.0, calm_s=10.0)
-QUICK = Plan(for_s=8.0, peak_s=2.0, calm_s=2.0, tolerates_stalls=True)
-LOAD_MIN, USEFUL_MIN, GROWTH_MAX = 1.95, 0.8, 1.1
-WAYS = {
-    "all": "all three",
-    "asked": "asks answered in time",
-    "sent": "jobs from send that were handled",
-    "told": "jobs from tell that were handled",
-}
+QUICK_SCALE = 0.1
+WRONG = Metric("wrong_totals", "", "entities that lack a call, or have one that was not handled", 0)
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    text = f"seconds of overload ({FULL.for_s:g})"
+    names = [*SCENARIOS, "messages"]
+    parser.add_argument(
+        "--only",
+        type=flags.names(names, allow_all=True),
+        metavar="NAME,…",
+        help=f"{', '.join(names)}, or all (all but the last, which --for-s selects)",
+    )
+    text = f"seconds of overload with messages ({messages.FULL.for_s:g})"
     parser.add_argument("--for-s", type=flags.above(1, float), metavar="S", help=text)
     flags.add_quick(parser)
     flags.add_outputs(parser, results=True)
 
 
 def run(arguments: argparse.Namespace) -> int:
-    plan = QUICK if arguments.quick else FULL
-    plan = replace(plan, for_s=arguments.for_s or plan.for_s)
-    with tempfile.TemporaryDirectory(prefix="tenure-bench-") as directory:
-        rows = _rows(run_plan(plan, Path(directory)))
-    title = f"Twice the capacity for {plan.for_s:g} s"
+    names = arguments.only or (["messages"] if arguments.for_s else list(SCENARIOS))
+    rows = []
+    for name in names:
+        if name == "messages":
+            rows += messages.run(arguments, PAGE)
+        else:
+            rows += [replace(row, metric=f"{name}_{row.metric}") for row in _run(name, arguments)]
+    sizes = {"only": list(names), "for_s": arguments.for_s, "quick": arguments.quick}
+    return report.publish(arguments.json, "overload", sizes, rows)
+
+
+def _run(name: str, arguments: argparse.Namespace) -> list[Row]:
+    with (
+        tempfile.TemporaryDirectory(prefix="tenure-bench-") as directory,
+        open_store("postgresql", Path(directory)) as store,
+        asyncio.Runner(loop_factory=loop_factory("auto")) as runner,
+    ):
+        scale = QUICK_SCALE if arguments.quick else 1.0
+        rows = runner.run(_measure(name, Path(directory), store.new_url(), scale))
+    title = SCENARIOS[name][0]
     report.draw(title, rows, with_p95=False)
-    notes = [stalls.NOTE] if plan.tolerates_stalls else []
-    for note in notes:
-        print(note)
     if arguments.results is not None:
-        command = f"python -m bench overload --for-s {plan.for_s:g}" + " --quick" * arguments.quick
-        PAGE.write(arguments.results, title, command, rows, notes)
-    return report.publish(arguments.json, "overload", asdict(plan), rows)
-
-
-def _rows(outcome: Outcome) -> list[Row]:
-    counts = outcome.counts
-    figures = [
-        (Metric("peak_per_s", "/s", "jobs, with every recipient just busy"), outcome.peak_per_s),
-        (
-            Metric("load", "×", "offered, of the peak", LOAD_MIN, at_least=True),
-            outcome.offered_per_s / outcome.peak_per_s,
-        ),
-        (Metric("restarts", "", "graceful, one member at a time"), len(outcome.exit_codes)),
-    ]
-    for way, text in WAYS.items():
-        metric = Metric(f"useful_{way}", "×", f"of the peak: {text}", USEFUL_MIN, at_least=True)
-        figures.append((metric, outcome.useful[way]))
-    for name, samples in outcome.memory_mb.items():
-        growth = Metric(f"{name}_growth", "×", "memory, last quarter to second", GROWTH_MAX)
-        figures.append((growth, outcome.growth(name)))
-        figures.append((Metric(f"{name}_max_mb", "MB", "resident memory"), max(samples)))
-    for name, text in (
-        ("offered", "jobs"),
-        ("handled", "jobs"),
-        ("refused", "send raised SendTimeoutError"),
-        ("dead", "dead letters: expired asks, and tells beyond mailbox_max"),
-    ):
-        figures.append((Metric(name, note=text), counts[name]))
-    rows = [metric.row([value], 1) for metric, value in figures]
-    for name, text, count in (
-        ("unaccounted", "jobs without an outcome", counts["unaccounted"]),
-        ("duplicated", "jobs with several outcomes", counts["duplicated"]),
-        ("sends_dropped", "dead letters from send", counts["sends_dropped"]),
-        (
-            "failed_exits",
-            "leaves with an exit code other than 0",
-            sum(map(bool, outcome.exit_codes)),
-        ),
-    ):
-        row = Metric(name, "", text, 0).row([count], 1)
-        rows.append(replace(row, error=f"{count} {text}" if count else None))
+        command = f"python -m bench overload --only {name}{flags.spelled(arguments, 'quick')}"
+        plot = _plot(title, rows) if name in ("cpu", "database") else None
+        drawn = {f"overload-{name}.svg": plot} if plot else None
+        PAGE.write(arguments.results, title, command, rows, plots=drawn)
     return rows
+
+
+async def _measure(name: str, directory: Path, url: str, scale: float) -> list[Row]:
+    async with AsyncExitStack() as stack:
+        rig = Rig(stack, directory, url)
+        rows = [metric.row([value], 1) async for metric, value in SCENARIOS[name][1](rig, scale)]
+        wrong = await rig.wrong_totals()
+    return [*rows, WRONG.row([wrong], 1, ["wrong totals"] if wrong else [])]
+
+
+def _plot(title: str, rows: list[Row]) -> str | None:
+    values = {row.metric: row.median or 0.0 for row in rows}
+    series = {
+        label: [(load, values[key]) for load in LOADS if (key := f"{way}_{load:g}") in values]
+        for way, label in (("fast", "callers fail fast"), ("waiting", "callers wait"))
+    }
+    return plots.lines(title, "load / capacity", series, GOODPUT_MIN, unit="goodput / capacity")

@@ -33,9 +33,14 @@ def svg(figure: Figure) -> str:
 
 
 def lines(
-    title: str, x_label: str, series: Mapping[str, Sequence[Point]], limit: float | None = None
+    title: str,
+    x_label: str,
+    series: Mapping[str, Sequence[Point]],
+    limit: float | None = None,
+    *,
+    unit: str = "s",
 ) -> str | None:
-    """Plot seconds over a logarithmic x axis, with `limit` as a dashed line. None without data."""
+    """Plot values over a logarithmic x axis, with `limit` as a dashed line. None without data."""
     ticks = sorted({x for points in series.values() for x, _ in points})
     if not ticks:
         return None
@@ -46,7 +51,7 @@ def lines(
     axes.set(xscale="log", xlabel=x_label)
     axes.set_xticks(ticks, [shown(tick) for tick in ticks])
     axes.minorticks_off()
-    _decorate(axes, title, "s", limit)
+    _decorate(axes, title, unit, limit)
     return svg(figure)
 
 

@@ -7,6 +7,9 @@ reply, because the caller then expects the other copies of a broadcast to be han
 
 `trace` is an opaque trace context, which follows the ask to every member that it passes. So does
 `request`: the id that all copies of a keyed ask share, followed by a random tag of the copy.
+
+A copy has a `ticket` until a host admits it, and is then counted in that host's `tallies` until it
+ends; see `node.actors.overload`.
 """
 
 from __future__ import annotations
@@ -25,6 +28,9 @@ TIMEOUT_MAX_S = 1e9
 TRACE_BYTES_MAX = 600
 REQUEST_BYTES, COPY_BYTES = 16, 4
 WITHDRAWN = -inf  # the `late_at` of a copy whose caller has its outcome, or has cancelled a query
+
+Tallies = tuple[dict[Any, float], ...]
+NO_TALLIES: Tallies = ()
 
 
 class Asked(Protocol):
@@ -52,6 +58,9 @@ class LocalAsk:
     """An ask that a local coroutine awaits in `ActorRef.ask`."""
 
     is_remote: ClassVar[bool] = False  # whether the reply is serialized
+    # Only calls have these two, so a plain ask does not pay for them.
+    ticket = 0
+    tallies = NO_TALLIES
     is_held_back = False  # from stand-ins, because an earlier copy may have ended a process
     future: asyncio.Future[None]
     schema: ValueSchema
@@ -130,6 +139,8 @@ class RemoteAsk:
     late_at: float = inf
     trace: bytes | None = None
     request: bytes | None = None
+    ticket: int = 0
+    tallies: Tallies = ()
     is_done: bool = False
 
     def answer(self, value: object) -> None:
@@ -138,6 +149,8 @@ class RemoteAsk:
             return
         self.is_done = True
         self.late_at = inf
+        if self.tallies:
+            uncount(self)
         try:
             self._remote.send_reply(self.node, self.corr, self.cls, value)
         except MessageError as error:
@@ -149,6 +162,7 @@ class RemoteAsk:
         """Send a failure."""
         if not self.is_done:
             self.is_done = True
+            uncount(self)
             self._remote.send_failure(self.node, self.corr, error, self.cls)
 
     def hand_on(self) -> RemoteAsk:
@@ -157,6 +171,7 @@ class RemoteAsk:
         Returns a replacement, which owes the reply if the link drops the message.
         """
         self.is_done = True
+        uncount(self)
         return RemoteAsk(
             self._remote,
             self.node,
@@ -166,10 +181,17 @@ class RemoteAsk:
             self.late_at,
             self.trace,
             self.request,
+            self.ticket,
         )
 
 
 Asker = LocalAsk | RemoteAsk
+
+
+def uncount(asker: Asker) -> None:
+    """Free an admitted call's place on this member."""
+    for tally in asker.tallies:
+        tally.pop(asker, None)
 
 
 def invalid_timeout(timeout_s: object) -> ValueError:

@@ -17,6 +17,7 @@ from node.actors.flow.credits import Credit
 from node.actors.flow.sweeps import Sweeper
 from node.actors.mailbox import Bounds, Delivery
 from node.actors.meters import Meters
+from node.actors.overload.waiting import WaitingCalls
 from node.actors.parts import Supervisor
 from node.actors.subscribing import Subscribing
 from node.actors.timer_wheel import TimerWheel
@@ -139,6 +140,7 @@ class Carrier(Scheduler, Protocol[R_contra]):
     tracer: Tracer | None
     ask_timers: TimerWheel
     backlog: Backlog
+    waiting: WaitingCalls
     feeds: Subscribing | None
     diversion: Diverting | None
 

@@ -8,7 +8,7 @@ import logging
 from collections.abc import Callable, Coroutine, Iterator
 from typing import Any
 
-from node.actors.ask import WITHDRAWN
+from node.actors.ask import WITHDRAWN, uncount
 from node.actors.events import ActorFailed, DeadLetter, EventStream, LoopBlocked, Unreadable, Why
 from node.actors.log_limiter import LogLimiter
 from node.actors.mailbox import Delivery
@@ -81,6 +81,8 @@ class Diagnostics:
         message, sender = item, None
         if isinstance(item, Delivery):
             message, sender = item.message, item.sender
+            if item.asker is not None:
+                uncount(item.asker)
             if why is Why.EXPIRED and item.asker is not None and item.asker.late_at == WITHDRAWN:
                 self.count("copies withdrawn")
                 return

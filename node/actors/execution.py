@@ -36,10 +36,11 @@ class Interrupter(Protocol):
 class Execution:
     """`name` is that of the running method, for warnings."""
 
-    __slots__ = ("_diagnostics", "_equal_calls", "name")
+    __slots__ = ("_diagnostics", "_equal_calls", "name", "pending_calls")
 
     def __init__(self, diagnostics: Diagnostics, name: str) -> None:
         self.name = name
+        self.pending_calls = 0
         self._diagnostics = diagnostics
         self._equal_calls: dict[bytes, int] | None = None
 

@@ -13,6 +13,7 @@ from node.actors.flow.windows import OwnCredit
 from node.actors.runtime import Runtime
 
 ASKS_MAX = 32_768  # of all clients; half of what a member may have pending
+RESERVED_ASKS, FEW_ASKS = 8192, 256  # beyond that, for the clients that have few
 TELL_BYTES = 512  # charged besides a tell's content; the number of asks has a limit of its own
 CROWDED_BUDGETS = 2  # above this total, each client has only `CROWDED_PART` of its budget
 CROWDED_PART = 1 / 64
@@ -50,10 +51,11 @@ class Budget:
         is_full = shared.used > TOTAL_BUDGETS * shared.size + shared.slack
         return not is_full and self._used <= shared.size + shared.slack
 
-    def take_ask(self, size: int) -> bool:
-        """Count an ask. Return False if the client has ignored a pause, or there are too many."""
+    def take_ask(self, size: int, own: int) -> bool:
+        """Count an ask beside the client's `own`, unless it ignored a pause or has too many."""
         shared = self._shared
-        if shared.asks >= ASKS_MAX or self._used > shared.size + shared.slack:
+        most = ASKS_MAX + RESERVED_ASKS if own < FEW_ASKS else ASKS_MAX
+        if shared.asks >= most or self._used > shared.size + shared.slack:
             return False
         self.add(size, asks=1)
         return True

@@ -8,11 +8,11 @@ from __future__ import annotations
 import asyncio
 from collections import OrderedDict
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from node.actors.actor import Actor
 from node.actors.cell import Cell
-from node.actors.mailbox import Signal
+from node.actors.mailbox import Delivery, Signal
 from node.actors.parts import State
 from node.actors.supervision import StopReason, Supervision
 from node.errors import MessageError
@@ -99,10 +99,13 @@ class Entity:
             return not all(isinstance(item, Signal) for item in cell.mailbox or ())
         return not cell.is_idle
 
-    def put(self, item: object) -> None:
+    def put(self, item: Any) -> None:
         """Enqueue a message. The entity must not be closed."""
         cell, passivation = self.cell, self.shard.passivation
         assert cell is not None
+        has_ticket = type(item) is Delivery and item.asker is not None and item.asker.ticket
+        if has_ticket and not cell.runtime.admission.admits(item, cell.cls, cell):
+            return
         self.used = passivation.tick
         if passivation.lru is not None:
             passivation.lru.move_to_end(self)

@@ -17,6 +17,8 @@ from lease.backoff import doubled_s
 from node.actors.ask import RemoteAsk
 from node.actors.authority import Authority
 from node.actors.cell import Cell
+from node.actors.events import Why
+from node.actors.flow.sweeps import is_expired
 from node.actors.gating.hook import GATED_CELL
 from node.actors.hand_over import HandOver
 from node.actors.mailbox import Delivery
@@ -111,6 +113,8 @@ class EntityLifecycle:
     ) -> None:
         """Deliver to an entity of an open shard, starting the entity if necessary."""
         entity = shard.entities.get(entity_id)
+        if (entity is None or entity.closed) and not self._may_start_for(delivery):
+            return
         if entity is None:
             if self._needs_storing(shard, entity_id):
                 if self._buffer.reserve(node, delivery):  # a dropped message must not store an id
@@ -122,6 +126,17 @@ class EntityLifecycle:
             self._hold_for(entity, node, delivery)
         else:
             entity.put(delivery)
+
+    def _may_start_for(self, delivery: Delivery) -> bool:
+        """End an ask that has expired or is not admitted, and return True for other messages."""
+        runtime, asker = self._runtime, delivery.asker
+        if asker is None:
+            return True
+        if is_expired(delivery, runtime.clock()):
+            runtime.dead_letter(delivery, delivery.path, Why.EXPIRED)
+            return False
+        assert self.kind is not None
+        return not asker.ticket or runtime.admission.admits(delivery, self.kind.actor, None)
 
     def deliver_while_draining(self, number: int, entity_id: str, delivery: Delivery) -> bool:
         """Deliver an ask between two entities of a draining shard, because buffering it would

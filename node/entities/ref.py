@@ -118,7 +118,10 @@ class EntityRef(ActorRef[M_contra]):
 
     def dispatch(self, message: object, pending: LocalAsk) -> None:
         """Send one attempt of an ask to the entity's current location. For internal use."""
-        self._locate().dispatch(message, pending)
+        if pending.ticket and self._region.here[self.shard_id] is not None:
+            super().dispatch(message, pending)  # through the region, which decides on admission
+        else:
+            self._locate().dispatch(message, pending)
 
 
 _REGISTERED: set[type] = set()  # except the classes that `ask` may repeat

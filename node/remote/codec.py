@@ -34,7 +34,8 @@ Version 4 adds flow control and tracing:
 - `[27, {path: shards}, None]` announces backlogs (`node.remote.backlog_notices`).
 
 Version 5 adds `[28, request id, None]`, which withdraws a query (`node.remote.queries`).
-Version 6 has the same format, and its members refuse an expired key (`node.actors.dated_keys`).
+Version 6 adds a call's ticket (`node.actors.overload.tickets`), after the request id of a short ask
+or as `TICKET`. Its members refuse an expired key (`node.actors.dated_keys`).
 
 A large message (`node.transport.chunking`) has the general form, with extension type 2 as the
 placeholder for its n-th part.
@@ -90,6 +91,7 @@ SHORT_SEND, CREDIT_REPORT, CREDIT_POLL, PROBE, BACKLOG_NOTICE = 23, 24, 25, 26, 
 FLOW_VERSION = 4
 WITHDRAW, WITHDRAW_VERSION = 28, 5
 LIFE, TRACE, CREDIT, BACKLOG, REQUEST = 0, 1, 2, 3, 4
+TICKET, TICKET_VERSION = 5, 6
 
 Extras = dict[int, object]
 

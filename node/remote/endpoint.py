@@ -35,6 +35,8 @@ from node.remote.codec import (
     SHORT_SEND,
     SHORT_TELL,
     TEMP,
+    TICKET,
+    TICKET_VERSION,
     TRACE,
     WITHDRAW,
     Codec,
@@ -184,6 +186,8 @@ class Remote:
                 fields = fields[:5]
             elif ask.request is not None:
                 fields += (ask.trace, ask.request)
+                if ask.ticket and link.version >= TICKET_VERSION:
+                    fields += (ask.ticket,)
             elif ask.trace is not None:
                 fields += (ask.trace,)
             payload = codec.pack(fields)
@@ -298,6 +302,8 @@ class Remote:
                 extras[TRACE] = asker.trace
             if asker.request is not None:
                 extras[REQUEST] = asker.request
+            if asker.ticket:
+                extras[TICKET] = asker.ticket
         if delivery.credit is not None:
             extras[CREDIT] = self.credits.field(delivery.credit)
         if delivery.is_backlog:

@@ -13,6 +13,7 @@ from node.actors.cell import Cell
 from node.actors.events import Unreadable, Why
 from node.actors.flow.credits import Credit
 from node.actors.mailbox import Delivery
+from node.actors.overload.tickets import ticket_from
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.errors import (
@@ -33,6 +34,7 @@ from node.remote.codec import (
     SHORT_REPLY,
     SHORT_SEND,
     SHORT_TELL,
+    TICKET,
     TRACE,
     Codec,
     Envelope,
@@ -169,7 +171,7 @@ class Inbound:
                 else:
                     self._complete(ask, packed, None)
                 continue
-            if 5 <= length <= 8 and raw[0] == SHORT_ASK:
+            if 5 <= length <= 9 and raw[0] == SHORT_ASK:
                 if now is None:
                     now = self._runtime.clock()
                 if self._short_ask(sender, raw, memory, now):
@@ -210,19 +212,23 @@ class Inbound:
         life: object = None,
         trace: object = None,
         request: object = None,
+        ticket: object = None,
     ) -> RemoteAsk:
         """Build the asker of an incoming ask. An invalid time, trace context or id is ignored."""
         life_s = float(life) if type(life) is float or type(life) is int else inf
         late_at = self._runtime.clock() + life_s * self._sweeper.late_part
         asker = RemoteAsk(self._replies, node, corr, cls, life_s, late_at)
-        self._identify(asker, trace, request)
+        self._identify(asker, trace, request, ticket)
         return asker
 
-    def _identify(self, asker: RemoteAsk, trace: object, request: object = None) -> None:
+    def _identify(
+        self, asker: RemoteAsk, trace: object, request: object = None, ticket: object = None
+    ) -> None:
         if trace is not None:
             asker.trace = trace_from(trace)
         if request is not None:
             asker.request = request_from(request)
+            asker.ticket = ticket_from(ticket)
             if asker.cls in READ_ONLY:
                 self._queries.received(asker)
 
@@ -370,7 +376,7 @@ class Inbound:
             corr = raw[4]
             if type(corr) is not int or corr < 0:
                 raise MessageError("a short ask without a number")
-            asker = self._remote_ask(node, corr, tag.cls or object, *raw[5:8])
+            asker = self._remote_ask(node, corr, tag.cls or object, *raw[5:9])
         elif len(raw) > 4:
             by = known.get(raw[4]) if type(raw[4]) is int else raw[4]
             if not isinstance(by, ActorRef):
@@ -489,12 +495,15 @@ class Inbound:
         """
         sender = envelope.sender
         origin = node if sender is None else sender.node
-        fields = map(extras.get, (LIFE, TRACE, REQUEST))
+        fields = map(extras.get, (LIFE, TRACE, REQUEST, TICKET))
         asker = self._remote_ask(origin, envelope.corr, cls, *fields)
         if sender is None or not sender.is_local:
             return asker
         asker.hand_on()  # if the caller no longer waits, the ask keeps only its deadline and id
-        return self._asks.pop(envelope.corr, asker)
+        own = self._asks.pop(envelope.corr, asker)
+        if own.ticket and not asker.ticket:  # it was admitted on its way
+            own.ticket = 0
+        return own
 
     def _answer(self, envelope: Envelope, shape: Shape | None) -> None:
         ask = self._asks.pop(envelope.corr, None)

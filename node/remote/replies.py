@@ -7,6 +7,7 @@ from typing import Any
 from gossip.membership import NodeId
 from node.actors.events import Unreadable, Why
 from node.actors.mailbox import Delivery
+from node.actors.overload.tickets import NotAdmittedError
 from node.actors.runtime import Runtime
 from node.errors import (
     ActorFailedError,
@@ -147,6 +148,8 @@ def failure_body(error: TenureError) -> list[Any]:
         return [_FAILED, printable(error.type_name), printable(error.text)]
     if isinstance(error, HostLostError) and error.member is not None:
         return [_DEAD, "", printable(str(error)), *error.member, error.is_confirmed]
+    if isinstance(error, NotAdmittedError):
+        return [_AUTHORITY_LOST, "", printable(str(error)), error.scope, error.is_overload]
     code = _UNHANDLED if isinstance(error, UnhandledMessageError) else _DEAD
     if isinstance(error, MailboxFullError):
         code = _MAILBOX_FULL
@@ -166,6 +169,8 @@ def read_failure(body: list[Any]) -> TenureError:
         return decode_error(body[1:])
     if code == _MAILBOX_FULL:
         return MailboxFullError(text)
+    if code == _AUTHORITY_LOST and [type(value) for value in body[3:5]] == [str, bool]:
+        return NotAdmittedError(text, *body[3:5])
     if code == _AUTHORITY_LOST:
         return AuthorityLostError(text)
     if code == _INVALID:

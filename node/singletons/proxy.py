@@ -265,7 +265,11 @@ class SingletonProxy:
             # An instance that stopped by itself is closed before the machine learns of it.
             if cell is None or cell.closed or (self._awaits_backlog and not delivery.is_backlog):
                 self.routes.hold(_KEY, node, delivery)
-            else:
+            elif (
+                delivery.asker is None
+                or not delivery.asker.ticket
+                or self._runtime.admission.admits(delivery, cell.cls, cell)
+            ):
                 cell.put(delivery)
 
     def _forward(self, node: NodeId | None, delivery: Delivery, *, was_held: bool) -> None:

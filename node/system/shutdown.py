@@ -21,6 +21,7 @@ from gossip.frozen import frozen
 from node import exit_codes
 from node.actors.ask import LocalAsk
 from node.actors.gating.hook import create_unguarded
+from node.actors.retrying import PendingCall
 from node.actors.runtime import Runtime
 from node.control.core import AllReleased
 from node.environment.interface import Environment
@@ -283,6 +284,7 @@ class CoordinatedShutdown:
         until = min(until, self._loop.time() + self._settings.stop_timeout_s)
         entries = self._runtime.ask_timers.entries()
         asks = [ask for ask in entries if isinstance(ask, LocalAsk) and ask.corr]
+        asks += [ask for ask in entries if isinstance(ask, PendingCall) and ask.was_refused]
         while asks and self._loop.time() < until and not (self._exit.done() or _is_alone(node)):
             await asyncio.sleep(REPLY_POLL_S)
             while asks and asks[-1].future.done():

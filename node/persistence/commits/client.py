@@ -82,6 +82,7 @@ class JournalClient:
         self.receipts = _Batcher(self, "receipts", journal.receipts)
         self.key_loads = asyncio.Lock()  # one stream at a time loads its keys
         self.runtime = runtime
+        self.unanswered = runtime.admission.queues.unanswered
         self._unusable = unusable
         self._wrote = wrote
         self._losses = losses
@@ -247,18 +248,22 @@ class JournalClient:
         try:
             while self.queue or self._is_in_doubt:
                 await self._let_batch_grow()
+                self.unanswered.setdefault("append", self.runtime.clock())
                 may_write = not self._is_in_doubt or await self._find_last_write()
                 outcomes = await self._write_batch() if may_write else None
                 if outcomes is None:
                     await self.pause(failures)
                     failures += 1
-                elif outcomes.count(Outcome.BUSY) == len(outcomes):
+                    continue
+                del self.unanswered["append"]
+                if outcomes.count(Outcome.BUSY) == len(outcomes):
                     await asyncio.sleep(busy_s)
                     busy_s = min(2 * busy_s, BUSY_MAX_S)
                 else:
                     failures, busy_s = 0, BUSY_S
             self.forget_problem("append")
         finally:
+            self.unanswered.pop("append", None)
             self._is_writing = False
 
     async def _find_last_write(self) -> bool:
@@ -306,11 +311,13 @@ class JournalClient:
             return [Outcome.DONE]  # its claims were given up meanwhile
         is_oversized = size > self._batch_bytes.size  # so it is one commit
         commits = [commit for _, commit in batch]
+        began_at = runtime.clock()
         outcomes = await self.attempt("append", lambda: self.journal.append(commits))
         if outcomes is None:
             self._batch_bytes.failed(size)
         else:
             self._batch_bytes.succeeded()
+            runtime.admission.queues.committed(len(batch), runtime.clock() - began_at)
         events = 0
         written: list[tuple[Name, Commit]] = []
         now = runtime.wall_clock()
@@ -444,14 +451,17 @@ class _Batcher(Generic[Item, Result]):
         return future
 
     async def _run(self) -> None:
-        failures = 0
+        failures, unanswered = 0, self._client.unanswered
         try:
             while batch := self._take():
+                if not failures:
+                    unanswered[self._operation] = self._client.runtime.clock()
                 failures = 0 if await self._send(batch) else failures + 1
                 if failures:
                     await self._client.pause(failures - 1)
             self._client.forget_problem(self._operation)
         finally:
+            unanswered.pop(self._operation, None)
             self._is_running = False
 
     async def _send(

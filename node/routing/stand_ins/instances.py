@@ -78,11 +78,16 @@ class Instances:
         if host is None or is_hosted_here or self._has_moved(path, host):
             runtime.deliver(delivery, node)
             return
-        if found is None and self._may_start(path, host):
-            found = self._start(path, host)
-        if found is None or found.cell.closed:
+        can_run = self._may_start(path, host) if found is None else not found.cell.closed
+        if not can_run:
             self.hand_back([delivery])
             return
+        cell = None if found is None else found.cell
+        actor = self.recipes[kind_of(path)].actor if cell is None else cell.cls
+        has_ticket = delivery.asker is not None and delivery.asker.ticket
+        if has_ticket and not runtime.admission.admits(delivery, actor, cell):
+            return
+        found = found or self._start(path, host)
         found.asked_at = runtime.clock()
         found.cell.put(delivery)
 

@@ -1,0 +1,1 @@
+"""Method calls in an open loop, against real members on PostgreSQL."""

@@ -1,0 +1,168 @@
+"""Decide whether this member admits a call to one of its entities, singletons or stand-ins.
+
+A call must fit the limit of the member's shared queues, and that of its recipient if the mailbox is
+long. The routers ask just before the mailbox, so nothing has been started for a refused call.
+"""
+
+from __future__ import annotations
+
+from itertools import islice
+from sys import maxsize
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from node.actors.ask import time_left_s
+from node.actors.cell import Cell
+from node.actors.mailbox import Delivery
+from node.actors.overload.limit import BURST, CALLS_MIN, CALM_S, ConcurrencyLimit
+from node.actors.overload.queues import PROBED_FROM, WAIT_S, SharedQueues
+from node.actors.overload.tickets import (
+    SERIES_BITS,
+    SERIES_MASK,
+    UNORDERED,
+    NotAdmittedError,
+    Recipient,
+)
+from node.actors.spawning import is_persistent
+from node.serialization.messages import FROM_MEMORY, READ_ONLY
+
+if TYPE_CHECKING:
+    from node.actors.runtime import Runtime
+
+RECIPIENT_WAIT_S = WAIT_S / 2  # so that hot recipients leave half of the member's limit to others
+SERIES_KEPT_S = 2.0
+CAUSES = {
+    "cpu": "its CPU is saturated",
+    "database": "its database is saturated",
+    "recipient": "this recipient gets more calls than it can handle",
+}
+
+
+class _Refused(NamedTuple):
+    ticket: int
+    refusal: NotAdmittedError
+    cause: str
+    at: float
+
+
+class AdmissionControl:
+    """One per runtime. It implements `node.actors.flow.sweeps.Queue`."""
+
+    def __init__(self, runtime: Runtime) -> None:
+        self.queues = SharedQueues(runtime, lambda: runtime.gate.is_open_now)
+        self._runtime = runtime
+        self._clock = runtime.clock
+        self._recipients: dict[Recipient, ConcurrencyLimit] = {}
+        self._refused: dict[tuple[int, Recipient], _Refused] = {}  # the last series, by caller
+
+    def admits(self, delivery: Delivery, actor: type[Any], cell: Cell | None) -> bool:
+        """Admit a call that has a ticket, or else fail it. `cell` is None before a start."""
+        asker, cls, queues = delivery.asker, type(delivery.message), self.queues
+        assert asker is not None
+        now, caller = self._clock(), asker.ticket >> SERIES_BITS
+        executor = None if cell is None else cell.executor
+        if executor is None:
+            is_stored = is_persistent(actor)
+        else:
+            is_stored = not (cls in FROM_MEMORY and executor.reads_from_memory)
+        shared = queues.stored if is_stored else queues.unstored
+        if len(shared.calls) >= PROBED_FROM and not queues.is_probing:
+            queues.start_round()
+        is_crowded = len(shared.calls) >= BURST or now < shared.overloaded_until
+        is_queued = cell is not None and cell.mailbox and len(cell.mailbox) >= BURST
+        is_doubtful = is_crowded or is_queued or self._recipients or self._refused
+        if is_doubtful and (refusal := self._check(delivery, shared, cell, now)):
+            asker.fail(refusal)
+            return False
+        asker.ticket = 0
+        shared.add(asker, caller, cls, now)
+        return True
+
+    def _check(
+        self, delivery: Delivery, shared: ConcurrencyLimit, cell: Cell | None, now: float
+    ) -> NotAdmittedError | None:
+        """Return the refusal of a call, or else count it for its recipient."""
+        asker, cls, queues = delivery.asker, type(delivery.message), self.queues
+        assert asker is not None
+        caller, life_s = asker.ticket >> SERIES_BITS, time_left_s(asker, now)
+        recipient = delivery.path, cls in READ_ONLY
+        depth = 0 if cell is None else cell.waiting_count
+        own = self._recipients.get(recipient)
+        if own is None and cell is not None and depth >= CALLS_MIN:
+            own = self._limit_for(recipient, cell, shared, now)
+        is_ordered = asker.ticket & SERIES_MASK != UNORDERED
+        earlier = self._refused.pop((caller, recipient), None) if is_ordered else None
+        if earlier is not None and earlier.ticket == asker.ticket:
+            refusal, cause = earlier.refusal, earlier.cause
+        elif own is not None and depth >= CALLS_MIN and not own.has_room(caller, cls, life_s, now):
+            is_overload = own.refuse(caller, now, queues.stalled_since(shared))
+            cause = "recipient" if is_overload else ""
+            refusal = self._refusal(f"{delivery.path} {cls in READ_ONLY}", cause, delivery.path)
+        elif not shared.has_room(caller, cls, life_s, now):
+            is_overload = shared.refuse(caller, now, queues.stalled_since(shared))
+            cause = queues.cause(shared, now) if is_overload else ""
+            refusal = self._refusal(
+                f"{self._runtime.here.address} {shared is queues.stored}", cause, ""
+            )
+        else:
+            if own is not None:
+                own.add(asker, caller, cls, now)
+            return None
+        if is_ordered:
+            self._refused[caller, recipient] = _Refused(asker.ticket, refusal, cause, now)
+            self._runtime.sweeper.watch(self)
+        self._runtime.count(f"calls refused: {cause}" if cause else "calls deferred")
+        return refusal
+
+    def _refusal(self, scope: str, cause: str, path: str) -> NotAdmittedError:
+        if cause:
+            self._runtime.log("calls are refused because of overload", path, cause=cause)
+        why = (
+            CAUSES.get(cause)
+            or self._runtime.journal_problem()
+            or "too many earlier calls are pending"
+        )
+        return NotAdmittedError(
+            f"{self._runtime.here.address} did not admit it: {why}", scope, bool(cause)
+        )
+
+    def _limit_for(
+        self, recipient: Recipient, cell: Cell, shared: ConcurrencyLimit, now: float
+    ) -> ConcurrencyLimit | None:
+        """Give a recipient its own limit if it needs one. `mailbox_max` takes its place."""
+        is_long = cell.waiting_count >= BURST or now < shared.overloaded_until
+        if not is_long or cell.bounds.mailbox_max != maxsize:
+            return None
+        limit = self._recipients[recipient] = ConcurrencyLimit(RECIPIENT_WAIT_S)
+        limit.overloaded_until = shared.overloaded_until
+        for item in islice(reversed(cell.ensure_mailbox()), BURST):
+            if type(item) is not Delivery or item.asker is None or not item.asker.tallies:
+                continue
+            if (type(item.message) in READ_ONLY) == recipient[1]:
+                limit.add(item.asker, 0, type(item.message), now)
+        self._runtime.sweeper.watch(self)
+        return limit
+
+    def saturation(self) -> dict[str, float]:
+        """Return the used part of the fullest limit, by cause. It is 1 during an overload."""
+        now, queues, found = self._clock(), self.queues, dict.fromkeys(CAUSES, 0.0)
+        limits = [(queues.cause(each, now), each) for each in (queues.stored, queues.unstored)]
+        for cause, limit in limits + [("recipient", each) for each in self._recipients.values()]:
+            limit.age(now)
+            part = 1.0 if now < limit.overloaded_until else len(limit.calls) / limit.size(now)
+            found[cause] = max(found[cause], min(part, 1.0))
+        return found
+
+    def sweep(self, now: float) -> int:
+        self._refused = {
+            key: each for key, each in self._refused.items() if now < each.at + SERIES_KEPT_S
+        }
+        self._recipients = {
+            recipient: limit
+            for recipient, limit in self._recipients.items()
+            if now < limit.refused_at + CALM_S or self._has_queue(recipient[0])
+        }
+        return len(self._refused) + len(self._recipients)
+
+    def _has_queue(self, path: str) -> bool:
+        cell = self._runtime.cell_at(path, 0)
+        return cell is not None and cell.waiting_count >= CALLS_MIN

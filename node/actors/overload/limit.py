@@ -1,0 +1,134 @@
+"""A concurrency limit that follows the throughput, and is shared fairly between callers.
+
+By Little's law, calls take `wait_s` if as many are pending as end in that time. So that number is
+the limit, whatever a call costs and whichever resource is short.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from math import exp, inf
+from typing import Any
+
+from node.actors.ask import Asker
+
+BURST = 64  # calls that may be pending without any evidence of capacity
+CALLS_MIN = 8  # the same during an overload
+CALLS_MAX = 1024  # more fill no batch, and would be too many if calls suddenly cost more
+LASTING_S = 0.25  # refusals for this long are an overload
+CALM_S = 1.0  # which ends after this long without one
+AGE_EVERY_S = 0.05
+FORGOTTEN = 0.05  # of a call, below which a tally is deleted
+
+
+class Tally(dict[Asker, float]):
+    """Pending calls with their times of admission. A call removes itself when it ends."""
+
+    __slots__ = ("admitted", "refused")
+
+    def __init__(self) -> None:
+        # Ended and refused calls fade out of these within about the limit's `wait_s`.
+        self.admitted = 0.0
+        self.refused = 0.0
+
+    @property
+    def ended(self) -> float:
+        """The calls that have ended recently."""
+        return self.admitted - len(self)
+
+    def fade(self, factor: float) -> None:
+        """Let the past count for less."""
+        self.admitted = len(self) + (self.admitted - len(self)) * factor
+        self.refused *= factor
+
+
+class ConcurrencyLimit:
+    """The calls that wait for one resource or recipient."""
+
+    __slots__ = (
+        "_aged_at",
+        "_callers",
+        "_classes",
+        "calls",
+        "overloaded_until",
+        "refused_at",
+        "refusing_since",
+        "wait_s",
+    )
+
+    def __init__(self, wait_s: float) -> None:
+        self.wait_s = wait_s
+        self.calls = Tally()
+        self.refusing_since = -inf
+        self.refused_at = -inf
+        self.overloaded_until = -inf
+        self._callers = defaultdict[int, Tally](Tally)
+        self._classes = defaultdict[type, Tally](Tally)
+        self._aged_at = -inf
+
+    def size(self, now: float, life_s: float = inf) -> float:
+        """Return how many calls may be pending for one with `life_s` left to be admitted."""
+        floor = CALLS_MIN if now < self.overloaded_until else BURST
+        part = min(1.0, life_s / 2 / self.wait_s)
+        return min(CALLS_MAX, max(floor, self.calls.ended * part))
+
+    def has_room(self, caller: int, cls: type, life_s: float, now: float) -> bool:
+        """Return whether a call may be admitted."""
+        self.age(now)
+        own, alike = self._callers[caller], self._classes[cls]
+        # The speed of other callers and methods says nothing about the cost of this one.
+        if len(own) >= max(BURST, 2 * own.ended) or len(alike) >= max(BURST, 2 * alike.ended):
+            return False
+        size = self.size(now, life_s)
+        if len(self.calls) < size:
+            return True
+        is_light = max(len(own), own.ended + own.refused) < size / len(self._callers)
+        return is_light and len(self.calls) < 2 * max(size, BURST)
+
+    def add(self, asker: Asker, caller: int, cls: type, now: float) -> None:
+        """Count an admitted call."""
+        if now >= self._aged_at + AGE_EVERY_S:
+            self.age(now)
+        tallies = self.calls, self._callers[caller], self._classes[cls]
+        for tally in tallies:
+            tally[asker] = now
+            tally.admitted += 1
+        asker.tallies += tallies
+
+    def refuse(self, caller: int, now: float, stalled_since: float) -> bool:
+        """Count a refusal, and return whether it is due to overload.
+
+        It is not if nothing could end since the refusals began, or for `CALM_S`.
+        """
+        self._callers[caller].refused += 1
+        if now >= max(self.refused_at + LASTING_S, self.overloaded_until):
+            self.refusing_since = now
+        self.refused_at = now
+        is_lasting = now >= self.refusing_since + LASTING_S
+        if is_lasting and stalled_since > max(self.refusing_since, now - CALM_S - self.wait_s):
+            self.overloaded_until = now + CALM_S
+        return now < self.overloaded_until
+
+    def dismiss_before(self, at: float) -> None:
+        """Count the calls that were admitted before `at` as ended."""
+        if next(iter(self.calls.values()), inf) < at:
+            for tally in (self.calls, *self._callers.values(), *self._classes.values()):
+                for asker in [each for each, since in tally.items() if since < at]:
+                    del tally[asker]
+
+    def age(self, now: float) -> None:
+        """Apply the time that has passed."""
+        if now < self._aged_at + AGE_EVERY_S:
+            return
+        factor = exp((self._aged_at - now) / self.wait_s)
+        self._aged_at = now
+        self.calls.fade(factor)
+        _fade_all(self._callers, factor)
+        _fade_all(self._classes, factor)
+
+
+def _fade_all(tallies: dict[Any, Tally], factor: float) -> None:
+    for key, tally in list(tallies.items()):
+        tally.fade(factor)
+        if tally.admitted + tally.refused < FORGOTTEN:
+            del tallies[key]

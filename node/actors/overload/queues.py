@@ -1,0 +1,91 @@
+"""Measure the queues that all actors of a member share: for turns, and for the journal.
+
+A call that sleeps, or waits for its own recipient, must not count as load. So while many calls are
+pending, a probe goes through the shared queues in *rounds*. A call that has outlasted `ROUNDS` of
+them waits for something else. Under overload, rounds are so slow that calls end first.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from contextvars import Context
+from math import exp, inf
+
+from node.actors.overload.limit import BURST, ConcurrencyLimit
+from node.actors.turns import TurnQueue
+
+WAIT_S = 0.6  # how long an admitted call takes during an overload
+ROUNDS = 8  # a cold write passes the queues this often
+PAUSE_S = 0.01  # between rounds
+LAG_S = 0.002  # a probe that is later has waited for the CPU
+PROBED_FROM = BURST // 2
+# A distant database is slow without any queue, so calls get the time of several small commits.
+SMALL_BATCH, ROUND_TRIPS, WAIT_MAX_S = 4, 6, 10.0
+
+
+class SharedQueues:
+    """`stored` limits the calls that need the journal, and `unstored` the others, which therefore
+    go on during an outage."""
+
+    def __init__(self, runtime: TurnQueue, may_act: Callable[[], bool]) -> None:
+        self.stored = ConcurrencyLimit(WAIT_S)
+        self.unstored = ConcurrencyLimit(WAIT_S)
+        # The journal's client enters since when each kind of request has waited for a success.
+        self.unanswered: dict[str, float] = {}
+        self.is_probing = False
+        self._runtime = runtime
+        self._may_act = may_act
+        self._rounds = {
+            limit: deque[float](maxlen=ROUNDS) for limit in (self.stored, self.unstored)
+        }
+        self._probed_at = 0.0
+        self._busy_part = 0.0  # of the recent time, in which actors waited for the CPU
+
+    def cause(self, limit: ConcurrencyLimit, now: float) -> str:
+        """Return what the calls of a limit mostly wait for: `cpu` or `database`."""
+        is_probe_late = self.is_probing and now > self._probed_at + 10 * PAUSE_S
+        is_busy = is_probe_late or self._busy_part >= 0.5
+        return "cpu" if limit is self.unstored or is_busy else "database"
+
+    def stalled_since(self, limit: ConcurrencyLimit) -> float:
+        """Return since when the calls of a limit have waited for the journal or for authority."""
+        if not self._may_act():
+            return -inf
+        return min(self.unanswered.values(), default=inf) if limit is self.stored else inf
+
+    def committed(self, count: int, took_s: float) -> None:
+        """Learn the distance to the journal from a batch of `count` commits."""
+        wait_s = ROUND_TRIPS * took_s
+        if wait_s <= WAIT_S:
+            self.stored.wait_s = WAIT_S
+        elif wait_s < self.stored.wait_s or (count <= SMALL_BATCH and self._is_idle):
+            self.stored.wait_s = min(wait_s, 2 * self.stored.wait_s, WAIT_MAX_S)
+
+    @property
+    def _is_idle(self) -> bool:
+        return self.is_probing and self._busy_part < 0.1 and not self._runtime.turns
+
+    def start_round(self) -> None:
+        """Send the probe, after a pause."""
+        runtime = self._runtime
+        self.is_probing = True
+        self._probed_at = runtime.clock()
+        runtime.loop.call_later(PAUSE_S, runtime.ready, self._probed, context=Context())
+
+    def _probed(self) -> None:
+        now = self._runtime.clock()
+        took_s = now - self._probed_at
+        is_busy = took_s > PAUSE_S + LAG_S
+        self._busy_part += (is_busy - self._busy_part) * (1 - exp(-took_s / WAIT_S))
+        for limit, ends in self._rounds.items():
+            limit.age(now)
+            if not ends or self.stalled_since(limit) >= ends[-1]:
+                ends.append(now)
+            if len(ends) == ROUNDS:
+                limit.dismiss_before(ends[0])
+        self.is_probing = False
+        if any(
+            len(each.calls) >= PROBED_FROM or now < each.overloaded_until for each in self._rounds
+        ):
+            self.start_round()

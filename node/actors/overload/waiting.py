@@ -1,0 +1,251 @@
+"""Keep the calls that were not admitted at their caller, and send them again within a budget.
+
+The calls for one limit of a host share a *lane*. Each of its calls that ends earns the credit for
+the next and a little more, and a refusal takes all credit away. A timer adds probes, which back off
+while they are refused and double while they are not.
+
+Calls go oldest first, and in order for each recipient. Once one has given up, the newest go first
+for a while, because each of the oldest would be admitted just before its caller gives up too.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import random
+from bisect import bisect_left, insort
+from collections import OrderedDict
+from collections.abc import Callable, Iterator
+from contextvars import Context, ContextVar
+from dataclasses import dataclass, field
+from math import inf
+from operator import attrgetter
+from typing import Protocol
+
+from node.actors.overload.tickets import FIRST_SERIES, NotAdmittedError, Recipient, next_series
+
+EXTRA_CREDIT = 1 / 8  # per call that ends; the retry budget
+CREDIT_MAX = 512
+PAUSE_MIN_S, PAUSE_S, PAUSE_MAX_S = 0.02, 0.1, 0.5
+NEWEST_FIRST_S = 2.0
+
+FAILS_FAST: ContextVar[bool] = ContextVar("tenure_fails_fast", default=False)
+_number = attrgetter("number")
+
+
+@contextlib.contextmanager
+def fail_fast() -> Iterator[None]:
+    """Let the calls in this block raise `OverloadedError` at once if their host is overloaded.
+
+    Otherwise they wait for admission until their timeout. Tasks that start in the block inherit it.
+    """
+    token = FAILS_FAST.set(True)
+    try:
+        yield
+    finally:
+        FAILS_FAST.reset(token)
+
+
+class Waiter(Protocol):
+    """A call that may wait; `node.actors.retrying` implements and documents it."""
+
+    number: int
+    recipient: Recipient
+
+    @property
+    def fails_fast(self) -> bool: ...
+    def has_time(self, refusal: NotAdmittedError, now: float) -> bool: ...
+    def resume(self) -> None: ...
+    def abort(self) -> None: ...
+    def give_up(self, refusal: NotAdmittedError) -> None: ...
+
+
+@dataclass(slots=True, eq=False)
+class _Queue:
+    """The calls to one recipient: those `waiting`, oldest first, and those `sent` again."""
+
+    refusal: NotAdmittedError
+    series: int
+    waiting: list[Waiter] = field(default_factory=list)
+    sent: dict[Waiter, int] = field(default_factory=dict)  # with the series of each
+
+    @property
+    def is_ready(self) -> bool:
+        """Whether a call may go. The rest of a refused series must have come back first."""
+        if not (self.waiting and self.sent):
+            return bool(self.waiting)
+        last, series = next(reversed(self.sent.items()))
+        return series == self.series or last.number < self.waiting[0].number
+
+
+@dataclass(slots=True, eq=False)
+class _Lane:
+    refusal: NotAdmittedError
+    opened_by: int  # the number of the first refused call
+    ready: OrderedDict[_Queue, None] = field(default_factory=OrderedDict)
+    impatient: dict[Waiter, None] = field(default_factory=dict)
+    credit: float = 0.0
+    probes: int = 1
+    pause_s: float = PAUSE_MIN_S
+    was_refused: bool = True  # since the last probes
+    is_due: bool = False
+    newest_until: float = -inf
+    timer: asyncio.TimerHandle | None = None
+
+
+class WaitingCalls:
+    """One per runtime. While `queues` is empty, a call needs only `caller` and `started`."""
+
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop, clock: Callable[[], float], rng: random.Random
+    ) -> None:
+        self.caller = 0  # this process's part of a ticket
+        self.started = 0  # the number of the latest call
+        self.queues: dict[Recipient, _Queue] = {}
+        self._loop = loop
+        self._clock = clock
+        self._rng = rng
+        self._lanes: dict[str, _Lane] = {}  # by scope
+        self._routes: dict[object, _Lane] = {}
+
+    def __len__(self) -> int:
+        return sum(len(queue.waiting) for queue in self.queues.values())
+
+    def series_of(self, recipient: Recipient) -> int:
+        """Return the series of the next copy."""
+        queue = self.queues.get(recipient)
+        return FIRST_SERIES if queue is None else queue.series
+
+    def expected_refusal(self, recipient: Recipient, route: object) -> NotAdmittedError | None:
+        """Return why calls like this one wait, if any do. It need not be sent to learn that."""
+        if (queue := self.queues.get(recipient)) and queue.waiting:
+            return queue.refusal
+        lane = self._routes.get(route)
+        return lane.refusal if lane and lane.ready else None
+
+    def add(self, call: Waiter, refusal: NotAdmittedError, series: int, route: object) -> None:
+        """Take a call whose copy of `series` was refused. Others on its `route` would be too."""
+        queue = self.queues.get(call.recipient)
+        if queue is None:
+            queue = self.queues[call.recipient] = _Queue(refusal, max(series, FIRST_SERIES))
+        elif queue.refusal.scope != refusal.scope:
+            self._lane(queue.refusal, call).ready.pop(queue, None)
+        queue.refusal = refusal
+        if series == queue.series:
+            queue.series = next_series(series)
+        insort(queue.waiting, call, key=_number)
+        lane = self._lane(refusal, call)
+        lane.refusal = refusal
+        if refusal.is_shared:
+            self._routes[route] = lane
+        if call.fails_fast:
+            lane.impatient[call] = None
+        was_sent = queue.sent.pop(call, None) is not None
+        self._update(lane, queue)
+        if was_sent:
+            lane.credit = 0.0
+            lane.was_refused = True
+            if queue in lane.ready and self._clock() >= lane.newest_until:
+                lane.ready.move_to_end(queue, last=False)
+
+    def overloaded(self, refusal: NotAdmittedError) -> None:
+        """End the calls that fail fast, which were waiting for what seemed to be a burst."""
+        lane = self._lanes.get(refusal.scope)
+        while lane and lane.impatient:
+            call, _ = lane.impatient.popitem()
+            if call.fails_fast:
+                call.give_up(refusal)
+
+    def remove(self, call: Waiter, *, has_given_up: bool) -> None:
+        """Forget a call that has ended."""
+        queue = self.queues.get(call.recipient)
+        if queue is None:
+            return
+        lane = self._lane(queue.refusal, call)
+        lane.impatient.pop(call, None)
+        index = bisect_left(queue.waiting, call.number, key=_number)
+        if queue.waiting[index : index + 1] == [call]:
+            del queue.waiting[index]
+        elif queue.sent.pop(call, None) is None:
+            return
+        elif not has_given_up:
+            self._earn(lane)
+        if has_given_up:
+            lane.newest_until = self._clock() + NEWEST_FIRST_S
+        self._update(lane, queue)
+        if not (queue.waiting or queue.sent):
+            del self.queues[call.recipient]
+
+    def made_room(self, number: int, recipient: Recipient, route: object) -> None:
+        """Note the end of a call that never waited. One that came before a lane's makes room."""
+        queue = self.queues.get(recipient)
+        lane = self._routes.get(route) if queue is None else self._lanes.get(queue.refusal.scope)
+        if lane is not None and number < lane.opened_by:
+            self._earn(lane)
+
+    def close(self) -> None:
+        """Cancel the timers, and fail the calls that wait."""
+        calls = [call for queue in self.queues.values() for call in queue.waiting]
+        for lane in self._lanes.values():
+            lane.ready.clear()
+            if lane.timer is not None:
+                lane.timer.cancel()
+        self._lanes.clear()
+        self.queues.clear()
+        for call in calls:
+            call.abort()
+
+    def _lane(self, refusal: NotAdmittedError, call: Waiter) -> _Lane:
+        lane = self._lanes.get(refusal.scope)
+        if lane is None:
+            lane = self._lanes[refusal.scope] = _Lane(refusal, call.number)
+            self._arm(lane)
+        return lane
+
+    def _update(self, lane: _Lane, queue: _Queue) -> None:
+        if queue.is_ready:
+            lane.ready[queue] = None
+        else:
+            lane.ready.pop(queue, None)
+
+    def _earn(self, lane: _Lane) -> None:
+        lane.credit = min(lane.credit + 1 + EXTRA_CREDIT, CREDIT_MAX)
+        lane.pause_s = min(lane.pause_s, PAUSE_S / 2)
+        if not lane.is_due:
+            lane.is_due = True
+            self._loop.call_soon(self._send, lane, context=Context())
+
+    def _arm(self, lane: _Lane) -> None:
+        delay_s = lane.pause_s * self._rng.uniform(0.5, 1.0)
+        lane.timer = self._loop.call_later(delay_s, self._probe, lane, context=Context())
+
+    def _probe(self, lane: _Lane) -> None:
+        if not (lane.ready or lane.was_refused):
+            del self._lanes[lane.refusal.scope]
+            self._routes = {key: each for key, each in self._routes.items() if each is not lane}
+            return
+        lane.probes = 1 if lane.was_refused else min(2 * lane.probes, CREDIT_MAX)
+        lane.pause_s = min(2 * lane.pause_s, PAUSE_MAX_S if lane.was_refused else PAUSE_S)
+        lane.was_refused = False
+        lane.credit += lane.probes
+        self._arm(lane)
+        self._send(lane)
+
+    def _send(self, lane: _Lane) -> None:
+        lane.is_due = False
+        now = self._clock()
+        while lane.ready and lane.credit >= 1:
+            is_reversed = now < lane.newest_until
+            queue = next(reversed(lane.ready) if is_reversed else iter(lane.ready))
+            index = -1 if is_reversed else 0
+            call = queue.waiting[index]
+            if not call.has_time(queue.refusal, now):
+                self.remove(call, has_given_up=True)  # its own timer ends it
+                continue
+            lane.credit -= 1
+            lane.impatient.pop(call, None)
+            lane.ready.move_to_end(queue, last=not is_reversed)
+            del queue.waiting[index]
+            queue.sent[call] = queue.series
+            self._update(lane, queue)
+            call.resume()
