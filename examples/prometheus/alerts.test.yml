@@ -127,6 +127,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'tenure_saturation{instance="a",cause="database"}'
+        values: 0 1 1 0x3 1x10
+    alert_rule_test:
+      - {alertname: TenureOverloaded, eval_time: 6m}
+      - alertname: TenureOverloaded
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, cause: database}
+            exp_annotations:
+              summary: "a keeps refusing calls (database)."
+
+  - interval: 1m
+    input_series:
       - series: 'tenure_mailbox_depth_max{instance="a",kind="entity"}'
         values: 5000 5000 0x3 5000x10
     alert_rule_test:

@@ -64,6 +64,13 @@ groups:
         annotations:
           summary: "More than 1 % of asks take longer than a second."
 
+      - alert: TenureOverloaded
+        expr: avg_over_time(tenure_saturation[5m]) > 0.9
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps refusing calls ({{ $labels.cause }})."
+
       - alert: TenureMailboxBacklog
         expr: tenure_mailbox_depth_max > 1000
         for: 5m

@@ -128,6 +128,11 @@ def _messages(system: ActorSystem) -> Iterable[Metric]:
         kind = _KINDS.get(cell.path[: cell.path.find("/", 1) + 1], "actor")
         longest[kind] = max(longest[kind], cell.waiting_count)
     yield _gauges("mailbox_depth_max", "the longest mailbox", "kind", longest)
+    text = "the used part of the limit on pending calls; 1 while calls are refused"
+    yield _gauges("saturation", text, "cause", runtime.admission.saturation())
+    yield _gauge(
+        "calls_waiting", "this member's calls that wait for admission", len(runtime.waiting)
+    )
     yield _gauge("actors", "actors on this member, including entities", runtime.actor_count)
 
 

@@ -124,6 +124,8 @@ def _member(row: Json, member: Member, peer: Peer, now: float) -> Json:
         "ready": report.ready,
         "reason": report.reason,
         "actors": report.actors,
+        "saturation": report.saturation,
+        "saturated_by": report.saturated_by,
         "dead_letters": report.dead_letter_count,
         "failures": report.failure_count if report.revision >= REVISION else None,
         "rates": _rates(peer.previous, report) if is_fresh and peer.previous else None,
@@ -140,6 +142,7 @@ def _rates(before: Report, after: Report) -> Json:
         "timeouts": (after.ask_timeouts - before.ask_timeouts) / span_s,
         "dead_letters": (after.dead_letter_count - before.dead_letter_count) / span_s,
         "failures": (after.failure_count - before.failure_count) / span_s,
+        "refused": (after.refused_calls - before.refused_calls) / span_s,
         "ask_p99_s": _bound_of(asks, 0.99),
     }
 

@@ -159,6 +159,9 @@ class Report:
     blocks: tuple[BlockRow, ...] = ()
     warnings: tuple[WarningRow, ...] = ()
     warning_count: int = 0
+    saturation: float | None = None
+    saturated_by: str = ""
+    refused_calls: int = 0
 
 
 def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report:
@@ -169,6 +172,8 @@ def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report
     ready, reason = sources.ready()
     persistence = sources.persistence()
     asks = zip(meters.local_asks.counts, meters.remote_asks.counts, strict=True)
+    saturation = runtime.admission.saturation()
+    cause = max(saturation, key=saturation.__getitem__)
     return Report(
         uptime_s=now - monitor.started_at,
         ready=ready,
@@ -209,6 +214,9 @@ def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report
             for subject, text in islice(runtime.diagnostics.warnings, max(1, rows_max // 2))
         ),
         warning_count=len(runtime.diagnostics.warnings),
+        saturation=saturation[cause],
+        saturated_by=cause,
+        refused_calls=sum(runtime.counters.get(f"calls refused: {each}", 0) for each in saturation),
     )
 
 

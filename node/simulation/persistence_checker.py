@@ -59,7 +59,13 @@ WITNESSED = {
 }
 
 # The errors that promise that the command is not stored, and never will be.
-DECLINED = {"RefusedError", "ActorFailedError", "LinkFullError", "MailboxFullError"}
+DECLINED = {
+    "RefusedError",
+    "ActorFailedError",
+    "LinkFullError",
+    "MailboxFullError",
+    "OverloadedError",
+}
 
 
 @dataclass(slots=True)

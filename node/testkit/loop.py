@@ -140,6 +140,11 @@ class SimLoop(asyncio.AbstractEventLoop):
         self.resume_at = max(self.resume_at, until)
         self._schedule(self.resume_at)
 
+    def _compute(self, s: float) -> None:
+        """Let the running callback take `s` seconds. Its iteration is the last of this step."""
+        self._now += s
+        self.occupy(self.clock.instant(self._now))
+
     @property
     def paused(self) -> bool:
         """Whether the process is paused or dead."""
@@ -271,7 +276,7 @@ class SimLoop(asyncio.AbstractEventLoop):
                     else:
                         ready.append(timer)
                 turn = len(ready)
-                if not turn:
+                if not turn or self._now > now:
                     break
                 left -= turn
                 if left < 0:

@@ -7,6 +7,7 @@ the limit, whatever a call costs and whichever resource is short.
 from __future__ import annotations
 
 from collections import defaultdict
+from itertools import islice
 from math import exp, inf
 from typing import Any
 
@@ -16,8 +17,10 @@ BURST = 64  # calls that may be pending without any evidence of capacity
 CALLS_MIN = 8  # the same during an overload
 CALLS_MAX = 1024  # more fill no batch, and would be too many if calls suddenly cost more
 LASTING_S = 0.25  # refusals for this long are an overload
-CALM_S = 1.0  # which ends after this long without one
+CALM_S, CALM_MAX_S = 1.0, 3.0  # which ends after this long without one
+STALL_S = 2.0
 AGE_EVERY_S = 0.05
+TALLIES = 3  # in which a limit counts each call
 FORGOTTEN = 0.05  # of a call, below which a tally is deleted
 
 
@@ -77,13 +80,17 @@ class ConcurrencyLimit:
         self.age(now)
         own, alike = self._callers[caller], self._classes[cls]
         # The speed of other callers and methods says nothing about the cost of this one.
-        if len(own) >= max(BURST, 2 * own.ended) or len(alike) >= max(BURST, 2 * alike.ended):
+        if len(own) >= max(BURST, 2 * own.ended):
             return False
-        size = self.size(now, life_s)
-        if len(self.calls) < size:
+        count, size = len(alike), max(BURST, 2 * alike.ended)
+        if count < size:
+            count, size = len(self.calls), self.size(now, life_s)
+        if count < size:
             return True
-        is_light = max(len(own), own.ended + own.refused) < size / len(self._callers)
-        return is_light and len(self.calls) < 2 * max(size, BURST)
+        # A caller that asks for less than its share goes beyond the limit, so the others yield.
+        callers, reserve = len(self._callers), max(size, BURST)
+        is_light = own.ended + own.refused < size / callers and len(own) < reserve / callers
+        return is_light and count < 2 * reserve
 
     def add(self, asker: Asker, caller: int, cls: type, now: float) -> None:
         """Count an admitted call."""
@@ -98,23 +105,29 @@ class ConcurrencyLimit:
     def refuse(self, caller: int, now: float, stalled_since: float) -> bool:
         """Count a refusal, and return whether it is due to overload.
 
-        It is not if nothing could end since the refusals began, or for `CALM_S`.
+        It is not if nothing could end since the refusals began, or for `STALL_S`.
         """
         self._callers[caller].refused += 1
         if now >= max(self.refused_at + LASTING_S, self.overloaded_until):
-            self.refusing_since = now
+            # Slow calls fill even the smallest limit gradually, which counts as a beginning.
+            middle = islice(self.calls.values(), BURST // 2, None)
+            self.refusing_since = next(middle, now) if self.calls.ended < BURST else now
         self.refused_at = now
-        is_lasting = now >= self.refusing_since + LASTING_S
-        if is_lasting and stalled_since > max(self.refusing_since, now - CALM_S - self.wait_s):
-            self.overloaded_until = now + CALM_S
+        if stalled_since <= now - STALL_S:
+            self.refusing_since = now
+        if now >= self.refusing_since + LASTING_S and stalled_since > self.refusing_since:
+            # A loop that is far behind also reads the next calls late.
+            behind_s = now - next(iter(self.calls.values()), now)
+            self.overloaded_until = now + min(max(CALM_S, behind_s), CALM_MAX_S)
         return now < self.overloaded_until
 
-    def dismiss_before(self, at: float) -> None:
-        """Count the calls that were admitted before `at` as ended."""
-        if next(iter(self.calls.values()), inf) < at:
-            for tally in (self.calls, *self._callers.values(), *self._classes.values()):
-                for asker in [each for each, since in tally.items() if since < at]:
-                    del tally[asker]
+    def dismiss_before(self, at: float, most: int) -> int:
+        """Count up to `most` calls that were admitted before `at` as ended. Return their number."""
+        old = [asker for asker, since in islice(self.calls.items(), most) if since < at]
+        for asker in old:
+            for tally in asker.tallies[-TALLIES:]:  # a shared limit counts a call last
+                tally.pop(asker, None)
+        return len(old)
 
     def age(self, now: float) -> None:
         """Apply the time that has passed."""

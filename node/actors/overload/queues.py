@@ -19,6 +19,7 @@ WAIT_S = 0.6  # how long an admitted call takes during an overload
 ROUNDS = 8  # a cold write passes the queues this often
 PAUSE_S = 0.01  # between rounds
 LAG_S = 0.002  # a probe that is later has waited for the CPU
+PACE_MIN_PER_S, DOUBLING_S, DOUBLINGS_MAX = 25.0, 3.0, 12
 PROBED_FROM = BURST // 2
 # A distant database is slow without any queue, so calls get the time of several small commits.
 SMALL_BATCH, ROUND_TRIPS, WAIT_MAX_S = 4, 6, 10.0
@@ -40,6 +41,9 @@ class SharedQueues:
             limit: deque[float](maxlen=ROUNDS) for limit in (self.stored, self.unstored)
         }
         self._probed_at = 0.0
+        self._slowed_at = -inf
+        self._slowed_per_s = PACE_MIN_PER_S
+        self._allowance = 0.0  # the calls that may stop counting now
         self._busy_part = 0.0  # of the recent time, in which actors waited for the CPU
 
     def cause(self, limit: ConcurrencyLimit, now: float) -> str:
@@ -73,17 +77,28 @@ class SharedQueues:
         self._probed_at = runtime.clock()
         runtime.loop.call_later(PAUSE_S, runtime.ready, self._probed, context=Context())
 
+    def _pace(self, took_s: float, now: float) -> None:
+        """Calls may compute after they have slept. So after a slow round in an overload, sleeping
+        calls make room only as fast as calls end, and that rate doubles every `DOUBLING_S`."""
+        per_s = self._slowed_per_s * 2 ** min((now - self._slowed_at) / DOUBLING_S, DOUBLINGS_MAX)
+        if took_s > WAIT_S / 2 and any(self._probed_at < e.overloaded_until for e in self._rounds):
+            ended_per_s = sum(limit.calls.ended / limit.wait_s for limit in self._rounds)
+            per_s = self._slowed_per_s = max(PACE_MIN_PER_S, min(0.8 * per_s, ended_per_s))
+            self._slowed_at = now
+        self._allowance = min(self._allowance, 1.0) + per_s * min(took_s, WAIT_S / 2)
+
     def _probed(self) -> None:
         now = self._runtime.clock()
         took_s = now - self._probed_at
         is_busy = took_s > PAUSE_S + LAG_S
         self._busy_part += (is_busy - self._busy_part) * (1 - exp(-took_s / WAIT_S))
+        self._pace(took_s, now)
         for limit, ends in self._rounds.items():
             limit.age(now)
             if not ends or self.stalled_since(limit) >= ends[-1]:
                 ends.append(now)
             if len(ends) == ROUNDS:
-                limit.dismiss_before(ends[0])
+                self._allowance -= limit.dismiss_before(ends[0], int(self._allowance))
         self.is_probing = False
         if any(
             len(each.calls) >= PROBED_FROM or now < each.overloaded_until for each in self._rounds

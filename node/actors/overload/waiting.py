@@ -145,8 +145,9 @@ class WaitingCalls:
         if was_sent:
             lane.credit = 0.0
             lane.was_refused = True
-            if queue in lane.ready and self._clock() >= lane.newest_until:
-                lane.ready.move_to_end(queue, last=False)
+        is_reversed = self._clock() < lane.newest_until
+        if queue in lane.ready and (was_sent or is_reversed):
+            lane.ready.move_to_end(queue, last=is_reversed)  # it goes next
 
     def overloaded(self, refusal: NotAdmittedError) -> None:
         """End the calls that fail fast, which were waiting for what seemed to be a burst."""
@@ -224,8 +225,10 @@ class WaitingCalls:
             del self._lanes[lane.refusal.scope]
             self._routes = {key: each for key, each in self._routes.items() if each is not lane}
             return
-        lane.probes = 1 if lane.was_refused else min(2 * lane.probes, CREDIT_MAX)
-        lane.pause_s = min(2 * lane.pause_s, PAUSE_MAX_S if lane.was_refused else PAUSE_S)
+        lane.probes = (
+            max(1, lane.probes // 2) if lane.was_refused else min(2 * lane.probes, CREDIT_MAX)
+        )
+        lane.pause_s = min(2 * lane.pause_s, PAUSE_MAX_S if lane.probes == 1 else PAUSE_S)
         lane.was_refused = False
         lane.credit += lane.probes
         self._arm(lane)

@@ -52,8 +52,13 @@ function drawNotices(state) {
     const where = members.length > 5 ? plural(members.length, "member") : listed(members);
     return ["bad", [bold(`${name} is unavailable`), " to ", where, `. ${effect} `, code(problem)]];
   };
+  const overload = (row) => {
+    const limit = { cpu: "its CPU", database: "its database", recipient: "one entity or singleton" }[row.saturated_by];
+    return ["warn", [bold(member(row.address)), ` is overloaded, and refuses ${rate(row.rates.refused)} calls per second.`, limit && ` The limit is ${limit}.`]];
+  };
   const notices = [
     ...state.stores.map(outage),
+    ...state.members.filter((row) => row.rates?.refused > 0 && row.saturation >= 1).slice(0, 5).map(overload),
     !state.converged && ["warn", `Membership has not converged: ${state.explain}`],
     state.members.some((row) => !row.reachable) && ["bad", state.downing.explain],
     ...state.downing.warnings.map((text) => ["warn", text]),
@@ -131,6 +136,7 @@ function drawMembers(state) {
     ["Asks / s", "number", (row) => rate(row.rates?.asks)],
     ["Failures", "number", (row) => (row.failures > 0 ? badge(count(row.failures), "bad") : count(row.failures))],
     ["Ask p99", "number", (row) => p99(row.rates)],
+    ["Saturation", "number", (row) => (row.saturation == null ? "–" : `${Math.round(100 * row.saturation)} %`)],
     ["Health", "keep", reportOf],
   ];
   const rowClass = (row) => (row.report === "stale" ? "is-stale" : "");

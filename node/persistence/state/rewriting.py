@@ -41,6 +41,7 @@ class Rewrite:
     unused_key: bytes | None = None
     work_rows: dict[bytes, Reminder | None] | None = None
     snapshot: Snapshot | None = None
+    to_repeat: None = None  # it has no message that a fence could return to a mailbox
 
 
 async def plan(
