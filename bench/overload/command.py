@@ -13,10 +13,10 @@ from dataclasses import replace
 from pathlib import Path
 
 from bench.harness import flags
+from bench.harness.databases import open_store
 from bench.overload import messages
 from bench.overload.calls.rig import Rig
 from bench.overload.calls.scenarios import GOODPUT_MIN, LOADS, SCENARIOS
-from bench.persistence.stores import open_store
 from bench.reporting import plots, report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row

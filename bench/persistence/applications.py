@@ -9,7 +9,7 @@ import sys
 from dataclasses import dataclass
 
 from bench.harness.child import Child, NotMeasuredError
-from bench.persistence.stores import Store
+from bench.harness.databases import Store
 from bench.reporting.report import Metric, Row, Samples
 
 MEASURED_WITHIN_S = 240.0

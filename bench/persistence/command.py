@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 from bench.harness import flags
+from bench.harness.databases import KINDS, open_store
 from bench.harness.environments import CACHE
 from bench.persistence import applications, failovers, faults, size, speed, state
-from bench.persistence.stores import KINDS, open_store
 from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row

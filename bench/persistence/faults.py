@@ -14,11 +14,11 @@ from pathlib import Path
 from typing import TypeVar
 
 from bench.harness.cluster import Cluster, Life, Network, links_between
+from bench.harness.databases import Store
 from bench.harness.facts import boottime_s
 from bench.harness.processes import NotSeenError, Tail
 from bench.harness.proxies import open_network
 from bench.persistence import failovers, member
-from bench.persistence.stores import Store
 from node.errors import TenureError
 from node.journal.store import Journal
 from node.journal.urls import journal_from_url

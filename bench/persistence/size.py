@@ -11,7 +11,7 @@ import sqlite3
 from contextlib import closing
 from dataclasses import dataclass
 
-from bench.persistence.stores import Store
+from bench.harness.databases import Store
 from bench.reporting.report import Metric, Row
 from node import ActorSystem, Ask, DurableActor, PersistentActor, message, on
 from node.journal.urls import journal_from_url

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from bench.harness import environments
 from bench.harness.child import Child, NotMeasuredError
-from bench.persistence.stores import Store
+from bench.harness.databases import Store
 from bench.reporting.report import Metric, Row, Samples
 
 TENURE, EVENTSOURCING, CASTY, RESTATE = "tenure", "eventsourcing", "casty", "restate"

@@ -10,7 +10,7 @@ import time
 from dataclasses import dataclass
 from typing import Any
 
-from bench.persistence.stores import Store
+from bench.harness.databases import Store
 from bench.reporting.report import Metric, Row
 from node import ActorRef, ActorSystem, Ask, DurableActor, DurableMap, message, on
 

@@ -13,10 +13,10 @@ from typing import NamedTuple
 
 from bench.harness import flags
 from bench.harness.child import NotMeasuredError
+from bench.harness.databases import open_store
 from bench.harness.environments import CACHE, NotAvailableError
 from bench.persistence.database import sides
 from bench.persistence.database.workloads import WORKLOADS
-from bench.persistence.stores import open_store
 from bench.persistence.timing import TIMEOUT_S
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, draw, publish

@@ -10,11 +10,11 @@ from pathlib import Path
 
 from bench.harness import environments
 from bench.harness.child import Child
+from bench.harness.databases import Store
 from bench.harness.facts import cpu_s
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT
 from bench.persistence.database.workloads import PRODUCTION_MEMBERS
-from bench.persistence.stores import Store
 
 DBOS = environments.Peer(name="dbos", requirement="dbos>=2,<3")
 PACKAGE = "bench.persistence.database"

@@ -18,11 +18,11 @@ from collections.abc import AsyncIterator
 from pathlib import Path
 
 from bench.harness import flags
+from bench.harness.databases import KINDS, open_store
 from bench.harness.facts import cpu_s
 from bench.harness.processes import Member, Members, Process
 from bench.persistence.migration.cents import Cents
 from bench.persistence.migration.euros import Account, Euros
-from bench.persistence.stores import KINDS, open_store
 from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric

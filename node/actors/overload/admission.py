@@ -159,10 +159,10 @@ class AdmissionControl:
         self._recipients = {
             recipient: limit
             for recipient, limit in self._recipients.items()
-            if now < limit.refused_at + CALM_S or self._has_queue(recipient[0])
+            if now < limit.refused_at + CALM_S or (limit.calls and self._is_busy(recipient[0]))
         }
         return len(self._refused) + len(self._recipients)
 
-    def _has_queue(self, path: str) -> bool:
+    def _is_busy(self, path: str) -> bool:
         cell = self._runtime.cell_at(path, 0)
-        return cell is not None and cell.waiting_count >= CALLS_MIN
+        return cell is not None and cell.waiting_count > 0

@@ -89,7 +89,8 @@ class ConcurrencyLimit:
             return True
         # A caller that asks for less than its share goes beyond the limit, so the others yield.
         callers, reserve = len(self._callers), max(size, BURST)
-        is_light = own.ended + own.refused < size / callers and len(own) < reserve / callers
+        has_few = len(own) < min(reserve / callers, count / 2)
+        is_light = has_few and own.ended + own.refused < size / callers
         return is_light and count < 2 * reserve
 
     def add(self, asker: Asker, caller: int, cls: type, now: float) -> None:

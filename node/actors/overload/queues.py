@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Callable
 from contextvars import Context
-from math import exp, inf
+from math import inf
 
 from node.actors.overload.limit import BURST, ConcurrencyLimit
 from node.actors.turns import TurnQueue
@@ -44,6 +44,7 @@ class SharedQueues:
         self._slowed_at = -inf
         self._slowed_per_s = PACE_MIN_PER_S
         self._allowance = 0.0  # the calls that may stop counting now
+        self._sampled_s = 0.0
         self._busy_part = 0.0  # of the recent time, in which actors waited for the CPU
 
     def cause(self, limit: ConcurrencyLimit, now: float) -> str:
@@ -91,7 +92,8 @@ class SharedQueues:
         now = self._runtime.clock()
         took_s = now - self._probed_at
         is_busy = took_s > PAUSE_S + LAG_S
-        self._busy_part += (is_busy - self._busy_part) * (1 - exp(-took_s / WAIT_S))
+        self._sampled_s = min(self._sampled_s, WAIT_S) + took_s
+        self._busy_part += (is_busy - self._busy_part) * took_s / self._sampled_s
         self._pace(took_s, now)
         for limit, ends in self._rounds.items():
             limit.age(now)
@@ -104,3 +106,5 @@ class SharedQueues:
             len(each.calls) >= PROBED_FROM or now < each.overloaded_until for each in self._rounds
         ):
             self.start_round()
+        else:
+            self._sampled_s = 0.0

@@ -184,7 +184,12 @@ class StandInSystem:
         self.leaves = 0
         self.reporter = object()
         self.runtime = SimpleNamespace(
-            meters=Meters(), actor_count=0, stand_ins=None, router=lambda *_: None
+            admission=SimpleNamespace(saturation=dict),
+            waiting=(),
+            meters=Meters(),
+            actor_count=0,
+            stand_ins=None,
+            router=lambda *_: None,
         )
         self.monitor = SimpleNamespace(
             dead_letter_counts=dict, waiting=list, failovers=SimpleNamespace(durations={})

@@ -10,6 +10,7 @@ from node.actors.mailbox import Delivery
 from node.journal.memory import MemoryJournal
 from node.management.metrics import families
 from node.serialization.schema import ANSWERS
+from tests.node.monitoring.test_overview import Viewer
 from tests.scenarios.overload.kit import (
     CAPACITY,
     COST_S,
@@ -112,6 +113,18 @@ def test_the_cause_is_reported(cause, monkeypatch):
         assert found.p99_s(from_s=3) <= 1.5
         world.run_for(s=3)
         assert set(saturation(world).values()) == {0}
+
+
+def test_the_dashboard_shows_an_overloaded_member():
+    with cluster(2) as world:
+        till, viewer = world.client("web").singleton(Till), Viewer(world, "b")
+        load = hurried(open_loop(lambda n: till.add(), (6, 3 * CAPACITY)))
+        world["web"].call(asyncio.ensure_future, load)
+        viewer.read(after_s=3)
+        host, other = viewer.read(after_s=2)["members"]
+    assert (host["saturation"], other["saturation"]) == (1, 0)
+    assert host["saturated_by"] == "recipient"
+    assert host["rates"]["refused"] == pytest.approx(2 * CAPACITY, rel=0.3)
 
 
 def test_nothing_is_refused_below_the_capacity_even_after_an_overload():
