@@ -87,11 +87,11 @@ class ConcurrencyLimit:
             count, size = len(self.calls), self.size(now, life_s)
         if count < size:
             return True
-        # A caller that asks for less than its share goes beyond the limit, so the others yield.
+        # A caller that has or asks for less than its share may exceed the limit, so others yield.
         callers, reserve = len(self._callers), max(size, BURST)
         has_few = len(own) < min(reserve / callers, count / 2)
         is_light = has_few and own.ended + own.refused < size / callers
-        return is_light and count < 2 * reserve
+        return (is_light or len(own) + 1 <= size / callers) and count < 2 * reserve
 
     def add(self, asker: Asker, caller: int, cls: type, now: float) -> None:
         """Count an admitted call."""
