@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import random
 
+import pytest
+
 from gossip.membership import NodeId
 from node.client import channels as c
 from node.client.directory import Directory, Listed
@@ -258,3 +260,21 @@ def test_the_search_for_a_detour_is_bounded():
     driver.run(c.FRESH_S)
     assert len(driver.dials) - before <= 10
     assert driver.sent_again == []
+
+
+@pytest.mark.parametrize("reachable", [True, False])
+def test_connections_and_pings_do_not_pile_up_while_no_member_has_contact(reachable):
+    driver = with_stand_ins(reachable=reachable)
+    driver.isolated |= {1, 2, 3}
+    for number in range(100):
+        driver.seed_uid = 1 + number // 7 % 3
+        driver.ask(number)
+        driver.run(0.3)
+    driver.pings.clear()
+    driver.run(1)
+    assert len(driver.open) <= 6
+    assert len(driver.pings) <= 3 * 15
+    driver.isolated.remove(2)
+    driver.seed_uid = 2
+    driver.run(3)
+    assert driver.chosen()[0] == 2
