@@ -379,6 +379,17 @@ class JournalContract:
         _, second = await self.journal.due(*NAME[:2], limit=2)
         assert await due(after=second) == b"21"
 
+    async def test_the_kinds_of_due_reminders_are_exact_or_unknown(self) -> None:
+        """Only the built-in stores know them."""
+        first, second = await claim_all(self.journal, names(2))
+        early, other = DUE._replace(delay_s=-1000.0), DUE._replace(kind=KIND._replace(name="é"))
+        await write(self.journal, first, reminders={b"a": early, b"b": early, b"\xffJ1": early})
+        await write(
+            self.journal, second, reminders={b"\xffO": other, b"c": DUE._replace(delay_s=1e6)}
+        )
+        found = await self.journal._due_kinds(await self.journal.due(*NAME[:2]))
+        assert found in (None, [[(b"", KIND.name), (b"\xffJ", KIND.name)], [(b"\xffO", "é")]])
+
     # Reading, listing and erasing
 
     async def test_a_reader_sees_its_type_in_order_at_any_page_size(self) -> None:

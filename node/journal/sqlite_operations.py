@@ -39,6 +39,7 @@ from node.journal.store import (
     Range,
     Receipt,
     Reminder,
+    RowKind,
     Span,
 )
 
@@ -141,6 +142,11 @@ class SqliteOperations(Journal):
             ).fetchall(),
         )
         return [Due(at, stream, Name(cluster, type_name, entity)) for at, stream, entity in found]
+
+    async def _due_kinds(self, listed: Sequence[Due]) -> list[list[RowKind]] | None:
+        wanted = json.dumps([due[:2] for due in listed]), rows.type_id(*listed[0].name[:2])
+        found = await self._run("due", lambda: self._db.execute(sql.DUE_KINDS, *wanted).fetchall())
+        return rows.due_kinds(len(listed), found)
 
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS

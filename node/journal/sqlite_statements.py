@@ -89,6 +89,12 @@ DUE = """SELECT DISTINCT due_us, stream,
     WHERE type = ? AND due_us <= ? AND (due_us, stream) > (?, ?) AND (
         ? IS NULL OR coalesce(shard % ?, shard) IN (SELECT value FROM json_each(?)))
     ORDER BY due_us, stream LIMIT ?"""
+DUE_KINDS = """SELECT DISTINCT w.key + 1,
+        CASE WHEN r.key >= x'ff' THEN substr(r.key, 1, 2) ELSE x'' END,
+        coalesce((SELECT CAST(name AS BLOB) FROM tenure_journal_kinds k WHERE k.id = r.kind), x'')
+    FROM json_each(?) w CROSS JOIN tenure_journal_reminders r
+    WHERE r.type = ? AND due_us = json_extract(w.value, '$[0]')
+        AND stream = json_extract(w.value, '$[1]')"""
 READ = """SELECT position, entity_id, stream, e.seq, kind, checksum, data
     FROM tenure_journal_events e LEFT JOIN tenure_journal_streams ON id = stream
     WHERE e.type = ? AND position > ? AND stream IS NOT -?

@@ -248,6 +248,14 @@ class Due(NamedTuple):
     name: Name
 
 
+class RowKind(NamedTuple):
+    """What a reminder is for: the first two bytes of its key if that starts with 0xff, and the
+    name of its `Kind`. Only the runtime uses this."""
+
+    prefix: bytes
+    name: str
+
+
 class Entry(NamedTuple):
     """An event with its position. The positions of one type ascend, with gaps."""
 
@@ -518,6 +526,13 @@ class Journal(ABC):
         again at once while that number is at least `limit`.
         """
         return 0
+
+    async def _due_kinds(self, listed: Sequence[Due]) -> list[list[RowKind]] | None:
+        """Return the distinct kinds behind each item of a page of `due`, which is not empty.
+
+        The result is None if this store cannot tell.
+        """
+        return None
 
     async def _clock_us(self) -> int | None:
         """Return the store's time, or None if it lacks `_expire_digests`."""

@@ -21,7 +21,7 @@ from node.actors.runtime import Runtime
 from node.actors.spawning import has_stand_ins
 from node.errors import SettingsError
 from node.journal.errors import JournalError, JournalReplacedError
-from node.journal.store import NAME_BYTES_MAX, Commit, Journal, Name
+from node.journal.store import NAME_BYTES_MAX, Commit, Journal, Name, RowKind
 from node.persistence import admission
 from node.persistence.agreement import ID_MAX as IDENTITY_MAX
 from node.persistence.agreement import JournalAgreement, cluster_identity
@@ -41,7 +41,7 @@ from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.unhosted import UnhostedWork
 from node.persistence.unused_streams import UnusedStreams
 from node.persistence.work.commands import Command
-from node.persistence.work.jobs import longest_drain_s
+from node.persistence.work.jobs import longest_drain_s, slots_of
 from node.persistence.work.pending import PendingWork
 from node.persistence.work.poller import DuePoller, PolledType
 from node.persistence.work.rows import summarize
@@ -97,7 +97,7 @@ class Persistence:
         self.excluded = ""  # why this member hosts no persistent type until it restarts
         self._runtime = runtime
         self._membership = membership
-        self.poller = DuePoller(self.client, cluster, self.executors, self.working)
+        self.poller = DuePoller(self.client, cluster, self.executors, self.working, self._slots_of)
         self.commands: dict[Name, list[Command]] = {}  # of operators, for an actor's next instance
         self.migrating = weakref.WeakValueDictionary[Name, asyncio.Lock]()  # by `tenure migrate`
         self._markers = WaitMarkers(self.client, cluster, self.poller.sources)
@@ -244,9 +244,18 @@ class Persistence:
         if not source.actors and source.start is None:
             del self.poller.sources[name.type_name]
 
-    def rewind(self, type_name: str) -> None:
-        """Have the next poll read all due work of a type, because an actor has left some."""
-        self.poller.rewind(type_name)
+    def rewind(self, type_name: str, kind: RowKind) -> None:
+        """Have a poll read all due work of a type, because an actor has left some of this kind."""
+        self.poller.rewind(type_name, kind)
+
+    @property
+    def calls_throttled(self) -> bool:
+        """Whether the poller can start the entity of a throttled job in time for its turn."""
+        return self.poller.knows_kinds
+
+    def _slots_of(self, type_name: str, kind: RowKind) -> Slots | None:
+        actor = self.actor_of(type_name)
+        return None if actor is None else slots_of(self, actor, kind)
 
     def check_claims(self, paths: Sequence[str] | None) -> None:
         """Replace the instances that a stand-in has fenced: at `paths`, or else all with work."""
@@ -326,7 +335,7 @@ class Persistence:
         source.shards = shards
         source.start = start
         source.report_busy = report_busy
-        return functools.partial(self.poller.rewind, type_name, at_once=True)
+        return functools.partial(self.poller.shard_opened, type_name)
 
     async def _agree(self) -> None:
         """Agree on the journal with the other members, and then follow whom the journal admits."""

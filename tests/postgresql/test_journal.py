@@ -199,6 +199,7 @@ async def test_documented_backup_and_restore(connect, server, documented):
         [RECEIPT],
     )
     assert [due.name for due in await journal.due(*NAME[:2])] == [NAME]
+    assert await journal._due_kinds(await journal.due(*NAME[:2])) == [[(b"", DUE.kind.name)]]
     found = [entry.data for entry in await read_all(journal, seen.position)]
     assert found == [b"unread", b"restored", b"new stream"]
 
@@ -214,6 +215,7 @@ async def use_every_procedure(journal, heads):
     await journal.receipts([(head, b"k") for head in heads])
     await journal.expire_receipts()
     await journal.due(*NAME[:2], [0, 1], shard_count=2, limit=5)
+    await journal._due_kinds(await journal.due(*NAME[:2], limit=5))
     await journal.streams(after=NAME, limit=5)
     assert await journal.erase(heads[0]) is DONE
 

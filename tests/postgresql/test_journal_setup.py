@@ -11,6 +11,7 @@ from node.journal import errors, postgresql_calls
 from node.journal.conformance import (
     BUSY,
     DONE,
+    DUE,
     NAME,
     RECEIPT,
     claim,
@@ -148,6 +149,20 @@ async def test_claims_bring_no_reads_until_the_upgrade_from_0_4(
     monkeypatch.setattr(postgresql_calls, "boot_time_s", lambda: later)
     (claimed,) = await journal.claim_and_load([request])
     assert (claimed.page.seq, claimed.receipts) == (1, {b"k": RECEIPT})
+
+
+async def test_due_rows_have_no_kinds_until_the_upgrade_from_0_4(
+    connect, server, schema, sql, install, monkeypatch
+):
+    install("0.4")
+    journal = connect(add_member(sql, server, schema))
+    await write(journal, await claim(journal), reminders={b"r": DUE})
+    listed = await journal.due(*NAME[:2])
+    assert await journal._due_kinds(listed) is None
+    await connect().identity()
+    later = postgresql_calls.boot_time_s() + 3600
+    monkeypatch.setattr(postgresql_calls, "boot_time_s", lambda: later)
+    assert await journal._due_kinds(listed) == [[(b"", DUE.kind.name)]]
 
 
 async def test_only_an_erasing_commit_waits_for_the_upgrade_from_0_4(

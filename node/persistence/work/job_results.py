@@ -70,6 +70,11 @@ class ResultWaiters:
         self._waiting: dict[bytes, list[Waiter]] = {}
         self._timer: asyncio.TimerHandle | None = None
 
+    @property
+    def is_empty(self) -> bool:
+        """Whether no caller waits."""
+        return not self._waiting
+
     def add(self, query: Any, asker: Asker) -> None:
         """Answer a query now, or once its key has no job left."""
         name = query.key.encode("utf-8", "surrogatepass")

@@ -24,7 +24,7 @@ from node.actors.parts import State
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, describe, failure_for_asker
 from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
-from node.journal.store import Kind, Reminder
+from node.journal.store import Kind, Reminder, RowKind
 from node.persistence import records
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import JobCancelledError, PersistError
@@ -33,7 +33,7 @@ from node.persistence.work import payloads, results
 from node.persistence.work.job_executions import Attempt, Fate, sole_refusal
 from node.persistence.work.job_results import schema_of_job, store_outcome
 from node.persistence.work.life_cycle import NEW, Phase, Rules
-from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
+from node.persistence.work.pending import MessageEntry, PendingWork, WorkHost, WorkItem
 from node.persistence.work.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
 from node.persistence.work.slots import Slot, Slots
 from node.persistence.work.state_watch import StateOwner, WatchedPipe
@@ -160,10 +160,9 @@ class JobEntry(WorkItem):
         if declared is None or declared.running_max is None:
             return True
         if self.slot is None:
-            method, by_method = getattr(work.cell.cls, declared.name), work.persistence.slots
-            if method not in by_method:
-                by_method[method] = Slots(declared.running_max)
-            self.slot = by_method[method].request(work, functools.partial(work.arm, self))
+            slots = slots_of(work.persistence, work.cell.cls, self.row_kind)
+            assert slots is not None
+            self.slot = slots.request(work.name, self.next_at, functools.partial(work.arm, self))
             if not self.slot.is_granted:
                 self._wait_for_slot()
         return self.slot.is_granted
@@ -182,6 +181,14 @@ class JobEntry(WorkItem):
     def is_throttled(self) -> bool:
         """Whether it is due, and waits for a slot."""
         return self.slot is not None and not self.slot.is_granted
+
+    @property
+    def may_rest(self) -> bool:
+        """Its turn must be far off. A caller that awaits a result would start its entity again."""
+        if self.slot is None or self.slot.is_near:
+            return False
+        waiters = self.work.waiters
+        return self.work.persistence.calls_throttled and (waiters is None or waiters.is_empty)
 
     def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """Drop the attempt's messages from now on, and cancel it after the commit."""
@@ -601,13 +608,37 @@ def has_running_job(work: PendingWork | None) -> bool:
     return work is not None and any(job.has_record for job in work.rows(JOB_PREFIX).values())
 
 
+def waiting_jobs(work: PendingWork) -> set[RowKind]:
+    """Return the kinds of the due jobs that wait for a slot, or may be about to ask for one."""
+    jobs, now = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values()), work.now()
+    return {
+        job.row_kind
+        for job in jobs
+        if job.is_throttled
+        or (job.slot is None and job.is_starting and job.next_at <= now and not job.is_withheld)
+    }
+
+
+def slots_of(host: WorkHost, cls: type, kind: RowKind) -> Slots | None:
+    """Return the slots of an actor class's rows, if those are jobs with a `running_max`."""
+    if kind.prefix != JOB_PREFIX:
+        return None
+    declared = _declared(cls, message_class(kind.name) or object)
+    if declared is None or declared.running_max is None:
+        return None
+    method = getattr(cls, declared.name)
+    if method not in host.slots:
+        host.slots[method] = Slots(declared.running_max, host.client.runtime.loop.time)
+    return host.slots[method]
+
+
 def longest_drain_s(work: PendingWork) -> float:
     """Return how long a leave should wait for the actor's running jobs."""
     jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
     return max((each.drain_s for each in jobs if each.has_record), default=0.0)
 
 
-def is_exclusive_row(cls: type, key: bytes, kind: Kind) -> bool:
+def is_exclusive_row(cls: type, key: bytes, kind: Kind | RowKind) -> bool:
     """Return whether a row is a job that has not opted in to stand-ins."""
     if not key.startswith(JOB_PREFIX):
         return False

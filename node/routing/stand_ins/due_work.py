@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, cast
 from node.actors.runtime import Runtime
 from node.journal.store import Loaded, Name, Span
 from node.persistence.work.jobs import is_exclusive_row
+from node.persistence.work.lanes import DueRow
 from node.persistence.work.poller import PolledType
 from node.persistence.work.withholding import may_stand_in
 from node.routing.stand_ins.context import shards_of
@@ -59,15 +60,18 @@ class DueWork:
         router = self._runtime.router(self._kind, 0)
         return self._kind if router is None else router.path_of(self._kind, entity_id)
 
-    async def _screen(self, names: Sequence[Name]) -> list[Name]:
+    async def _screen(self, rows: Sequence[DueRow]) -> list[Name]:
         """Keep the actors with a row that a stand-in here would attempt. The rows are read without
         a claim, which would interrupt the other jobs of a host that is only paused."""
         client, duty = self._persistence.client, self._instances.duty
+        if (recipe := self._instances.recipes.get(self._kind)) is None:
+            return []
+        actor = recipe.actor
+        names = (row.name for row in rows if not is_exclusive_row(actor, row.kind.prefix, row.kind))
         hosts = {name: duty(self._path(name.entity_id.decode(errors="replace"))) for name in names}
         absences = {name: HostAbsence(self._lookout, h, True) for name, h in hosts.items() if h}
         if not absences:
             return []
-        actor = self._instances.recipes[self._kind].actor
         found = await client.attempt("poll", lambda: client.journal.heads(list(absences)))
         spans = [Span(head, head.seq) for head in found or () if head is not None]
         now = self._runtime.loop.time()

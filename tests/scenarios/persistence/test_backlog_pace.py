@@ -24,7 +24,8 @@ def test_a_slow_journal_gets_one_window_and_the_backlog_holds_one_page():
         herd.until_all_up().run_for(s=4.0)
         persistence = herd.system().runtime.persistence()
         assert len(persistence.executors) == WINDOW
-        assert len(persistence.poller.sources["subscription"].backlog.waiting) <= PAGE
+        (lane,) = persistence.poller.sources["subscription"].lanes.values()
+        assert len(lane.waiting) <= PAGE
         faults.busy = set()
         herd.run_until(herd.is_done, within_s=10)
 
