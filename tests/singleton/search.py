@@ -5,6 +5,9 @@ their view variants `flips_max` times in total. Requests after round `rounds_max
 does not advance, so no hand-over times out and every scene must be safe. Instances are tracked
 through the machines' effects, not their states. Machines are deterministic, so each (node state,
 event) pair is computed once and then numbered.
+
+A state is *covered* by one with the same nodes that has sent all its messages and used no more
+flips: every continuation is possible there too. So leaving it out hides no combination of nodes.
 """
 
 from __future__ import annotations
@@ -249,6 +252,7 @@ class _Search:
         came_from = {start: None}
         queue = deque([start])
         started_count = 0
+        widest: dict[tuple[int, ...], list[tuple[int, ...]]] = {start[:-2]: [start[-2:]]}
         while queue:
             here = queue.popleft()
             *numbers, flips, sent = here
@@ -256,6 +260,8 @@ class _Search:
             started_count += any(live)
             if sum(1 for attempt in live if attempt) > 1:
                 return Found(len(came_from), started_count, self._path(came_from, here))
+            if (flips, sent) not in widest[here[:-2]]:
+                continue  # a later state covers it
             for index, event in self.events(flips, sent):
                 step = self.step(index, numbers[index], event)
                 if step is None:
@@ -265,7 +271,8 @@ class _Search:
                 there = (*after, flips + (event[0] == "view"), sent | step[1])
                 if there not in came_from:
                     came_from[there] = (here, (index, event))
-                    queue.append(there)
+                    if _widens(widest.setdefault(there[:-2], []), *there[-2:]):
+                        queue.append(there)
             assert len(came_from) <= states_max, "the scene is too large to search"
         return Found(len(came_from), started_count)
 
@@ -287,8 +294,17 @@ class _Search:
         return tuple(reversed(way))
 
 
+def _widens(known: list[tuple[int, ...]], flips: int, sent: int) -> bool:
+    """Add a state to those with the same nodes, unless one of them covers it."""
+    if any(used <= flips and not sent & ~messages for used, messages in known):
+        return False
+    known[:] = [(used, messages) for used, messages in known if used < flips or messages & ~sent]
+    known.append((flips, sent))
+    return True
+
+
 def search(scene: Scene, *, states_max: int = 2_000_000) -> Found:
-    """Visit every reachable state of the scene."""
+    """Visit every reachable state of the scene, or one that covers it."""
     names = sorted(scene.views)
     made = _Search(scene, names)
     made.to_node = {node(name): index for index, name in enumerate(names)}
