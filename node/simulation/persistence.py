@@ -347,13 +347,20 @@ class PersistentWorld(ShardedWorld):
             self.every(2.0, self._down_vanished)
         super()._check_recovery()
         is_well = not (self.told.is_empty or self.told.violations)
-        if is_well and self._hold_dice.random() < self.held_crash_share:
+        if is_well and self._hold_dice.random() < self.held_crash_share and self._may_crash():
             self._crash_while_held()
         self.history.is_closed = True
         if not self.told.is_empty:
             if self._deploys is not None:
                 self._deploys.close()
             self._drain()
+
+    def _may_crash(self) -> bool:
+        """A restart would cure a member that routes by an old shard count, and so hide that."""
+        own = self._deploys
+        if own is None or "new shard count" not in self.told.covered:
+            return True
+        return own.drains_within(DRAINED_WITHIN_S + self.store_delay_s)
 
     def _down_vanished(self) -> None:
         """Act as the operator: without downing, nothing else removes a member that crashed and

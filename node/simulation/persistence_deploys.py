@@ -190,6 +190,15 @@ class Deploys:
         self._ping_all("in the end")
         self._are_orders_paused = True
 
+    def drains_within(self, within_s: float) -> bool:
+        """Pause the orders until their work has finished, and return whether it has."""
+        world, until = self._world, self._world.now + within_s
+        self._are_orders_paused = True
+        while not (is_drained := self.is_drained()) and world.now < until:
+            world.run_for(s=1.0)
+        self._are_orders_paused = False
+        return is_drained
+
     def is_drained(self) -> bool:
         """Return whether no work is left, and all schedules are on time."""
         stored = read_now(stored_notes(self._world.journal))
