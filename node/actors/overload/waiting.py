@@ -50,11 +50,12 @@ class Waiter(Protocol):
     """A call that may wait; `node.actors.retrying` implements and documents it."""
 
     number: int
+    deadline: float
     recipient: Recipient
 
     @property
     def fails_fast(self) -> bool: ...
-    def has_time(self, refusal: NotAdmittedError, now: float) -> bool: ...
+    def has_time(self, latest_deadline: float, now: float) -> bool: ...
     def resume(self) -> None: ...
     def abort(self) -> None: ...
     def give_up(self, refusal: NotAdmittedError) -> None: ...
@@ -89,6 +90,7 @@ class _Lane:
     pause_s: float = PAUSE_MIN_S
     was_refused: bool = True  # since the last probes
     is_due: bool = False
+    latest_deadline: float = -inf
     newest_until: float = -inf
     timer: asyncio.TimerHandle | None = None
 
@@ -136,6 +138,7 @@ class WaitingCalls:
         insort(queue.waiting, call, key=_number)
         lane = self._lane(refusal, call)
         lane.refusal = refusal
+        lane.latest_deadline = max(lane.latest_deadline, call.deadline)
         if refusal.is_shared:
             self._routes[route] = lane
         if call.fails_fast:
@@ -242,7 +245,7 @@ class WaitingCalls:
             queue = next(reversed(lane.ready) if is_reversed else iter(lane.ready))
             index = -1 if is_reversed else 0
             call = queue.waiting[index]
-            if not call.has_time(queue.refusal, now):
+            if not call.has_time(lane.latest_deadline if lane.refusal.is_overload else -inf, now):
                 self.remove(call, has_given_up=True)  # its own timer ends it
                 continue
             lane.credit -= 1

@@ -56,6 +56,13 @@ def test_an_outage_fails_no_call_and_multiplies_none(fails_fast):
     assert max(each.end_s for each in found) < 24
 
 
+def test_a_gather_may_use_nearly_all_of_its_timeout():
+    with cluster() as world:
+        tabs = world.client("web").entities(Tab)
+        (took_s,) = play(world, web=bulk(lambda n: tabs[str(n)].add.options(timeout_s=5)(), 235))
+    assert 4.7 < took_s < 5
+
+
 def test_calls_that_need_no_journal_go_on_during_an_outage():
     with cluster() as world:
         client = world.client("web")
