@@ -35,7 +35,8 @@ Version 4 adds flow control and tracing:
 
 Version 5 adds `[28, request id, None]`, which withdraws a query (`node.remote.queries`).
 Version 6 adds a call's ticket (`node.actors.overload.tickets`), after the request id of a short ask
-or as `TICKET`. Its members refuse an expired key (`node.actors.dated_keys`).
+or as `TICKET`, and `[29, time, is echo]` (`node.remote.queue_probes`).
+Its members refuse an expired key (`node.actors.dated_keys`).
 
 A large message (`node.transport.chunking`) has the general form, with extension type 2 as the
 placeholder for its n-th part.
@@ -91,7 +92,7 @@ SHORT_SEND, CREDIT_REPORT, CREDIT_POLL, PROBE, BACKLOG_NOTICE = 23, 24, 25, 26, 
 FLOW_VERSION = 4
 WITHDRAW, WITHDRAW_VERSION = 28, 5
 LIFE, TRACE, CREDIT, BACKLOG, REQUEST = 0, 1, 2, 3, 4
-TICKET, TICKET_VERSION = 5, 6
+TICKET, QUEUE_PROBE, TICKET_VERSION = 5, 29, 6
 
 Extras = dict[int, object]
 

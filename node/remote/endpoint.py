@@ -30,6 +30,7 @@ from node.remote.codec import (
     FLOW_VERSION,
     HOPS_MAX,
     LIFE,
+    QUEUE_PROBE,
     REQUEST,
     SHORT_ASK,
     SHORT_SEND,
@@ -50,6 +51,7 @@ from node.remote.death_watch import RemoteDeathWatch
 from node.remote.inbound import Inbound
 from node.remote.links import Links, invalid_sender, takes_large, with_definitions
 from node.remote.queries import RemoteQueries
+from node.remote.queue_probes import QueueProbes
 from node.remote.replies import ANSWERED, Replies
 from node.remote.unsent import ASKED, TOLD, QueuedAsks, delivery_of
 from node.serialization.payloads import (
@@ -106,6 +108,9 @@ class Remote:
             queries,
             refused,
         )
+        probes = QueueProbes(runtime, links)
+        runtime.admission.queues.probe_peer = probes.send
+        self.inbound.readers[QUEUE_PROBE] = probes.read
         self.inbound.readers[WITHDRAW] = queries.read
         self.inbound.readers.update(self.credits.readers)
         self.inbound.readers[BACKLOG_NOTICE] = self.backlog_notices.read

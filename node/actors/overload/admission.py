@@ -94,11 +94,11 @@ class AdmissionControl:
         if earlier is not None and earlier.ticket == asker.ticket:
             refusal, cause = earlier.refusal, earlier.cause
         elif own is not None and depth >= CALLS_MIN and not own.has_room(caller, cls, life_s, now):
-            is_overload = own.refuse(caller, now, queues.stalled_since(shared))
+            is_overload = own.refuse(caller, now, queues.outage_since(shared, now))
             cause = "recipient" if is_overload else ""
             refusal = self._refusal(f"{delivery.path} {cls in READ_ONLY}", cause, delivery.path)
         elif not shared.has_room(caller, cls, life_s, now):
-            is_overload = shared.refuse(caller, now, queues.stalled_since(shared))
+            is_overload = shared.refuse(caller, now, queues.outage_since(shared, now))
             cause = queues.cause(shared, now) if is_overload else ""
             refusal = self._refusal(
                 f"{self._runtime.here.address} {shared is queues.stored}", cause, ""

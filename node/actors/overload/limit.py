@@ -7,7 +7,8 @@ the limit, whatever a call costs and whichever resource is short.
 from __future__ import annotations
 
 from collections import defaultdict
-from itertools import islice
+from collections.abc import Container
+from itertools import islice, takewhile
 from math import exp, inf
 from typing import Any
 
@@ -16,9 +17,10 @@ from node.actors.ask import Asker
 BURST = 64  # calls that may be pending without any evidence of capacity
 CALLS_MIN = 8  # the same during an overload
 CALLS_MAX = 1024  # more fill no batch, and would be too many if calls suddenly cost more
-LASTING_S = 0.25  # refusals for this long are an overload
+LASTING_S = 0.25  # refusals for this long are an overload, or for `CALM_S` if calls are quick
 CALM_S, CALM_MAX_S = 1.0, 3.0  # which ends after this long without one
-STALL_S = 2.0
+STALL_S = 1.5  # a longer wait for the journal is an outage
+EXCUSED_MAX_S = 10.0  # its backlog is no overload for as long as it has lasted, up to this
 AGE_EVERY_S = 0.05
 TALLIES = 3  # in which a limit counts each call
 FORGOTTEN = 0.05  # of a call, below which a tally is deleted
@@ -52,6 +54,8 @@ class ConcurrencyLimit:
         "_aged_at",
         "_callers",
         "_classes",
+        "_excused_until",
+        "_waited_s",
         "calls",
         "overloaded_until",
         "refused_at",
@@ -68,11 +72,13 @@ class ConcurrencyLimit:
         self._callers = defaultdict[int, Tally](Tally)
         self._classes = defaultdict[type, Tally](Tally)
         self._aged_at = -inf
+        self._waited_s = 0.0  # the recent peak of the median age
+        self._excused_until = -inf
 
     def size(self, now: float, life_s: float = inf) -> float:
         """Return how many calls may be pending for one with `life_s` left to be admitted."""
         floor = CALLS_MIN if now < self.overloaded_until else BURST
-        part = min(1.0, life_s / 2 / self.wait_s)
+        part = min(self.wait_s, life_s / 2) / max(self.wait_s, self._waited_s)
         return min(CALLS_MAX, max(floor, self.calls.ended * part))
 
     def has_room(self, caller: int, cls: type, life_s: float, now: float) -> bool:
@@ -106,7 +112,7 @@ class ConcurrencyLimit:
     def refuse(self, caller: int, now: float, stalled_since: float) -> bool:
         """Count a refusal, and return whether it is due to overload.
 
-        It is not if nothing could end since the refusals began, or for `STALL_S`.
+        It is not if nothing could end since the refusals began, or just after an outage.
         """
         self._callers[caller].refused += 1
         if now >= max(self.refused_at + LASTING_S, self.overloaded_until):
@@ -115,18 +121,22 @@ class ConcurrencyLimit:
             self.refusing_since = next(middle, now) if self.calls.ended < BURST else now
         self.refused_at = now
         if stalled_since <= now - STALL_S:
-            self.refusing_since = now
-        if now >= self.refusing_since + LASTING_S and stalled_since > self.refusing_since:
+            self._excused_until = now + min(now - stalled_since, EXCUSED_MAX_S)
+        lasting_s = LASTING_S if self.calls.ended < BURST else CALM_S
+        is_lasting = now >= max(self.refusing_since + lasting_s, self._excused_until)
+        if stalled_since > self.refusing_since and is_lasting:
             # A loop that is far behind also reads the next calls late.
             behind_s = now - next(iter(self.calls.values()), now)
             self.overloaded_until = now + min(max(CALM_S, behind_s), CALM_MAX_S)
         return now < self.overloaded_until
 
-    def dismiss_before(self, at: float, most: int) -> int:
-        """Count up to `most` calls that were admitted before `at` as ended. Return their number."""
-        old = [asker for asker, since in islice(self.calls.items(), most) if since < at]
+    def dismiss(self, before: float, most: int, kept: Container[Asker]) -> int:
+        """Count up to `most` calls that were admitted `before` as ended. Return their number."""
+        calls = takewhile(lambda each: each[1] < before, self.calls.items())
+        old = list(islice((asker for asker, _ in calls if asker not in kept), most))
         for asker in old:
-            for tally in asker.tallies[-TALLIES:]:  # a shared limit counts a call last
+            first = [each is self.calls for each in asker.tallies].index(True)
+            for tally in asker.tallies[first : first + TALLIES]:
                 tally.pop(asker, None)
         return len(old)
 
@@ -136,6 +146,9 @@ class ConcurrencyLimit:
             return
         factor = exp((self._aged_at - now) / self.wait_s)
         self._aged_at = now
+        # Calls that end in one late batch would otherwise justify a batch of any size.
+        middle = islice(self.calls.values(), len(self.calls) // 2, None)
+        self._waited_s = max(self._waited_s * factor, now - next(middle, now))
         self.calls.fade(factor)
         _fade_all(self._callers, factor)
         _fade_all(self._classes, factor)

@@ -3,6 +3,9 @@
 A call that sleeps, or waits for its own recipient, must not count as load. So while many calls are
 pending, a probe goes through the shared queues in *rounds*. A call that has outlasted `ROUNDS` of
 them waits for something else. Under overload, rounds are so slow that calls end first.
+
+Inner calls are always admitted, so their hosts cannot protect themselves. While one of those is far
+behind, the calls whose handlers have called other members therefore keep counting here.
 """
 
 from __future__ import annotations
@@ -12,6 +15,9 @@ from collections.abc import Callable
 from contextvars import Context
 from math import inf
 
+from gossip.membership import NodeId
+from node.actors.ask import Asker
+from node.actors.mailbox import Delivery
 from node.actors.overload.limit import BURST, ConcurrencyLimit
 from node.actors.turns import TurnQueue
 
@@ -20,6 +26,7 @@ ROUNDS = 8  # a cold write passes the queues this often
 PAUSE_S = 0.01  # between rounds
 LAG_S = 0.002  # a probe that is later has waited for the CPU
 PACE_MIN_PER_S, DOUBLING_S, DOUBLINGS_MAX = 25.0, 3.0, 12
+PEER_PAUSE_S, PEER_BEHIND_S, PEER_KEPT_S = 0.1, 1.25 * WAIT_S, 5.0
 PROBED_FROM = BURST // 2
 # A distant database is slow without any queue, so calls get the time of several small commits.
 SMALL_BATCH, ROUND_TRIPS, WAIT_MAX_S = 4, 6, 10.0
@@ -35,6 +42,12 @@ class SharedQueues:
         # The journal's client enters since when each kind of request has waited for a success.
         self.unanswered: dict[str, float] = {}
         self.is_probing = False
+        self.probe_peer: Callable[[NodeId], None] = lambda _node: None
+        self._calling: dict[Asker, float] = {}  # a tally of the calls that wait for other members
+        self._peers: dict[NodeId, float] = {}  # when each was last probed
+        self._behind: dict[NodeId, float] = {}  # until when each counts as far behind
+        self._dismissed_at = -inf
+        self._round_s = 0.0
         self._runtime = runtime
         self._may_act = may_act
         self._rounds = {
@@ -59,6 +72,31 @@ class SharedQueues:
             return -inf
         return min(self.unanswered.values(), default=inf) if limit is self.stored else inf
 
+    def outage_since(self, limit: ConcurrencyLimit, now: float) -> float:
+        """Like `stalled_since`, but a loop that reads the journal's replies late is no outage."""
+        is_late = self.is_probing and max(self._round_s, now - self._probed_at) > WAIT_S
+        return inf if is_late and self._may_act() else self.stalled_since(limit)
+
+    def calls_peer(self, item: object, node: NodeId) -> None:
+        """Note that the handler of a mailbox item has sent a call to another member."""
+        asker = item.asker if type(item) is Delivery else None
+        if not self.is_probing or asker is None or not any(asker in e.calls for e in self._rounds):
+            return
+        now = self._runtime.clock()
+        if asker not in self._calling:
+            self._calling[asker] = now
+            asker.tallies = (self._calling, *asker.tallies)
+        if now >= self._peers.get(node, -inf) + PEER_PAUSE_S:
+            self._peers[node] = now
+            self.probe_peer(node)
+
+    def peer_replied(self, node: NodeId, sent_at: float) -> None:
+        """Take the echo of a probe. A silent member sends none, so a failover holds up nothing."""
+        now = self._runtime.clock()
+        self._behind = {each: at for each, at in self._behind.items() if now < at and each != node}
+        if now - sent_at > PEER_BEHIND_S:
+            self._behind[node] = now + min(2 * (now - sent_at), PEER_KEPT_S)
+
     def committed(self, count: int, took_s: float) -> None:
         """Learn the distance to the journal from a batch of `count` commits."""
         wait_s = ROUND_TRIPS * took_s
@@ -82,7 +120,12 @@ class SharedQueues:
         """Calls may compute after they have slept. So after a slow round in an overload, sleeping
         calls make room only as fast as calls end, and that rate doubles every `DOUBLING_S`."""
         per_s = self._slowed_per_s * 2 ** min((now - self._slowed_at) / DOUBLING_S, DOUBLINGS_MAX)
-        if took_s > WAIT_S / 2 and any(self._probed_at < e.overloaded_until for e in self._rounds):
+        is_overload = any(self._probed_at < each.overloaded_until for each in self._rounds)
+        if (
+            is_overload
+            and took_s > WAIT_S / 2
+            and self._probed_at < self._dismissed_at + DOUBLING_S
+        ):
             ended_per_s = sum(limit.calls.ended / limit.wait_s for limit in self._rounds)
             per_s = self._slowed_per_s = max(PACE_MIN_PER_S, min(0.8 * per_s, ended_per_s))
             self._slowed_at = now
@@ -90,21 +133,28 @@ class SharedQueues:
 
     def _probed(self) -> None:
         now = self._runtime.clock()
-        took_s = now - self._probed_at
+        took_s = self._round_s = now - self._probed_at
         is_busy = took_s > PAUSE_S + LAG_S
         self._sampled_s = min(self._sampled_s, WAIT_S) + took_s
         self._busy_part += (is_busy - self._busy_part) * took_s / self._sampled_s
         self._pace(took_s, now)
+        kept = self._calling if now < max(self._behind.values(), default=-inf) else ()
         for limit, ends in self._rounds.items():
             limit.age(now)
             if not ends or self.stalled_since(limit) >= ends[-1]:
                 ends.append(now)
-            if len(ends) == ROUNDS:
-                self._allowance -= limit.dismiss_before(ends[0], int(self._allowance))
+            if len(ends) == ROUNDS and (
+                count := limit.dismiss(ends[0], int(self._allowance), kept)
+            ):
+                self._allowance -= count
+                self._dismissed_at = now
         self.is_probing = False
         if any(
             len(each.calls) >= PROBED_FROM or now < each.overloaded_until for each in self._rounds
         ):
             self.start_round()
         else:
-            self._sampled_s = 0.0
+            self._sampled_s = self._round_s = 0.0
+            self._slowed_at = -inf
+            self._calling.clear()
+            self._peers.clear()

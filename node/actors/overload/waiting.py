@@ -4,8 +4,8 @@ The calls for one limit of a host share a *lane*. Each of its calls that ends ea
 the next and a little more, and a refusal takes all credit away. A timer adds probes, which back off
 while they are refused and double while they are not.
 
-Calls go oldest first, and in order for each recipient. Once one has given up, the newest go first
-for a while, because each of the oldest would be admitted just before its caller gives up too.
+Calls go oldest first, and in order for each recipient. When the oldest are cancelled or time out,
+the newest go first, because each of the oldest would be admitted just before it gives up too.
 """
 
 from __future__ import annotations
@@ -57,6 +57,7 @@ class Waiter(Protocol):
     def fails_fast(self) -> bool: ...
     def has_time(self, latest_deadline: float, now: float) -> bool: ...
     def resume(self) -> None: ...
+    def recall(self, refusal: NotAdmittedError) -> None: ...
     def abort(self) -> None: ...
     def give_up(self, refusal: NotAdmittedError) -> None: ...
 
@@ -69,6 +70,7 @@ class _Queue:
     series: int
     waiting: list[Waiter] = field(default_factory=list)
     sent: dict[Waiter, int] = field(default_factory=dict)  # with the series of each
+    is_reversed: bool = False  # the oldest has given up, which has broken the order anyway
 
     @property
     def is_ready(self) -> bool:
@@ -135,6 +137,8 @@ class WaitingCalls:
         queue.refusal = refusal
         if series == queue.series:
             queue.series = next_series(series)
+            for later in [each for each in queue.sent if each.number > call.number]:
+                later.recall(refusal)
         insort(queue.waiting, call, key=_number)
         lane = self._lane(refusal, call)
         lane.refusal = refusal
@@ -176,6 +180,7 @@ class WaitingCalls:
             self._earn(lane)
         if has_given_up:
             lane.newest_until = self._clock() + NEWEST_FIRST_S
+            queue.is_reversed |= index == 0
         self._update(lane, queue)
         if not (queue.waiting or queue.sent):
             del self.queues[call.recipient]
@@ -243,7 +248,7 @@ class WaitingCalls:
         while lane.ready and lane.credit >= 1:
             is_reversed = now < lane.newest_until
             queue = next(reversed(lane.ready) if is_reversed else iter(lane.ready))
-            index = -1 if is_reversed else 0
+            index = -1 if is_reversed and queue.is_reversed else 0
             call = queue.waiting[index]
             if not call.has_time(lane.latest_deadline if lane.refusal.is_overload else -inf, now):
                 self.remove(call, has_given_up=True)  # its own timer ends it

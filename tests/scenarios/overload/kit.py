@@ -48,6 +48,10 @@ class Tab(Entity[int], name="overload-tab", shard_count=12):
         await self.context.entities(Tab)[other].add()
 
     @command
+    async def add_to_shelf(self, shelf: str) -> None:
+        await self.context.entities(Shelf)[shelf].add()
+
+    @command
     def begin(self, count: int) -> None:
         self.fan_out.start("all", count)
 
@@ -63,6 +67,10 @@ class Tab(Entity[int], name="overload-tab", shard_count=12):
     @query(from_memory=True)
     def last_total(self) -> int:
         return self.state
+
+
+class Shelf(Tab, name="overload-shelf", shard_count=1):
+    pass
 
 
 class Till(Singleton[int], name="overload-till"):
@@ -101,7 +109,7 @@ class Relay(Actor):
 
 
 def setup(system):
-    for cls in (Tab, Till, Book):
+    for cls in (Tab, Shelf, Till, Book):
         system.host(cls)
     system.cluster.sharding.start(type_name="relay", actor=Relay, args=(system,), shard_count=12)
 

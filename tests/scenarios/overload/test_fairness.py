@@ -71,6 +71,7 @@ def test_one_entity_does_not_delay_the_other_calls_of_its_caller(wait_s, cost_s)
 
         ((others, queries, _),) = play(world, web=both())
         assert world.system().runtime.cell_at("/sharding/overload-tab/0", 0).waiting_count < 100
+        assert len(world.system().runtime.admission.queues.stored.calls) < 32
     assert others.errors() == queries.errors() == []
     assert max(others.p99_s(), queries.p99_s()) <= 2
 

@@ -65,6 +65,24 @@ def test_handlers_that_compute_after_a_long_wait_do_not_collapse(wait_s):
     assert found.goodput(4, 30) >= CAPACITY / 2
 
 
+def test_outer_calls_are_refused_while_the_host_of_their_inner_calls_is_behind():
+    with cluster(3) as world:
+        tabs = world.client("web").entities(Tab)
+        play(world, web=bulk(lambda n: tabs[str(n)].total(), 100))
+        world.run_for(s=20)  # until the shards are balanced
+        load = open_loop(lambda n: tabs[str(n % 999)].add_to_shelf(str(n)), (30, 3 * CAPACITY))
+        (found,) = play(world, web=hurried(load))
+    assert found.goodput(10, 30) >= 0.85 * CAPACITY
+    assert found.p99_s(from_s=15) < 8
+
+
+def test_a_burst_of_quick_calls_is_no_overload():
+    with cluster() as world:
+        tabs = world.client("web").entities(Tab)
+        play(world, web=hurried(bulk(lambda n: tabs[str(n)].add(0.0007), 1000)))
+    assert SEEN["added"] == 1000
+
+
 def test_no_entity_starts_for_a_call_that_has_expired():
     with cluster() as world:
         runtime, tabs = world.system().runtime, world.system().entities(Tab)
@@ -143,6 +161,8 @@ def test_nothing_is_refused_below_the_capacity_even_after_an_overload():
 def test_calls_that_only_sleep_are_no_load():
     with cluster() as world:
         tabs = world.client("web").entities(Tab)
+        play(world, web=bulk(lambda n: tabs[str(n)].add(), 200))  # even after an overload
+        world.run_for(s=1)
         (found,) = play(world, web=hurried(open_loop(lambda n: tabs[str(n)].fetch(10), (4, 300))))
         (took_s,) = play(world, web=bulk(lambda n: tabs[str(n)].fetch(10), 1000))
     assert found.errors() == []

@@ -56,6 +56,34 @@ def test_an_outage_fails_no_call_and_multiplies_none(fails_fast):
     assert max(each.end_s for each in found) < 24
 
 
+@pytest.mark.parametrize("event", ["cancellation", "leave"])
+@pytest.mark.parametrize("entities", [6, 200])
+def test_a_gather_keeps_its_order_through(event, entities):
+    with cluster(3) as world:
+        tabs = world.system("c").entities(Tab)
+
+        async def cancel_others():
+            await asyncio.sleep(1)
+            for each in "0123":
+                with contextlib.suppress(TimeoutError):
+                    await asyncio.wait_for(tabs[each].add(), 0.05)
+
+        if event == "leave":
+            world.after(1.5, FAULTS["leave"], world)
+        else:
+            world["c"].call(asyncio.ensure_future, cancel_others())
+        play(world, c=bulk(lambda n: tabs[str(n % entities)].note(n, 0.01), 1200))
+    assert {str(n): list(range(n, 1200, entities)) for n in range(entities)} == HANDLED
+
+
+def test_the_backlog_of_a_short_outage_fails_no_hurried_call():
+    with cluster() as world:
+        tabs = world.client("web").entities(Tab)
+        outage(world, 1, 3)
+        (found,) = play(world, web=hurried(open_loop(lambda n: tabs[str(n)].add(0.005), (8, 50))))
+    assert found.errors() == []
+
+
 def test_a_gather_may_use_nearly_all_of_its_timeout():
     with cluster() as world:
         tabs = world.client("web").entities(Tab)
