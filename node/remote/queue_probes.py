@@ -31,7 +31,7 @@ class QueueProbes:
         if type(sent_at) is not float:
             raise MessageError("a queue probe without a time")
         if is_echo:
-            self._runtime.admission.queues.peer_replied(node, sent_at)
+            self._runtime.admission.queues.peer_replied(sent_at)
         else:
             self._runtime.ready(functools.partial(self._echo, node, sent_at))
 

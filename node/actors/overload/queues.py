@@ -18,7 +18,7 @@ from math import inf
 from gossip.membership import NodeId
 from node.actors.ask import Asker
 from node.actors.mailbox import Delivery
-from node.actors.overload.limit import BURST, ConcurrencyLimit
+from node.actors.overload.limit import BURST, CALLS_MIN, ConcurrencyLimit
 from node.actors.turns import TurnQueue
 
 WAIT_S = 0.6  # how long an admitted call takes during an overload
@@ -26,7 +26,7 @@ ROUNDS = 8  # a cold write passes the queues this often
 PAUSE_S = 0.01  # between rounds
 LAG_S = 0.002  # a probe that is later has waited for the CPU
 PACE_MIN_PER_S, DOUBLING_S, DOUBLINGS_MAX = 25.0, 3.0, 12
-PEER_PAUSE_S, PEER_BEHIND_S, PEER_KEPT_S = 0.1, 1.25 * WAIT_S, 5.0
+PEER_PAUSE_S, PEER_BEHIND_S = 0.1, 1.25 * WAIT_S
 PROBED_FROM = BURST // 2
 # A distant database is slow without any queue, so calls get the time of several small commits.
 SMALL_BATCH, ROUND_TRIPS, WAIT_MAX_S = 4, 6, 10.0
@@ -45,7 +45,7 @@ class SharedQueues:
         self.probe_peer: Callable[[NodeId], None] = lambda _node: None
         self._calling: dict[Asker, float] = {}  # a tally of the calls that wait for other members
         self._peers: dict[NodeId, float] = {}  # when each was last probed
-        self._behind: dict[NodeId, float] = {}  # until when each counts as far behind
+        self._behind_until = -inf  # one of them counts as far behind
         self._dismissed_at = -inf
         self._round_s = 0.0
         self._runtime = runtime
@@ -80,22 +80,26 @@ class SharedQueues:
     def calls_peer(self, item: object, node: NodeId) -> None:
         """Note that the handler of a mailbox item has sent a call to another member."""
         asker = item.asker if type(item) is Delivery else None
-        if not self.is_probing or asker is None or not any(asker in e.calls for e in self._rounds):
+        if asker is None or not any(asker in e.calls for e in self._rounds):
             return
         now = self._runtime.clock()
         if asker not in self._calling:
             self._calling[asker] = now
             asker.tallies = (self._calling, *asker.tallies)
-        if now >= self._peers.get(node, -inf) + PEER_PAUSE_S:
+        if (
+            len(self._calling) >= CALLS_MIN // 2
+            and now >= self._peers.get(node, -inf) + PEER_PAUSE_S
+        ):
             self._peers[node] = now
             self.probe_peer(node)
 
-    def peer_replied(self, node: NodeId, sent_at: float) -> None:
+    def peer_replied(self, sent_at: float) -> None:
         """Take the echo of a probe. A silent member sends none, so a failover holds up nothing."""
         now = self._runtime.clock()
-        self._behind = {each: at for each, at in self._behind.items() if now < at and each != node}
         if now - sent_at > PEER_BEHIND_S:
-            self._behind[node] = now + min(2 * (now - sent_at), PEER_KEPT_S)
+            # A call passes that queue several times, and some passes are quick.
+            until = now + min(ROUNDS / 2 * (now - sent_at), WAIT_MAX_S)
+            self._behind_until = max(self._behind_until, until)
 
     def committed(self, count: int, took_s: float) -> None:
         """Learn the distance to the journal from a batch of `count` commits."""
@@ -138,7 +142,7 @@ class SharedQueues:
         self._sampled_s = min(self._sampled_s, WAIT_S) + took_s
         self._busy_part += (is_busy - self._busy_part) * took_s / self._sampled_s
         self._pace(took_s, now)
-        kept = self._calling if now < max(self._behind.values(), default=-inf) else ()
+        kept = self._calling if now < self._behind_until else ()
         for limit, ends in self._rounds.items():
             limit.age(now)
             if not ends or self.stalled_since(limit) >= ends[-1]:
@@ -156,5 +160,6 @@ class SharedQueues:
         else:
             self._sampled_s = self._round_s = 0.0
             self._slowed_at = -inf
-            self._calling.clear()
+            for asker in self._calling.keys() - self.stored.calls - self.unstored.calls.keys():
+                del self._calling[asker]
             self._peers.clear()

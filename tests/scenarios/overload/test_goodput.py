@@ -25,7 +25,7 @@ from tests.scenarios.overload.kit import (
     play,
 )
 
-pytestmark = [pytest.mark.slow, pytest.mark.core]
+pytestmark = pytest.mark.slow
 
 CALLS = {
     "cold entities": lambda tabs, till, n: tabs[str(n)].add.options(timeout_s=5)(),
@@ -107,6 +107,7 @@ def saturation(world):
 
 
 @pytest.mark.parametrize("cause", ["cpu", "database", "recipient"])
+@pytest.mark.core
 def test_the_cause_is_reported(cause, monkeypatch):
     append = MemoryJournal.append
 
@@ -145,6 +146,7 @@ def test_the_dashboard_shows_an_overloaded_member():
     assert host["rates"]["refused"] == pytest.approx(2 * CAPACITY, rel=0.3)
 
 
+@pytest.mark.core
 def test_nothing_is_refused_below_the_capacity_even_after_an_overload():
     with cluster() as world:
         tabs = world.client("web").entities(Tab)
@@ -181,6 +183,7 @@ def test_a_distant_database_is_not_taken_for_a_full_one():
 
 @pytest.mark.parametrize("entities", [1, 10_000])
 @pytest.mark.parametrize("where", ["web", "a"])
+@pytest.mark.core
 def test_an_overload_ends_with_the_outage_although_callers_cancel_and_repeat(where, entities):
     with cluster() as world:
         tabs = (world.client("web") if where == "web" else world.system()).entities(Tab)
@@ -191,6 +194,7 @@ def test_an_overload_ends_with_the_outage_although_callers_cancel_and_repeat(whe
     assert found.recovery_s(22, slow_s=1) <= 30
 
 
+@pytest.mark.core
 def test_no_entity_starts_for_a_call_that_is_refused():
     with cluster() as world:
         tabs = world.client("web").entities(Tab)
