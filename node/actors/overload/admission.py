@@ -14,7 +14,7 @@ from node.actors.ask import time_left_s
 from node.actors.cell import Cell
 from node.actors.mailbox import Delivery
 from node.actors.overload.limit import BURST, CALLS_MIN, CALM_S, ConcurrencyLimit
-from node.actors.overload.queues import PROBED_FROM, WAIT_S, SharedQueues
+from node.actors.overload.queues import WAIT_S, SharedQueues
 from node.actors.overload.tickets import (
     SERIES_BITS,
     SERIES_MASK,
@@ -65,9 +65,10 @@ class AdmissionControl:
         else:
             is_stored = not (cls in FROM_MEMORY and executor.reads_from_memory)
         shared = queues.stored if is_stored else queues.unstored
-        if len(shared.calls) >= PROBED_FROM and not queues.is_probing:
+        count = len(shared.calls)
+        if count >= shared.probed_from and not queues.is_probing:
             queues.start_round()
-        is_crowded = len(shared.calls) >= BURST or now < shared.overloaded_until
+        is_crowded = count >= BURST or now < shared.overloaded_until
         is_queued = cell is not None and cell.mailbox and len(cell.mailbox) >= BURST
         is_doubtful = is_crowded or is_queued or self._recipients or self._refused
         if is_doubtful and (refusal := self._check(delivery, shared, cell, now)):

@@ -58,6 +58,7 @@ class ConcurrencyLimit:
         "_waited_s",
         "calls",
         "overloaded_until",
+        "probed_from",
         "refused_at",
         "refusing_since",
         "wait_s",
@@ -66,6 +67,7 @@ class ConcurrencyLimit:
     def __init__(self, wait_s: float) -> None:
         self.wait_s = wait_s
         self.calls = Tally()
+        self.probed_from = BURST // 2  # with fewer calls, it does not matter what they wait for
         self.refusing_since = -inf
         self.refused_at = -inf
         self.overloaded_until = -inf
@@ -150,6 +152,7 @@ class ConcurrencyLimit:
         middle = islice(self.calls.values(), len(self.calls) // 2, None)
         self._waited_s = max(self._waited_s * factor, now - next(middle, now))
         self.calls.fade(factor)
+        self.probed_from = BURST if self.calls.ended >= CALLS_MAX else BURST // 2
         _fade_all(self._callers, factor)
         _fade_all(self._classes, factor)
 

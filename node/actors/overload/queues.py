@@ -18,7 +18,7 @@ from math import inf
 from gossip.membership import NodeId
 from node.actors.ask import Asker
 from node.actors.mailbox import Delivery
-from node.actors.overload.limit import BURST, CALLS_MIN, ConcurrencyLimit
+from node.actors.overload.limit import CALLS_MIN, ConcurrencyLimit
 from node.actors.turns import TurnQueue
 
 WAIT_S = 0.6  # how long an admitted call takes during an overload
@@ -27,7 +27,6 @@ PAUSE_S = 0.01  # between rounds
 LAG_S = 0.002  # a probe that is later has waited for the CPU
 PACE_MIN_PER_S, DOUBLING_S, DOUBLINGS_MAX = 25.0, 3.0, 12
 PEER_PAUSE_S, PEER_BEHIND_S = 0.1, 1.25 * WAIT_S
-PROBED_FROM = BURST // 2
 # A distant database is slow without any queue, so calls get the time of several small commits.
 SMALL_BATCH, ROUND_TRIPS, WAIT_MAX_S = 4, 6, 10.0
 
@@ -154,7 +153,8 @@ class SharedQueues:
                 self._dismissed_at = now
         self.is_probing = False
         if any(
-            len(each.calls) >= PROBED_FROM or now < each.overloaded_until for each in self._rounds
+            len(each.calls) >= each.probed_from or now < each.overloaded_until
+            for each in self._rounds
         ):
             self.start_round()
         else:
