@@ -21,6 +21,7 @@ from node.actors.ref import ActorRef
 from node.errors import WrongProcessError, WrongThreadError
 
 PUMP_S = 0.001  # how long actors may run before the event loop gets control back
+ITERATION_S = 0.016  # the same for all slices of one iteration
 THREAD_CHECKS_UNCACHED = 4
 SENDS_TOGETHER = 32  # calls of `send` before other tasks get a turn
 FORKED = (
@@ -38,6 +39,7 @@ class TurnQueue:
         "_is_pumping",
         "_pump_context",
         "_send_count",
+        "_slices",
         "_thread",
         "_thread_checks",
         "clock",
@@ -66,6 +68,7 @@ class TurnQueue:
         self._is_forked = False
         self._pump_context = contextvars.copy_context()
         self._send_count = 0
+        self._slices = 0  # scheduled for the turns that earlier ones have left
 
     def ready(self, turn: Callable[[], None]) -> None:
         """Append a cell's turn to the run queue."""
@@ -105,10 +108,17 @@ class TurnQueue:
                     break
         finally:
             self._is_pumping = False
-            if turns:
-                self.pump_soon()
-            else:
+            if not turns:
                 self.is_idle = True
+            # Each call by the transport adds a slice to all later iterations. A few let the actors
+            # keep up with a flood, and more would starve the timers and the journal.
+            elif self._slices * (self.looked_at - now) < ITERATION_S:
+                self._slices += 1
+                self.loop.call_soon(self._next_slice, context=self._pump_context)
+
+    def _next_slice(self) -> None:
+        self._slices -= 1
+        self.pump()
 
     def turn_failed(self, turn: Callable[[], None], error: Exception) -> None:
         """Report an exception that escaped a turn, which is a bug in the runtime."""

@@ -18,6 +18,7 @@ from tests.scenarios.overload.kit import (
     Tab,
     Till,
     bulk,
+    burn,
     cluster,
     hurried,
     not_admitted,
@@ -200,3 +201,25 @@ def test_no_entity_starts_for_a_call_that_is_refused():
         tabs = world.client("web").entities(Tab)
         (found,) = play(world, web=hurried(open_loop(lambda n: tabs[str(n)].add(), (3, 250))))
     assert SEEN["starts"] == SEEN["added"] == len(found) - len(found.errors()) < 250
+
+
+@pytest.mark.core
+def test_frames_that_arrive_during_a_backlog_do_not_starve_the_event_loop():
+    with cluster() as world:
+        runtime, handled = world.system().runtime, []
+
+        def turn():
+            burn(COST_S)
+            runtime.looked_at = runtime.clock()
+            handled[-1] += 1
+
+        async def read_frames():
+            for _ in range(500):
+                runtime.ready(turn)
+            for _ in range(20):
+                handled.append(0)
+                runtime.pump()  # as the transport does
+                await asyncio.sleep(0)
+            return max(handled)
+
+        assert play(world, a=read_frames()) <= [3]
