@@ -30,6 +30,7 @@ from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
+from lease.terminal import note, show
 from lease.urls import from_url
 from lease.version import VERSION
 
@@ -48,7 +49,7 @@ class _Parser(argparse.ArgumentParser):
     def error(self, message: str) -> NoReturn:
         """Print the error and exit with 2."""
         message = redact_text(message)
-        print(f"tenure: {message}: see `{self.prog} --help`", file=sys.stderr)
+        note(f"{message}: see `{self.prog} --help`")
         sys.exit(USAGE)
 
 
@@ -61,7 +62,7 @@ def main(argv: Sequence[str]) -> int:
     args, command = _split(argv)
     arguments = _parser().parse_args(args)
     if command and arguments.run is not _acquire:
-        print("tenure: only `acquire` takes a command after --", file=sys.stderr)
+        note("only `acquire` takes a command after --")
         return USAGE
     arguments.command = command
     try:
@@ -76,15 +77,15 @@ def main(argv: Sequence[str]) -> int:
             ttl_s=getattr(arguments, "ttl_s", TTL_S),
         )
     except ValueError as error:
-        print(f"tenure: {error}", file=sys.stderr)
+        note(str(error))
         return USAGE
     try:
         return asyncio.run(_run(arguments.run, store, settings, arguments))
     except LeaseUnavailableError as error:
-        print(f"tenure: lease state unknown: {error}", file=sys.stderr)
+        note(f"lease state unknown: {error}")
         return NOT_REACHABLE
     except _RefusedError as error:
-        print(f"tenure: {error}", file=sys.stderr)
+        note(str(error))
         return SAYS_NO
     except KeyboardInterrupt:
         return INTERRUPTED
@@ -193,7 +194,8 @@ async def _show(store: LeaseStore, settings: LeaseSettings, arguments: argparse.
     if arguments.json:
         print(json.dumps(as_json(settings.name, store, record, left_s)))
     else:
-        print("\n".join(as_text(settings.name, record, left_s)))
+        for line in as_text(settings.name, record, left_s):
+            show(line)
     return OK
 
 
@@ -213,7 +215,7 @@ async def _watch(store: LeaseStore, settings: LeaseSettings, arguments: argparse
                     async with asyncio.timeout(LOOK_S):
                         await store.changed(settings.name, record.version)
         except LeaseUnavailableError as error:
-            print(f"tenure: lease state unknown: {error}", file=sys.stderr, flush=True)
+            note(f"lease state unknown: {error}")
             await asyncio.sleep(RETRY_S)
 
 
@@ -240,7 +242,7 @@ def _print_change(
     else:
         same = before is not None and before.token == record.token
         text = f"{'renewed' if same else 'held'} by {record.owner}, token {record.token}"
-    print(f"{format_time(time.time())}  {text}", flush=True)
+    show(f"{format_time(time.time())}  {text}", flush=True)
 
 
 # -- acquire and release
@@ -265,7 +267,7 @@ async def _acquire(
         if arguments.command:
             code = await _run_while_held(arguments.command, lease, events, interrupted)
         else:
-            print(f"held, token {lease.token}, until interrupted", flush=True)
+            show(f"held, token {lease.token}, until interrupted", flush=True)
             await _wait_for_signal(events, interrupted)
             code = OK
         await _release_after(lease, settings.name)
@@ -348,10 +350,7 @@ async def _release_after(lease: Lease, name: str) -> None:
             await lease.release()
     except (LeaseUnavailableError, TimeoutError):
         ttl_s = lease.settings.ttl_s
-        print(
-            f"tenure: {name} could not be released: others wait for its ttl of {ttl_s:g} s",
-            file=sys.stderr,
-        )
+        note(f"{name} could not be released: others wait for its ttl of {ttl_s:g} s")
 
 
 async def _run_while_held(
@@ -370,7 +369,7 @@ async def _run_while_held(
         )
     except OSError as error:
         await _try_release(lease)
-        print(f"tenure: {command[0]} cannot be started: {error.strerror}", file=sys.stderr)
+        note(f"{command[0]} cannot be started: {error.strerror}")
         return NOT_FOUND
     terminal = lend_terminal(process.pid)
     ended = asyncio.ensure_future(process.wait())
@@ -397,7 +396,7 @@ async def _release(
 ) -> int:
     record = await store.read(settings.name)
     if record is None or record.free:
-        print(f"{settings.name} is already free")
+        show(f"{settings.name} is already free")
         return OK
     if record.token != arguments.token:
         raise _RefusedError(
@@ -411,5 +410,5 @@ async def _release(
         raise _RefusedError(
             f"{settings.name} was just renewed, so its holder is alive: stop the holder first"
         ) from conflict
-    print(f"{settings.name} is free; its holder was {record.owner}")
+    show(f"{settings.name} is free; its holder was {record.owner}")
     return OK

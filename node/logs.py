@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import logging
 import os
 import stat
 import sys
 import time
+from traceback import TracebackException
 from typing import TextIO
 
 from lease.redaction import redact_store_urls
+from lease.terminal import printable, printable_lines, printable_traceback
 from node.log_writer import BackgroundHandler
 from node.member_names import LOGGED
 
@@ -47,12 +50,12 @@ def show_fields() -> None:
 
 
 class _Event(str):
-    """An event text that still compares equal to itself, but is printed with its fields."""
+    """An event text that still compares equal to itself, but prints escaped and with fields."""
 
     fields = ""
 
     def __str__(self) -> str:
-        return str.__str__(self) + self.fields
+        return printable(str.__str__(self) + self.fields)
 
 
 class _FieldsInMessage(logging.Handler):
@@ -66,12 +69,25 @@ class _FieldsInMessage(logging.Handler):
         # The logging module skips its last resort once it has found this handler.
         fallback = None if handlers else logging.lastResort
         is_plain = fallback is not None or any(map(_omits_fields, handlers))
-        if is_plain and type(record.msg) is str and not record.args:
-            event = _Event(record.msg)
-            event.fields = _fields_text(record)
-            record.msg = event
+        if is_plain:
+            with contextlib.suppress(Exception):  # the handler reports a value without a text
+                _prepare(record)
         if fallback is not None and record.levelno >= fallback.level:
             fallback.handle(record)
+
+
+def _prepare(record: logging.LogRecord) -> None:
+    if record.exc_info:
+        record.exc_text = _exception_text(record)  # the formatter's cache
+    if isinstance(record.msg, _Event):
+        return
+    text = record.getMessage()
+    if record.args and text.isprintable():
+        return  # log services group records by their template
+    event = _Event(text)
+    event.fields = _fields_text(record)
+    record.msg = event
+    record.args = ()
 
 
 def _handlers_of(first: logging.Logger) -> list[logging.Handler]:
@@ -118,6 +134,7 @@ def dropped_lines() -> int:
 
 def print_error(line: str) -> None:
     """Print a line to stderr, in order with the log and without blocking on it."""
+    line = printable(line)
     for handler in _background_handlers():
         handler.write_line(line)
         return
@@ -155,7 +172,12 @@ class TextFormatter(logging.Formatter):
             f"{wall_time(record.created)} {record.levelname:<7} {record.name}: "
             f"{redact_store_urls(_event_text(record))}{_fields_text(record)}"
         )
-        return "\n".join([line, *_trace(self, record)])
+        parts = [printable(line)]
+        if record.exc_info:
+            parts.append(_exception_text(record))
+        if record.stack_info:
+            parts.append(printable_lines(redact_store_urls(record.stack_info)))
+        return "\n".join(parts)
 
 
 class JsonFormatter(logging.Formatter):
@@ -179,7 +201,14 @@ class JsonFormatter(logging.Formatter):
 
 def _shown(value: object) -> str:
     text = str(value)
-    return json.dumps(text) if text == "" or any(c.isspace() or c in '"=' for c in text) else text
+    is_word = text and text.isprintable() and not any(each in text for each in ' "=')
+    return text if is_word else json.dumps(text)
+
+
+def _exception_text(record: logging.LogRecord) -> str:
+    _, error, trace = record.exc_info or (None, None, None)
+    report = TracebackException(type(error), error, trace, compact=True)  # type: ignore[arg-type]
+    return redact_store_urls(printable_traceback(report))
 
 
 def _trace(formatter: logging.Formatter, record: logging.LogRecord) -> list[str]:

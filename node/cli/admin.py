@@ -10,12 +10,13 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
+from lease.terminal import show
 from node.addresses import parse_address
 from node.cli.dev_files import running_dev
 from node.cli.inspection import Get, inspect_actor, list_entities
 from node.cli.migrate import add_migrate_arguments, run_pages
 from node.cli.state import add_state_arguments, run_state
-from node.cli.usage import Parser, fail, printable
+from node.cli.usage import Parser, fail
 from node.cli.work import COMMAND_S, add_work_arguments, run_work
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, NOT_FOUND, NOT_REACHABLE, OUTPUT_CLOSED, USAGE
@@ -82,8 +83,7 @@ def call_member(
         return fail(f"the server at {address} is not a member ({error}): {hint}", NOT_REACHABLE)
     except RefusedError as error:
         codes = {400: USAGE, 404: NOT_FOUND} if name in DATA_COMMANDS else {}
-        text = printable(f"request to {address} failed: {error}")
-        return fail(text, codes.get(error.status, FAILED))
+        return fail(f"request to {address} failed: {error}", codes.get(error.status, FAILED))
     except BrokenPipeError:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit
         return OUTPUT_CLOSED
@@ -316,12 +316,12 @@ def _shards(arguments: argparse.Namespace, member: Connection) -> int:
         print("this member has not started any sharded type", file=sys.stderr)
     for row in rows:
         coordinator = row["coordinator"] or "none"
-        print(f"{row['type']}: {row['shard_count']} shards, coordinator {coordinator}")
+        show(f"{row['type']}: {row['shard_count']} shards, coordinator {coordinator}")
         for address, shards in row["homes"].items():
-            print(f"  {address} hosts {len(shards)}: {_ranges(shards)}")
+            show(f"  {address} hosts {len(shards)}: {_ranges(shards)}")
         for move in row["moves"]:
-            print(f"  shard {move['shard']} at {move['node']}: {move['state']}")
-        print(f"  {row['explain']}")
+            show(f"  shard {move['shard']} at {move['node']}: {move['state']}")
+        show(f"  {row['explain']}")
     return 0
 
 
@@ -344,7 +344,8 @@ def _members(arguments: argparse.Namespace, member: Connection) -> int:
     for row in members:
         reachable = "reachable" if row["reachable"] else "unreachable"
         roles = ",".join(row["roles"]) or "-"
-        print(row["address"], row["status"], reachable, row["name"] or "-", roles, row["uid"])
+        name = row["name"] or "-"
+        show(f"{row['address']} {row['status']} {reachable} {name} {roles} {row['uid']}")
     return 0
 
 
@@ -357,7 +358,7 @@ def _leave(arguments: argparse.Namespace, member: Connection) -> int:
 def _bootstrap(arguments: argparse.Namespace, member: Connection) -> int:
     answer = member.ask("POST", "/cluster/bootstrap", _authorization(arguments))
     cluster_id = answer.get("cluster_id") if isinstance(answer, dict) else None
-    print(f"bootstrapped cluster {cluster_id}; the waiting members will join it")
+    show(f"bootstrapped cluster {cluster_id}; the waiting members will join it")
     return 0
 
 
@@ -369,7 +370,7 @@ def _down(arguments: argparse.Namespace, member: Connection) -> int:
         "POST", "/cluster/down", _authorization(arguments), body=order, answer_s=ANSWER_S
     )
     ends_itself = isinstance(answer, dict) and answer.get("ending")
-    print(f"{address} is exiting" if ends_itself else f"{address} is down")
+    show(f"{address} is exiting" if ends_itself else f"{address} is down")
     return 0
 
 
@@ -382,7 +383,7 @@ def _move(arguments: argparse.Namespace, member: Connection) -> int:
         "POST", "/singletons/move", _authorization(arguments), body=order, answer_s=ANSWER_S
     )
     host = answer.get("host") if isinstance(answer, dict) else None
-    print(f"{arguments.name} runs on {host or arguments.to}")
+    show(f"{arguments.name} runs on {host or arguments.to}")
     return 0
 
 
@@ -390,7 +391,7 @@ def _rebalance(arguments: argparse.Namespace, member: Connection) -> int:
     order = {"type": arguments.type}
     answer = member.ask("POST", "/shards/rebalance", _authorization(arguments), body=order)
     explain = answer.get("explain") if isinstance(answer, dict) else None
-    print(f"started rebalancing {arguments.type}; currently {explain or '-'}")
+    show(f"started rebalancing {arguments.type}; currently {explain or '-'}")
     return 0
 
 
@@ -408,7 +409,7 @@ def _projection(arguments: argparse.Namespace, member: Connection) -> int:
         return fail("retry takes no entry: pass only NAME", USAGE)
     path = f"/projections/{arguments.action}"
     member.ask("POST", path, _authorization(arguments), body=order, answer_s=ANSWER_S)
-    print(printable(f"projection {arguments.name} {done}"))
+    show(f"projection {arguments.name} {done}")
     return 0
 
 

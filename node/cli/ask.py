@@ -13,7 +13,7 @@ from collections.abc import Mapping, Sequence
 from node import exit_codes
 from node.cli.dev_files import dev_settings
 from node.cli.parser import ASK, ASK_TEXT
-from node.cli.usage import Parser, fail, printable
+from node.cli.usage import Parser, fail
 from node.client.api import Client
 from node.client.protocol import JsonAsk, JsonCall
 from node.client.settings import configured
@@ -57,12 +57,12 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
             asyncio.run(_ask(client, _as_typed(arguments.recipient), message, arguments.timeout_s))
         )
     except ValueError as error:
-        return fail(printable(str(error)), exit_codes.USAGE)
+        return fail(error, exit_codes.USAGE)
     except TenureError as error:
         code = next((code for kind, code in _CODES if isinstance(error, kind)), exit_codes.FAILED)
         # The text of an error whose class is not imported here starts with that class's name.
         prefix = "" if type(error) is DomainError else f"{type(error).__name__}: "
-        return fail(printable(f"{prefix}{error}"), code)
+        return fail(f"{prefix}{error}", code)
     except KeyboardInterrupt:
         return exit_codes.INTERRUPTED
     return exit_codes.OK

@@ -16,6 +16,7 @@ import uuid
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from lease.terminal import printable_lines
 from node.cli.demo_app import TakeTicket, Ticket
 from node.cli.usage import Parser, fail
 from node.client.blocking import BlockingClient
@@ -99,7 +100,7 @@ def _cluster(port: int) -> Iterator[None]:
         try:
             yield
         except TenureError:
-            sys.stderr.write(log.read_text()[-4_000:])
+            sys.stderr.write(printable_lines(log.read_text()[-4_000:]))
             raise
         finally:
             _say("Stopping the members.")

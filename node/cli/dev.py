@@ -13,10 +13,11 @@ import shutil
 import signal
 import socket
 import sys
-import traceback
 from collections.abc import Sequence
+from traceback import TracebackException
 from urllib.parse import quote
 
+from lease.terminal import printable, printable_lines, printable_traceback
 from node.addresses import parse_address
 from node.cli import dev_files
 from node.cli.admin import Connection, NotReachableError, RefusedError, StrangerError
@@ -140,12 +141,12 @@ def check_application(spec: str) -> int:
     except ApplicationError as error:
         cause = error.__cause__
         if cause is None:
-            print(error, file=sys.stderr)
+            print(printable(str(error)), file=sys.stderr)
             return APPLICATION_FAILED
         trace = cause.__traceback__
         while trace and trace.tb_frame.f_code.co_filename.startswith(NOT_APPLICATION):
             trace = trace.tb_next
-        traceback.print_exception(type(cause), cause, trace)
+        print(printable_traceback(TracebackException(type(cause), cause, trace)), file=sys.stderr)
         return APPLICATION_FAILED
     sys.stdout.flush()
     os._exit(OK)  # the import may have started a thread
@@ -293,9 +294,10 @@ def _say(text: str) -> None:
 
 
 def _write(label: str, lines: Sequence[bytes]) -> None:
-    prefix = f"{label:<5} | ".encode()
+    """The lines include whatever the application prints."""
+    texts = (printable_lines(line.decode(errors="backslashreplace")) for line in lines)
     try:
-        sys.stdout.buffer.write(b"".join(prefix + line + b"\n" for line in lines))
+        sys.stdout.buffer.write("".join(f"{label:<5} | {text}\n" for text in texts).encode())
         sys.stdout.buffer.flush()
     except OSError:  # the terminal or the pipe is gone
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

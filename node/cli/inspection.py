@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 from urllib.parse import urlencode
 
-from node.cli.usage import printable
+from lease.terminal import note, printable
 from node.exit_codes import FAILED, NOT_FOUND, OK
 
 PAGE_MAX = 1_000
@@ -62,11 +62,6 @@ def route(path: str, **query: object) -> str:
     return f"{path}?{urlencode(query, errors='replace')}"
 
 
-def note(text: str) -> None:
-    """Print a remark on stderr."""
-    print(printable(f"tenure: {text}"), file=sys.stderr)
-
-
 def gaps(found: Json) -> list[str]:
     """Describe the members that a reply leaves out."""
     return [f"incomplete: {each['member']}: {each['why']}" for each in found["incomplete"]]
@@ -75,7 +70,7 @@ def gaps(found: Json) -> list[str]:
 def _entity_line(row: Json) -> str:
     mailbox = "-" if row["mailbox"] is None else row["mailbox"]
     start = f"{printable(row['id']):<24} {row['status']:<10} {row['member'] or '-':<21}"
-    return f"{start} {mailbox:>7}  {printable(_failure_line(row['failure']))}"
+    return printable(f"{start} {mailbox:>7}  {_failure_line(row['failure'])}")
 
 
 def _failure_line(failure: Json | None) -> str:

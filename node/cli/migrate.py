@@ -13,8 +13,7 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
-from node.cli.inspection import note
-from node.cli.usage import printable
+from lease.terminal import note, printable
 from node.exit_codes import FAILED, OK
 
 PROGRESS_EVERY_S = 2.0

@@ -7,8 +7,9 @@ import json
 import sys
 from typing import Any
 
-from node.cli.inspection import Get, note, route
-from node.cli.usage import fail, printable
+from lease.terminal import note, printable
+from node.cli.inspection import Get, route
+from node.cli.usage import fail
 from node.cli.work import COMMAND_S, Post
 from node.errors import MessageError
 from node.exit_codes import OK, USAGE
@@ -42,7 +43,7 @@ def run_state(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     try:
         change = _change(_read(arguments.file), arguments.name, arguments.if_seq)
     except (OSError, MessageError) as error:
-        return fail(printable(f"cannot use {arguments.file}: {error}"), USAGE)
+        return fail(f"cannot use {arguments.file}: {error}", USAGE)
     done = post("/state/set", change | {"timeout_s": arguments.timeout_s}, COMMAND_S)
     line = f"replaced the state of {done['name']}, which now has seq {done['seq']}"
     print(json.dumps(done) if arguments.json else printable(line))

@@ -10,6 +10,7 @@ from rich.console import Console
 from rich.table import Table
 from rich.text import Text
 
+from lease.terminal import printable
 from node.member_names import MemberNames
 
 
@@ -29,11 +30,11 @@ def print_status(
         (
             row["address"],
             row["name"],
-            Text(row["status"], "green" if row["status"] == "up" else "yellow"),
-            Text(*_reachable(row)),
+            _text(row["status"], "green" if row["status"] == "up" else "yellow"),
+            _text(*_reachable(row)),
             row["up_number"] or "-",
             " ".join(row["roles"]),
-            Text(", ".join(_marks(cluster, row)), "dim"),
+            _text(", ".join(_marks(cluster, row)), "dim"),
         )
         for row in cluster["members"]
     ]
@@ -43,21 +44,26 @@ def print_status(
     for link in cluster["links"]:
         port = f"data port {link['data_port']} of " if "data_port" in link else ""
         line = f"{link['observer']} cannot reach {port}{link['subject']}"
-        console.print(Text(named(line), "yellow"))
+        console.print(_text(named(line), "yellow"))
     for line, colour in _downing_lines(cluster):
-        console.print(Text(named(line), colour))
+        console.print(_text(named(line), colour))
     for table in _tables(*(_with_names(rows, named) for rows in (singletons, shards, leases))):
         if table.row_count:
             console.print(table)
     if journal is not None:
         console.print(_journal_line(journal), soft_wrap=True)
         for name, why in journal.get("waiting", {}).items():  # older members omit both keys
-            console.print(Text(named(f"{name} is not hosted here yet: {why}"), "yellow"))
+            console.print(_text(named(f"{name} is not hosted here yet: {why}"), "yellow"))
         for name, count in journal.get("unhosted", {}).items():
             line = f"no member hosts {name!r}, of which {count} or more actors have overdue work"
-            console.print(Text(line, "bold red"))
+            console.print(_text(line, "bold red"))
     if not cluster["converged"]:
-        console.print(Text(named(cluster["explain"]), "yellow"))
+        console.print(_text(named(cluster["explain"]), "yellow"))
+
+
+def _text(text: str, style: str = "") -> Text:
+    """Rich would read markup in a plain string, and passes escape sequences on."""
+    return Text(printable(text), style)
 
 
 def _with_names(rows: list[dict[str, Any]], named: Callable[[str], str]) -> list[dict[str, Any]]:
@@ -74,7 +80,7 @@ def _with_names(rows: list[dict[str, Any]], named: Callable[[str], str]) -> list
 
 def _journal_line(journal: dict[str, Any]) -> Text:
     problem = journal["problem"]
-    return Text(
+    return _text(
         f"journal {journal['location']}: {journal['actors']} persistent actors here, "
         f"{journal['pending_bytes']} bytes unconfirmed, {problem or 'available'}",
         "bold red" if problem else "",
@@ -99,7 +105,7 @@ def _tables(
         [
             (
                 row["name"],
-                Text(row["host"] or "none", "" if row["host"] else "bold red"),
+                _text(row["host"] or "none", "" if row["host"] else "bold red"),
                 row["state"],
                 row["started_at"] or "-",
                 row["explain"] or "",
@@ -109,14 +115,14 @@ def _tables(
     )
     yield _table(
         "sharded types",
-        ("type", "coordinator", "shards per member", "local entities", "buffered", "details"),
+        ("type", "coordinator", "shards per member", "in memory here", "buffered", "details"),
         [
             (
                 row["type"],
-                Text(row["coordinator"] or "none", "" if row["coordinator"] else "bold red"),
+                _text(row["coordinator"] or "none", "" if row["coordinator"] else "bold red"),
                 ", ".join(f"{count} at {node}" for node, count in row["counts"].items()) or "-",
                 row["entities_here"],
-                Text(str(row["held"]), "yellow" if row["held"] else ""),
+                _text(str(row["held"]), "yellow" if row["held"] else ""),
                 row["explain"],
             )
             for row in shards
@@ -139,9 +145,9 @@ def _tables(
 
 
 def _table(title: str, headings: Sequence[str], rows: Sequence[Sequence[object]]) -> Table:
-    table = Table(*headings, title=Text(title, "bold"), title_justify="left")
+    table = Table(*headings, title=_text(title, "bold"), title_justify="left")
     for row in rows:
-        table.add_row(*(cell if isinstance(cell, Text) else Text(str(cell)) for cell in row))
+        table.add_row(*(cell if isinstance(cell, Text) else _text(str(cell)) for cell in row))
     return table
 
 

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from typing import NoReturn
 
 from lease.redaction import redact_store_urls, redact_text
+from lease.terminal import printable as printable
 from node.exit_codes import (
     USAGE,
 )
@@ -29,13 +30,6 @@ class Parser(argparse.ArgumentParser):
 
 
 def fail(what: object, exit_code: int) -> int:
-    """Print an error, with store credentials redacted, and return `exit_code`."""
+    """Print an error as one line, with store credentials redacted, and return `exit_code`."""
     print_error(f"tenure: {redact_store_urls(str(what))}")
     return exit_code
-
-
-def printable(text: str) -> str:
-    """Escape control characters, including those that change the direction of text."""
-    if text.isprintable():
-        return text
-    return "".join(each if each.isprintable() else ascii(each)[1:-1] for each in text)

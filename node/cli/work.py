@@ -8,8 +8,9 @@ import sys
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from node.cli.inspection import Get, gaps, note, route, span, times
-from node.cli.usage import fail, printable
+from lease.terminal import note, printable
+from node.cli.inspection import Get, gaps, route, span, times
+from node.cli.usage import fail
 from node.exit_codes import FAILED, OK, USAGE
 
 ACTIONS = ("list", "retry", "cancel", "discard")

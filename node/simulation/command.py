@@ -14,7 +14,6 @@ import logging
 import multiprocessing
 import os
 import statistics
-import sys
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
@@ -22,6 +21,7 @@ from pathlib import Path
 from typing import Any
 
 from downing.strategies import LeaseMajority, StaticQuorum
+from lease.terminal import note
 from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
@@ -150,7 +150,7 @@ def main(argv: Sequence[str]) -> int:
     try:
         settings = _settings(arguments)
     except SettingsError as error:
-        print(f"tenure: {error}", file=sys.stderr)
+        note(str(error))
         return USAGE
     begun = time.monotonic()
     runs = run_all(
