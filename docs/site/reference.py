@@ -22,7 +22,8 @@ INTERNAL = {
     "Feed": {"schema", "stored", "decode"},
     "Settings": {"gossip", "strategy", "singleton", "agreement"},
 }
-ROW = re.compile(r"\| (?P<code>`(?:await )?(?P<name>\w+)[^`]*`) \|")
+ROW = re.compile(r"\| (?P<names>`[^|]+`) \|")
+NAME = re.compile(r"(?P<code>`(?:await )?(?P<name>\w+)[^`]*`)")
 
 
 def expand(index: str, manual: str) -> tuple[str, dict[str, str]]:
@@ -38,12 +39,13 @@ def expand(index: str, manual: str) -> tuple[str, dict[str, str]]:
             owner = f"{NOT_EXPORTED.get(line[4:], module)}.{line[4:]}"
             groups[line[4:]], members[owner] = [owner], []
         elif row := ROW.match(line):
-            target = f"{owner or module}.{row['name']}"
+            names = [found["name"] for found in NAME.finditer(row["names"])]
             if owner:
-                members[owner].append(row["name"])
+                members[owner] += names
             else:
-                groups.setdefault(title, []).append(target)
-            line = f"| [{row['code']}](#{target}) |{line[row.end() :]}"
+                groups.setdefault(title, []).extend(f"{module}.{name}" for name in names)
+            links = NAME.sub(rf"[\g<code>](#{owner or module}.\g<name>)", row["names"])
+            line = f"| {links} |{line[row.end() :]}"
         elif line.startswith("| ") and "---" not in line:
             header = re.sub(r"\[|\]\(.*?\)", "", line.split("|")[1]).strip()
             title = module if header == "Name" else header

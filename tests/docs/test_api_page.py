@@ -40,8 +40,9 @@ INTERNAL = {
 
 
 def listed(heading: str) -> list[str]:
-    """The name in the first cell of each table row under `heading`."""
-    return sorted(re.findall(r"(?m)^\| `(?:await )?(\w+)", section("docs/api.md", heading)))
+    """The names in the first cell of each table row under `heading`."""
+    cells = re.findall(r"(?m)^\| (`[^|]+`) \|", section("docs/api.md", heading))
+    return sorted(re.findall(r"`(?:await )?(\w+)[^`]*`", "".join(cells)))
 
 
 @pytest.mark.parametrize("module", ["node", "node.testkit", "lease", "gossip"])

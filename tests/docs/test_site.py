@@ -49,6 +49,8 @@ def test_a_link_to_a_missing_file_stops_the_build(tmp_path: Path) -> None:
 def test_the_reference_shows_listed_and_documented_members_only() -> None:
     index, pages = reference.expand(page("docs/api.md"), "`feed.publish(item)`, `ref.route`")
     assert "| [`ActorRef`](#node.ActorRef) |" in index
+    assert "| [`Entity`](#node.Entity), [`Singleton`](#node.Singleton) |" in index
+    assert "node.Singleton" in pages["method-calls.rst"]
     assert "tell" in pages["actorref.rst"]
     assert "route" not in pages["actorref.rst"]
     assert ":members: publish\n" in pages["feeds-and-topics.rst"]
