@@ -14,7 +14,7 @@ from node.settings.loader import load_settings
 from node.settings.model import DEFAULT_PORT
 from tests.docs.pages import block, blocks
 
-PAGES = ("bootstrap", "cli", "networking", "operations", "postgresql", "security")
+PAGES = ("bootstrap", "cli", "operations", "postgresql", "security")
 
 
 @pytest.mark.parametrize("name", PAGES)
@@ -35,7 +35,7 @@ def test_the_members_shown_have_valid_settings(name: str) -> None:
 
 
 def test_the_settings_file_is_valid(tmp_path: Path) -> None:
-    (file := tmp_path / "cluster.toml").write_text(block("docs/configuration.md", "settings"))
+    (file := tmp_path / "cluster.toml").write_text(block("docs/production.md", "settings"))
     settings = load_settings({}, {}, str(file), defaults={"port": DEFAULT_PORT})
     assert settings.leases_singletons
     assert settings.journal == settings.lease == settings.store

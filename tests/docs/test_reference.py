@@ -71,7 +71,8 @@ def test_every_command_is_documented() -> None:
 
 def test_documented_routes_are_those_served() -> None:
     served = {f"{method} {path}" for path, (method, _) in ROUTES.items()}
-    documented = re.findall(r"(?m)^\| `((?:GET|POST) /[a-z/-]*)` \|", page("docs/http-api.md"))
+    cells = "".join(first_cells(page("docs/http-api.md")))
+    documented = re.findall(r"`((?:GET|POST) /[a-z/-]*)`", cells)
     assert set(documented) == served
 
 

@@ -27,7 +27,7 @@ def test_every_command_is_covered() -> None:
     """`test_wheel.py` installs the package, and the tests below run the other blocks, except
     those that need Docker or systemd (see `tests/deployment/`)."""
     assert markers(GETTING_STARTED, "sh") == ["install", *STEPS]
-    assert markers(OPERATIONS, "sh") == ["", "compose", "systemd", "supervisor"]
+    assert markers(OPERATIONS, "sh") == ["supervisor", "compose", "systemd"]
 
 
 def run_tutorial(directory: Path, steps: tuple[str, ...]) -> dict[str, str]:
