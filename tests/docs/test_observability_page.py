@@ -75,7 +75,7 @@ def test_counters_that_appear_on_first_use_are_documented():
 
 @pytest.mark.slow
 def test_documented_counters_exist_in_the_source(scraped):
-    literals = {bare(text) for text in re.findall(r'"([\w :-]+)"', SOURCE)}
+    literals = {bare(text) for text in re.findall(r'"([\w :-]+)(?=")', SOURCE)}
     known = literals | {prefix + name for prefix in ("downing_", "lease_") for name in literals}
     known |= {name.removeprefix("tenure_") for name in scraped}
     known |= {"control_links_lost", "data_links_lost"}  # built from the lane's name
