@@ -12,20 +12,22 @@ PAGE = "docs/stored-data.md"
 
 @pytest.mark.slow
 @pytest.mark.skipif(sqlite3.sqlite_version_info < (3, 38), reason="the query uses ->>")
-def test_an_overdue_customer_is_listed_until_its_trial_expires():
+def test_a_customer_is_listed_until_its_trial_ends():
     app = load(PAGE, "erase", "table")
     with World(1, "a", setup=app.setup).until_all_up() as world:
-        ann = world.system().entities(app.Customer)["ann"]
+        customers = world.system().entities(app.Customer)
 
-        def overdue():
+        def trials():
             world.run(world.system().cluster.projections.get("table.customers").caught_up())
-            return world.database().execute(block(PAGE, "overdue")).fetchall()
+            return world.database().execute(block(PAGE, "trials")).fetchall()
 
-        world.run(ann.start_trial("Ann"))
-        for month, status in enumerate(["overdue", "paid", "overdue"]):
-            world.run(ann.record(str(month), app.Bill(250, status)))
-        assert overdue() == [("ann", 500)]
+        for name in ("ann", "bob"):
+            world.run(customers[name].start_trial())
+        assert trials() == [("ann",), ("bob",)]
+        world.run(customers["bob"].choose("gold"))
+        assert trials() == [("ann",)]
         world.skip(s=31 * 86_400)
         with pytest.raises(app.UnknownCustomerError):
-            world.run(ann.record("3", app.Bill(1, "overdue")))
-        assert overdue() == []
+            world.run(customers["ann"].choose("gold"))
+        assert trials() == []
+        assert world.database().execute("SELECT id FROM customers").fetchall() == [("bob",)]

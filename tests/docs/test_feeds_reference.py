@@ -9,12 +9,12 @@ import sys
 
 import pytest
 
-from node import ActorSystem, BlockingClient, FeedGapError, on
-from tests.docs.pages import block, load, markers, output_of, type_check
-from tests.node.feeds.rooms import Line, Room, Say, chat
+from node import ActorSystem, BlockingClient, FeedGapError
+from node.testkit import World
+from tests.docs.pages import block, load, markers, type_check
 
 PAGE = "docs/feeds-reference.md"
-EXAMPLES = ["actor", "blocking", "closing", "chat", "topic"]
+EXAMPLES = ["chat", "blocking", "closing"]
 FORKING = """
 import os, sys
 from node import BlockingClient
@@ -26,52 +26,51 @@ with BlockingClient(seeds=[sys.argv[1]]).topic("news").subscribe(timeout_s=60):
 """
 
 
-@pytest.mark.slow
-def test_the_program_prints_what_is_shown() -> None:
+@pytest.fixture(scope="module")
+def page():
+    return load(PAGE, "chat", "blocking")
+
+
+def test_every_example_is_covered() -> None:
     assert markers(PAGE, "python") == EXAMPLES
-    assert output_of(block(PAGE, "chat")) == block(PAGE, "chat-output")
 
 
-def test_the_moderator_and_the_topic_get_their_items() -> None:
-    seen = []
+def test_a_named_subscriber_is_announced(page) -> None:
+    async def visit(lobby):
+        async with lobby.subscribe(page.Room.lines, name="ann") as lines:
+            joined = await anext(lines)
+            await lobby.say("ann", "hello")
+            return [joined, await anext(lines)]
 
-    class Recording(load(PAGE, "actor").Moderator):
-        @on(Line)
-        def line(self, line: Line) -> None:
-            seen.append(line.text)
-
-    with chat() as room:
-        world = room.world
-        moderator = world.spawn(Recording, room.ref("b"), node="b")
-        world.run_for(s=1)
-        room.say("x", "y")
-        world.run_until(lambda: seen == ["x", "y"])
-        world.stop(moderator, node="b")
-        world.run_until(lambda: not world.system("b").runtime.feeds.subscriptions)
-        announcement = load(PAGE, "topic").announce(room.clients["web"])
-        assert world.run(announcement, node="web") == "the doors are open"
+    with World(1, "a", setup=[page.Room]) as world:
+        lobby = world.until_all_up().client("web").entities(page.Room)["lobby"]
+        assert world.run(visit(lobby), node="web") == [
+            (1, page.Line("ann", "has joined")),
+            (2, page.Line("ann", "hello")),
+        ]
 
 
 @pytest.mark.slow
-async def test_a_blocking_client_reads_feeds_and_topics(tmp_path) -> None:
+async def test_a_blocking_client_reads_feeds_and_topics(page, tmp_path) -> None:
     def read(seed: str) -> None:
         with BlockingClient(seeds=[seed], connect_timeout_s=60) as client:
-            room = client.entities("room")["r"]
-            room.ask(Say(["a", "b", "c"]), 60)
-            events = load(PAGE, "blocking").server_sent_events(client, "r", "1")
+            room = client.entities(page.Room)["r"]
+            for text in "abc":
+                room.say("ann", text)
+            events = page.server_sent_events(client, "r", "1")
             with contextlib.closing(events):
                 data = (event for event in events if event.startswith("id"))
                 (_, second, _, b), (_, third, _, c) = next(data).split(), next(data).split()
                 assert (b, c) == ("b", "c")
             for cursor, offset in ((second, 2), (third, 3)):
-                with room.subscribe(Room.lines, after=cursor) as lines:
+                with room.subscribe(page.Room.lines, after=cursor) as lines:
                     assert (lines.offset, lines.cursor) == (offset, cursor)
-            with room.subscribe(Room.lines, after="end") as lines:
+            with room.subscribe(page.Room.lines, after="end") as lines:
                 assert (lines.offset, lines.get(0.01)) == (3, None)
-                room.tell(Say(["d"]))
-                assert next(lines) == (4, Line("d"))
+                room.say("ann", "d")
+                assert next(lines) == (4, page.Line("ann", "d"))
             assert list(lines) == []
-            with pytest.raises(FeedGapError), room.subscribe(Room.lines, after=5):
+            with pytest.raises(FeedGapError), room.subscribe(page.Room.lines, after=5):
                 pass
             with client.topic("news").subscribe() as news:
                 client.topic("news").publish(1)
@@ -79,7 +78,7 @@ async def test_a_blocking_client_reads_feeds_and_topics(tmp_path) -> None:
         subprocess.run([sys.executable, "-c", FORKING, seed], check=True, timeout=200)
 
     async with ActorSystem(port=0, found=True, journal=f"sqlite:///{tmp_path}/j.db") as system:
-        system.cluster.sharding.start(type_name="room", actor=Room, args=([],))
+        system.host(page.Room)
         await system.cluster.up()
         await asyncio.to_thread(read, system.cluster.self_id.address)
 
@@ -122,4 +121,4 @@ async def test_the_response_closes_its_generator_with_the_page(is_async, spec_ve
 
 @pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path) -> None:
-    type_check(tmp_path, *(block(PAGE, name) for name in EXAMPLES))
+    type_check(tmp_path, "\n\n".join(block(PAGE, name) for name in EXAMPLES))

@@ -1,15 +1,17 @@
 """The examples of docs/jobs-reference.md run, and its limits are those of the code."""
 
+from collections import Counter
+
 import pytest
 
-from node import Jobs, Outbox, Run
+from node import Entity, JobEnded, Jobs, Outbox, Run, command, job, on
 from node.persistence.work import job_queues, jobs, outbox, threads
 from node.persistence.work import pending as work
 from node.testkit import World
 from tests.docs.pages import block, load, markers, section, type_check
 
 PAGE = "docs/jobs-reference.md"
-ONE_PROGRAM = ("queue", "approval")
+ONE_PROGRAM = ("approval",)
 
 
 @pytest.fixture(scope="module")
@@ -21,13 +23,36 @@ def test_every_example_is_covered():
     assert markers(PAGE, "python") == list(ONE_PROGRAM)
 
 
-def test_a_newsletter_is_sent_in_order(page, capsys):
-    with World(1, "a", setup=[page.Newsletter]) as world:
-        weekly = world.until_all_up().system("a").entities(page.Newsletter)["weekly"]
-        for text in "abc":
-            world.run(weekly.add(text))
-        world.run_for(s=1.0)
-    assert capsys.readouterr().out.split()[1::2] == [*"abc"]
+@pytest.mark.parametrize(("broken", "outcome"), [(None, "done"), (42, "failed")])
+def test_an_upload_that_advances_gets_its_attempts_back(broken, outcome, expect_warning):
+    expect_warning("ConnectionError")
+    tries = Counter()
+    outcomes = []
+
+    def upload(number):
+        tries[number] += 1
+        if number == broken or (number % 10 == 0 and tries[number] == 1):
+            raise ConnectionError
+
+    class Uploader(Entity[None], name=f"uploader-{outcome}"):
+        @command
+        def begin(self) -> None:
+            self.send.start("files")
+
+        @job(attempts=3)
+        async def send(self, run: Run) -> None:
+            for number in range(100):
+                await run.step(str(number), upload, number)
+
+        @on(JobEnded)
+        def ended(self, ended: JobEnded) -> None:
+            outcomes.append(ended.outcome)
+
+    with World(1, "a", setup=[Uploader]) as world:
+        world.run(world.until_all_up().system("a").entities(Uploader)["x"].begin())
+        world.skip(s=300)
+    assert outcomes == [outcome]
+    assert tries[42] == (3 if broken else 1)
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The examples of docs/maps.md and docs/reads.md run, and their limits are those of the code."""
+"""The examples of maps and of reads from memory run, and their limits are those of the code."""
 
 import re
 
@@ -10,7 +10,7 @@ from node.persistence.state.maps import contents, keys
 from node.testkit import World
 from tests.docs.pages import load, markers, section
 
-MAPS, READS = "docs/maps.md", "docs/reads.md"
+MAPS, READS = "docs/maps.md", "docs/state-reference.md"
 
 
 def test_every_example_is_covered():
@@ -52,4 +52,4 @@ def test_the_limits_are_those_of_the_code():
         f"{COMMIT_BYTES_MAX >> 20} MiB",
         f"{keys.KEY_BYTES_MAX:,} bytes",
     ]
-    assert f"period of {CHECK_EVERY_S:g} s" in section(READS, "When it can be stale")
+    assert f"period of {CHECK_EVERY_S:g} s" in section(READS, "Reads from memory")

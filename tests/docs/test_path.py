@@ -3,6 +3,7 @@
 import asyncio
 import re
 import sys
+import uuid
 from contextlib import aclosing
 
 import pytest
@@ -22,10 +23,7 @@ FILES = {
     "web": ("docs/feeds.md", "web"),
     "test_app": ("docs/testing.md", "auction", "board", "order"),
 }
-WARNINGS = {
-    "test_an_auction_closes_despite_crashes": "unreachable",
-    "test_a_charge_is_repeated_with_the_same_key": "ConnectionError",
-}
+WARNINGS = {"test_an_auction_closes_despite_crashes": "unreachable"}
 
 
 @pytest.fixture
@@ -57,6 +55,19 @@ def test_the_shown_tests_pass(save, name, expect_warning):
     for module in ("auctions", "orders", "boards"):
         save(module)
     getattr(save("test_app"), name)()
+
+
+def test_the_shown_test_finds_a_random_key(save):
+    async def collect(self, run: node.Run, cents: int) -> None:
+        await self.charge(cents, str(uuid.uuid4()))
+
+    for module in ("auctions", "boards"):
+        save(module)
+    orders = save("orders")
+    orders.Order = type("Order", (orders.Order,), {"collect": node.job(collect)})
+    with pytest.raises(AssertionError) as failure:
+        save("test_app").test_a_card_is_charged_once()
+    assert len(failure.traceback[-1].locals["charges"]) > 1
 
 
 def test_each_bid_extends_the_auction_and_a_repeated_form_is_accepted(save):

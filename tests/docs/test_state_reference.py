@@ -39,6 +39,8 @@ def test_the_limits_are_those_of_the_code():
 def test_every_public_member_is_listed():
     actor = section(PAGE, "Reference")
     timers = section("docs/state.md", "Reminders") + section(PAGE, "Schedules")
-    for cls, text in ((StoredActor, actor), (Reminders, timers)):
-        listed = set(re.findall(r"(?m)(?:^\| `|`self\.reminders\.)(\w+)", text))
-        assert {name for name in vars(cls) if name[0] != "_"} <= listed
+    for cls, listed in (
+        (StoredActor, re.findall(r"`(\w+)(?:\(\))?`", actor)),
+        (Reminders, re.findall(r"(?m)(?:^\| `|`self\.reminders\.)(\w+)", timers)),
+    ):
+        assert {name for name in vars(cls) if name[0] != "_"} <= set(listed)

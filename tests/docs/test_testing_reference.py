@@ -1,4 +1,4 @@
-"""The examples in docs/testing-reference.md run, are well typed and print what is shown."""
+"""The examples in docs/testing-reference.md run, are well typed and report what is described."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pytest
 
+from node import Why
 from node.testkit import World, WorldError
 from tests.docs.pages import blocks, load, type_check
 
@@ -23,12 +24,7 @@ def examples():
 
 
 TESTS = re.findall(r"^def (test_\w+)\(", "\n".join(BLOCKS), re.MULTILINE)
-WARNINGS = {
-    "test_a_closed_till_takes_no_orders": "dead letter",
-    "test_a_till_restarts_after_a_failure": "actor failed",
-    "test_a_singleton_stops_during_a_store_outage_and_returns": "a lease store is unavailable",
-    "test_likes_survive_a_crash": "unreachable",
-}
+WARNINGS = {"test_a_singleton_returns_after_a_store_outage": "a lease store is unavailable"}
 
 
 @pytest.mark.parametrize("name", TESTS)
@@ -38,26 +34,31 @@ def test_examples_pass(examples, name: str, expect_warning) -> None:
     test()
 
 
-def test_every_block_but_the_till_has_a_test() -> None:
-    assert len(TESTS) == 6
-    assert all("def test_" in block or "class Till" in block for block in BLOCKS)
+def test_every_block_has_a_test() -> None:
+    assert [block.count("def test_") for block in BLOCKS] == [1, 1]
 
 
-def test_a_failed_expectation_reads_as_shown(examples, expect_warning) -> None:
+def test_a_failed_expectation_has_the_failures_and_dead_letters(examples, expect_warning) -> None:
     expect_warning("dead letter")
     with World(seed=1) as world:
         bank, customer = world.probe("bank"), world.probe("customer")
-        till = world.spawn(examples.Till, bank.ref, customer.ref, name="till")
+        till = world.spawn(examples.Till, bank.ref, name="till")
         world.stop(bank.ref)
         world.run_for(s=1.0)
-        till.tell(examples.Pay("7"))
+        till.tell(examples.Charge("7"))
         with pytest.raises(WorldError) as caught:
-            customer.expect(examples.Paid, within_s=4.0)
-    shown = blocks(PAGE, "text")[0].splitlines()
-    lines = str(caught.value).splitlines()[: len(shown)]
-    assert lines[0] == shown[0].replace("within 5 s", "within 4 s")
-    for line, pattern in zip(lines[1:], shown[1:], strict=True):
-        assert re.fullmatch(re.escape(pattern).replace("…", ".*"), line), line
+            customer.expect(examples.Charge, within_s=4.0)
+    for part in (
+        "expected a Charge within 4 s, but received nothing (at 5.000000 virtual s)",
+        "Charge(order='7') to local:0/user/bank",
+        "/user/till, Charge: DeadActorError",
+    ):
+        assert part in str(caught.value)
+    (failure,) = world.failures
+    assert failure.type_name == "DeadActorError"
+    assert (failure.during, failure.outcome) == ("Charge", "restart")
+    (letter,) = world.dead_letters
+    assert (letter.message, letter.why) == (examples.Charge("7"), Why.STOPPED)
 
 
 @pytest.mark.slow

@@ -10,29 +10,19 @@ import pytest
 from tests.docs.pages import block
 
 ACTORS = """
-from node import Ask, DurableActor, message, on
+from node import Entity, command
 
-@message("plugin.add")
-class Add(Ask[int]):
-    pass
-
-class Counter(DurableActor[int]):
-    def __init__(self, entity_id):
-        self.state = 0
-
-    @on(Add)
-    def add(self, msg):
+class Counter(Entity[int], name="counter"):
+    @command
+    def add(self) -> int:
         self.state += 1
         return self.state
-
-def setup(system):
-    system.cluster.sharding.start(type_name="counter", actor=Counter, shard_count=2)
 """
 TESTS = """
 @pytest.mark.anyio
 @pytest.mark.parametrize("anyio_backend", ["asyncio"])
 async def test_anyio(system):
-    assert await system.cluster.sharding.get("counter")["a"].ask(shop.Add(), 60) == 1
+    assert await system.entities(shop.Counter)["a"].add() == 1
 
 def test_unlucky(world):
     raise AssertionError(f"drew {world.rng.random()}")
