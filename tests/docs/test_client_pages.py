@@ -6,7 +6,6 @@ import asyncio
 import dataclasses
 import os
 import re
-import shlex
 import signal
 import subprocess
 import sys
@@ -18,20 +17,19 @@ import pytest
 from bench.harness.ports import free_ports
 from bench.harness.processes import ROOT, clean_environment
 from node import ActorSystem
-from node.cli import entry
 from node.client.settings import ClientSettings
-from tests.docs.pages import block, blocks, load, markers, section, type_check
+from tests.docs.pages import block, load, markers, section, type_check
 
 CLIENT, TUTORIAL = "docs/client.md", "docs/fastapi.md"
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552", "8000")
 FILES = {"carts.py": "carts", "web.py": "web", "cluster.toml": "settings"}
-STEPS = ("keys", "start", "fill", "kill", "ask", "stop")
+STEPS = ("start", "fill", "kill", "stop")
 
 
 def test_every_block_and_setting_is_covered():
-    assert markers(CLIENT, "python") == ["polls", "async", "blocking"]
+    assert markers(CLIENT, "python") == ["polls", "blocking"]
     assert markers(TUTORIAL, "python") == ["carts", "web"]
-    assert markers(TUTORIAL, "sh") == ["install", *STEPS]
+    assert markers(TUTORIAL, "sh") == [*STEPS]
     listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
     assert listed == [each.name for each in dataclasses.fields(ClientSettings)]
 
@@ -45,37 +43,25 @@ def polls():
 async def seed(polls, monkeypatch):
     monkeypatch.setitem(sys.modules, "polls", polls)
     async with ActorSystem(port=0, found=True, journal="memory:") as system:
-        polls.setup(system)
-        for choice in ("tea", "coffee"):  # the examples' timeouts are too short for a busy machine
-            await system.cluster.sharding.get("poll")[choice].ask(polls.Vote(0), 60)
+        system.host(polls.Poll)
         yield system.cluster.self_id.address
 
 
-async def test_the_examples_return_what_they_show(seed):
-    assert await load(CLIENT, "async").vote(seed) == 3
+async def test_the_examples_count_their_votes(polls, seed):
+    assert await polls.vote(seed) == 1
     example = {}
     exec(block(CLIENT, "blocking").replace("127.0.0.1:25520", seed), example)
     try:
         await asyncio.to_thread(example["client"].open)
-        assert await asyncio.to_thread(example["vote"], "tea") == 4
+        assert await asyncio.to_thread(example["vote"], "tea") == 2
     finally:
         await asyncio.to_thread(example["client"].close)
-
-
-async def test_the_shell_examples_print_what_they_show(seed, capsys):
-    (session,) = blocks(CLIENT, "console")
-    shown = re.findall(r"(?m)^\$ tenure (.*)\n(.*\n)", session)
-    assert len(shown) == 1
-    for command, output in shown:
-        argv = [*shlex.split(command.replace("127.0.0.1:25520", seed)), "--timeout-s", "60"]
-        assert await asyncio.to_thread(entry.main, argv) == 0
-        assert capsys.readouterr().out == output
 
 
 @pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.slow
 def test_the_tutorial_prints_what_it_shows(tmp_path):
-    """The test's environment replaces the install step. Only the ports differ from the page."""
+    """Only the ports differ from the page."""
     ports = dict(zip(PORTS, map(str, free_ports(len(PORTS))), strict=True))
 
     def text(marker):
@@ -102,7 +88,7 @@ def test_the_tutorial_prints_what_it_shows(tmp_path):
         shell.wait()
     logs = {path.name: path.read_text()[-2000:] for path in tmp_path.glob("*.log")}
     assert shell.returncode == 0, logs
-    for step in ("fill", "kill", "ask"):
+    for step in ("fill", "kill"):
         assert (tmp_path / f"{step}.txt").read_text() == text(f"{step}-output"), logs
 
 
@@ -110,4 +96,4 @@ def test_the_tutorial_prints_what_it_shows(tmp_path):
 def test_the_programs_are_well_typed(tmp_path):
     (tmp_path / "carts.py").write_text(block(TUTORIAL, "carts"))
     (tmp_path / "polls.py").write_text(block(CLIENT, "polls"))
-    type_check(tmp_path, block(TUTORIAL, "web"), block(CLIENT, "async"), block(CLIENT, "blocking"))
+    type_check(tmp_path, block(TUTORIAL, "web"), block(CLIENT, "blocking"))

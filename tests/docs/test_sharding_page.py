@@ -11,10 +11,11 @@ PAGE = "docs/sharding.md"
 
 
 def test_all_members_reach_the_same_cart():
-    shop = load(PAGE).shop
-    with World(1, "a b") as world:
+    example = load(PAGE)
+    shop = example.shop
+    with World(1, "a b", setup=example.setup) as world:
         world.until_all_up()
-        assert [world.run(shop(world.system(name)), node=name) for name in "ab"] == [2, 4]
+        assert [world.run(shop(world.system(name)), node=name) for name in "ab"] == [1, 2]
 
 
 def test_the_settings_are_the_arguments_of_start():
