@@ -91,7 +91,7 @@ class Session(Entity[int], name="conversation", shard_count=30):
         async for text in self.model.stream(messages):
             await run.commit(self.add.message(self.steps.offset, Step("token", text)))
 
-    @command
+    @command(internal=True)
     def add(self, after: int, step: Step) -> None:
         """Record what follows the offset `after`. On "restarted", readers discard the answer."""
         if after == self.steps.offset:

@@ -127,7 +127,7 @@ class Transfer(Entity[Progress], name="transfer", shard_count=30):
 class Mailer(Singleton[None], name="mailer"):
     """Sends each notification at least once: a crash before its commit repeats it."""
 
-    @command
+    @command(internal=True)
     def notify(self, customer: str, text: str) -> None:
         """Stand in for a mail service."""
         print(f"to {customer}: {text}", flush=True)
@@ -140,7 +140,7 @@ class Nightly(Singleton[None], name="nightly"):
         """The same arguments keep the schedule."""
         self.reminders.cron("fees", "0 2 * * *", self.due.message(), zone="Europe/Berlin")
 
-    @command
+    @command(internal=True)
     def due(self) -> None:
         """Each night has a job of its own."""
         self.charge.start(f"fees/{self.reminders.due_at:%F}")

@@ -122,7 +122,7 @@ class Payment(Entity[int | None], name="payment", shard_count=30):
         self.state = None
         self._gateway = gateway
 
-    @command
+    @command(internal=True)
     def collect(self, customer: str, cents: int) -> None:
         """Store the job, which resumes on the next host after a crash."""
         self.charge.start("charge", self.context.entity_id, customer, cents)

@@ -51,7 +51,7 @@ class Endpoint(Entity[Config | None], name="endpoint", shard_count=30):
             raise RefusedError("the endpoint is not configured, or its backlog is full")
         self.enqueue.inline(Event(event_id, body))
 
-    @command
+    @command(internal=True)
     def enqueue(self, event: Event) -> None:
         self.deliver.enqueue("deliveries", event)
 
@@ -75,7 +75,7 @@ class Kept:
 
 
 class Failure(Entity[Kept], name="failure", shard_count=30):  # its id is ENDPOINT/EVENT
-    @command
+    @command(internal=True)
     def keep(self, event: Event) -> None:
         self.state.event = event
 

@@ -29,6 +29,16 @@ S = TypeVar("S")
 _NOT_RESERVED = frozenset({"erase", "exists", "migrations", "table", "upgrades"})
 
 
+def _close_inherited_calls(cls: Any) -> None:
+    """A class also handles the calls of its named bases, which may be open to clients."""
+    internal = [name for name, each in cls._tenure_calls.items() if each.options.internal]
+    for base in cls.__mro__:
+        for name in internal:
+            inherited = vars(base).get("_tenure_calls", {}).get(name)
+            if inherited is not None and not inherited.options.internal:
+                cls._tenure_handlers.pop(inherited.cls, None)
+
+
 class MethodActor(Actor):
     """An actor class that is also the declaration of its type."""
 
@@ -42,6 +52,7 @@ class MethodActor(Actor):
     def __init_subclass__(cls, **kwargs: Any) -> None:
         super().__init_subclass__(**kwargs)
         share_ends(cls)
+        _close_inherited_calls(cls)
 
     if TYPE_CHECKING:  # only a proxy has these
         subscribe = Subscribe()

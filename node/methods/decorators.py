@@ -59,6 +59,11 @@ class Marked:
                 f"{function.__qualname__} is a query, so it must be a plain def that only reads: "
                 f"remove async, or make it a @command"
             )
+        if not isinstance(options.internal, bool | None):
+            raise TypeError(
+                f"{function.__qualname__}: invalid internal={options.internal!r:.80}: expected "
+                f"True or False"
+            )
         self.function = function
         self.options = options
         self.rules = rules or {}
@@ -105,7 +110,8 @@ class JobMethod(Marked, Generic[P, R_co]):
         return self if actor is None or generated is None else BoundJob(generated, actor)
 
 
-class _Names(TypedDict, total=False):
+class _Options(TypedDict, total=False):
+    internal: bool
     name: str
     former: Mapping[str, str | None]
     former_defaults: Mapping[str, object]
@@ -120,7 +126,7 @@ class _Rules(TypedDict, total=False):
     stand_in: bool
 
 
-class _JobOptions(_Names, _Rules):
+class _JobOptions(_Options, _Rules):
     pass
 
 
@@ -152,12 +158,13 @@ def command(method: Callable[Concatenate[Any, P], Async[R]], /) -> Method[P, R]:
 @overload
 def command(method: Callable[Concatenate[Any, P], R], /) -> Method[P, R]: ...
 @overload
-def command(*, key: str | None = None, **names: Unpack[_Names]) -> _MarksMethod: ...
+def command(*, key: str | None = None, **options: Unpack[_Options]) -> _MarksMethod: ...
 def command(
     method: Any = None,
     /,
     *,
     key: str | None = None,
+    internal: bool | None = None,
     name: str | None = None,
     former: Mapping[str, str | None] | None = None,
     former_defaults: Mapping[str, object] | None = None,
@@ -168,23 +175,26 @@ def command(
 
     Args:
         key: The parameter that holds the idempotency key, in place of an automatic key.
+        internal: Members refuse it from clients. Reminders, jobs, actors and members can call it.
         name: The method's name on the wire, so that it can be renamed in Python. A name with a dot
             is the whole wire name; any other follows the name of the type.
         former: Maps the old name of a parameter to its new one, or to None if it was removed.
         former_defaults: The values of parameters that an older caller does not have.
     """
-    return _decorate(method, Method, Options("command", name, former, former_defaults, key))
+    options = Options("command", name, former, former_defaults, key, internal=internal)
+    return _decorate(method, Method, options)
 
 
 @overload
 def query(method: Callable[Concatenate[Any, P], R], /) -> Method[P, R]: ...
 @overload
-def query(*, from_memory: bool = False, **names: Unpack[_Names]) -> _MarksMethod: ...
+def query(*, from_memory: bool = False, **options: Unpack[_Options]) -> _MarksMethod: ...
 def query(
     method: Any = None,
     /,
     *,
     from_memory: bool = False,
+    internal: bool | None = None,
     name: str | None = None,
     former: Mapping[str, str | None] | None = None,
     former_defaults: Mapping[str, object] | None = None,
@@ -194,7 +204,9 @@ def query(
     With `from_memory` it makes no request to the journal, and can be stale; see docs/reads.md.
     The other options are those of `command`.
     """
-    options = Options("query", name, former, former_defaults, from_memory=from_memory)
+    options = Options(
+        "query", name, former, former_defaults, from_memory=from_memory, internal=internal
+    )
     return _decorate(method, Method, options)
 
 
@@ -211,6 +223,7 @@ def job(**options: Unpack[_JobOptions]) -> _MarksJob: ...
 def job(
     request: Any = None,
     *,
+    internal: bool | None = None,
     name: str | None = None,
     former: Mapping[str, str | None] | None = None,
     former_defaults: Mapping[str, object] | None = None,
@@ -220,6 +233,7 @@ def job(
 
     In an `Entity` or `Singleton`, decorate a method `(self, run, …)`, and start it with
     `self.METHOD.start(key, …)`. It takes `name`, `former` and `former_defaults` like `command`.
+    No client can start a job, and with `internal` none can read its result.
     With a `@message` class as `request`, decorate a method `(self, request, run)`, and start it
     with `self.jobs.start(key, request)`.
 
@@ -240,9 +254,11 @@ def job(
     """
     if unknown := rules.keys() - _Rules.__optional_keys__:
         raise TypeError(f"job() got an unexpected keyword argument {min(unknown)!r}")
-    options = Options("job", name, former, former_defaults)
+    options = Options("job", name, former, former_defaults, internal=internal)
     if request is None or inspect.isfunction(request):
         return _decorate(request, JobMethod, options, rules)
+    if internal is not None:
+        raise TypeError("@job(Request) takes no internal=, because no client can reach it: omit it")
     if options != Options("job"):
         raise TypeError("@job(Request) takes no name= or former=: declare them on the class")
     return runs.job(request, **rules)

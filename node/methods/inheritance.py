@@ -48,7 +48,9 @@ def options_of(declarations: list[Declaration]) -> Options:
     former = {old: new for old, new in former.items() if old not in names and new in {None, *names}}
     defaults = {name: value for name, value in defaults.items() if name in names}
     own, key = marks[0].options, next(filter(None, (each.options.key for each in marks)), None)
+    internal = (each.options.internal for each in marks if each.options.internal is not None)
     return own._replace(
+        internal=next(internal, None),
         written=own,
         former={**former, **(own.former or {})},
         former_defaults={**defaults, **(own.former_defaults or {})},

@@ -22,10 +22,11 @@ def call_from_json(path: str, method: str, arguments: str, key: str) -> object:
     if generated is None and message_class(method) is not None:
         return message_from_json(method, arguments)  # its wire name looks like a method
     if generated is None:
+        public = [name for name, each in methods.items() if not each.options.internal]
         # `tenure ask` recognizes the first three words, and tries a message of that name.
         raise MessageError(
             f"unknown message type or method {method[:200]!r}; use the name given to @message, or "
-            f"one of this actor's methods: {', '.join(methods) or 'none'}"
+            f"one of this actor's methods: {', '.join(public) or 'none'}"
         )
     call: Any = message_from_json(str(wire_name(generated.cls)), arguments)
     if KEYED.get(type(call)) == KEY_FIELD and call.idempotency_key is None:
