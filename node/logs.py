@@ -9,8 +9,9 @@ import os
 import stat
 import sys
 import time
+from collections.abc import Callable
 from traceback import TracebackException
-from typing import TextIO
+from typing import ClassVar, TextIO
 
 from lease.redaction import redact_store_urls
 from lease.terminal import printable, printable_lines, printable_traceback
@@ -19,6 +20,7 @@ from node.member_names import LOGGED
 
 LEVELS = ("debug", "info", "warning", "error")
 
+_OWN_LOGGERS = ("node", "lease")
 _STANDARD_FIELDS = frozenset(vars(logging.makeLogRecord({}))) | {"message", "asctime", "taskName"}
 
 
@@ -26,10 +28,11 @@ def configure_logging(form: str, level: str, stream: TextIO | None = None) -> No
     """Send all log records to `stream` (stderr) as `text` or `json`, from `level` upwards.
 
     Replaces the handlers of the root logger. A pipe, socket or terminal is written by a thread, so
-    a slow reader costs log lines and never blocks the caller.
+    a slow reader costs log lines and never blocks the caller. The handler has an `EntityFilter`.
     """
     handler = _handler_for(sys.stderr if stream is None else stream)
     handler.setFormatter(JsonFormatter() if form == "json" else TextFormatter())
+    handler.addFilter(EntityFilter())
     root = logging.getLogger()
     root.handlers[:] = [handler]
     root.setLevel(level.upper())
@@ -43,19 +46,53 @@ def prints_fields() -> bool:
 
 def show_fields() -> None:
     """Make tenure's records carry their fields in the message wherever a formatter omits them."""
-    for name in ("node", "lease"):
+    for name in _OWN_LOGGERS:
         logger = logging.getLogger(name)
         if not any(isinstance(each, _FieldsInMessage) for each in logger.handlers):
             logger.handlers = [_FieldsInMessage(), *logger.handlers]
 
 
-class _Event(str):
-    """An event text that still compares equal to itself, but prints escaped and with fields."""
+class _Escaped(str):
+    """A text that keeps its value, but is printed escaped and followed by `fields`."""
 
     fields = ""
 
     def __str__(self) -> str:
         return printable(str.__str__(self) + self.fields)
+
+    def __format__(self, spec: str) -> str:
+        return format(str(self), spec)
+
+
+class _Absent(str):
+    """What a user's format prints for a field without a value. The formats here omit the field."""
+
+
+class EntityFilter(logging.Filter):
+    """Gives the application's records the attributes `entity` and `method`, and rejects none.
+
+    Add it to a handler. `entity` is `TYPE/ID`, a singleton's name or the path of their child, and
+    `method` is `CLASS.METHOD` or the class of a message. Either is `-` if it does not apply. A
+    value that the record has from `extra` is kept.
+    """
+
+    _running: ClassVar[Callable[[], tuple[str, str]]] = lambda: ("", "")
+
+    def __init__(self) -> None:
+        super().__init__()
+
+    def filter(self, record: logging.LogRecord) -> bool:
+        # The runtime's tasks serve all actors, whichever of them happened to start one.
+        is_own = (record.name or "").partition(".")[0] in _OWN_LOGGERS
+        values = ("", "") if is_own else EntityFilter._running()
+        for key, value in zip(("entity", "method"), values, strict=True):
+            vars(record).setdefault(key, _Escaped(value) if value else _Absent("-"))
+        return True
+
+
+def name_entities_with(running: Callable[[], tuple[str, str]]) -> None:
+    """Tell `EntityFilter` how to find the calling entity and method, which higher layers know."""
+    EntityFilter._running = running
 
 
 class _FieldsInMessage(logging.Handler):
@@ -79,12 +116,12 @@ class _FieldsInMessage(logging.Handler):
 def _prepare(record: logging.LogRecord) -> None:
     if record.exc_info:
         record.exc_text = _exception_text(record)  # the formatter's cache
-    if isinstance(record.msg, _Event):
+    if isinstance(record.msg, _Escaped):
         return
     text = record.getMessage()
     if record.args and text.isprintable():
         return  # log services group records by their template
-    event = _Event(text)
+    event = _Escaped(text)
     event.fields = _fields_text(record)
     record.msg = event
     record.args = ()
@@ -107,7 +144,7 @@ def _omits_fields(handler: logging.Handler) -> bool:
 
 
 def _event_text(record: logging.LogRecord) -> str:
-    return str.__str__(record.msg) if isinstance(record.msg, _Event) else record.getMessage()
+    return str.__str__(record.msg) if isinstance(record.msg, _Escaped) else record.getMessage()
 
 
 def _fields_text(record: logging.LogRecord) -> str:
@@ -155,7 +192,7 @@ def extra_fields(record: logging.LogRecord) -> dict[str, object]:
     fields = {
         key: redact_store_urls(value) if isinstance(value, str) else value
         for key, value in vars(record).items()
-        if key not in _STANDARD_FIELDS
+        if key not in _STANDARD_FIELDS and not isinstance(value, _Absent)
     }
     texts = (value for value in (_event_text(record), *fields.values()) if isinstance(value, str))
     if names := LOGGED.mentioned(texts):
@@ -200,7 +237,7 @@ class JsonFormatter(logging.Formatter):
 
 
 def _shown(value: object) -> str:
-    text = str(value)
+    text = str.__str__(value) if isinstance(value, _Escaped) else str(value)
     is_word = text and text.isprintable() and not any(each in text for each in ' "=')
     return text if is_word else json.dumps(text)
 

@@ -70,6 +70,11 @@ class TurnQueue:
         self._send_count = 0
         self._slices = 0  # scheduled for the turns that earlier ones have left
 
+    @property
+    def is_in_turn(self) -> bool:
+        """Whether the loop's thread is running a turn."""
+        return self._is_pumping
+
     def ready(self, turn: Callable[[], None]) -> None:
         """Append a cell's turn to the run queue."""
         if self.is_idle:

@@ -25,7 +25,7 @@ from node.entities.declaration import EntityType
 from node.environment.interface import Environment
 from node.errors import MemberEndedError, SettingsError
 from node.leases.registry import Leases
-from node.logs import dropped_lines, prints_fields
+from node.logs import dropped_lines, name_entities_with, prints_fields
 from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.monitoring.monitor import Monitor
 from node.monitoring.reporter import Reporter
@@ -37,6 +37,7 @@ from node.singletons.declaration import SingletonType
 from node.system import health
 from node.system.assembly import ClusterNode, build_environment, build_runtime
 from node.system.journal import LazyPersistence
+from node.system.running_entity import running_entity
 from node.system.shutdown import CoordinatedShutdown, Hook, call_hook, close_resources
 from node.system.shutdown import Terminated as Terminated
 from node.system.watchdog import Watchdog
@@ -96,6 +97,7 @@ class ActorSystem:
         self.reporter: Reporter | None = None  # of a member, for the dashboard
         self._shutdown: CoordinatedShutdown | None = None
         self._has_exited = False
+        name_entities_with(running_entity)
 
     @classmethod
     async def start(
