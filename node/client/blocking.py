@@ -225,6 +225,7 @@ class BlockingRef(Generic[M_contra]):
         return f"BlockingRef({self.path})"
 
 
+@listing.not_a_collection
 class BlockingEntities(Generic[M_contra]):
     """All entities of one type. The methods are those of `Entities`, for any thread."""
 
@@ -255,3 +256,6 @@ class BlockingEntities(Generic[M_contra]):
             yield from page.ids
             cursor = page.after
         yield from page.ids
+
+    def __repr__(self) -> str:
+        return f"<Entities {self.type_name}>"

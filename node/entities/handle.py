@@ -22,6 +22,7 @@ M_contra = TypeVar("M_contra", contravariant=True)
 T = TypeVar("T")
 
 
+@listing.not_a_collection
 class Entities(Generic[M_contra]):
     """All entities of one type. `entities["c-42"]` is the ref of one, wherever it runs."""
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import AsyncIterator
-from typing import Any
+from typing import Any, NoReturn, TypeVar
 
 from node.actors.ref import ActorRef
 from node.errors import AskTimeoutError, DeadActorError, UnhandledMessageError
@@ -18,6 +18,8 @@ from node.settings.model import is_unicode
 TIMEOUT_S = 30.0
 ATTEMPT_S = 12.0  # longer than a request to the journal
 RETRY_S = 0.2
+
+C = TypeVar("C", bound=type)
 
 
 @message("tenure.sharding.id-page")
@@ -35,6 +37,31 @@ class ListIds(Ask[IdPage]):
     """Asks for the ids that follow `after`."""
 
     after: bytes
+
+
+def not_a_collection(handle: C) -> C:
+    """Make `in` and loops explain themselves. Python would look up the ids 0, 1 and so on.
+
+    Type checkers do not see these methods, so they still reject both.
+    """
+
+    def contains(entities: object, _id: object) -> NoReturn:
+        raise TypeError(
+            f"`in` does not work on {entities!r}, because every id can be called, and only the "
+            "cluster knows which have state: call a @query that returns self.exists, or list the "
+            "stored ids with .ids()"
+        )
+
+    def iterate(entities: object) -> NoReturn:
+        raise TypeError(
+            f"{entities!r} is not iterable, because every id can be called: loop over .ids(), "
+            "which lists those that have stored state"
+        )
+
+    methods = {"__contains__": contains, "__iter__": iterate, "__aiter__": iterate}
+    for name, method in methods.items():
+        setattr(handle, name, method)
+    return handle
 
 
 async def stored_ids(region: ActorRef[Any], after: str, timeout_s: float) -> AsyncIterator[str]:

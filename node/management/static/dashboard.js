@@ -188,7 +188,7 @@ function shardedType(type) {
   };
   const bar = hosts.map((part) => coloured(segment(part.shards, part.entities == null ? "unconfirmed" : ""), part.member));
   if (allocated < type.shard_count) bar.push(segment(type.shard_count - allocated, "unallocated"));
-  const entities = (value) => plural(value, "entity", "entities");
+  const entities = (value) => `${plural(value, "entity", "entities")} in memory`;
   const legend = hosts.map((part) =>
     element("span", "", member(part.member), " ",
       muted(part.entities == null ? "unconfirmed" : entities(part.entities))));
