@@ -293,6 +293,17 @@ def _check_idle(reference: weakref.ref[SqliteFile], closed: threading.Event) -> 
         del file
 
 
+def is_in_use(path: Path) -> bool:
+    """Return whether a connection has the database or its `-shm` open. Only Linux can tell."""
+    real = os.path.realpath(path)
+    with (
+        contextlib.closing(FileLocks(real)) as database,
+        contextlib.closing(FileLocks(f"{real}-shm")) as index,
+    ):
+        has_reader = database.is_locked_by_others(_DATABASE_IN_USE)
+        return has_reader or index.is_locked_by_others(_INDEX_IN_USE)
+
+
 def write_ahead(connection: sqlite3.Connection) -> None:
     """Enable the write-ahead log. Raises `sqlite3.Error` if that fails."""
     (mode,) = connection.execute("PRAGMA journal_mode = WAL").fetchone()

@@ -1,4 +1,4 @@
-"""`tenure journal`: inspect, adopt or copy a journal, or erase a stream.
+"""`tenure journal`: inspect, adopt, copy, back up or restore a journal, or erase a stream.
 
 Every output line is one JSON object in ASCII, so stored text cannot control the terminal.
 """
@@ -14,7 +14,7 @@ import json
 import random
 from collections.abc import Mapping, Sequence
 
-from node.cli.journal_access import check_type, exit_code_of, journal_settings, missing
+from node.cli.journal_access import check_type, exit_code_of, journal_settings, journal_url, missing
 from node.cli.parser import JOURNAL, JOURNAL_TEXT
 from node.cli.usage import Parser
 from node.errors import MessageError, SettingsError
@@ -49,6 +49,10 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     arguments = _parser().parse_args(argv)
     if arguments.run is _copy:
         return exit_code_of(lambda: asyncio.run(_copy(arguments)))
+    if arguments.run in (_backup, _restore):
+        return exit_code_of(
+            lambda: asyncio.run(arguments.run(journal_url(arguments, environ), arguments))
+        )
     return exit_code_of(lambda: asyncio.run(_run(arguments, journal_settings(arguments, environ))))
 
 
@@ -108,9 +112,19 @@ def _parser() -> argparse.ArgumentParser:
         "--replaces", metavar="ID", help="the id of a lost journal that the members wait for"
     )
     command.add_argument("--yes", action="store_true", help="confirm")
+    command = add("backup", _backup, "write a verified backup of an SQLite journal, even in use")
+    command.add_argument("file", metavar="FILE", help="the backup; it must not exist")
+    command = add("restore", _restore, "replace a stopped cluster's SQLite journal with a backup")
+    command.add_argument("file", metavar="FILE", help="the backup; it is not changed")
+    command.add_argument(
+        "--force", action="store_true", help="accept damaged rows, no data or another journal's"
+    )
     command = add("copy", _copy, "copy a stopped cluster's journal to a new file or database")
-    command.add_argument("source", metavar="FROM", help="the journal's URL; it is not changed")
-    command.add_argument("target", metavar="TO", help="the URL of a journal without streams")
+    command.add_argument("source", metavar="FROM", help="the journal's URL")
+    command.add_argument("target", metavar="TO", help="the URL of a journal without actors' data")
+    command.add_argument(
+        "--keep-source", action="store_true", help="let members go on using FROM, for a rehearsal"
+    )
     return parser
 
 
@@ -143,7 +157,7 @@ async def _copy(arguments: argparse.Namespace) -> None:
 
     if arguments.journal or arguments.cluster_name or arguments.config:
         raise ValueError("copy takes only FROM and TO, and copies all clusters: omit the flags")
-    result = await copy(arguments.source, arguments.target)
+    result = await copy(arguments.source, arguments.target, retires=not arguments.keep_source)
     _print(**result)
     if result["damaged_rows"]:
         raise JournalDamagedError(
@@ -152,12 +166,30 @@ async def _copy(arguments: argparse.Namespace) -> None:
         )
 
 
+async def _backup(url: str, arguments: argparse.Namespace) -> None:
+    from node.cli.journal_backup import backup  # lazy, as for `copy`
+
+    result = await backup(url, arguments.file)
+    _print(**result)
+    if result["damaged_rows"]:
+        raise JournalDamagedError(
+            "the backup was written, but has the journal's damaged rows: keep the earlier backups"
+        )
+
+
+async def _restore(url: str, arguments: argparse.Namespace) -> None:
+    from node.cli.journal_backup import restore  # lazy, as for `copy`
+
+    _print(**await restore(url, arguments.file, force=arguments.force))
+
+
 async def _info(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
     # Every request refuses a journal of another format.
     identity = await journal.identity()
-    stores = (await admission.read(_catalog(journal, settings))).stores
-    store = stores[-1] if stores else None
-    _print(location=journal.location, id=identity, format=FORMAT, lease_store=store)
+    found = await admission.read(_catalog(journal, settings))
+    store = found.stores[-1] if found.stores else None
+    retired = {} if found.copy is None else {"retired_for": found.copy[0]}
+    _print(location=journal.location, id=identity, format=FORMAT, lease_store=store, **retired)
 
 
 async def _adopt(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:

@@ -54,11 +54,24 @@ def exit_code_of(command: Callable[[], int | None]) -> int:
 
 def journal_settings(arguments: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
     """Return the settings that name the journal, by default those of `tenure dev`."""
-    flags = {key: vars(arguments).get(key) for key in ("journal", "cluster_name", "lease", "store")}
-    config = arguments.config or environ.get("TENURE_CONFIG") or None
+    flags, config = _sources(arguments, environ)
     is_named = load_values(flags, environ, config).keys() & {"journal", "store", "lease"}
     dev = {} if is_named else dev_settings("journal", "cluster_name")
     return load_settings(flags, environ, config, defaults=dev)
+
+
+def journal_url(arguments: argparse.Namespace, environ: Mapping[str, str]) -> str:
+    """Like `journal_settings`, but accept a file that a member would refuse as damaged."""
+    flags, config = _sources(arguments, environ)
+    url = load_values(flags, environ, config).get("journal")
+    return url if isinstance(url, str) else journal_settings(arguments, environ).journal
+
+
+def _sources(
+    arguments: argparse.Namespace, environ: Mapping[str, str]
+) -> tuple[dict[str, object], str | None]:
+    flags = {key: vars(arguments).get(key) for key in ("journal", "cluster_name", "lease", "store")}
+    return flags, arguments.config or environ.get("TENURE_CONFIG") or None
 
 
 async def check_type(journal: Journal, cluster: str, type_name: str) -> None:

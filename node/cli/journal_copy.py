@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import math
+import random
 import time
 
+from node.cli.journal_contents import has_actor_data
 from node.cli.usage import printable
 from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
@@ -12,12 +14,14 @@ from node.journal.copying.copier import Copier, Report
 from node.journal.copying.postgresql import PostgresRows
 from node.journal.copying.sqlite import SqliteRows
 from node.journal.copying.tables import RowStore
-from node.journal.errors import JournalUnavailableError
+from node.journal.errors import JournalError, JournalUnavailableError
 from node.journal.postgresql import PostgresJournal
 from node.journal.sqlite import SqliteJournal
+from node.journal.store import Journal
 from node.journal.urls import journal_from_url
 from node.logs import print_error
 from node.persistence import admission, catalog
+from node.persistence.survey import cluster_after
 
 PROGRESS_EVERY_S = 2.0
 
@@ -25,16 +29,20 @@ PROGRESS_EVERY_S = 2.0
 _OMITTED = {(catalog.TYPE_NAME.encode(), admission.KEY.encode())}
 
 
-async def copy(source_url: str, target_url: str) -> dict[str, object]:
+async def copy(source_url: str, target_url: str, *, retires: bool = False) -> dict[str, object]:
     """Copy, with progress on stderr, and return the fields of the result.
 
+    With `retires`, members refuse the source afterwards.
     Raises `JournalError`, or ValueError for an unusable URL.
     """
     source, target = _store_at(source_url, read_only=True), _store_at(target_url, read_only=False)
+    successors = await _successors(source_url)
     copier = Copier(
         source,
         target,
         omitted=_OMITTED,
+        has_data=has_actor_data,
+        successors=successors,
         create_entities=lambda: _create_entities(target_url),
         progress=_ProgressLines().show,
     )
@@ -44,6 +52,10 @@ async def copy(source_url: str, target_url: str) -> dict[str, object]:
         if copier.is_reserved:
             _say(f"members refuse {target.location} until this command is repeated and succeeds")
     _explain(report)
+    for identity, location in successors.items():
+        if identity != report.identity:
+            _say(f"warning: the source lacks what has been stored in its earlier copy {location}")
+    is_retired = retires and await _retire(source_url, target.location, report.identity)
     return {
         "source": source.location,
         "location": target.location,
@@ -52,7 +64,42 @@ async def copy(source_url: str, target_url: str) -> dict[str, object]:
         "damaged_rows": report.damaged_rows,
         "positions_kept": report.keeps_positions,
         "not_copied": report.left,
+        "source_retired": is_retired or bool(successors),
     }
+
+
+async def _catalogs(journal: Journal) -> list[catalog.Catalog]:
+    """Return one for each cluster that has a stream."""
+    found: list[catalog.Catalog] = []
+    while name := await cluster_after(journal, found[-1].cluster if found else None):
+        found.append(catalog.Catalog(journal, name.cluster, random.Random()))
+    return found
+
+
+async def _successors(url: str) -> dict[str, str]:
+    """Return the locations of the copies for which a journal was retired, by id."""
+    journal = journal_from_url(url, read_only=True)
+    try:
+        records = [await admission.read(each) for each in await _catalogs(journal)]
+    finally:
+        await journal.close()
+    return {each.copy[1]: each.copy[0] for each in records if each.copy is not None}
+
+
+async def _retire(url: str, location: str, identity: str) -> bool:
+    """Return False if the source is read-only, for example, which does not spoil the copy."""
+    try:
+        journal = journal_from_url(url)
+        try:
+            for each in await _catalogs(journal):
+                await admission.retire(each, location, identity)
+        finally:
+            await journal.close()
+    except (JournalError, ValueError) as error:
+        _say(f"warning: cannot retire the source, so members would still start on it: {error}")
+        return False
+    _say("members now refuse the source; `tenure journal adopt` on it undoes that")
+    return True
 
 
 def _store_at(url: str, *, read_only: bool) -> RowStore:

@@ -67,6 +67,9 @@ class SqliteJournal(SqliteOperations):
             self._thread.shutdown(wait=False)
             await asyncio.wait([closed], timeout=self._timeout_s)
 
+    def _expect(self, identity: str) -> None:
+        self._file.expected = identity  # before the first request, so its thread is idle
+
     async def _let_others_write(self, step_s: float) -> None:
         """Other processes poll for the file's lock, so they would miss a short gap. Waiting as long
         as the step took also leaves about half of the time to commits."""

@@ -29,6 +29,7 @@ from node.journal import errors
 from node.journal import sqlite_statements as sql
 from node.journal import sqlite_tables as tables
 from node.journal.rows import Row
+from node.journal.sqlite_opening import Opening, taking_turns
 from node.journal.store import FORMAT
 from node.journal.stored_format import format_error
 
@@ -96,6 +97,9 @@ class FileDatabase(Database):
         self, path: Path, location: str, executor: Executor, *, timeout_s: float, read_only: bool
     ) -> None:
         super().__init__()
+        self.expected = ""
+        """The id of the journal that the file is known to have had."""
+        self._opening: Opening | None = None  # of a writer
         self._may_have_gone_back = True
         self._has_blanks = False  # empty tables stand in for those that a file of 0.2 lacks
         self._path = path
@@ -156,7 +160,7 @@ class FileDatabase(Database):
         self._file.close()
 
     def _open(self) -> sqlite3.Connection:
-        self._connection = self._open_read_only() if self._read_only else self._file.connection()
+        self._connection = self._open_read_only() if self._read_only else self._open_writable()
         if sys.platform != "linux" and sqlite3.sqlite_version_info < (3, 51, 3):
             # On Linux, `SqliteFile.writing` keeps commits and checkpoints from overlapping.
             _log.warning(
@@ -164,6 +168,12 @@ class FileDatabase(Database):
                 extra={"journal": self._location, "sqlite": sqlite3.sqlite_version},
             )
         return self._connection
+
+    def _open_writable(self) -> sqlite3.Connection:
+        with taking_turns(self._path):
+            self._opening = Opening(self._path, self._location, self.expected)
+            self._opening.check_files()
+            return self._file.connection()
 
     def _open_read_only(self) -> sqlite3.Connection:
         self._read_only_inode = inode_of(self._path)
@@ -187,7 +197,8 @@ class FileDatabase(Database):
     def _prepare(self, connection: sqlite3.Connection) -> None:
         # Damage can turn any column into invalid text. That must fail one row, not the statement.
         connection.text_factory = functools.partial(str, encoding="utf-8", errors="replace")
-        if not self._read_only:
+        if self._opening is not None:
+            self._opening.check_contents(connection)
             write_ahead(connection)
             # fullfsync matters on macOS only. secure_delete overwrites erased data.
             for pragma in ("synchronous = FULL", "fullfsync = ON", "secure_delete = ON"):
@@ -203,13 +214,16 @@ class FileDatabase(Database):
 
     def _create_tables(self, connection: sqlite3.Connection) -> None:
         connection.execute("BEGIN IMMEDIATE")
-        if not connection.execute(tables.EXISTS).fetchall():
+        is_new = not connection.execute(tables.EXISTS).fetchall()
+        if is_new:
             create_tables(connection, secrets.token_hex(16))
             self._may_have_gone_back = False
-        self._read_identity(connection)  # refuses another format
+        identity = self._read_identity(connection)  # refuses another format
         if not connection.execute(tables.IS_UPGRADED).fetchall():
             upgrade_tables(connection)
         connection.execute("COMMIT")
+        if is_new and self._opening is not None:
+            self._opening.report_creation(identity)
 
     def _read_identity(self, connection: sqlite3.Connection) -> str:
         found = connection.execute(tables.META).fetchall()

@@ -527,6 +527,10 @@ class Journal(ABC):
         """
         return 0
 
+    def _expect(self, identity: str) -> None:
+        """Note, before the first call, that this location has had the journal with this id."""
+        return
+
     async def _due_kinds(self, listed: Sequence[Due]) -> list[list[RowKind]] | None:
         """Return the distinct kinds behind each item of a page of `due`, which is not empty.
 

@@ -3,6 +3,9 @@
 Deployments with one name and different lease stores cannot see each other, and would fence each
 other's writers for ever. The first member that hosts a persistent type records its lease store in
 the journal, and only an operator changes that.
+
+The source of a copy is *retired* by binding it to a name that no lease store has. Members of
+releases 0.3 and 0.4 therefore refuse it too, and their `journal adopt` undoes it.
 """
 
 from __future__ import annotations
@@ -18,24 +21,33 @@ NO_STORE = "-"
 NAMES_MAX = 32
 
 _SQLITE = "sqlite://"
+_RETIRED = "none, because it was copied to "
 
 
 class Admission(NamedTuple):
     """`stores` has the names of one lease store, or none while the journal is not bound.
 
     `replaces` has the ids of the journals that an operator has given up for this one.
+    `copy` has the location and id of the journal for which this one was retired, if it was.
     """
 
     stores: list[str]
     replaces: list[str]
+    copy: tuple[str, str] | None = None
 
     @classmethod
     def of(cls, record: Record) -> Admission:
         """Parse the catalog's record."""
-        return cls(record.get("stores", []), record.get("replaces", []))
+        stores, replaces = record.get("stores", []), record.get("replaces", [])
+        if stores and stores[0].startswith(_RETIRED):
+            location, identity, stores = record["retired"]
+            return cls(stores, replaces, (location, identity))
+        return cls(stores, replaces)
 
     def admits(self, store: str) -> bool:
         """Return whether a member may host, given the `store_name` of its lease store."""
+        if self.copy is not None:
+            return False
         return not self.stores or any(
             store == each or is_same_etcd(store, each) for each in self.stores
         )
@@ -83,11 +95,33 @@ async def adopt(catalog: Catalog, store: str, replaces: str | None) -> Admission
     return Admission.of(await catalog.update(KEY, change))
 
 
+async def retire(catalog: Catalog, location: str, identity: str) -> None:
+    """Make all members refuse the journal in favour of its copy, until it is adopted again."""
+
+    def change(record: Record) -> Record:
+        stores = Admission.of(record).stores
+        return record | {"stores": [_RETIRED + location], "retired": [location, identity, stores]}
+
+    await catalog.update(KEY, change)
+
+
+def why_retired(found: Admission, catalog: Catalog) -> str:
+    """Explain why no member may use the source of a copy; empty if the journal is not one."""
+    if found.copy is None:
+        return ""
+    return (
+        f"the journal {catalog.journal.location} was retired when it was copied to "
+        f"{found.copy[0]}: start all members with that --journal. To go back to this one, without "
+        f"what the copy has stored since, stop them and run `tenure journal adopt --yes` with this "
+        f"member's --cluster-name, --journal and --store or --lease"
+    )
+
+
 def refusal(found: Admission, store: str, catalog: Catalog) -> str:
     """Explain why a member with this lease store may not host; empty if it may."""
     if found.admits(store):
         return ""
-    return (
+    return why_retired(found, catalog) or (
         f"the journal {catalog.journal.location} belongs to a deployment of {catalog.cluster!r} "
         f"whose lease store is {found.stores[-1]}, and this member's is "
         f"{'none' if store == NO_STORE else store}. Give a separate deployment its own "

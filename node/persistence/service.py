@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from gossip.membership import MembershipView, Status
+from lease import LeaseStore
 from node.actors.lifecycle import Lifecycle
 from node.actors.routing import Starter
 from node.actors.runtime import Runtime
@@ -37,6 +38,7 @@ from node.persistence.hosted_types import CHECK_EVERY_S, HostedTypes
 from node.persistence.hosted_types import Membership as Membership
 from node.persistence.losses import Losses
 from node.persistence.receipts.early_expiry import EarlyExpiry
+from node.persistence.start_checks import StartChecks
 from node.persistence.state_forms import DURABLE_CLASSES
 from node.persistence.unhosted import UnhostedWork
 from node.persistence.unused_streams import UnusedStreams
@@ -61,7 +63,8 @@ AGREE_EVERY_S = 1.0
 class Persistence:
     """Owns the connection to `journal`. `membership` is None in a local system.
 
-    `stored_items` returns what an actor class stores besides its events.
+    `stored_items` returns what an actor class stores besides its events, and `lease_store` the
+    store that the settings name.
     """
 
     def __init__(
@@ -71,6 +74,7 @@ class Persistence:
         settings: Settings,
         membership: Membership | None,
         stored_items: Callable[[Journal, type], list[Source]],
+        lease_store: Callable[[], LeaseStore],
     ) -> None:
         cluster = settings.cluster_name
         if len(cluster.encode()) > NAME_BYTES_MAX:
@@ -82,6 +86,7 @@ class Persistence:
         losses = Losses(runtime, journal, self.executors)
         self.client = JournalClient(runtime, journal, self._journal_unusable, self._wrote, losses)
         self.empty_streams = EmptyStreams(self.client)
+        self.start_checks = StartChecks(self.client, cluster, settings.state_dir)
         self.cluster = cluster
         self.is_simulated = False  # checks that would slow down production are on
         self._own_uid = runtime.rng.getrandbits(64) or 1  # for a system that is not a member
@@ -104,6 +109,7 @@ class Persistence:
         self._agreement: JournalAgreement | None = None
         self._label = self._verified = ""
         self._settings = settings
+        self._lease_store = lease_store
         self._snapshots = SnapshotWatch(runtime, journal)
         self._catalog = Catalog(journal, cluster, runtime.rng)
         self._unhosted = UnhostedWork(self.client, self._catalog, self._has_host)
@@ -229,6 +235,8 @@ class Persistence:
         always_runs = source.start is None or source.start.remembers
         if persistence_id is None and (always_runs or name in self.poller.suspects):
             executor.start.guard_start()
+        if persistence_id is not None:
+            self.start_checks.note_type(type_name)
         self._run_background()
         return executor
 
@@ -276,6 +284,7 @@ class Persistence:
     def _run_background(self) -> None:
         if not self._is_running:
             self._is_running = True
+            self.client.start(self.start_checks.run)
             self.client.start(self.poller.run)
             journal, types = self.client.journal, self.poller.sources
             unused = UnusedStreams(journal, self.cluster, types, self.executors)
@@ -314,6 +323,7 @@ class Persistence:
             if (membership := self._membership) is not None:
                 self.client.start(lambda: self._watch.run(membership, self._may_host))
         self._actors[name] = actor
+        self.start_checks.note_type(name)
         self.types.offer(key, name, actor, start, stop)
 
     def withdraw(self, key: str) -> None:
@@ -341,6 +351,7 @@ class Persistence:
         """Agree on the journal with the other members, and then follow whom the journal admits."""
         client, catalog, loop = self.client, self._catalog, self._runtime.loop
         store = admission.store_name(self._settings.lease_identity(), client.journal.location)
+        await self.start_checks.wait()
         identity = await client.insist("identity", client.journal.identity)
         found = await client.insist("admission", lambda: admission.read(catalog))
         self._refuse(admission.refusal(found, store, catalog))
@@ -355,10 +366,14 @@ class Persistence:
                 found = await client.insist("admission", lambda: admission.read(catalog))
                 self._refuse(admission.refusal(found, store, catalog))
         # Only now is it certain that this member's lease store and journal are the cluster's.
+        must_compare = self._settings.lease is not None
         while not self.excluded:
             found = await client.insist("admission", lambda: admission.enter(catalog, store))
             self._is_admitted = found.admits(store)
             self._refuse(admission.refusal(found, store, catalog))
+            if must_compare and self._may_host():
+                must_compare = False
+                client.start(lambda: self.start_checks.compare_with(self._lease_store))
             await asyncio.sleep(CHECK_EVERY_S)
 
     def _refuse(self, why: str) -> None:

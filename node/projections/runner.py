@@ -363,10 +363,13 @@ class Runner(DurableActor[Progress]):
             self._origin = f"{plan.source} in journal {await self._journal.identity()}"
         found = await self._opened().load()
         if found.origin and not _has_same_positions(found.origin, self._origin):
-            raise ProjectionError(
-                f"its position belongs to {found.origin}, but it reads {self._origin}: rebuild "
-                "it, or give it another name"
-            )
+            if found.position or not found.origin.startswith(f"{plan.source} in journal "):
+                raise ProjectionError(
+                    f"its position belongs to {found.origin}, but it reads {self._origin}: rebuild "
+                    "it, or give it another name"
+                )
+            await self._opened().forget()  # it has read nothing, as when a database was only tried
+            found = Progress()
         self._progress = found
         self._reload_at = self.context.now() + RELOAD_EVERY_S
         return found

@@ -140,7 +140,7 @@ class ActorSystem:
         environment = self._environment = self._environment or await build_environment(settings)
         leases = self._leases = Leases(settings, environment, self._lease_owner, self._report)
         persistence = self._persistence = LazyPersistence(
-            settings, environment, self._journal, lambda: (self.runtime, self._node)
+            settings, environment, self._journal, lambda: (self.runtime, self._node), leases.store
         )
 
         watchdog = Watchdog(settings.blocked_after_s) if environment.is_real_time else None

@@ -10,6 +10,7 @@ from node.environment.interface import Environment
 from node.settings.model import Settings, refused_store
 
 if TYPE_CHECKING:
+    from lease import LeaseStore
     from node.actors.runtime import Runtime
     from node.journal.store import Journal
     from node.persistence.service import Membership, Persistence
@@ -27,6 +28,7 @@ class LazyPersistence:
     _environment: Environment
     _given: Journal | None
     _owners: Callable[[], tuple[Runtime, Membership | None]]
+    _lease_store: Callable[[], LeaseStore]
     opened: Persistence | None = None
 
     def get(self) -> Persistence:
@@ -40,7 +42,9 @@ class LazyPersistence:
                 journal = self._given or self._environment.open_journal(self._settings.journal)
             except ValueError as error:
                 raise refused_store(self._settings.journal, error, "journal") from error
-            self.opened = Persistence(runtime, journal, self._settings, membership, stored_items)
+            self.opened = Persistence(
+                runtime, journal, self._settings, membership, stored_items, self._lease_store
+            )
             self.opened.is_simulated = not self._environment.is_real_time
         return self.opened
 

@@ -39,6 +39,9 @@ USERS_EVERY_S = 0.2
 DAMAGED_NAMES_MAX = 10
 
 _CHANGED_BY_USE = ("streams", "readers", "bounds", "entities")  # each commit changes its stream
+# Retiring a source adds a record to it, which can move positions. It changes no actor's stream.
+_MOVED_BY_RETIRING = ("types", "kinds", "erasures", "events", "gaps", "bounds")
+_DATA = "data that actors have stored"
 
 Progress = Callable[[str, str, int, int], None]
 """Gets the step, the table, and the numbers of rows done and in all."""
@@ -75,7 +78,9 @@ class Report:
 class Copier:
     """Makes one copy. `create_entities` creates the target's tables for remembered entities.
 
-    `omitted` has the (type name, entity id) of the streams that must not be copied.
+    `omitted` has the (type name, entity id) of the streams that must not be copied. A target is
+    overwritten unless it `has_data`. `successors` has the ids of the copies for which the source
+    was retired.
     """
 
     def __init__(
@@ -84,6 +89,8 @@ class Copier:
         target: RowStore,
         *,
         omitted: Collection[tuple[bytes, bytes]],
+        has_data: Callable[[RowStore], Awaitable[bool]],
+        successors: Collection[str],
         create_entities: Callable[[], Awaitable[None]],
         progress: Progress,
     ) -> None:
@@ -92,6 +99,8 @@ class Copier:
         self._source = source
         self._target = target
         self._omitted = omitted
+        self._has_data = has_data
+        self._successors = successors
         self._create_entities = create_entities
         self._progress = progress
         self._renumbers = target.has_shared_positions and not source.has_shared_positions
@@ -164,12 +173,18 @@ class Copier:
                 "it: name another target"
             )
         _check_tables(target, header)
-        if header.format == FORMAT and await target.count("streams"):
+        if header.format == FORMAT:
             if is_copy(header.identity):
                 digests = await self._read_source("comparing", write=False)
-                if await self._first_difference(digests) is None:
+                compared = digests
+                if header.identity in self._successors:
+                    compared = {
+                        t: each for t, each in digests.items() if t not in _MOVED_BY_RETIRING
+                    }
+                if await self._first_difference(compared) is None:
                     return header.identity, digests
-            raise _not_empty(target, "streams")
+            if await self._has_data(target):
+                raise _not_empty(target, _DATA)
         if "entities" in self._counts and await target.count("entities"):
             raise _not_empty(target, "remembered entities")
         await target.end()
@@ -178,14 +193,14 @@ class Copier:
     async def _fill(self) -> dict[str, Digest]:
         """Write and verify the rows, in a transaction that stays open."""
         target = self._target
-        if not await target.reserve():
-            raise _not_empty(target, "streams")
+        if not await target.reserve(self._has_data):
+            raise _not_empty(target, _DATA)
         self.is_reserved = True
         if "entities" in self._counts:
             await self._create_entities()
         if not await target.begin_writing():
             self.is_reserved = False
-            raise _not_empty(target, "streams")
+            raise _not_empty(target, _DATA)
         digests = await self._read_source("copying", write=True)
         if (table := await self._first_difference(digests)) is not None:
             raise JournalError(
@@ -222,7 +237,7 @@ class Copier:
             for row in chunk:
                 if tuple(map(type, row)) != types:
                     raise errors.corrupt_error(source.location, f"a row of its {table} is invalid")
-                if not _is_intact(table, row):
+                if not is_intact(table, row):
                     is_named = row[0] in self._damaged or len(self._damaged) < DAMAGED_NAMES_MAX
                     self._damaged[row[0] if is_named else 0] += 1
             yield chunk
@@ -305,7 +320,8 @@ def _not_empty(target: RowStore, what: str) -> JournalError:
     )
 
 
-def _is_intact(table: str, row: Row) -> bool:
+def is_intact(table: str, row: Row) -> bool:
+    """Return whether a row matches its checksum, if it has one."""
     match table, row:
         case "events", (stream, _, _, seq, kind, checksum, data):
             return checked.matches(checksum, stream, seq + kind, data)

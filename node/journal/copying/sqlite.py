@@ -7,7 +7,7 @@ import contextlib
 import os
 import sqlite3
 import urllib.parse
-from collections.abc import AsyncIterator, Iterator, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator, Sequence
 from pathlib import Path
 
 from lease.paths import exists
@@ -129,7 +129,7 @@ class SqliteRows(RowStore):
         with self._translated():
             return int(self._db.execute(f"SELECT count(*) FROM ({_SELECT[table]})").fetchone()[0])
 
-    async def rows(self, table: str) -> AsyncIterator[list[Row]]:
+    async def rows(self, table: str) -> AsyncGenerator[list[Row], None]:
         """Step through one cursor."""
         if self._lacks(table):
             return
@@ -149,13 +149,13 @@ class SqliteRows(RowStore):
         """Close the file."""
         await self.close()
 
-    async def reserve(self) -> bool:
+    async def reserve(self, has_data: Callable[[RowStore], Awaitable[bool]]) -> bool:
         """One transaction creates and marks the tables, so no member finds them unmarked."""
         with self._translated():
             db = self._begin_immediate()
             if self._header.format is None:
                 create_tables(db, "")
-            elif self._header.format != COPYING and await self.count("streams"):
+            elif self._header.format != COPYING and await has_data(self):
                 return False
             if not db.execute(sqlite_tables.IS_UPGRADED).fetchall():
                 upgrade_tables(db)

@@ -8,7 +8,7 @@ Stream ids and epochs are kept, because checksums and stored work contain them.
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from typing import Any, ClassVar, NamedTuple
 
 Row = tuple[Any, ...]
@@ -92,7 +92,7 @@ class RowStore(ABC):
         """Return the number of rows that `rows` yields unless the store is damaged."""
 
     @abstractmethod
-    def rows(self, table: str) -> AsyncIterator[list[Row]]:
+    def rows(self, table: str) -> AsyncGenerator[list[Row], None]:
         """Yield a table in chunks: events by type and position, and erasures by stream."""
 
     @abstractmethod
@@ -100,10 +100,10 @@ class RowStore(ABC):
         """End the transaction without storing anything."""
 
     @abstractmethod
-    async def reserve(self) -> bool:
+    async def reserve(self, has_data: Callable[[RowStore], Awaitable[bool]]) -> bool:
         """Create the journal and durably give it the format `COPYING`, which all members refuse.
 
-        Returns False, and changes no row, if it is a usable journal with streams.
+        Returns False, and changes no row, if it is a usable journal that `has_data`.
         """
 
     @abstractmethod

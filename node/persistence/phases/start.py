@@ -94,6 +94,8 @@ class Start:
 
     async def _replay(self, actor: Any) -> None:
         executor = self._executor
+        if not executor.persistence.start_checks.has_passed:
+            await executor.persistence.start_checks.admit(executor.name)
         async with executor.persistence.recoveries:
             found = await recover(
                 executor.persistence.client,

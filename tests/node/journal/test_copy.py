@@ -51,7 +51,7 @@ def test_command_shows_progress_and_leaves_the_source_as_it_was(
     assert {name for (name,) in execute("SELECT tbl_name FROM sqlite_schema")} <= STORED
     execute("CREATE TABLE balances (cents)")
     before = (tmp_path / "source.db").read_bytes()
-    code, result, error = run_copy(capsys, source, target)
+    code, result, error = run_copy(capsys, source, target, "--keep-source")
     assert (code, result["location"], result["not_copied"]) == (0, target, ["balances"])
     for step in ("copying", "verifying"):
         assert f"{step} events: 1,111 of 1,111 rows" in error
