@@ -2,6 +2,7 @@
 
 import pytest
 
+from node import UnhandledMessageError
 from node.testkit import World
 from tests.docs.pages import blocks, load, type_check
 
@@ -13,11 +14,11 @@ def test_the_examples_run():
     with World(1, "a", setup=page) as world:
         client, system = world.until_all_up().client("web"), world.system("a")
         assert world.run(page.pay_in(client), node="web") == 5
-        world.run(system.singleton(page.Payroll).close("may", {"alice": 100, "bob": 100}))
+        with pytest.raises(UnhandledMessageError, match="internal"):
+            world.run(client.entities(page.Allowance)["alice"].pay(10), node="web")
         world.run(system.entities(page.Allowance)["alice"].begin(10))
         world.skip(15 * 86_400)
-        assert world.run(system.entities(page.Account)["alice"].balance()) == 125
-        assert world.run(system.entities(page.Account)["bob"].balance()) == 100
+        assert world.run(system.entities(page.Account)["alice"].balance()) == 25
     with World(1, "a", setup=[page.Wallet, page.LoudTranslator]) as world:
         system = world.until_all_up().system("a")
         assert world.run(system.entities(page.Wallet)["w"].pay_in(amount=3)) == 3
