@@ -82,6 +82,7 @@ class EntityFilter(logging.Filter):
         super().__init__()
 
     def filter(self, record: logging.LogRecord) -> bool:
+        """Describe the calling code, so it must run in the thread that logs."""
         # The runtime's tasks serve all actors, whichever of them happened to start one.
         is_own = (record.name or "").partition(".")[0] in _OWN_LOGGERS
         values = ("", "") if is_own else EntityFilter._running()

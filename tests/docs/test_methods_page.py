@@ -9,7 +9,8 @@ from tests.docs.pages import blocks, load, type_check
 PAGE = "docs/methods.md"
 
 
-def test_the_examples_run():
+def test_the_examples_run(expect_warning):
+    expect_warning("internal method from a client")
     page = load(PAGE)
     with World(1, "a", setup=page) as world:
         client, system = world.until_all_up().client("web"), world.system("a")
