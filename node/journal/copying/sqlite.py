@@ -7,7 +7,7 @@ import contextlib
 import os
 import sqlite3
 import urllib.parse
-from collections.abc import AsyncGenerator, Awaitable, Callable, Iterator, Sequence
+from collections.abc import AsyncGenerator, Iterator, Sequence
 from pathlib import Path
 
 from lease.paths import exists
@@ -20,9 +20,11 @@ from node.journal.copying.tables import (
     ENTITIES,
     PREFIX,
     STORED,
+    HasData,
     Header,
     Row,
     RowStore,
+    has_streams,
     names_of,
     size_of,
 )
@@ -149,7 +151,7 @@ class SqliteRows(RowStore):
         """Close the file."""
         await self.close()
 
-    async def reserve(self, has_data: Callable[[RowStore], Awaitable[bool]]) -> bool:
+    async def reserve(self, has_data: HasData = has_streams) -> bool:
         """One transaction creates and marks the tables, so no member finds them unmarked."""
         with self._translated():
             db = self._begin_immediate()

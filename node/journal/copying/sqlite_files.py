@@ -15,14 +15,14 @@ import stat
 import tempfile
 import time
 import urllib.parse
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
 from lease.sqlite_file import is_in_use
 from node.journal.copying.copier import is_intact
 from node.journal.copying.sqlite import SqliteRows
-from node.journal.copying.tables import COLUMNS, RowStore, types_of
+from node.journal.copying.tables import COLUMNS, HasData, types_of
 from node.journal.errors import (
     JournalDamagedError,
     JournalError,
@@ -33,8 +33,6 @@ from node.journal.sqlite_database import storage_error
 from node.journal.sqlite_opening import HEADER_BYTES, Opening, size_of, taking_turns
 from node.journal.store import FORMAT, REQUEST_TIMEOUT_S
 from node.journal.stored_format import format_error
-
-HasData = Callable[[RowStore], Awaitable[bool]]
 
 _LOGS = ("-wal", "-journal")
 _COMPANIONS = (*_LOGS, "-shm")

@@ -72,6 +72,15 @@ class Header(NamedTuple):
     identity: str = ""
 
 
+HasData = Callable[["RowStore"], Awaitable[bool]]
+"""Decides, in a transaction, whether a journal holds anything that must not be lost."""
+
+
+async def has_streams(store: RowStore) -> bool:
+    """The most cautious `HasData`."""
+    return await store.count("streams") > 0
+
+
 class RowStore(ABC):
     """One connection to the source or the target. Methods raise only `JournalError`."""
 
@@ -100,7 +109,7 @@ class RowStore(ABC):
         """End the transaction without storing anything."""
 
     @abstractmethod
-    async def reserve(self, has_data: Callable[[RowStore], Awaitable[bool]]) -> bool:
+    async def reserve(self, has_data: HasData = has_streams) -> bool:
         """Create the journal and durably give it the format `COPYING`, which all members refuse.
 
         Returns False, and changes no row, if it is a usable journal that `has_data`.
