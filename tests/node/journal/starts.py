@@ -115,7 +115,7 @@ class StartContract:
             async with member(url, lease=f"sqlite://{tmp_path}/leases.db") as system:
                 location = system.journal_state()["location"]
                 async with asyncio.timeout(PATIENCE_S):
-                    while await remembered(system.leases.store()) != location:  # noqa: ASYNC110
+                    while await remembered(system.leases.store()) != location:
                         await asyncio.sleep(0.01)
             return [CHANGED in each for each in warnings(caplog)]
 
