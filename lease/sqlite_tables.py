@@ -57,6 +57,13 @@ def prepare(connection: sqlite3.Connection) -> None:
     if found != (2,):
         connection.execute("PRAGMA synchronous = FULL")
         connection.executescript(f"BEGIN IMMEDIATE; {_SCHEMA} COMMIT;")
+    check_format(connection)
+
+
+def check_format(connection: sqlite3.Connection) -> None:
+    """Raise `sqlite3.NotSupportedError` if the file has the tables of another format."""
+    if not connection.execute("PRAGMA table_info(tenure_lease_sequence)").fetchall():
+        return
     stored = connection.execute("SELECT format FROM tenure_lease_sequence").fetchone()
     if stored is not None and stored[0] != FORMAT:
         raise sqlite3.NotSupportedError(

@@ -4,28 +4,45 @@ from __future__ import annotations
 
 import argparse
 import asyncio
+import functools
 import json
+import re
 from collections.abc import Mapping, Sequence
 from urllib.parse import urlencode
 
 from node.cli import admin
+from node.cli.check_application import TRIAL_S, check_application
 from node.cli.member_settings import member_settings
 from node.cli.parser import CHECK, CHECK_TEXT, member_parser, unknown_flag
 from node.cli.usage import Parser, fail, printable
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, OK, USAGE
-from node.management.checklist.replication import TIMEOUT_S
-from node.management.checklist.report import CHECKS, parse_grace_period, planned, run_checks
+from node.management.checklist import report
+from node.management.checklist.readiness import check_readiness
+from node.management.checklist.report import APPLICATION, CHECKS, READINESS, STORED_DATA
+from node.management.checklist.rules import Finding
+from node.settings.model import Settings
 
 MEMBERS_MAX = 1000
+OWN_FLAGS = ("--members", "--grace-period-s", "--ignore", "--actor", "--trial-s")
+
+_ASSUMED_BY_0_4 = ("journal", "lease-store", "members", "replication")
+_NOT_OBSERVED = Finding(
+    "skipped", "this member runs release 0.4, which does not verify it: run without --http"
+)
 
 
 def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Return 1 if a check fails. argparse may raise `SystemExit`."""
     arguments, member_flags = _parser().parse_known_args(argv)
     if arguments.http is not None:
-        if member_flags or arguments.members:
-            flag = member_flags[0].partition("=")[0] if member_flags else "--members"
+        planning = {
+            "--members": arguments.members,
+            "--actor": arguments.actor,
+            "--trial-s": arguments.trial_s,
+        }
+        if surplus := [*member_flags, *(flag for flag, value in planning.items() if value)]:
+            flag = surplus[0].partition("=")[0]
             return fail(
                 f"--http checks a running member, which has its own settings: remove {flag}, or "
                 "remove --http to check a configuration",
@@ -34,26 +51,46 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         return admin.call_member(CHECK, _check_member, arguments, environ)
     flags, unknown = member_parser().parse_known_args(member_flags)
     if unknown:
-        return unknown_flag(unknown[0], CHECK, ("--members", "--grace-period-s", "--ignore"))
+        return unknown_flag(unknown[0], CHECK, OWN_FLAGS)
     try:
         settings = member_settings(flags, environ)
         per_host = flags.processes or 1
-        deployment = planned(settings, arguments.members, per_host, arguments.grace_period_s)
-        return _report(asyncio.run(run_checks(deployment, arguments.ignore)), arguments)
+        deployment = report.planned(settings, arguments.members, per_host, arguments.grace_period_s)
+        found = asyncio.run(report.run_checks(deployment, arguments.ignore))
+        return _report(found | _check_code(settings, arguments), arguments)
     except SettingsError as error:
         return fail(error, USAGE)
     except KeyboardInterrupt:
         return INTERRUPTED
 
 
+def _check_code(settings: Settings, arguments: argparse.Namespace) -> dict[str, Finding]:
+    """Ignoring `application` keeps it from being imported, and `journal` from being opened."""
+    if APPLICATION in arguments.ignore:
+        return {STORED_DATA: Finding("skipped", "the application is ignored")}
+    reads = not {"journal", STORED_DATA} & set(arguments.ignore)
+    trial_s = arguments.trial_s or TRIAL_S
+    found = check_application(settings, arguments.actor, trial_s if reads else None)
+    return found if reads else found | {STORED_DATA: Finding("skipped", "the journal is ignored")}
+
+
 def _check_member(arguments: argparse.Namespace, member: admin.Connection) -> int:
-    query = {"grace_period_s": arguments.grace_period_s or "", "ignore": ",".join(arguments.ignore)}
+    ignored = [name for name in arguments.ignore if name in report.CHECKS_OF_0_4]
+    query = {"grace_period_s": arguments.grace_period_s or "", "ignore": ",".join(ignored)}
     member.cluster()  # another server's reply must not pass for an empty list of failures
-    rows = admin.getter(arguments, member)(f"/check?{urlencode(query)}", TIMEOUT_S)
-    return _report(rows, arguments)
+    get = admin.getter(arguments, member)
+    rows = get(f"/check?{urlencode(query)}", report.DURATION_MAX_S)
+    found = {row["check"]: Finding(row["status"], row["explain"]) for row in rows}
+    if READINESS not in found:
+        found |= {name: _NOT_OBSERVED for name in _ASSUMED_BY_0_4 if found[name].status == "ok"}
+        overview = functools.partial(asyncio.to_thread, get, "/dashboard/state", 0.0)
+        found[READINESS] = asyncio.run(check_readiness(overview))
+        found |= dict.fromkeys((APPLICATION, STORED_DATA), report.NEEDS_CODE)
+    return _report(found, arguments)
 
 
-def _report(rows: list[dict[str, str]], arguments: argparse.Namespace) -> int:
+def _report(found: Mapping[str, Finding], arguments: argparse.Namespace) -> int:
+    rows = report.as_rows(found, arguments.ignore)
     statuses = [row["status"] for row in rows]
     if arguments.json:
         print(json.dumps(rows, indent=2))
@@ -78,6 +115,10 @@ def _parser() -> Parser:
     add("--grace-period-s", metavar="S", type=_grace_period, help=text)
     text = f"skip one of {', '.join(CHECKS)}; repeatable"
     add("--ignore", metavar="CHECK", choices=CHECKS, action="append", default=[], help=text)
+    text = "the class of a stored type that setup(system) names; repeatable"
+    add("--actor", metavar="TYPE=MODULE:CLASS", type=_actor, action="append", default=[], help=text)
+    text = f"how long to try the application on the stored data ({TRIAL_S:g})"
+    add("--trial-s", metavar="S", type=admin.timeout, help=text)
     add("--json", action="store_true", help="print JSON")
     text = f"with --http: how long to wait for the member ({admin.TIMEOUT_S:g})"
     add("--timeout-s", metavar="S", type=admin.timeout, default=admin.TIMEOUT_S, help=text)
@@ -88,9 +129,15 @@ def _parser() -> Parser:
 
 def _grace_period(text: str) -> float:
     try:
-        return parse_grace_period(text)
+        return report.parse_grace_period(text)
     except ValueError as error:
         raise argparse.ArgumentTypeError(str(error)) from None
+
+
+def _actor(text: str) -> str:
+    if not re.fullmatch(r"[^=]+=[\w.]+:\w+", text):
+        raise argparse.ArgumentTypeError(f"invalid actor {text!r:.80}: expected TYPE=MODULE:CLASS")
+    return text
 
 
 def _members(text: str) -> int:

@@ -5,12 +5,14 @@ from __future__ import annotations
 import argparse
 import asyncio
 from collections.abc import Mapping
+from typing import cast
 
 from node.cli.application import ApplicationError, import_application
 from node.cli.journal_access import check_type, exit_code_of, journal_settings
 from node.cli.migrate import Json, run_pages
 from node.errors import SettingsError
 from node.journal.urls import journal_from_url
+from node.methods.hosting import imported_classes
 from node.persistence.state.declared import why_unstorable
 from node.persistence.state.stored_states import StoredStates
 from node.persistence.state_forms import DURABLE_CLASSES, known_form
@@ -49,12 +51,12 @@ def _run(arguments: argparse.Namespace, environ: Mapping[str, str]) -> int:
 def _class_of(spec: str, type_name: str) -> type:
     """Take the last class with that name, which implements the earlier ones. No setup runs."""
     try:
-        import_application(spec)
+        module = import_application(spec)
     except ApplicationError as error:
         raise SettingsError(str(error)) from None
-    for cls in reversed(list(DURABLE_CLASSES)):
-        if getattr(getattr(cls, "_tenure_type", None), "name", None) == type_name:
-            return cls
+    for cls in reversed(imported_classes(module)):
+        if cls in DURABLE_CLASSES and cls._tenure_type.name == type_name:
+            return cast(type, cls)
     raise SettingsError(
         f"app={spec!r} has no Entity or Singleton named {type_name!r}; for another DurableActor, "
         f"start one member with the new code and omit --app"

@@ -29,7 +29,7 @@ from node.journal import errors
 from node.journal import sqlite_statements as sql
 from node.journal import sqlite_tables as tables
 from node.journal.rows import Row
-from node.journal.sqlite_opening import Opening, taking_turns
+from node.journal.sqlite_opening import Opening, size_of, taking_turns
 from node.journal.store import FORMAT
 from node.journal.stored_format import format_error
 
@@ -177,7 +177,8 @@ class FileDatabase(Database):
 
     def _open_read_only(self) -> sqlite3.Connection:
         self._read_only_inode = inode_of(self._path)
-        if self._read_only_inode is None:
+        # SQLite would delete a log that it finds beside an empty file.
+        if self._read_only_inode is None or not size_of(self._path):
             raise errors.not_found_error(self._location)
         # A connection with mode=ro would leave -wal and -shm files behind.
         uri = f"file:{urllib.parse.quote(os.fsencode(self._path))}?mode=rw"

@@ -169,8 +169,10 @@ class Routes:
         if self._checking.locked():
             raise RequestError(429, "another check is running", "retry in a few seconds")
         async with self._checking:
+            overview = self._monitoring()[0]
             deployment = report.running(self._system, grace_period_s)
-            return json_answer(await report.run_checks(deployment, ignored))
+            found = await report.run_checks(deployment, ignored, overview.read)
+            return json_answer(report.as_rows(found, ignored))
 
     def _leave(self, request: Request) -> Answer:
         logger.info("asked to leave over http", extra={"by": request.remote})

@@ -8,6 +8,7 @@ from types import ModuleType
 from typing import Any, cast
 
 from node.errors import SettingsError
+from node.methods.actors import MethodActor
 from node.methods.proxies import declaration_of
 
 
@@ -16,21 +17,9 @@ def setup_of(application: Any) -> Callable[[Any], object]:
 
     Anything else is a setup already. Raises `SettingsError` or `TypeError`.
     """
-    if isinstance(application, ModuleType):
-        if callable(own := getattr(application, "setup", None)):
-            return setup_of(own)
-        classes = _classes_in(application)
-        if not classes:
-            raise SettingsError(
-                f"{application.__name__} has nothing to run: define an Entity, a Singleton or "
-                f"`def setup(system)` there, or list imported classes in __all__"
-            )
-    elif isinstance(application, list | tuple):
-        classes = list(application)
-    elif isinstance(application, type) and hasattr(application, "_tenure_type"):
-        classes = [application]
-    else:
-        return cast("Callable[[Any], object]", application)
+    classes = classes_of(application)
+    if classes is None:
+        return cast("Callable[[Any], object]", _own_setup(application))
     _check_hostable(classes)
 
     def setup(system: Any) -> None:
@@ -38,6 +27,37 @@ def setup_of(application: Any) -> Callable[[Any], object]:
             system.host(cls)
 
     return setup
+
+
+def classes_of(application: Any) -> list[Any] | None:
+    """Return the classes that an application hosts, or None if its setup function decides that."""
+    application = _own_setup(application)
+    if isinstance(application, ModuleType):
+        if classes := _classes_in(application):
+            return classes
+        raise SettingsError(
+            f"{application.__name__} has nothing to run: define an Entity, a Singleton or "
+            f"`def setup(system)` there, or list imported classes in __all__"
+        )
+    if isinstance(application, list | tuple):
+        return list(application)
+    is_actor = isinstance(application, type) and hasattr(application, "_tenure_type")
+    return [application] if is_actor else None
+
+
+def _own_setup(application: Any) -> Any:
+    own = getattr(application, "setup", None) if isinstance(application, ModuleType) else None
+    return own if callable(own) else application
+
+
+def imported_classes(module: ModuleType) -> list[Any]:
+    """Return the types that a setup could host, each as its last subclass, and `module`'s last."""
+    found: list[Any] = [MethodActor]
+    for cls in found:  # grows while it is read
+        found += cls.__subclasses__()
+    declared = [cls for cls in dict.fromkeys(found) if cls._tenure_type is not None]
+    last = [cls for cls in declared if not any(_implements(other, cls) for other in declared)]
+    return sorted(last, key=lambda cls: cls in vars(module).values())
 
 
 def _classes_in(module: ModuleType) -> list[type]:

@@ -175,10 +175,7 @@ class Samples:
         return Name(self._catalog.cluster, self._type_name, bytes.fromhex(entity_id))
 
     async def _load(self, place: Place) -> list[Sample]:
-        entity_id, number = place
-        head = await self._catalog.journal.head(self._name(entity_id))
-        found = [] if head is None else await self._source.load(head, number)
-        return [([entity_id, number], event) for number, event in found]
+        return await _load(self._catalog, self._source, self._type_name, place)
 
     def _save_soon(self) -> None:
         if not self._is_saving and (self._found or self._gone):
@@ -193,6 +190,25 @@ class Samples:
             update = functools.partial(self._catalog.update, self._key, change)
             await self._client.insist(self._key, update)
         self._is_saving = False
+
+
+async def sampled(
+    catalog: Catalog, source: Source, type_name: str, *, is_sharded: bool
+) -> list[tuple[bytes, int, Event]]:
+    """Return the catalog's samples like a page of the source. It neither searches nor writes."""
+    places = await catalog.read(source.key_prefix + record_key(type_name, is_sharded=is_sharded))
+    return [
+        (bytes.fromhex(entity_id), number, event)
+        for place in places.values()
+        for (entity_id, number), event in await _load(catalog, source, type_name, place)
+    ]
+
+
+async def _load(catalog: Catalog, source: Source, type_name: str, place: Place) -> list[Sample]:
+    entity_id, number = place
+    head = await catalog.journal.head(Name(catalog.cluster, type_name, bytes.fromhex(entity_id)))
+    found = [] if head is None else await source.load(head, number)
+    return [([entity_id, number], event) for number, event in found]
 
 
 def record_key(type_name: str, *, is_sharded: bool) -> str:

@@ -201,6 +201,17 @@ def report_unsupported(only: type | None = None) -> None:
         _unchecked.remove(cls)
 
 
+def unsupported_messages() -> list[str]:
+    """Return the flaw of each registered class that cannot be serialized."""
+    flaws = []
+    for cls in list(_by_name.values()):
+        try:
+            check_types(cls)
+        except MessageError as error:
+            flaws.append(str(error))
+    return flaws
+
+
 def message_class(name: str) -> type | None:
     """Return the class registered under a wire name, or None."""
     return _by_name.get(name)

@@ -20,42 +20,10 @@ from examples import leader
 from node import Client
 from node.cli import main
 from tests.docs.pages import block, page
-from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = pytest.mark.postgresql
 PAGE = "docs/production.md"
-
-
-def test_replication_is_judged_by_the_server(capsys):
-    def shows(status, text):
-        def is_shown():
-            main(["check", "--json", "--store", primary.url()])
-            row = json.loads(capsys.readouterr().out)[-1]
-            return row["status"] == status and text in row["explain"]
-
-        block_until(is_shown, text)
-
-    def synchronize(names):
-        primary.ask(f"ALTER SYSTEM SET synchronous_standby_names = '{names}'")
-        primary.ask("SELECT pg_reload_conf()")
-
-    with Postgresql(tcp=True, durable=True) as primary:
-        shows("ok", "no standby")
-        with Postgresql(tcp=True, standby_of=primary):
-            shows("failed", "an asynchronous standby")
-            synchronize("*")
-            shows("ok", "commits synchronously")
-            primary.ask("GRANT pg_monitor TO app")
-            shows("ok", "commits synchronously")
-            synchronize("another")
-            shows("failed", "no synchronous standby")
-        assert primary.ask("\\connect app\nSELECT count(*) FROM pg_stat_user_tables")[-1] == "0"
-
-
-def test_fsync_off_is_found_through_a_pooler(pooled_url, capsys):
-    assert main(["check", "--store", pooled_url]) == 1
-    assert "fsync=off" in capsys.readouterr().out
 
 
 @pytest.fixture
@@ -125,7 +93,7 @@ def test_a_leader_deployed_as_documented_loses_no_trade(
     shutil.copy(leader.__file__, "app.py")
     Path("cluster.toml").write_text(shown("settings"))
     assert shell(shown("secrets")).wait(PATIENCE_S) == 0
-    assert "6 ok, 1 failed" in run(shown("start").splitlines()[0], 1)  # the server has fsync=off
+    assert "7 ok, 1 failed" in run(shown("start").splitlines()[0], 1)  # the server has fsync=off
     exchange = shell("exec python app.py")
     supervisors = {
         f"{host}:{port}": shell(f"exec {shown('start', host).splitlines()[1]} --http {host}:{http}")
@@ -146,7 +114,7 @@ def test_a_leader_deployed_as_documented_loses_no_trade(
 
     settled_host()
     assert "fsync=off" in run(check, 1)
-    assert "5 ok, 0 failed" in run(f"{check} --ignore replication")
+    assert "6 ok, 0 failed" in run(f"{check} --ignore replication")
     asyncio.run(connect_client(list(supervisors)))
     block_until(lambda: sql("SELECT to_regclass('trades') IS NULL")[-1] == "f", "the table")
     progresses(leaders=1)

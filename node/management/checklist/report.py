@@ -2,31 +2,69 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
-from collections.abc import Collection
+from collections.abc import Awaitable, Callable, Collection, Mapping
 from typing import TYPE_CHECKING
 
 from downing.strategies import KeepReferee, WitnessMajority
 from gossip.membership import Member, NodeId, Status
 from node.cluster.hosts import is_local, spans_hosts
+from node.management.checklist import rules
+from node.management.checklist.readiness import ReadOverview, check_readiness
 from node.management.checklist.replication import check_replication
-from node.management.checklist.rules import RULES, Deployment, Finding
+from node.management.checklist.rules import TIMEOUT_S, Deployment, Finding
+from node.management.checklist.stores import check_journal, check_lease_store
 from node.settings.model import SECONDS_MAX, Settings, split_seed
 from node.settings.spellings import duration_s
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
 
-REPLICATION = "replication"
-CHECKS = (*RULES, REPLICATION)
+READINESS, APPLICATION, STORED_DATA = "readiness", "application", "stored-data"
+CHECKS_OF_0_4 = (
+    *("protection", "key", "journal", "lease-store"),
+    *("members", "grace-period", "replication"),
+)
+CHECKS = (*CHECKS_OF_0_4, READINESS, APPLICATION, STORED_DATA)
 IGNORED = Finding("skipped", "ignored on request")
+NEEDS_MEMBER = Finding("skipped", "pass --http to check a running member")
+NEEDS_CODE = Finding("skipped", "run it without --http, with the --app that you will deploy")
+DURATION_MAX_S = 4 * TIMEOUT_S + 5
+"""The two stores are tried, and then read, one after another."""
 
 
-async def run_checks(deployment: Deployment, ignored: Collection[str] = ()) -> list[dict[str, str]]:
-    """Return the `check`, `status` and `explain` of each check."""
-    found = {name: IGNORED if name in ignored else rule(deployment) for name, rule in RULES.items()}
-    found[REPLICATION] = IGNORED if REPLICATION in ignored else await check_replication(deployment)
-    return [{"check": name, **finding._asdict()} for name, finding in found.items()]
+async def run_checks(
+    deployment: Deployment, ignored: Collection[str] = (), overview: ReadOverview | None = None
+) -> dict[str, Finding]:
+    """Return the findings by name. Those about the application need another process."""
+    found = dict.fromkeys(CHECKS, NEEDS_CODE) | {READINESS: NEEDS_MEMBER}
+    found |= {
+        "protection": rules.check_protection(deployment),
+        "key": rules.check_key(deployment),
+        "members": rules.check_members(deployment),
+        "grace-period": rules.check_grace_period(deployment),
+    }
+
+    async def run(checks: Mapping[str, Callable[[Deployment], Awaitable[Finding]]]) -> None:
+        for name, check in checks.items():
+            if name not in ignored:
+                found[name] = await check(deployment)
+
+    await asyncio.gather(
+        run({"lease-store": check_lease_store, "journal": check_journal}),  # they share a lock
+        run({"replication": check_replication}),
+        run({READINESS: lambda _: check_readiness(overview)} if overview else {}),
+    )
+    return found
+
+
+def as_rows(found: Mapping[str, Finding], ignored: Collection[str] = ()) -> list[dict[str, str]]:
+    """Return the `check`, `status` and `explain` of each finding."""
+    return [
+        {"check": name, **(IGNORED if name in ignored else finding)._asdict()}
+        for name, finding in found.items()
+    ]
 
 
 def parse_grace_period(text: str) -> float:
@@ -64,10 +102,15 @@ def running(system: ActorSystem, grace_period_s: float | None) -> Deployment:
     """Describe the cluster as one of its members sees it."""
     view = system.cluster.view
     members = view.members if view else ()
+    journal, reporter = system.journal_state(), system.reporter
     return Deployment(
         system.settings,
         "" if spans_hosts(members) else "no member is on another host now",
         tuple(member for member in members if member.status is Status.UP),
         grace_period_s,
-        uses_journal=system.journal_state() is not None and system._journal is None,
+        uses_journal=journal is not None and system._journal is None,
+        is_running=True,
+        unreachable=frozenset(view.unreachable if view else ()),
+        journal_problem=journal["problem"] if journal else "",
+        lease_store_problem=reporter.sources.lease_store_problem() if reporter else "",
     )

@@ -1,17 +1,22 @@
-"""The checks that need no I/O. A check that lacks a fact is skipped, and never passes."""
+"""The checks of the settings. A check that lacks a fact is skipped, and never passes."""
 
 from __future__ import annotations
 
-import os
-from collections.abc import Callable
+from collections.abc import Awaitable, Sequence
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 
 from downing.strategies import LeaseMajority, warnings
 from gossip.membership import Member, NodeId
-from lease.urls import sqlite_path
+from lease.redaction import redact_text
 from node.cluster.hosts import host_of
+from node.errors import SettingsError
 from node.settings.model import Settings
+from node.transport.cluster_key import ClusterKey
+from node.transport.keys import KeyDirectory
+
+TIMEOUT_S = 15.0
+"""The limit of one conversation with a store."""
 
 
 class Finding(NamedTuple):
@@ -26,7 +31,8 @@ class Deployment:
     """One member's settings, and what is known about its cluster.
 
     `one_host` says why the cluster seems to have a single host, and is empty if it has several.
-    `members` are those that are up, or None if they are unknown.
+    `members` are those that are up, or None if they are unknown. The `unreachable` ones and the
+    problems are what a running member has found.
     """
 
     settings: Settings
@@ -34,75 +40,76 @@ class Deployment:
     members: tuple[Member, ...] | None
     grace_period_s: float | None
     uses_journal: bool = True
+    is_running: bool = False
+    unreachable: frozenset[NodeId] = frozenset()
+    journal_problem: str = ""
+    lease_store_problem: str = ""
+
+    @property
+    def lacks_lease_store(self) -> bool:
+        """Whether the downing strategy decides with a lease, and has no store for it."""
+        return self.settings.lease is None and isinstance(self.settings.strategy(), LeaseMajority)
+
+    def across_hosts(self, fact: str, consequence: str) -> Finding:
+        """Judge a setting that is safe only on one host."""
+        if self.one_host:
+            return Finding("skipped", f"{fact}, which suits only one host; {self.one_host}")
+        return Finding("failed", f"{fact} on several hosts, so {consequence}")
 
 
-def _across_hosts(deployment: Deployment, fact: str, consequence: str) -> Finding:
-    if deployment.one_host:
-        return Finding("skipped", f"{fact}, which suits only one host; {deployment.one_host}")
-    return Finding("failed", f"{fact} on several hosts, so {consequence}")
+def worst(findings: Sequence[Finding]) -> Finding:
+    """Combine the parts of one check."""
+    status = min((each.status for each in findings), key=("failed", "skipped", "ok").index)
+    return Finding(status, "; ".join(dict.fromkeys(each.explain for each in findings)))
 
 
-def _protection(deployment: Deployment) -> Finding:
+async def observe(url: str, trial: Awaitable[Finding]) -> Finding:
+    """Await the trial of a store. Any error fails the check, and shows no secret of `url`."""
+    try:
+        return await trial
+    except Exception as error:  # noqa: BLE001 - the drivers' errors have no common base class
+        is_silent = isinstance(error, TimeoutError) and not str(error)
+        why = f"no reply in {TIMEOUT_S:g} s" if is_silent else str(error) or type(error).__name__
+        text = f"{url} cannot be checked ({why}): correct the URL and password, or repair the store"
+        return Finding("failed", redact_text(text, url))
+
+
+def check_protection(deployment: Deployment) -> Finding:
+    """Several hosts need a downing strategy."""
     settings = deployment.settings
     if strategy := settings.strategy():
         level = "downing+lease" if settings.leases_singletons else "downing"
         return Finding("ok", f"level {level} with {strategy.name}")
-    return _across_hosts(
-        deployment,
+    return deployment.across_hosts(
         "level none",
         "both sides of a partition run singletons and entities, and a lost host is never "
         "removed: set --protection downing or downing+lease",
     )
 
 
-def _key(deployment: Deployment) -> Finding:
-    if deployment.settings.cluster_key or deployment.settings.keys:
-        return Finding("ok", "members need a key")
+def check_key(deployment: Deployment) -> Finding:
+    """Load the keys as a member does. A running one has done that."""
+    settings = deployment.settings
+    if settings.cluster_key or settings.keys:
+        try:
+            if settings.cluster_key and not deployment.is_running:
+                ClusterKey(settings.cluster_key)
+            if settings.keys and not deployment.is_running:
+                KeyDirectory(settings.keys)
+        except SettingsError as error:
+            return Finding("failed", str(error))
+        return Finding("ok", "members need a key, and this one's is valid")
     consequence = (
         "any process that reaches a member could join: create a key with `tenure keygen "
         "--cluster-key FILE`, and pass it as --cluster-key"
     )
-    if deployment.settings.insecure:
+    if settings.insecure:
         return Finding("failed", f"--insecure is set, so {consequence} instead")
-    return _across_hosts(deployment, "no key", consequence)
+    return deployment.across_hosts("no key", consequence)
 
 
-def _store(deployment: Deployment, flag: str, url: str, or_else: str = "") -> Finding:
-    scheme = url.partition(":")[0]
-    shared = f"set {flag} postgresql://user@host/database{or_else}"
-    if scheme == "memory":
-        return Finding("failed", f"it is in memory, and lost with its process: {shared}")
-    if scheme != "sqlite":
-        return Finding("ok", f"all hosts can share {scheme}")
-    path = os.path.expanduser(sqlite_path(url))
-    if deployment.one_host and not os.path.isabs(path):
-        return Finding(
-            "failed",
-            f"the path {path} is relative, so a member that starts in another directory gets an "
-            f"empty file: set {flag} sqlite:///absolute/path{or_else}",
-        )
-    consequence = f"each has its own file, or shares one without reliable locks: {shared}"
-    return _across_hosts(deployment, "SQLite", consequence)
-
-
-def _journal(deployment: Deployment) -> Finding:
-    if not deployment.uses_journal:
-        return Finding("skipped", "this member has not opened the journal of its settings")
-    or_else = ", or pass --ignore journal if no actor is persistent"
-    return _store(deployment, "--journal", deployment.settings.journal, or_else)
-
-
-def _lease_store(deployment: Deployment) -> Finding:
-    settings = deployment.settings
-    if settings.lease is not None:
-        flag = "--store" if settings.lease == settings.store else "--lease"
-        return _store(deployment, flag, settings.lease)
-    if isinstance(strategy := settings.strategy(), LeaseMajority):
-        return Finding("failed", f"{strategy.name} decides with a lease: set --store or --lease")
-    return Finding("ok", "these settings need none")
-
-
-def _grace_period(deployment: Deployment) -> Finding:
+def check_grace_period(deployment: Deployment) -> Finding:
+    """Compare the time that the operator has stated with the longest shutdown."""
     grace_s = deployment.grace_period_s
     shutdown_s = deployment.settings.shutdown_timeout_s
     if grace_s is None:
@@ -116,7 +123,7 @@ def _grace_period(deployment: Deployment) -> Finding:
     )
 
 
-def _members(deployment: Deployment) -> Finding:
+def check_members(deployment: Deployment) -> Finding:
     """Ask the strategy itself whether the rest survives each single loss."""
     members = deployment.members
     if members is None:
@@ -124,6 +131,10 @@ def _members(deployment: Deployment) -> Finding:
     if len(members) < 2:
         count = "only one member" if members else "this member is not in a cluster yet"
         return Finding("failed", f"{count}, so no other can take over: run three")
+    if silent := sorted(each.id.address for each in members if each.id in deployment.unreachable):
+        return Finding("failed", f"{', '.join(silent)} cannot be reached: see `tenure status`")
+    if deployment.lacks_lease_store:
+        return Finding("skipped", "the strategy cannot decide without a lease store")
     unit = "member" if deployment.one_host else "host"
     losses: dict[object, set[NodeId]] = {}
     for member in members:
@@ -135,7 +146,8 @@ def _members(deployment: Deployment) -> Finding:
     if strategy is None or all(
         strategy.survives_with_lease(members, everyone - lost) for lost in losses.values()
     ):
-        return Finding("ok", f"{len(members)} members survive the loss of any one {unit}")
+        which = "members" if deployment.is_running else "planned members"
+        return Finding("ok", f"{len(members)} {which} survive the loss of any one {unit}")
     remedy = f"use three or more {unit}s of equal weight, with keep-majority or witness-majority"
     if not strategy.survives(members, everyone):
         return Finding("failed", "; ".join(warnings(strategy, members)) or remedy)
@@ -143,13 +155,3 @@ def _members(deployment: Deployment) -> Finding:
         "failed",
         f"with {strategy}, the loss of one {unit} can stop all {len(members)} members: {remedy}",
     )
-
-
-RULES: dict[str, Callable[[Deployment], Finding]] = {
-    "protection": _protection,
-    "key": _key,
-    "journal": _journal,
-    "lease-store": _lease_store,
-    "members": _members,
-    "grace-period": _grace_period,
-}

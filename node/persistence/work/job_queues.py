@@ -24,6 +24,7 @@ from node.persistence.work.pending import PendingWork, WorkItem, encode_key
 
 WAITING_MAX = 200_000
 WAITING_BYTES_MAX = 1 << 30
+VALUES = (b"Q", b"R")  # the range of the keys of all waiting jobs
 _KIND = Kind("tenure.job-queue", b"")
 _DAMAGED = Kind("tenure.damaged-job", b"")  # no class has this name, so such a job is parked
 
@@ -149,8 +150,7 @@ class Promotion(StoredMessage):
             work.write({queue.key: _new_entry(work, queue.name, queue.extent, is_blocked=True)})
             return
         try:
-            type_name, shape, payload = payloads.split(self._value, str, bytes, bytes)
-            job = jobs.new_job(work, queue.name, Kind(type_name, shape), payload)
+            job = jobs.new_job(work, queue.name, *read_value(self._value))
         except MessageError:
             job = jobs.new_job(work, queue.name, _DAMAGED, b"")
         try:
@@ -220,6 +220,12 @@ def waiting_behind(job: jobs.JobEntry | jobs.EndedEntry) -> int:
     """Return the number of jobs that wait for this one."""
     queue = _entry(job.work, jobs.queue_key(job.name), None)
     return 0 if queue is None else queue.count
+
+
+def read_value(data: bytes) -> tuple[Kind, bytes]:
+    """Return the kind and the serialized request of a waiting job. Raises `MessageError`."""
+    type_name, shape, payload = payloads.split(data, str, bytes, bytes)
+    return Kind(type_name, shape), payload
 
 
 def _entry(work: PendingWork, key: bytes, transaction: Transaction | None) -> QueueEntry | None:

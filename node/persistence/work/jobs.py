@@ -83,9 +83,8 @@ class JobEntry(WorkItem):
 
     def check(self) -> None:
         """Read the request, and find its method."""
-        request = self.request
-        if self.declared is None:
-            raise MessageError(f"the actor has no @job method for {type(request).__name__}")
+        if why := why_no_method(self.work.cell.cls, self.request):
+            raise MessageError(why)
 
     @property
     def label(self) -> str:
@@ -644,6 +643,13 @@ def is_exclusive_row(cls: type, key: bytes, kind: Kind | RowKind) -> bool:
         return False
     declared = _declared(cls, message_class(kind.name) or object)
     return declared is None or not declared.stand_in
+
+
+def why_no_method(cls: type, request: object) -> str:
+    """Explain that an actor class cannot run a stored job; empty if it can."""
+    if _declared(cls, type(request)) is not None:
+        return ""
+    return f"the actor has no @job method for {type(request).__name__}"
 
 
 def _declared(cls: Any, request: type) -> Declared | None:

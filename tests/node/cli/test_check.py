@@ -4,27 +4,40 @@ import asyncio
 import contextlib
 import itertools
 import json
+import socket
+import sqlite3
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 
 from bench.harness.ports import free_port
-from node import ActorSystem, DurableActor, Settings
+from node import ActorSystem, DurableActor, Entity, Settings, command
 from node.cli import main
 from node.environment import real
-from node.management.checklist.report import CHECKS, run_checks, running
+from node.management.checklist import postgresql, sqlite, stores
+from node.management.checklist.replication import Required
+from node.management.checklist.report import CHECKS
 from node.management.messages import Request
 from node.management.routes import Routes
 from node.management.server import reserve, start_management
+from node.persistence import last_journal
 from node.testkit import World
+from node.transport.cluster_key import generate_file
 from tests.docs.pages import section
+from tests.support.checklist import check, shows
 from tests.support.waiting import PATIENCE_S
 
-# With `replication` ignored, a check of settings connects to nothing.
-BASE = "--found --ignore replication --journal postgresql://127.0.0.1/app --grace-period-s 30"
+BASE = "--found --ignore replication --grace-period-s 30"
 HOSTS = "--host member.invalid"
-GOOD = f"{HOSTS} --cluster-key k --protection downing --members 3"
-STORE = "--store postgresql://127.0.0.1/app"
+GOOD = f"{HOSTS} --cluster-key DIR/k --protection downing --members 3"
+STORE = "--store postgresql://127.0.0.1:1/app --ignore lease-store"  # so it is not opened
+
+
+class Checked(Entity[int], name="checked"):
+    @command
+    def add(self) -> None:
+        self.state += 1
 
 
 def having(status, rows):
@@ -46,6 +59,9 @@ def having(status, rows):
         ("--journal sqlite:j.db --lease sqlite:l.db", "journal lease-store"),
         ("--journal sqlite:~/j.db --lease sqlite://DIR/l.db", ""),
         ("--journal memory:", "journal"),
+        (f"{GOOD} --cluster-key DIR/absent", "key"),
+        (f"{GOOD} --cluster-key {__file__}", "key"),
+        ("--keys DIR", "key"),
         (f"{GOOD} --shutdown-timeout-s 50", "grace-period"),
         (f"{GOOD} --shutdown-timeout-s 50 --grace-period-s 1m", ""),
         (f"{GOOD} --members 1", "members"),
@@ -63,26 +79,143 @@ def having(status, rows):
         (f"{GOOD} --downing static-quorum:quorum_size=2 --members 4", "members"),
     ],
 )
-def test_a_configuration_fails_exactly_these_checks(flags, failed, capsys, tmp_path):
+def test_a_configuration_fails_exactly_these_checks(flags, failed, capsys, tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    generate_file(tmp_path / "k")
+    flags += "" if "--journal" in flags else " --ignore journal"
     code = main(f"check --json {BASE} {flags}".replace("DIR", str(tmp_path)).split())
     assert having("failed", json.loads(capsys.readouterr().out)) == failed
     assert code == bool(failed)
+    assert [path.name for path in tmp_path.iterdir()] == ["k"]
 
 
 def test_a_missing_fact_is_asked_for_and_does_not_pass(capsys, monkeypatch, tmp_path):
     monkeypatch.setenv("TENURE_JOURNAL", f"sqlite:{tmp_path}/j.db")
     assert main(["check", "--found"]) == 0
     text = capsys.readouterr().out
-    assert text.endswith("1 ok, 0 failed, 6 skipped\n")
-    assert all(flag in text for flag in ("--host", "--members", "--grace-period-s"))
+    assert text.endswith("1 ok, 0 failed, 9 skipped\n")
+    assert all(flag in text for flag in ("--host", "--members", "--grace-period-s", "--app"))
     assert not list(tmp_path.iterdir())
 
 
 def test_an_unreachable_database_fails_without_showing_its_password(capsys):
     assert main(["check", "--store", f"postgresql://a:hunter2@127.0.0.1:{free_port()}/a"]) == 1
     text = capsys.readouterr().out
-    assert "cannot be checked" in text
+    assert text.count("cannot be checked") == 3
     assert "hunter2" not in text
+
+
+@pytest.mark.parametrize("store", ["postgresql://a:hunter2@{}/a", "etcd://a:hunter2@{}"])
+def test_a_store_that_never_answers_fails(store, monkeypatch, capsys):
+    for module in (postgresql, stores):
+        monkeypatch.setattr(module, "TIMEOUT_S", 0.05)
+    monkeypatch.setattr("lease.postgresql_client.CLOSE_TIMEOUT_S", 0.01)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        url = store.format(f"127.0.0.1:{silent.getsockname()[1]}")
+        rows = check(capsys, "--found", "--lease", url)
+    assert rows["lease-store"]["status"] == "failed"
+    assert "no reply" in rows["lease-store"]["explain"]
+    assert "hunter2" not in str(rows)
+
+
+@pytest.mark.linux("needs a directory in which even root can create no file")
+def test_a_directory_is_tried_by_writing(capsys):
+    rows = check(capsys, "--found", "--journal=sqlite:///proc/j.db", "--lease=sqlite:///proc/l.db")
+    assert having("failed", rows.values()) == "journal lease-store"
+
+
+@pytest.fixture
+def used_files(tmp_path):
+    """The flags of a member that has run."""
+    urls = {"journal": f"sqlite://{tmp_path}/j.db", "lease": f"sqlite://{tmp_path}/l.db"}
+
+    async def run():
+        async with ActorSystem(port=0, found=True, **urls) as system:
+            system.host(Checked)
+            await system.entities(Checked)["a"].add()
+            store = system.leases.store()
+            async with asyncio.timeout(PATIENCE_S):
+                while not await last_journal.in_lease_store(store, system.settings.cluster_name):
+                    await asyncio.sleep(0.01)
+
+    asyncio.run(run())
+    return ["--found", *(f"--{name}={url}" for name, url in urls.items())]
+
+
+def test_used_files_pass_and_stay_as_they_are(used_files, tmp_path, capsys):
+    before = {path: path.read_bytes() for path in tmp_path.iterdir()}
+    rows = check(capsys, *used_files)
+    assert all("can be written" in rows[name]["explain"] for name in ("journal", "lease-store"))
+    assert {path: path.read_bytes() for path in tmp_path.iterdir()} == before
+
+
+@pytest.mark.parametrize(
+    ("file", "sql", "failed", "text"),
+    [
+        ("j.db", "UPDATE tenure_journal_meta SET format = 9", "journal", "format 9"),
+        ("l.db", "UPDATE tenure_lease_sequence SET format = 9", "lease-store", "format 9"),
+        ("j.db", "BEGIN IMMEDIATE", "journal", "locked"),
+        ("l.db", "BEGIN IMMEDIATE", "lease-store", "locked"),
+    ],
+)
+def test_an_unusable_file_fails(file, sql, failed, text, used_files, tmp_path, capsys, monkeypatch):
+    monkeypatch.setattr(sqlite, "LOCK_TIMEOUT_S", 0.01)
+    with contextlib.closing(sqlite3.connect(tmp_path / file, isolation_level=None)) as other:
+        other.execute(sql)
+        rows = check(capsys, *used_files)
+    assert having("failed", rows.values()) == failed
+    assert text in rows[failed]["explain"]
+
+
+@pytest.mark.parametrize(
+    ("damage", "text"),
+    [
+        (Path.unlink, "last used the journal"),
+        (lambda file: file.write_bytes(b""), "last used the journal"),
+        (lambda file: file.write_bytes(file.read_bytes()[:-9]), "within a page"),
+        (lambda file: (file.rename(f"{file}-wal"), file.touch()), "-wal file remains"),
+    ],
+)
+def test_a_lost_journal_fails_and_its_remains_are_kept(damage, text, used_files, tmp_path, capsys):
+    damage(tmp_path / "j.db")
+    before = {path: path.read_bytes() for path in tmp_path.iterdir()}
+    assert shows(check(capsys, *used_files)["journal"], "failed", text)
+    main(["journal", "streams", used_files[1]])  # it opens the file as `stored-data` does
+    assert {path: path.read_bytes() for path in tmp_path.iterdir()} == before
+
+
+def test_the_source_of_a_copy_fails(used_files, tmp_path, capsys):
+    source, target = (f"sqlite://{tmp_path}/{name}" for name in ("j.db", "copy.db"))
+    assert main(["journal", "copy", source, target]) == 0
+    assert shows(check(capsys, *used_files)["journal"], "failed", "was retired")
+    assert check(capsys, *used_files, f"--journal={target}")["journal"]["status"] != "failed"
+
+
+def test_data_under_another_cluster_name_is_named(used_files, capsys):
+    assert "none under 'b'" in check(capsys, *used_files, "--cluster-name=b")["journal"]["explain"]
+
+
+def test_a_journal_of_another_deployment_fails(used_files, tmp_path, capsys):
+    row = check(capsys, *used_files, f"--lease=sqlite://{tmp_path}/other.db")["journal"]
+    assert row["status"] == "failed"
+    assert "belongs to a deployment" in row["explain"]
+
+
+@pytest.mark.parametrize(
+    ("text", "number", "listed", "unlisted"),
+    [
+        ("a, B", 1, "A b", "c"),
+        ("2 (a,b)", 2, "a b", "2"),
+        ('first 2("x, y", "q""r")', 2, 'q"r', "x first"),
+        ("ANY 3 (*)", 3, "any thing", ""),
+        ("1, first_one", 1, "1 first_one", "first"),
+    ],
+)
+def test_the_forms_of_synchronous_standby_names(text, number, listed, unlisted):
+    required = Required.parse(text)
+    assert required.number == number
+    assert all(map(required.lists, listed.split()))
+    assert not any(map(required.lists, unlisted.split()))
 
 
 @pytest.mark.parametrize(
@@ -94,6 +227,9 @@ def test_an_unreachable_database_fails_without_showing_its_password(capsys):
         ("check --ignore keys", "invalid choice"),
         ("check --found --protection full", "protection='full'"),
         ("check --http 127.0.0.1:1 --config c.toml", "remove --config"),
+        ("check --http 127.0.0.1:1 --trial-s 5", "remove --trial-s"),
+        ("check --found --journal sqlite:///absent/j.db", "there is no folder"),
+        ("check --actor Tally", "expected TYPE=MODULE:CLASS"),
         ("status --config /dev/null", "does not set http"),
         ("status --config absent.toml", "cannot be read"),
         ("--config c.toml status", "write `tenure status"),
@@ -121,9 +257,43 @@ def test_a_running_cluster_is_judged_by_its_current_members():
     with World(nodes="a b c", settings=Settings(protection="downing"), setup=setup) as world:
         world.until_all_up()
         system = world.system("a")
-        assert having("failed", world.run(run_checks(running(system, 30)))) == "key journal"
+        assert failures(world, system).keys() == {"key", "journal"}
         world.leave("c")
-        assert having("failed", world.run(run_checks(running(system, 30)))) == "key journal members"
+        assert failures(world, system).keys() == {"key", "journal", "members"}
+
+
+def failures(world, system):
+    answer = world.run(Routes(system, None).answer(Request("GET", "/check", "", {}, b"", {})))
+    rows = json.loads(answer.body)
+    return {row["check"]: row["explain"] for row in rows if row["status"] == "failed"}
+
+
+def test_a_member_that_is_lost_but_still_up_does_not_count():
+    with World(nodes="a b c") as world:
+        world.until_all_up()
+        system, lost = world.system("a"), world.system("c").cluster.self_id
+        world.partition("a b | c")
+        world.run_until(lambda: lost in system.cluster.view.unreachable)
+        found = failures(world, system)
+        assert lost.address in found["members"]
+        assert lost.address in found["readiness"]
+
+
+def test_another_member_that_is_not_ready_fails_the_check():
+    class Unstorable(DurableActor[socket.socket]):
+        pass
+
+    with World(nodes="a b c") as world:
+        world.until_all_up()
+        other = world.system("b")
+
+        async def host():
+            other.cluster.sharding.start(type_name="unstorable", actor=Unstorable)
+
+        world.run(host())
+        world.run_until(lambda: "cannot be stored" in other.ready()[1])
+        explain = failures(world, world.system("a"))["readiness"]
+        assert f"{other.cluster.self_id.address} is not ready" in explain
 
 
 @pytest.mark.parametrize(
@@ -155,7 +325,9 @@ async def test_a_member_is_checked_with_only_its_address(capsys):
             assert await asyncio.to_thread(main, command.split()) == 1
         finally:
             await server.close()
-        assert having("failed", json.loads(capsys.readouterr().out)) == "members"
+        rows = json.loads(capsys.readouterr().out)
+        assert having("failed", rows) == "members"
+        assert having("ok", rows) == "lease-store readiness"
         for query in ({"ignore": "keys"}, {"grace_period_s": "-1"}):
             request = Request("GET", "/check", "127.0.0.1", {}, b"", query)
             assert (await Routes(system, None).answer(request)).status == 400

@@ -1,0 +1,144 @@
+"""The checks `application` and `stored-data`, in a process of their own.
+
+An import can print, exit, hang or start threads, and a migration can loop. None of that may cost
+the other findings. The application's setup never runs, because it can have any effect.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from collections.abc import Mapping, Sequence
+from typing import IO, Any
+
+from lease.redaction import redact_text
+from node.actors.spawning import is_persistent
+from node.cli.application import ApplicationError, import_application, load_application
+from node.entities.declaration import EntityType
+from node.errors import SettingsError
+from node.journal.urls import journal_from_url
+from node.management.checklist.report import APPLICATION, STORED_DATA
+from node.management.checklist.rules import Finding, observe
+from node.management.checklist.stored_data import StoredType, check_stored_data
+from node.methods.hosting import classes_of, imported_classes
+from node.persistence.state.declared import why_unstorable
+from node.serialization.messages import unsupported_messages
+from node.settings.model import Settings
+
+TRIAL_S = 60.0
+SPARE_S = 60.0
+"""What the import and the last reads may take, in addition to the trial's own time."""
+LISTED_MAX = 3
+
+_NOT_IMPORTED = Finding("skipped", "the application has to pass first")
+
+
+def check_application(
+    settings: Settings, actors: Sequence[str], trial_s: float | None
+) -> dict[str, Finding]:
+    """`actors` has the values of `--actor`. Without `trial_s`, the journal is not opened."""
+    if settings.app is None:
+        return dict.fromkeys((APPLICATION, STORED_DATA), Finding("skipped", "pass --app"))
+    request = {
+        "app": settings.app,
+        "actors": actors,
+        "journal": settings.journal,  # not in the command line, which other users can read
+        "cluster": settings.cluster_name,
+        "trial_s": trial_s,
+    }
+    limit_s = (trial_s or 0) + SPARE_S
+    with tempfile.TemporaryFile("w+") as replies:  # a pipe would stay open in a forked helper
+        try:
+            code = subprocess.run(
+                [sys.executable, "-m", __name__],
+                input=json.dumps(request).encode(),
+                stdout=replies,
+                timeout=limit_s,
+                check=False,
+            ).returncode
+            end = f"ended its process with code {code}"
+        except subprocess.TimeoutExpired:
+            end = f"did not finish within {limit_s:g} s"
+        replies.seek(0)
+        found = {name: Finding(*rest) for name, *rest in map(json.loads, replies)}
+    if APPLICATION not in found:
+        text = f"the import of app={settings.app!r} {end}: move its work into setup(system)"
+        found[APPLICATION] = Finding("failed", text)
+    if found[APPLICATION].status == "failed":
+        return found | {STORED_DATA: _NOT_IMPORTED}
+    text = f"the trial {end}: look for a migration or constructor that blocks or exits"
+    return {STORED_DATA: Finding("failed", text)} | found
+
+
+async def _serve(request: Mapping[str, Any], replies: IO[str]) -> None:
+    """A member also imports its application inside the event loop."""
+
+    url = request["journal"]
+
+    def reply(name: str, finding: Finding) -> None:
+        print(json.dumps([name, finding.status, redact_text(finding.explain, url)]), file=replies)
+        replies.flush()
+
+    async def try_journal() -> Finding:
+        journal = journal_from_url(url, read_only=True)
+        try:
+            return await check_stored_data(journal, request["cluster"], classes, request["trial_s"])
+        finally:
+            await journal.close()
+
+    try:
+        classes, has_setup = _load(request["app"], request["actors"])
+    except (ApplicationError, SettingsError) as error:
+        reply(APPLICATION, Finding("failed", str(error).partition("; --log-level")[0]))
+        return
+    finding = _review(classes, has_setup=has_setup)
+    reply(APPLICATION, finding)
+    if finding.status != "failed" and request["trial_s"] is not None:
+        reply(STORED_DATA, await observe(url, try_journal()))
+
+
+def _load(spec: str, actors: Sequence[str]) -> tuple[dict[StoredType, type], bool]:
+    """Return the class of each type, and whether a setup decides which of them are hosted."""
+
+    load_application(spec)
+    module, name = import_application(spec), spec.partition(":")[2]
+    hosted = classes_of(getattr(module, name) if name else module)
+    classes: dict[StoredType, type] = {
+        StoredType(cls._tenure_type.name, isinstance(cls._tenure_type, EntityType)): cls
+        for cls in (imported_classes(module) if hosted is None else hosted)
+    }
+    for given in actors:
+        type_name, _, place = given.partition("=")
+        actor = getattr(import_application(place), place.partition(":")[2], None)
+        if not (isinstance(actor, type) and is_persistent(actor)):
+            raise SettingsError(f"--actor {given}: expected the class of a durable actor")
+        classes |= {StoredType(type_name, is_sharded): actor for is_sharded in (False, True)}
+    return classes, hosted is None
+
+
+def _review(classes: Mapping[StoredType, type], *, has_setup: bool) -> Finding:
+
+    actors = list(dict.fromkeys(classes.values()))
+    durable = [cls for cls in actors if is_persistent(cls)]
+    if flaws := [*filter(None, map(why_unstorable, durable)), *unsupported_messages()]:
+        more = f"{len(flaws)} flaws, first " if flaws[LISTED_MAX:] else ""
+        return Finding("failed", more + "; ".join(flaws[:LISTED_MAX]))
+    text = f"it imports, and its messages and {len(actors)} actor classes have supported types"
+    return Finding("ok", f"{text}; its setup was not run" if has_setup else text)
+
+
+def _main() -> None:
+    request = json.load(sys.stdin)
+    replies = os.fdopen(os.dup(sys.stdout.fileno()), "w")
+    os.dup2(sys.stderr.fileno(), sys.stdout.fileno())  # for what the application prints
+    asyncio.new_event_loop().run_until_complete(_serve(request, replies))
+    sys.stdout.flush()
+    os._exit(0)  # without waiting for the application's threads and tasks
+
+
+if __name__ == "__main__":
+    _main()

@@ -1,0 +1,80 @@
+"""Apply the rules by which a starting member refuses a journal, or warns about it."""
+
+from __future__ import annotations
+
+import asyncio
+import random
+
+from lease import postgresql_tables
+from lease.postgresql_dsn import parse_dsn
+from lease.urls import from_url, store_kind
+from node.journal.errors import JournalNotFoundError
+from node.journal.store import Journal
+from node.management.checklist import postgresql, sqlite
+from node.management.checklist.rules import TIMEOUT_S, Finding
+from node.persistence import admission, last_journal
+from node.persistence.catalog import Catalog
+from node.persistence.last_journal import LastJournal
+from node.persistence.survey import Survey, survey
+from node.settings.model import Settings
+
+
+async def why_wrong(journal: Journal, settings: Settings) -> Finding | None:
+    """Return None if nothing speaks against a read-only journal. Raises what that raises."""
+    cluster, found = settings.cluster_name, None
+    catalog = Catalog(journal, cluster, random.Random())
+    store = admission.store_name(settings.lease_identity(), journal.location)
+    try:
+        async with asyncio.timeout(TIMEOUT_S):
+            if why := admission.refusal(await admission.read(catalog), store, catalog):
+                return Finding("failed", why)
+            found = await survey(journal, cluster)
+    except JournalNotFoundError:
+        pass
+    if settings.state_dir is not None:
+        last = last_journal.in_state_dir(settings.state_dir, cluster)
+        if why := _why_changed(journal, found, last):
+            return Finding("failed", why)
+    if settings.lease is not None and settings.lease_identity() != journal.location:
+        try:
+            last = await _in_lease_store(settings.lease, cluster)
+        except Exception:  # noqa: BLE001 - `lease-store` reports it, whatever its driver has raised
+            return Finding("skipped", "the lease store does not tell which journal was last used")
+        if why := _why_changed(journal, found, last):
+            return Finding("failed", why)
+    if found is not None and found.is_empty and found.elsewhere:  # it may be another application's
+        return Finding("skipped", found.why_misnamed(min(found.elsewhere)))
+    return None
+
+
+def _why_changed(journal: Journal, found: Survey | None, last: LastJournal | None) -> str:
+    if found is not None:
+        return found.why_changed(last)
+    if last is None:
+        return ""
+    return (
+        f"the cluster last used the journal {last.location} with id {last.identity}, and there is "
+        f"none at {journal.location}; unless that is intended, correct --journal or restore "
+        f"a backup"
+    )
+
+
+async def _in_lease_store(url: str, cluster: str) -> LastJournal | None:
+    async with asyncio.timeout(TIMEOUT_S):
+        if not await _has_tables(url):
+            return None
+        store = from_url(url)
+        try:
+            return await last_journal.in_lease_store(store, cluster)
+        finally:
+            await store.close()
+
+
+async def _has_tables(url: str) -> bool:
+    """A read would create them."""
+    match store_kind(url.partition(":")[0]):
+        case "postgresql":
+            return await postgresql.has_tables(parse_dsn(url), postgresql_tables.SCHEMA)
+        case "sqlite":
+            return await asyncio.to_thread(sqlite.has_leases, url)
+    return True

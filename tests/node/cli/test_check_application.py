@@ -1,0 +1,230 @@
+"""`tenure check` imports new code, and tries it on what the old code has stored."""
+
+import shutil
+import subprocess
+import sys
+
+import pytest
+
+from bench.harness.processes import ROOT
+from node.cli import check_application
+from tests.support.checklist import check, shows
+from tests.support.waiting import PATIENCE_S
+
+pytestmark = pytest.mark.slow
+
+APP = """
+from dataclasses import dataclass, field
+import asyncio, socket
+from node import *
+
+@dataclass
+class Cart:
+    total: int = 0
+
+@dataclass
+class Line:
+    count: int
+
+@message("shop.paid")
+class Paid:
+    cents: int
+
+@message("shop.sold")
+class Sold:
+    item: str
+
+class Shop(Entity[Cart], name="shop"):
+    lines = DurableMap[str, Line]()
+    sales = Feed[Sold](keep=10)
+
+    @command
+    def fill(self, total: int) -> None:
+        self.state.total = total
+        self.lines["tea"] = Line(2)
+        self.sales.publish(Sold("tea"))
+        self.reminders.once("later", 3600, self.expire.message())
+        self.ship.enqueue("work")
+        self.bill.enqueue("work")
+
+    @command
+    def expire(self) -> None: ...
+
+    @job
+    async def ship(self, run) -> None:
+        await asyncio.sleep(3600)
+
+    @job
+    async def bill(self, run) -> None: ...
+
+class Ledger(PersistentSingleton[int], name="ledger"):
+    state = 0
+
+    @command
+    def pay(self) -> None:
+        self.persist(*[Paid(1)] * 1500)
+
+    def apply(self, event: Paid) -> None:
+        self.state += event.cents
+"""
+
+FILL = """
+import asyncio, os, sys
+from app import *
+
+async def main():
+    async with ActorSystem(port=0, found=True, journal=sys.argv[1], shutdown_timeout_s=2) as system:
+        shops = system.host(Shop)
+        await system.host(Ledger).pay()
+        await asyncio.gather(*(shops[str(n)].fill(n) for n in range(40)))
+
+asyncio.run(main())
+"""
+
+MIGRATED = """
+@dataclass
+class CartV2:
+    share: float = 0.0
+
+def from_v1(old: Cart) -> CartV2:
+    return CartV2(1 / (old.total - DIVISOR))
+
+class Shop(Entity[CartV2], name="shop", upgrades=[from_v1]):"""
+SHOP = 'class Shop(Entity[Cart], name="shop"):'
+
+
+@pytest.fixture(scope="module")
+def filled(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("stored")
+    (folder / "app.py").write_text(APP)
+    command = [sys.executable, "-c", FILL, f"sqlite://{folder}/j.db"]
+    subprocess.run(command, cwd=folder, env={"PYTHONPATH": ROOT}, check=True, timeout=PATIENCE_S)
+    return folder / "j.db"
+
+
+@pytest.fixture
+def run(filled, tmp_path, monkeypatch, capsys):
+    """Check some code against a copy of the journal, which must not change."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    shutil.copy(filled, "j.db")
+
+    def run_with(code, *flags):
+        (tmp_path / "app.py").write_text(code)
+        rows = check(capsys, "--found", "--app=app", f"--journal=sqlite://{tmp_path}/j.db", *flags)
+        assert (tmp_path / "j.db").read_bytes() == filled.read_bytes()
+        assert [path.name for path in tmp_path.glob("j.db*")] == ["j.db"]
+        return rows["application"], rows["stored-data"]
+
+    return run_with
+
+
+def changed(old, new):
+    assert old in APP
+    return APP.replace(old, new)
+
+
+def test_the_same_code_passes_and_the_amounts_are_shown(run):
+    application, data = run(APP)
+    assert application["status"] == "ok"
+    amounts = "1500 events, 40 feed items, 40 map entries, 40 queued jobs, 120 reminders"
+    assert shows(data, "ok", amounts)
+    assert "40 states" in data["explain"]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "text"),
+    [
+        ("total: int = 0", "total: str = ''", "shop/0"),
+        (SHOP, MIGRATED.replace("DIVISOR", "39"), "shop/39: "),
+        ("count: int", "count: bytes", "shop/0"),
+        ("cents: int", "cents: int\n    currency: str", "event 1 of "),
+        ('"shop.paid"', '"shop.settled"', "cannot read 1500"),
+        ("item: str", "item: int", "the feed sales"),
+        ("def expire(", "def lapse(", "reminder 'later'"),
+        ("def ship(", "def send(", "job 'work'"),
+        (
+            "@job\n    async def ship(self, run",
+            "@command\n    async def ship(self",
+            "no @job method",
+        ),
+        ("def bill(", "def charge(", "a queued job"),
+    ],
+)
+def test_code_that_cannot_read_a_stored_value_fails(old, new, text, run):
+    application, data = run(changed(old, new))
+    assert application["status"] == "ok"
+    assert shows(data, "failed", text), data
+
+
+def test_a_migration_that_fits_every_state_passes(run):
+    assert run(changed(SHOP, MIGRATED.replace("DIVISOR", "40")))[1]["status"] == "ok"
+
+
+def test_what_was_not_tried_does_not_pass(run):
+    assert shows(run(changed('name="shop"', 'name="store"'))[1], "skipped", "--actor shop=")
+    other = APP.replace('name="', 'name="other-')
+    assert shows(run(other, "--cluster-name=b")[1], "skipped", "no data of the cluster 'b'")
+    assert shows(run(APP, "--trial-s=0.000001")[1], "skipped", "--trial-s")
+    assert shows(run(APP, "--ignore=journal")[1], "skipped", "ignored")
+
+
+def test_data_under_another_cluster_name_fails(run):
+    assert shows(run(APP, "--cluster-name=b")[1], "failed", "none under 'b'")
+
+
+def test_a_trial_that_runs_out_of_time_still_reads_the_samples(run):
+    code = changed('"shop.paid"', '"shop.settled"')
+    assert shows(run(code, "--trial-s=0.000001")[1], "failed", "shop.paid")
+
+
+def test_a_class_that_only_the_setup_names_can_be_passed(run):
+    code = changed('name="ledger"', 'name="books"') + "class Plain(DurableActor[int]): ..."
+    assert run(code, "--actor=ledger=app:Ledger")[1]["status"] == "ok"
+    assert shows(run(code, "--actor=ledger=app:Plain")[1], "failed", "a PersistentActor")
+    assert shows(run(code, "--actor=ledger=app:Cart")[0], "failed", "--actor ledger=app:Cart")
+
+
+@pytest.mark.parametrize(
+    ("code", "text"),
+    [
+        ("import absent", "No module named 'absent'"),
+        ("def broken(:", "app.py:1"),
+        ("raise SystemExit(0)", "SystemExit"),
+        ("import os; os._exit(0)", "ended its process"),
+        ("raise OSError('postgresql://a:hunter2@127.0.0.1/a')", "OSError"),
+        ("", "nothing to run"),
+        (changed("total: int = 0", "total: socket.socket | None = None"), "cannot be stored"),
+        (changed("count: int", "count: socket.socket"), "socket"),
+        (changed("item: str", "item: socket.socket"), "socket"),
+        (changed("total: int) -> None", "total: socket.socket) -> None"), "socket"),
+        (changed("expire(self) -> None", "expire(self) -> socket.socket"), "socket"),
+    ],
+    ids=range(11),
+)
+def test_code_that_no_member_could_run_fails(code, text, run):
+    application, data = run(code)
+    assert shows(application, "failed", text), application
+    assert "hunter2" not in application["explain"]
+    assert data["status"] == "skipped"
+
+
+def test_an_import_that_hangs_fails(run, monkeypatch):
+    monkeypatch.setattr(check_application, "SPARE_S", 1)
+    application, _ = run("import time; time.sleep(3600)", "--trial-s=1")
+    assert shows(application, "failed", "did not finish")
+
+
+def test_the_setup_never_runs_and_a_noisy_import_does_no_harm(run, tmp_path):
+    code = """
+import threading, time
+print("hello")
+threading.Thread(target=time.sleep, args=[3600]).start()
+
+def setup(system):
+    open("side-effect", "w")
+"""
+    application, data = run(APP + code)
+    assert shows(application, "ok", "its setup was not run")
+    assert data["status"] == "ok"
+    assert not (tmp_path / "side-effect").exists()
