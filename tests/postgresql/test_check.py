@@ -5,9 +5,11 @@ import contextlib
 import os
 import signal
 import subprocess
+import sys
 
 import pytest
 
+from bench.harness.processes import ROOT
 from lease import from_url
 from lease import postgresql_tables as lease_tables
 from node import ActorSystem, Entity, Settings, command
@@ -16,6 +18,7 @@ from node.management.checklist import replication
 from node.management.server import reserve, start_management
 from node.persistence.last_journal import LastJournal, save_in_lease_store
 from tests.docs.pages import block
+from tests.node.cli.test_check_application import APP, FILL
 from tests.support.checklist import check, shows
 from tests.support.servers.postgresql import PASSWORD, Postgresql, find_programs
 from tests.support.waiting import PATIENCE_S, block_until
@@ -139,6 +142,21 @@ async def test_a_running_member_tries_its_journal_again(granted, role_url, schem
             assert rows["journal"]["status"] == "failed"
         finally:
             await server.close()
+
+
+def test_stored_data_is_tried_without_a_write(url, server, schema, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    (tmp_path / "app.py").write_text(APP)
+    subprocess.run([sys.executable, "-c", FILL, url], check=True, timeout=PATIENCE_S)
+
+    def dump():
+        return [line for line in server.dump(schema).splitlines() if "restrict " not in line]
+
+    before = dump()
+    rows = check(capsys, "--found", "--app=app", "--journal", url)
+    assert shows(rows["stored-data"], "ok", "1500 events, 40 feed items, 40 map entries")
+    assert dump() == before
 
 
 @pytest.fixture(scope="module")

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from bench.harness.etcd import EtcdCluster
 from bench.harness.ports import free_port
 from node import ActorSystem, DurableActor, Entity, Settings, command
 from node.cli import main
@@ -116,6 +117,13 @@ def test_a_store_that_never_answers_fails(store, monkeypatch, capsys):
     assert rows["lease-store"]["status"] == "failed"
     assert "no reply" in rows["lease-store"]["explain"]
     assert "hunter2" not in str(rows)
+
+
+@pytest.mark.etcd
+def test_a_store_that_is_only_read_does_not_pass(tmp_path, capsys):
+    with EtcdCluster(tmp_path) as etcd:
+        row = check(capsys, "--found", "--lease", etcd.store_url)["lease-store"]
+    assert shows(row, "skipped", "can be read")
 
 
 @pytest.mark.linux("needs a directory in which even root can create no file")

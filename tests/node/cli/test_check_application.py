@@ -66,6 +66,33 @@ class Ledger(PersistentSingleton[int], name="ledger"):
 
     def apply(self, event: Paid) -> None:
         self.state += event.cents
+
+class Mailer(Entity[int], name="mailer"):
+    @command
+    def mail(self, text: str) -> None: ...
+
+@message("diary.noted")
+class Noted:
+    pass
+
+@dataclass
+class Pages:
+    number: int = 0
+
+class Diary(PersistentSingleton[Pages], name="diary"):
+    retain_events = 1
+
+    def __init__(self) -> None:
+        self.state = Pages()
+
+    @command
+    def write(self) -> None:
+        self.persist(*[Noted()] * 1000)
+        mailer = self.context.entities(Mailer)["a"]  # nobody hosts it, so the message stays
+        self.outbox.send(mailer, mailer.mail.message("hello"))
+
+    def apply(self, event: Noted) -> None:
+        self.state.number += 1
 """
 
 FILL = """
@@ -76,6 +103,7 @@ async def main():
     async with ActorSystem(port=0, found=True, journal=sys.argv[1], shutdown_timeout_s=2) as system:
         shops = system.host(Shop)
         await system.host(Ledger).pay()
+        await system.host(Diary).write()
         await asyncio.gather(*(shops[str(n)].fill(n) for n in range(40)))
 
 asyncio.run(main())
@@ -127,9 +155,9 @@ def changed(old, new):
 def test_the_same_code_passes_and_the_amounts_are_shown(run):
     application, data = run(APP)
     assert application["status"] == "ok"
-    amounts = "1500 events, 40 feed items, 40 map entries, 40 queued jobs, 120 reminders"
+    amounts = "1500 events, 40 feed items, 40 map entries, 40 queued jobs, 121 reminders"
     assert shows(data, "ok", amounts)
-    assert "40 states" in data["explain"]
+    assert "1 snapshots, 40 states" in data["explain"]
 
 
 @pytest.mark.parametrize(
@@ -141,6 +169,8 @@ def test_the_same_code_passes_and_the_amounts_are_shown(run):
         ("cents: int", "cents: int\n    currency: str", "event 1 of "),
         ('"shop.paid"', '"shop.settled"', "cannot read 1500"),
         ("item: str", "item: int", "the feed sales"),
+        ("number: int = 0", "number: str = ''", "a snapshot"),
+        ("def mail(", "def post(", "outbox '/sharding/mailer/a'"),
         ("def expire(", "def lapse(", "reminder 'later'"),
         ("def ship(", "def send(", "job 'work'"),
         (
@@ -163,6 +193,7 @@ def test_a_migration_that_fits_every_state_passes(run):
 
 def test_what_was_not_tried_does_not_pass(run):
     assert shows(run(changed('name="shop"', 'name="store"'))[1], "skipped", "--actor shop=")
+    assert shows(run(changed('"mailer"', '"post"'))[1], "skipped", "1 outbox messages for other")
     other = APP.replace('name="', 'name="other-')
     assert shows(run(other, "--cluster-name=b")[1], "skipped", "no data of the cluster 'b'")
     assert shows(run(APP, "--trial-s=0.000001")[1], "skipped", "--trial-s")
