@@ -22,6 +22,7 @@ from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
 from bench.persistence.database import command as database
+from bench.persistence.database import sizing
 from bench.persistence.migration import command as migration
 from bench.scale import command as scale
 from bench.sharding import command as sharding
@@ -43,6 +44,7 @@ BENCHMARKS = {
     "overload": (overload, "goodput, latency and fairness beyond the capacity"),
     "persistence": (persistence, "persistent actors under faults, and their speed"),
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
+    "sizing": (sizing, "CPU time, storage and WAL per call, memory per entity, and connections"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),

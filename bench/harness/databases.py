@@ -20,11 +20,12 @@ class Store:
     def __init__(self, directory: Path, server: Postgresql | None) -> None:
         self.directory = directory
         self.server = server
+        self.latest = ""  # the name of the newest database
         self._numbers = itertools.count()
 
     def new_url(self) -> str:
         """Return the URL of a new database."""
-        name = f"bench{next(self._numbers)}"
+        name = self.latest = f"bench{next(self._numbers)}"
         if self.server is None:
             return f"sqlite://{self.directory}/{name}.db"
         self.server.ask(f"CREATE DATABASE {name} OWNER app; CHECKPOINT;")

@@ -33,12 +33,13 @@ def facts() -> dict[str, object]:
     return {"pid": os.getpid(), "python": platform.python_version(), "loop": loop}
 
 
-def resident_bytes() -> int:
-    """Return this process's resident memory. Requires Linux."""
-    for line in Path("/proc/self/status").read_text().splitlines():
+def resident_bytes(pid: int | None = None) -> int:
+    """Return the resident memory of a process, by default this one. Requires Linux."""
+    status = Path(f"/proc/{pid or 'self'}/status")
+    for line in status.read_text().splitlines():
         if line.startswith("VmRSS:"):
             return int(line.split()[1]) * 1024
-    raise OSError("/proc/self/status has no VmRSS: measuring memory requires Linux")
+    raise OSError(f"{status} has no VmRSS: measuring memory requires Linux")
 
 
 async def requests() -> AsyncIterator[dict[str, Any]]:

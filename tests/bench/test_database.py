@@ -38,6 +38,15 @@ def test_the_programs_also_run_on_the_previous_release(tmp_path, other):
     assert all(medians[f"{workload}_vs_{other}"] > 0 for workload in COMPARISONS[other].targets)
 
 
+@pytest.mark.postgresql
+def test_sizing_finds_the_resources_of_a_write_and_of_an_entity(tmp_path):
+    medians = medians_of(tmp_path, "sizing")
+
+    assert medians["records_all_memory"] > medians["write_all_memory"] > 1000
+    assert medians["write_many_wal"] > medians["receipt"] > 50
+    assert medians["connections"] >= 3
+
+
 @pytest.mark.slow
 def test_imports_are_divided_by_those_of_the_dependencies(tmp_path):
     medians = medians_of(tmp_path, "imports")

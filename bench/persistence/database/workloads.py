@@ -13,6 +13,7 @@ from bench.harness.session import requests, say
 from bench.persistence.timing import rate_of, require
 
 ACCOUNTS = 1024
+ALL_ACCOUNTS = 8 * ACCOUNTS  # for their memory
 SHARDS = 32
 JOB_STEPS = 3
 PRODUCTION_MEMBERS = 3
@@ -39,6 +40,8 @@ WORKLOADS = {
     "memory_many": Workload("memory", 64, ACCOUNTS, "reads from memory, 64 callers"),
     "records_many": Workload("records", 64, ACCOUNTS, "writes to ten records, 64 callers"),
     "cold_many": Workload("cold", 64, ACCOUNTS, "writes to passivated entities, 64 callers"),
+    "write_all": Workload("write", 64, ALL_ACCOUNTS, "an integer as the state"),
+    "records_all": Workload("records", 64, ALL_ACCOUNTS, "ten records as the state"),
     "tell_one": Workload("tell", 1, 1, f"bursts of {TELLS} plain tells, one caller"),
     "ask_hot": Workload("ask", 64, 1, "plain asks, 64 callers on one id"),
     "job_one": Workload("job", 1, 1, f"jobs of {JOB_STEPS} stored steps, one caller"),
@@ -54,7 +57,7 @@ async def serve(
     calls: Calls, count: Callable[[], Awaitable[dict[str, float]]] | None = None
 ) -> None:
     """Run the requested workloads. `verify` checks that each write took effect once."""
-    written = 0
+    written, accounts = 0, ACCOUNTS
     if "write" in calls:
         await call_each(calls["write"], WORKLOADS["write_many"])
         written = ACCOUNTS
@@ -65,6 +68,7 @@ async def serve(
             if workload.accounts > 1:  # starts the entities, which may have been idle for long
                 await call_each(calls[workload.kind], workload)
                 written += workload.accounts if workload.kind == "write" else 0
+                accounts = max(accounts, workload.accounts)
             if workload.kind == "cold":
                 await call_each(calls["passivate"], workload)
             say(prepared=True)
@@ -74,7 +78,7 @@ async def serve(
             written += ACCOUNTS
         elif request["row"] == "verify":
             if written:
-                balances = await asyncio.gather(*map(calls["read"], range(ACCOUNTS)))
+                balances = await asyncio.gather(*map(calls["read"], range(accounts)))
                 require("the sum of the balances", sum(balances), written)
             say(verified=True)
         else:
