@@ -79,6 +79,7 @@ class EntityFilter(logging.Filter):
     _running: ClassVar[Callable[[], tuple[str, str]]] = lambda: ("", "")
 
     def __init__(self) -> None:
+        """Unlike its base class, it takes no logger's name."""
         super().__init__()
 
     def filter(self, record: logging.LogRecord) -> bool:

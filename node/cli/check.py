@@ -10,11 +10,12 @@ import re
 from collections.abc import Mapping, Sequence
 from urllib.parse import urlencode
 
+from lease.terminal import show
 from node.cli import admin
 from node.cli.check_application import TRIAL_S, check_application
 from node.cli.member_settings import member_settings
 from node.cli.parser import CHECK, CHECK_TEXT, member_parser, unknown_flag
-from node.cli.usage import Parser, fail, printable
+from node.cli.usage import Parser, fail
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, OK, USAGE
 from node.management.checklist import report
@@ -96,7 +97,7 @@ def _report(found: Mapping[str, Finding], arguments: argparse.Namespace) -> int:
         print(json.dumps(rows, indent=2))
     else:
         for row in rows:
-            print(printable(f"{row['status']:<8} {row['check']:<13} {row['explain']}"))
+            show(f"{row['status']:<8} {row['check']:<13} {row['explain']}")
         print(", ".join(f"{statuses.count(each)} {each}" for each in ("ok", "failed", "skipped")))
     return FAILED if "failed" in statuses else OK
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping
 
 from node import exit_codes
 from node.cli.dev_files import dev_settings
-from node.cli.usage import fail, printable
+from node.cli.usage import fail
 from node.errors import SettingsError
 from node.journal.errors import (
     JournalDamagedError,
@@ -41,7 +41,7 @@ def exit_code_of(command: Callable[[], int | None]) -> int:
         finally:
             sys.stdout.flush()
     except (JournalError, SettingsError, ValueError) as error:
-        text = printable(str(error))
+        text = str(error)
         return fail(text, next(code for kind, code in _CODES if isinstance(error, kind)))
     except OSError as error:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit

@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 
 from node.cli.journal_contents import has_actor_data
-from node.cli.usage import printable
 from node.journal.copying import sqlite_files
 from node.journal.sqlite import SqliteJournal
 from node.journal.store import Journal
@@ -58,4 +57,4 @@ def _fields(journal: Journal, file: Path, contents: sqlite_files.Contents) -> di
 
 
 def _say(text: str) -> None:
-    print_error(printable(text))
+    print_error(text)

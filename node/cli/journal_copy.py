@@ -7,7 +7,6 @@ import random
 import time
 
 from node.cli.journal_contents import has_actor_data
-from node.cli.usage import printable
 from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
 from node.journal.copying.copier import Copier, Report
@@ -155,4 +154,4 @@ def _explain(report: Report) -> None:
 
 
 def _say(text: str) -> None:
-    print_error(printable(text))
+    print_error(text)

@@ -8,7 +8,6 @@ from collections.abc import Sequence
 from typing import NoReturn
 
 from lease.redaction import redact_store_urls, redact_text
-from lease.terminal import printable as printable
 from node.exit_codes import (
     USAGE,
 )

@@ -140,9 +140,8 @@ class Sharding:
         """Host entities `actor(entity_id, *args)` on this member, and return the type's handle.
 
         An entity starts at its first message, on the member that hosts its shard. A coordinator,
-        the singleton `sharding.<type_name>`, allocates the shards. With downing, an entity never
-        runs in two places at once; at protection level none, both sides of a partition run it. A
-        shard moves without losing messages. docs/sharding.md has the guarantees in full.
+        the singleton `sharding.<type_name>`, allocates the shards. A shard moves without losing
+        messages. docs/guarantees.md says when two instances of an entity can run.
 
         Args:
             declared: Takes the place of `type_name`, `shard_count` and `role`; types the handle.

@@ -201,8 +201,8 @@ def query(
 ) -> Any:
     """Declare a method of an `Entity` or `Singleton` that only reads. It cannot be async.
 
-    With `from_memory` it makes no request to the journal, and can be stale; see docs/reads.md.
-    The other options are those of `command`.
+    With `from_memory` it makes no request to the journal, and can be stale; see
+    docs/state-reference.md. The other options are those of `command`.
     """
     options = Options(
         "query", name, former, former_defaults, from_memory=from_memory, internal=internal
