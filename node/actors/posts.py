@@ -11,6 +11,7 @@ reason alone, its member remembers the post.
 from __future__ import annotations
 
 import functools
+from collections.abc import Callable
 from types import CoroutineType
 from typing import Any
 
@@ -45,14 +46,19 @@ class Post:
     data: bytes
 
 
-def open_post(post: Post) -> object:
+def read_post(post: Post, packed: object) -> object:
+    """Build a post's message by the rules for evolving events. Raises `MessageError`."""
+    cls = message_class(post.name)
+    is_same = cls is None or _layout(post.shape) == SHAPES[cls]
+    return message_from(post.name, packed, None if is_same else strict_shape(post.shape))
+
+
+def open_post(post: Post, read: Callable[[Post, object], object] = read_post) -> object:
     """Return the message in a post. Raises `ActorFailedError`, so that its sender tries later."""
     try:
         if len(post.queue) != QUEUE_ID_BYTES or len(post.number) != NUMBER_BYTES:
             raise MessageError("the envelope is invalid")
-        cls, packed = message_class(post.name), msgpack.unpackb(post.data, strict_map_key=False)
-        is_same = cls is None or _layout(post.shape) == SHAPES[cls]
-        return message_from(post.name, packed, None if is_same else strict_shape(post.shape))
+        return read(post, msgpack.unpackb(post.data, strict_map_key=False))
     except (ValueError, TypeError, RecursionError, MessageError, msgpack.UnpackException) as error:
         raise ActorFailedError("MessageError", f"cannot read {post.name}: {error}") from None
 

@@ -12,6 +12,7 @@ from typing import Protocol
 from gossip.membership import MembershipView, Status
 from node.journal.store import Commit, Journal, Name
 from node.persistence.catalog import Catalog
+from node.persistence.class_versions import note_hosted
 from node.persistence.commits.client import JournalClient
 from node.persistence.event_samples import Samples, Source
 from node.persistence.fitness import Fitness, is_failing
@@ -179,6 +180,7 @@ class HostedTypes:
             offered.unreadable = f"this member does not host {name!r}, because {why}"
             logger.error("this member cannot store a type", extra={"why": offered.unreadable})
             return
+        note_hosted(actor)
         form = known_form(actor) if actor in DURABLE_CLASSES else None
         if form is not None and form.version > 1 and self._membership is not None:
             offered.version = form.version

@@ -13,6 +13,8 @@ All data is msgpack, with values packed as on the wire (`node.serialization`):
   message in an untyped reply, or `[2, error type, error text]`, which a `DomainError` extends
   with the rest of its serialized form. The fingerprint of the command, if any, is where release 0.2
   ignores it: in the note of the shape, or in a last item `{"fingerprint": bytes}` of an error.
+
+The shapes of stored work and of answers have the stamps of `node.persistence.class_versions`.
 """
 
 from __future__ import annotations
@@ -25,14 +27,15 @@ import msgpack
 
 from node.errors import MessageError
 from node.journal.store import Event, Kind
+from node.persistence import migrating_reader
+from node.persistence.class_versions import stamped
 from node.persistence.state_forms import CHANGED, Changed, changed_reader
 from node.serialization.domain_errors import DomainError, decode_error, encode_error
 from node.serialization.messages import message_class, wire_name
-from node.serialization.payloads import message_from
 from node.serialization.schema import ANSWERS, Schema, ValueSchema, schema_of
 from node.serialization.shape_format import SHAPE_BYTES_MAX
 from node.serialization.shape_notes import split_note, with_note
-from node.serialization.shapes import SHAPES, Shape, describe_stored, strict_shape
+from node.serialization.shapes import SHAPES, describe_stored, strict_shape
 
 _VALUE, _MESSAGE, _FAILURE = range(3)
 _pack = msgpack.Packer().pack  # it calls no Python code, so threads can share it
@@ -60,6 +63,11 @@ class _Writers(dict[type, tuple[Kind, Schema[Any]]]):
 _WRITERS = _Writers()
 
 
+def _stamped_writer(cls: type) -> tuple[Kind, Schema[Any]]:
+    kind, schema = _WRITERS[cls]
+    return Kind(kind.name, stamped(cls, kind.shape)), schema
+
+
 def _encode(what: str, packed: object) -> bytes:
     try:
         data: bytes = _pack(packed)
@@ -83,14 +91,14 @@ def encode_event(event: object) -> tuple[Event, object]:
 
 def encode_message(message: object) -> Event:
     """Serialize a message in the form of an event. Raises `MessageError`."""
-    kind, schema = _WRITERS[type(message)]
+    kind, schema = _stamped_writer(type(message))
     schema.check(message)
     return kind, _encode(kind.name, schema.pack(message))
 
 
 def encode_reminder(message: object, interval_s: float | None, *schedule: object) -> Event:
     """Serialize a reminder's message, interval and schedule. Raises `MessageError`."""
-    kind, schema = _WRITERS[type(message)]
+    kind, schema = _stamped_writer(type(message))
     schema.check(message)
     return kind, _encode(kind.name, [schema.pack(message), interval_s, *schedule])
 
@@ -113,6 +121,14 @@ def reader_of(kind: Kind, actor: type | None = None) -> tuple[type, Callable[[An
     if _layout(kind.shape) == SHAPES[cls]:
         return cls, schema_of(cls).unpack
     return cls, functools.partial(strict_shape(kind.shape).read, cls=cls)
+
+
+def read_work(kind: Kind, packed: object) -> object:
+    """Build the message of a reminder, a job or an outbox entry. Raises `MessageError`."""
+    cls, read = reader_of(kind)
+    if cls is Changed or not migrating_reader.has_versions(kind.shape, cls):
+        return read(packed)
+    return migrating_reader.read_message(kind.shape, packed, cls, strict=True, lenient=False)
 
 
 @functools.lru_cache(maxsize=1024)
@@ -149,7 +165,7 @@ def decode_reminder(kind: Kind, data: bytes) -> tuple[object, float | None]:
     """Return a reminder's message and interval. Raises `MessageError`."""
     match unpack(data):
         case [packed, None | float() as interval_s, *_]:
-            return reader_of(kind)[1](packed), interval_s
+            return read_work(kind, packed), interval_s
     raise MessageError("the stored data is not a reminder")
 
 
@@ -174,10 +190,12 @@ def encode_answer(cls: type, value: object, fingerprint: bytes | None = None) ->
     value = value if is_plain else schema.accept(value)
     answer: list[Any]
     if schema.takes_any and wire_name(type(value)) is not None:
-        kind, fields = _WRITERS[type(value)]
+        kind, fields = _stamped_writer(type(value))
         answer = [_MESSAGE, kind.shape, fields.pack(value), kind.name]
+    elif is_plain:
+        answer = [_VALUE, SHAPES[schema], value]
     else:
-        answer = [_VALUE, SHAPES[schema], value if is_plain else schema.pack(value)]
+        answer = [_VALUE, stamped(schema, SHAPES[schema]), schema.pack(value)]
     if (
         fingerprint is not None
         and len(noted := with_note(answer[1], fingerprint)) <= SHAPE_BYTES_MAX
@@ -211,13 +229,18 @@ def stored_fingerprint(answer: bytes) -> bytes | None:
     return None
 
 
-def decode_answer(cls: type, data: bytes) -> object:
-    """Return a stored reply. Raises the stored error, or `MessageError`."""
+def decode_answer(cls: type, data: bytes, *, lenient: bool = True) -> object:
+    """Return a stored reply. Raises the stored error, or `MessageError`.
+
+    `lenient` is that of `node.persistence.migrating_reader`.
+    """
     match unpack(data):
         case [0, bytes(shape), packed]:
-            return Shape(split_note(shape)[0]).read_value(packed, ANSWERS[cls])
+            layout = split_note(shape)[0]
+            return migrating_reader.read_value(layout, packed, ANSWERS[cls], lenient=lenient)
         case [1, bytes(shape), packed, str(name)]:
-            return message_from(name, packed, Shape(split_note(shape)[0]))
+            layout = split_note(shape)[0]
+            return migrating_reader.message_from(name, packed, layout, lenient=lenient)
         case [2, str(type_name), str(text), *rest]:
             raise decode_error([type_name, text, *rest])
     raise MessageError("the stored data is not a reply")

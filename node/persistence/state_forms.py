@@ -57,9 +57,9 @@ class StateForm:
         self.holder = dataclasses.make_dataclass(f"Changed[{name}]", fields)
         self.holder.__module__ = module
         self._schema: Schema[Any] = schema_of(self.holder)
-        self._field = self._schema.fields[0][1]
-        cls = self._field.types[0]
-        is_plain = self._field.form == "class" and dataclasses.is_dataclass(cls)
+        self.field_kind = self._schema.fields[0][1]
+        cls = self.field_kind.types[0]
+        is_plain = self.field_kind.form == "class" and dataclasses.is_dataclass(cls)
         self._width = len(dataclasses.fields(cls)) if is_plain and cls.__dictoffset__ else 0
         self.kind = Kind(CHANGED, describe_stored(self.holder))
         self._lacks_varying: dict[Kind, bool] = {}
@@ -82,7 +82,7 @@ class StateForm:
     @functools.cached_property
     def has_varying_defaults(self) -> bool:
         """Whether a field may get another default each time, as with `default_factory=uuid4`."""
-        return bool(_varying_fields(self._field, set()))
+        return bool(_varying_fields(self.field_kind, set()))
 
     @functools.cached_property
     def default_varies(self) -> bool:
@@ -107,12 +107,12 @@ class StateForm:
         if kind not in self._lacks_varying:
             classes = [raw for raw in msgpack.unpackb(kind.shape)[2] if raw[0] == "class"]
             stored = {(raw[1], name) for raw in classes for name, _ in raw[3]}
-            self._lacks_varying[kind] = not _varying_fields(self._field, set()) <= stored
+            self._lacks_varying[kind] = not _varying_fields(self.field_kind, set()) <= stored
         return self._lacks_varying[kind]
 
     def check_default(self) -> None:
         """Raise unless `default` is valid. No factory runs that could use up a number."""
-        fields = schema_of(self._field.record).fields if self._field.record else ()
+        fields = schema_of(self.field_kind.record).fields if self.field_kind.record else ()
         is_incomplete = any(each.is_argument and not each.has_default for each, _ in fields)
         if is_incomplete or not self.has_varying_defaults:
             state = self.default()
@@ -121,14 +121,14 @@ class StateForm:
     def default(self) -> object:
         """Return the state that its type's constructor makes without arguments."""
         try:
-            (cls,) = self._field.types
+            (cls,) = self.field_kind.types
             return cls()
         except (TypeError, ValueError):
             raise MessageError("it has no initial value; set self.state in __init__") from None
 
     def dump(self, state: object) -> bytes:
         """Serialize a state without checking it. The result is empty if that fails."""
-        pack = self._field.pack
+        pack = self.field_kind.pack
         try:
             if self._width and len(vars(state)) > self._width:
                 return b""  # a misspelt field must not count as no change
@@ -143,9 +143,9 @@ class StateForm:
         Pass `flaws` if the state has been surveyed.
         """
         try:
-            self._field.check(state, 0)
+            self.field_kind.check(state, 0)
         except (MessageError, AttributeError) as error:  # a field may have been deleted
-            raise MessageError(f"{error} (at {path_of_mismatch(state, self._field)})") from None
+            raise MessageError(f"{error} (at {path_of_mismatch(state, self.field_kind)})") from None
         if flaws is None or flaws:
             restore = functools.partial(self.load, (self.kind, data)) if data else None
             check_restorable(state, flaws, restore=restore, allows_subclasses=True)
@@ -156,7 +156,7 @@ class StateForm:
         """Return the function that builds the event of a stored kind from its packed fields."""
         if (version := version_of(kind)) != self.version:
             old = self.at(version).reader(kind)
-            return lambda packed: Changed(self._migrate(old(packed).state, version)[0])
+            return lambda packed: Changed(self.migrate(old(packed).state, version, self.version)[0])
         read: Callable[[Any], Any] = self._schema.unpack
         if kind.shape != self.kind.shape:
             read = functools.partial(strict_shape(kind.shape).read, cls=self.holder)
@@ -174,12 +174,17 @@ class StateForm:
         """Like `load`, and also return the entries that its migrations move into the map."""
         version = version_of(event[0])
         state = self.at(version).load(event)
-        return (state, {}) if version == self.version else self._migrate(state, version)
+        if version == self.version:
+            return state, {}
+        return self.migrate(state, version, self.version)
 
-    def _migrate(self, old: object, version: int) -> tuple[Any, dict[Any, Any]]:
-        state, added = self.upgrades.apply(old, version)
+    def migrate(self, old: object, version: int, until: int) -> tuple[Any, dict[Any, Any]]:
+        """Convert a value of one version to a later one. Also return the entries for the map."""
+        steps = tuple(step for step in self.upgrades.steps if step.version < until)
+        state, added = self.upgrades._replace(steps=steps).apply(old, version)
+        form = self.at(until)
         try:
-            self.check(state, self.dump(state))
+            form.check(state, form.dump(state))
         except MessageError as error:
             raise MessageError(f"the result of its migration cannot be stored: {error}") from None
         return state, added

@@ -21,6 +21,7 @@ from node.persistence.state.maps import change_log, stored
 from node.persistence.state.maps.change_log import NO_LOG, Place
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.form import ReadRecord
+from node.persistence.state.stored_states import StoredStates
 from node.persistence.state_forms import Changed, form_of, version_of
 from node.projections.marks import SKIPPED, Mark, Marks
 from node.projections.messages import MapChange, Page
@@ -78,6 +79,7 @@ class EntityReader:
         self.state_form = form_of(actor)
         self.map_form = map_form(actor)
         self._journal = journal
+        self._states = StoredStates(journal, actor, self.state_form)
         self._source = source
         self._marks = marks
         shapes = self.state_form.kind.shape + (self.map_form.tag if self.map_form else b"")
@@ -202,6 +204,9 @@ class EntityReader:
 
     async def _add(self, update: Update, item: Entry, each: _Reading) -> None:
         entity_id, mark = identify(item)[0], Mark(each.form, each.place, bool(each.moved))
+        if not each.error and item.seq == each.scan.head.seq:  # otherwise a later state follows
+            head, event = each.scan.head, (item.kind, item.data)
+            each.error = await self._states.migration_problem(head, event, reads_entries=False)
         try:
             if each.error:
                 raise MessageError(each.error)

@@ -22,6 +22,7 @@ _SCRIPTS = ("__main__", "__mp_main__")
 _running: set[str] = set()  # the modules of the actor classes that were started
 _copies: dict[str, list[tuple[dict[str, Any], str, type]]] = {}  # by module
 _replaced: dict[str, list[tuple[dict[str, Any], str, type | None]]] = {}  # by the replacing module
+_releases: set[str] = set()  # the modules that have ever been in `_replaced`
 
 
 def qualified(cls: type) -> str:
@@ -51,6 +52,7 @@ def register(table: dict[str, Any], name: str, cls: type) -> None:
 def replacing(module: str) -> Iterator[None]:
     """Let the classes that a module defines take any wire name, and give those back at the end."""
     _replaced[module] = []
+    _releases.add(module)
     try:
         yield
     finally:
@@ -59,6 +61,14 @@ def replacing(module: str) -> Iterator[None]:
                 del table[name]
             else:
                 table[name] = taken
+
+
+def current_module(module: str, reader: str) -> str:
+    """Return the release that stands for a stored module name, for code in the module `reader`."""
+    release = reader if reader in _releases else next(reversed(_replaced), module)
+    files = [getattr(sys.modules.get(each), "__file__", None) for each in (module, release)]
+    is_reloaded = files[0] is not None and files[0] == files[1]
+    return release if module in _releases or is_reloaded else module
 
 
 def _have_one_file(*classes: type) -> bool:

@@ -78,7 +78,7 @@ class ShapeReader:
         if form == "class":
             cls = local_class(written, kind, where, is_tagged=is_tagged)
             return self.read_class(value, written, cls, depth + 1)
-        if form in ("keys", "map") and (found := _members(kind, "keys")):
+        if form in ("keys", "map") and (found := members_of(kind, "keys")):
             return self._read_keys(value, written, found[0], where, depth)
         if form in _DICTS or form == "keys":
             return self._read_dict(value, written, kind, where, depth)
@@ -87,7 +87,7 @@ class ShapeReader:
     def _read_sequence(
         self, value: list[Any], written: WrittenType, kind: FieldKind, where: str, depth: int
     ) -> object:
-        found = _members(kind, "any", *_SEQUENCES)
+        found = members_of(kind, "any", *_SEQUENCES)
         form = "tuple" if written.form == "fixed" else written.form
         same = [member for member in found if member.form == written.form]
         found = same or [member for member in found if member.form == form] or found
@@ -112,7 +112,7 @@ class ShapeReader:
     def _read_dict(
         self, value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int
     ) -> object:
-        found = _members(kind, "any", *_DICTS)
+        found = members_of(kind, "any", *_DICTS)
         if len(found) != 1:
             raise _retyped(where, written, kind)
         local = found[0]
@@ -244,16 +244,16 @@ def concrete(value: Any, written: WrittenType, where: str) -> tuple[Any, Any, bo
     return value, written, is_tagged
 
 
-def _members(kind: FieldKind, *forms: str) -> list[FieldKind]:
+def members_of(kind: FieldKind, *forms: str) -> list[FieldKind]:
     """The alternatives of a local type that have one of these forms."""
     if kind.form in ("union", "tagged", "literal"):
-        return [member for part in kind.parts for member in _members(part, *forms)]
+        return [member for part in kind.parts for member in members_of(part, *forms)]
     return [kind] if kind.form in forms else []
 
 
 def _read_enum(value: object, written: Any, kind: FieldKind, where: str) -> object:
     names = written.choices.get(value) or corrupt(where)
-    enums: list[Any] = [member.types[0] for member in _members(kind, "enum")]
+    enums: list[Any] = [member.types[0] for member in members_of(kind, "enum")]
     if not enums:
         return kind.unpack(value, 0)
     enums = [cls for cls in enums if cls.__name__ == written.name] or enums
@@ -287,7 +287,7 @@ def _collect(cls: type, items: list[Any], where: str) -> Any:
 
 def local_class(written: Any, kind: FieldKind, where: str, *, is_tagged: bool) -> Any:
     """Match by wire name if both classes have one; otherwise by class name, or the only class."""
-    members = _members(kind, "class")
+    members = members_of(kind, "class")
     for member in members:
         if member.tag is not None and written.tag is not None:
             if member.tag == written.tag:

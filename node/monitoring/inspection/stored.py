@@ -7,10 +7,11 @@ from typing import Any
 from gossip.frozen import frozen
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError
-from node.journal.store import Head, Journal, Kind, Loaded, Span
+from node.journal.store import Event, Head, Journal, Kind, Loaded, Span
 from node.monitoring.inspection.preview import preview
 from node.persistence import records
-from node.persistence.state_forms import CHANGED
+from node.persistence.state.stored_states import StoredStates
+from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, known_form
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 
@@ -51,10 +52,19 @@ class StreamView:
         if page.events and page.events[-1][0].name == CHANGED:
             if not self.is_private:
                 return {}
-            return {"state": preview(self._decoded(*page.events[-1]), state_bytes_max)}
+            state = preview(self._decoded(*page.events[-1]), state_bytes_max)
+            return {"state": state} | await self._migration_problem(page.events[-1])
         first = page.seq - len(page.events) + 1
         rows = [self._event(seq, *event) for seq, event in enumerate(page.events, first)]
         return {"events": {"count": head.seq - head.erased, "rows": rows}}
+
+    async def _migration_problem(self, event: Event) -> Json:
+        actor = self.actor
+        if actor is None or actor not in DURABLE_CLASSES or (form := known_form(actor)) is None:
+            return {}
+        states = StoredStates(self.journal, actor, form)
+        problem = await states.migration_problem(self.head, event, reads_entries=False)
+        return {"problem": problem} if problem else {}
 
     async def _load(self, after: int) -> Loaded:
         (page,) = await self.journal.load([Span(self.head, after, reminders=False)])

@@ -91,17 +91,26 @@ class StoredStates:
             version = version_of(intact(row)[0])
             found["versions"][str(version)] += 1
             if tries:
-                await self._try(head, intact(row))
+                await self._try(head, intact(row), reads_entries=True)
         except UNREADABLE as error:
             found["failed"][entity_id] = f"{error!s:.500}"
         else:
             found["outdated"] += [entity_id] if version != self.form.version else []
 
-    async def _try(self, head: Head, event: Event) -> None:
+    async def migration_problem(self, head: Head, event: Event, *, reads_entries: bool) -> str:
+        """Return why a recovery could not migrate a stream with this state; empty if it could."""
+        try:
+            if version_of(event[0]) != self.form.version:
+                await self._try(head, event, reads_entries=reads_entries)
+        except UNREADABLE as error:
+            return str(error)
+        return ""
+
+    async def _try(self, head: Head, event: Event, *, reads_entries: bool) -> None:
         """A failure counts only if no commit has changed the map under the scan."""
         for left in reversed(range(READS_MAX)):
             try:
-                return await self._try_once(head, event)
+                return await self._try_once(head, event, reads_entries)
             except MessageError:
                 if (again := await self.read(head.name)) is None:
                     break
@@ -110,10 +119,10 @@ class StoredStates:
                 head, event = again[0], intact(again[1])
         return None
 
-    async def _try_once(self, head: Head, event: Event) -> None:
+    async def _try_once(self, head: Head, event: Event, reads_entries: bool) -> None:
         await asyncio.sleep(0)
         await plan(self._journal.values, head, self.actor, self.form, *self.form.upgrade(event))
-        if (entries := map_form(self.actor)) is not None:
+        if reads_entries and (entries := map_form(self.actor)) is not None:
             scan = Scan(head)
             async for page in scan.pages(self._journal.values):
                 for _, record in page:
@@ -124,12 +133,10 @@ class StoredStates:
     async def export(self, head: Head, row: Row) -> Json:
         """Like `_export`, and with a `problem` also if the map cannot be migrated."""
         found = self._export(row)
-        if "problem" not in found and version_of(intact(row)[0]) != self.form.version:
-            try:
-                await self._try(head, intact(row))
-            except UNREADABLE as error:
-                return {"problem": str(error)} | found
-        return found
+        if "problem" in found:
+            return found
+        problem = await self.migration_problem(head, intact(row), reads_entries=True)
+        return {"problem": problem} | found if problem else found
 
     def _export(self, row: Row) -> Json:
         """Return the `state` and its `version`. With a `problem`, that is the nearest to be had."""

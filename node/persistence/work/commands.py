@@ -105,6 +105,7 @@ def _is_being_changed(item: WorkItem, handler: Transaction | None) -> bool:
 def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
     work = item.work
     if status.phase is Phase.PARKED:
+        work.persistence.held_jobs.pop(item.key, None)
         try:
             item.check()
         except MessageError as error:

@@ -17,7 +17,7 @@ from typing import Any, cast
 
 from node.actors.ask import Asker, LocalAsk
 from node.actors.mailbox import Delivery
-from node.actors.posts import NUMBER_BYTES, QUEUE_ID_BYTES, Post, open_post
+from node.actors.posts import NUMBER_BYTES, QUEUE_ID_BYTES, Post, open_post, read_post
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalError
@@ -25,6 +25,7 @@ from node.journal.store import Head, Range
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.commits.writer import StreamWriter
+from node.persistence.migrating_reader import has_versions, read_message
 from node.persistence.work import payloads
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, message_class
@@ -111,7 +112,7 @@ class Inbox:
                 return None
             if post.after and post.after != mark:
                 raise ActorFailedError("OutOfOrder", "an earlier message has to be handled first")
-            return Arrival(self, post, open_post(post), asker)
+            return Arrival(self, post, open_post(post, _read_migrated), asker)
         except ActorFailedError as error:
             asker.fail(error)
         except JournalError as error:
@@ -141,6 +142,13 @@ def keyed_content(post: Post) -> object:
         return open_post(post) if message_class(post.name) in KEYED else None
     except ActorFailedError:
         return None  # `accept` reports it
+
+
+def _read_migrated(post: Post, packed: object) -> object:
+    cls = message_class(post.name)
+    if cls is None or not has_versions(post.shape, cls):
+        return read_post(post, packed)
+    return read_message(post.shape, packed, cls, strict=True, lenient=True)
 
 
 def _is_valid(post: Post) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import enum
+import functools
 import inspect
 import sys
 from collections.abc import Awaitable, Callable
@@ -60,6 +61,7 @@ class Attempt(Execution):
         self.outcome: tuple[object, BaseException | None] | None = None  # the result or error
         self.blame: TenureError | None = None  # a handler's failure that the job has yet to get
         self.unreadable = ""  # why the job must be parked if this attempt fails
+        self.unstorable: dict[str, TenureError] = {}  # by step; those must not run again
         self.earlier_commits = entry.status.commits
         self.request = job_request(run_id)
         self._key = run_key(work.writer.claim.head.id, run_id)
@@ -222,6 +224,8 @@ class Attempt(Execution):
                 f"the step {name!r} is used twice in one attempt, and would get the first result; "
                 f"give each its own name, for example with the id of its item"
             )
+        if name in self.unstorable:
+            raise self.unstorable[name]
         names.add(name)
         schema = results.schema_of_result(call) if asked is None else ANSWERS[asked]
         if (logged := self.entry.log.get(name)) is None:
@@ -232,8 +236,9 @@ class Attempt(Execution):
             self._runtime.count("jobs: steps replayed")
             if self._runtime.should_yield():
                 await asyncio.sleep(0)
+        module = self.entry.work.cell.cls.__module__
         try:
-            return results.replay(outcome, schema)  # so that all attempts see the same value
+            return results.replay(outcome, schema, module)  # all attempts see the same value
         except MessageError as error:
             self.unreadable = f"the stored step {name!r} cannot be read: {error}"
             raise MessageError(self.unreadable) from None
@@ -378,7 +383,7 @@ class Step(Execution):
         except Exception as error:
             if not isinstance(refusal := sole_refusal(error), DomainError):
                 raise
-            return payloads.encode_error(refusal)
+            return self._encoded(functools.partial(payloads.encode_error, refusal))
         finally:
             with contextlib.suppress(ValueError):  # an abandoned coroutine is closed from outside
                 EXECUTION.reset(token)
@@ -387,10 +392,19 @@ class Step(Execution):
                 f"the step {self.label!r} has only built a message: write "
                 f"run.step(NAME, run.commit, self.METHOD.message(…))"
             )
+        return self._encoded(functools.partial(results.encode_step, value, schema))
+
+    def _encoded(self, encode: Callable[[], bytes]) -> bytes:
         try:
-            return results.encode_step(value, schema)
-        except (MessageError, PersistError) as error:
-            raise type(error)(f"the step {self.label!r} cannot be stored: {error}") from None
+            return encode()
+        except Exception as cause:  # noqa: BLE001 - a field's own code may raise anything
+            cls = PersistError if isinstance(cause, PersistError) else MessageError
+            error = cls(
+                f"the step {self.label!r} cannot be stored: {cause}. It has run, and runs again "
+                f"after a deploy or `tenure work retry`"
+            )
+            self.attempt.unstorable[self.label] = error
+            raise error from None
 
 
 def sole_refusal(error: BaseException) -> BaseException:

@@ -20,7 +20,9 @@ from node.journal.store import Kind, Receipt
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import JobNotFoundError
 from node.persistence.receipts.keys import Found
+from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import results
+from node.persistence.work.life_cycle import Phase
 from node.serialization.messages import message_class, wire_name
 from node.serialization.schema import ANSWERS, ValueSchema
 
@@ -75,6 +77,16 @@ class ResultWaiters:
         """Whether no caller waits."""
         return not self._waiting
 
+    @property
+    def silence(self) -> str:
+        """Why a caller may wait in vain; empty if no job is parked."""
+        jobs = self._work.rows(JOB_PREFIX).values()
+        parked = [each for each in jobs if each.status.phase is Phase.PARKED]
+        awaited = [each for each in parked if each.label.encode() in self._waiting]
+        if not awaited:
+            return ""
+        return f"the job {awaited[0].label!r} is parked: {awaited[0].status.error}"
+
     def add(self, query: Any, asker: Asker) -> None:
         """Answer a query now, or once its key has no job left."""
         name = query.key.encode("utf-8", "surrogatepass")
@@ -89,7 +101,7 @@ class ResultWaiters:
         self._timer = None
         now = self._work.cell.runtime.clock()
         for query, asker in self._take_all():
-            if time_left_s(asker, now) > 0:
+            if time_left_s(asker, now) > -CHECK_S / 2:  # its timeout still needs `silence`
                 self.add(query, asker)
 
     def _take_all(self) -> list[Waiter]:

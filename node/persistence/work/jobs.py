@@ -85,6 +85,8 @@ class JobEntry(WorkItem):
         """Read the request, and find its method."""
         if why := why_no_method(self.work.cell.cls, self.request):
             raise MessageError(why)
+        if why := self.work.persistence.held_jobs.get(self.key, ""):
+            raise MessageError(why)
 
     @property
     def label(self) -> str:
@@ -195,6 +197,7 @@ class JobEntry(WorkItem):
             self.attempt.decide(Fate.CANCELLED)
             transaction.emit(self.pipe.end, self.attempt.supersede)
         self._forget_attempt()
+        self.work.persistence.held_jobs.pop(self.key, None)
         if self.work.persistence.client.journal.revision >= 2:
             self.log.delete(transaction)
         if self._notice_key not in (transaction.work_changes or ()):  # an operator discards it
@@ -391,6 +394,12 @@ class JobEntry(WorkItem):
         self._forget_attempt()
         if error is None or isinstance(sole_refusal(error), DomainError) or self.has_bug:
             self._end(*self.ending(result, error))
+            return
+        if attempt.unstorable:  # the same code would repeat the step's effect in vain
+            why = str(next(iter(attempt.unstorable.values())))
+            self.work.persistence.held_jobs[self.key] = why
+            self._report(error)
+            self.work.park(self, describe(MessageError(why)))
             return
         if attempt.unreadable:
             self.work.park(self, attempt.unreadable)

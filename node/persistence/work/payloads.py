@@ -29,7 +29,7 @@ class _Untyped:
 
 def decode_message(kind: Kind, payload: bytes) -> object:
     """Reverse `records.encode_message`. Raises `MessageError`."""
-    return records.reader_of(kind)[1](records.unpack(payload))
+    return records.read_work(kind, records.unpack(payload))
 
 
 def join(*parts: str | bytes | int | list[Any]) -> bytes:
@@ -77,7 +77,7 @@ def encode_error(error: TenureError) -> bytes:
 def decode_outcome(data: bytes) -> tuple[Any, TenureError | None]:
     """Return a stored result or error. Raises `MessageError`."""
     try:
-        return records.decode_answer(_Untyped, data), None
+        return records.decode_answer(_Untyped, data, lenient=False), None
     except (ActorFailedError, DomainError) as error:
         return None, error.with_traceback(None)
 

@@ -191,3 +191,9 @@ def test_refused_input_changes_and_fences_nothing(site):
     assert "token" in site.run("migrate", "migrated", code=1, token=False)
     assert site.world.run(site.world.journal.head(site.name("ann"))) == head
     site.set("ann", json.dumps(export, indent=2).replace("\n", "\r\n").encode("utf-16"))
+
+
+@pytest.mark.slow
+def test_an_inspection_shows_that_a_migration_would_add_an_existing_key(site):
+    site.deploy(CENTS.replace("old.drafts", "{'jan': 1.0}"))
+    assert "exists already" in site.run("inspect", "migrated/ann", code=1)

@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 
 import pytest
 
@@ -149,6 +150,17 @@ def test_it_shows_dormant_entities_as_each_release_reads_them():
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("limit", [None, "ENTRIES_MAX", "COMMIT_BYTES_MAX"])
+def test_a_row_has_an_error_whenever_a_recovery_cannot_migrate_its_entity(limit, monkeypatch):
+    with Billing() as world:
+        world.do("a", f"self.state.old[{'x' if limit else '0'!r}] = 'due';" + FILL % 1)
+        if limit:
+            monkeypatch.setattr(f"node.persistence.state.rewriting.{limit}", 1)
+        world.deploy(migrated)
+        ((error,),) = world.rows("SELECT error FROM tenants")
+        assert re.search("exceed 1 |limit is 1;" if limit else "exists already", error)
+
+
 def test_it_stays_right_when_a_migration_is_stored():
     with Billing() as world:
         world.do("a", "self.state.old['x'] = 'due';" + FILL % 1)

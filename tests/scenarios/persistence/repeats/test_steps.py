@@ -10,12 +10,13 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
+from typing import Generic, TypeVar
 
 import pytest
 from pydantic import BaseModel
 
-from node import ActorFailedError, Entity, command, current_key, ref_of
-from node.persistence.work import step_log
+from node import ActorFailedError, AskTimeoutError, Entity, command, current_key, ref_of
+from node.persistence.work import commands, step_log
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Unkeyed, Wallet, cluster
 from tests.support.marks import slow_after_first
 
@@ -23,6 +24,19 @@ from tests.support.marks import slow_after_first
 @dataclass
 class Quote:
     fee: Decimal
+
+
+T = TypeVar("T")
+
+
+@dataclass
+class Page(Generic[T]):
+    items: list[T]
+    number: int = 1
+
+
+class Box(BaseModel, Generic[T]):
+    item: T
 
 
 class Answer(BaseModel):
@@ -99,6 +113,7 @@ def test_results_and_refusals_return_with_their_types_with_or_without_annotation
         Path("a"),
         None,
         Unkeyed(1),
+        Page([Page([Quote(Decimal(2))], 3)]),
     ]
     seen, calls = [], []
 
@@ -132,10 +147,7 @@ def test_results_and_refusals_return_with_their_types_with_or_without_annotation
         (lambda run: run.step("first", int), "used twice"),
         (lambda run: run.step("called", asyncio.sleep(0)), "needs a function"),
         (lambda run: run.step("", int), "1 to 256"),
-        (lambda run: run.step("naive", datetime, 2030, 1, 1), "zone"),
         (lambda run: run.step("built", Wallet.add.message, 1), "only built a message"),
-        (lambda run: run.step("odd", object), "'odd' cannot be stored"),
-        (lambda run: run.step("large", bytes, 2 << 20), "limit is 1048576"),
         (lambda run: asyncio.gather(*(run.step(c, int) for c in "abc")), "limits are 3 and"),
     ],
 )
@@ -149,6 +161,52 @@ def test_a_mistake_is_explained(mistake, text, monkeypatch):
     with cluster(script=script) as rig:
         rig.begin("limited")
         assert text in str(rig.end().error)
+
+
+@pytest.mark.parametrize("name", ["work", "limited"])
+@pytest.mark.parametrize(
+    "case",
+    slow_after_first(
+        [
+            (lambda: datetime(2030, 1, 1), "zone"),
+            (object, "'send' cannot be stored"),
+            (lambda: bytes(2 << 20), "limit is 1048576"),
+            (lambda: Box[Quote](item=Quote(Decimal(1))), "return annotation"),
+        ]
+    ),
+)
+def test_a_step_that_cannot_be_stored_runs_again_only_after_a_retry_or_a_deploy(case, name):
+    make, text = case
+    calls, makers = [], [make]
+
+    def send():
+        calls.append(current_key())
+        return makers[-1]()
+
+    async def script(actor, run):
+        with contextlib.suppress(Exception):
+            return await run.step("send", send)
+        return await run.step("send", send)
+
+    with cluster(script=script) as rig:
+        rig.begin(name)
+        rig.world.skip(s=300)
+        result = getattr(rig.world.system("a").entities(Scripted)["x"], name).result
+        with pytest.raises(AskTimeoutError, match=f"'key' is parked: .*{text}"):
+            rig.world.run(result("key", timeout_s=10), node="a")
+        assert (len(calls), rig.ends) == (1, [])
+
+        (work,) = rig.world.system("a").runtime.persistence().working
+        (job,) = work.failing.values()
+        named = job.key, commands.item_id(job), job.status
+        retry = commands.Command("retry", *named, is_forced=False, finished=lambda *_: None)
+        rig.world["a"].call(retry.apply, work, None)
+        rig.world.skip(s=300)
+        assert (len(calls), rig.ends) == (2, [])
+
+        makers.append(int)
+        rig.restart()
+        assert (rig.end().result, len(calls), len(set(calls))) == (0, 3, 1)
 
 
 @pytest.mark.parametrize("advances", [True, False])
