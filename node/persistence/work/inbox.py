@@ -21,7 +21,7 @@ from node.actors.posts import NUMBER_BYTES, QUEUE_ID_BYTES, Post, open_post, rea
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalError
-from node.journal.store import Head, Range
+from node.journal.store import Head, Name, Range
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.commits.writer import StreamWriter
@@ -70,9 +70,7 @@ class Inbox:
             items = (each.message for each in islice(mailbox, LOOKAHEAD) if type(each) is Delivery)
             wanted = {each.queue: None for each in items if type(each) is Post and _is_valid(each)}
             queues = [queue for queue in wanted if queue not in self.marks]
-            ranges = [
-                Range(self._head, _PREFIX + queue, _PREFIX + queue + b"\0") for queue in queues
-            ]
+            ranges = [_range_of(self._head, queue) for queue in queues]
         self._lookup = self._client.values.submit_all(ranges)
         self._lookup.add_done_callback(lambda lookup: self._fetched(lookup, queues))
         return False
@@ -108,7 +106,7 @@ class Inbox:
             if isinstance(mark, JournalError):
                 raise self.marks.pop(post.queue)  # type: ignore[misc]
             if _is_repeat(post, mark):
-                self._repeat(asker, mark[NUMBER_BYTES:] if mark.startswith(post.number) else b"")
+                self._repeat(asker, reply_from(mark, post.number))
                 return None
             if post.after and post.after != mark:
                 raise ActorFailedError("OutOfOrder", "an earlier message has to be handled first")
@@ -119,11 +117,11 @@ class Inbox:
             asker.fail(ActorFailedError("JournalError", describe(error)))
         return None
 
-    def _repeat(self, asker: Asker, refusal: bytes) -> None:
+    def _repeat(self, asker: Asker, reply: object) -> None:
         """Give the earlier reply, once the mark is known to be durable."""
         transaction = Transaction(self._writer.cell, None, _Acknowledging(asker), owes_reply=True)
-        if refusal:
-            transaction.fail(payloads.decode_outcome(refusal)[1] or DomainError())
+        if isinstance(reply, TenureError):
+            transaction.fail(reply)
         else:
             transaction.answer(None)
         transaction.runtime.count("outbox: repeats")
@@ -134,6 +132,27 @@ class Inbox:
         lookup, self._lookup = self._lookup, None
         if lookup is not None:
             lookup.cancel()
+
+
+async def stored_mark(client: JournalClient, name: Name, queue: bytes) -> bytes:
+    """Read a recipient's mark without claiming its stream. It is empty if none can be read."""
+    (head,) = await client.insist("marks", lambda: client.journal.heads([name]))
+    if head is None:
+        return b""
+    (page,) = await client.values.submit_all([_range_of(head, queue)])
+    return b"" if isinstance(page, JournalError) else _sole_value(page)
+
+
+def reply_from(mark: bytes, number: bytes) -> object:
+    """Return the reply that a mark proves for the post with this number, or else None."""
+    if number > mark[:NUMBER_BYTES]:
+        return None
+    refusal = mark[NUMBER_BYTES:] if mark.startswith(number) else b""
+    return (payloads.decode_outcome(refusal)[1] or DomainError()) if refusal else True
+
+
+def _range_of(head: Head, queue: bytes) -> Range:
+    return Range(head, _PREFIX + queue, _PREFIX + queue + b"\0")
 
 
 def keyed_content(post: Post) -> object:

@@ -25,13 +25,15 @@ from node.actors.ref import ActorRef
 from node.actors.retrying import start_ask
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, AskTimeoutError, HostLostError, TenureError
-from node.journal.store import Reminder
+from node.journal.store import Name, Reminder
 from node.persistence import records
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.work import payloads
+from node.persistence.work.inbox import reply_from, stored_mark
 from node.persistence.work.life_cycle import NEW, Phase, Rules
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
+from node.persistence.work.withholding import has_survived
 from node.serialization.domain_errors import DomainError
 from node.serialization.schema import ANSWERS
 
@@ -113,6 +115,11 @@ class OutboxEntry(WorkItem):
             else:
                 queue.is_busy = True
                 self.work.arm(self)
+
+    def withheld(self) -> None:
+        """Find out whether it has to hold up its queue."""
+        if self.is_current:
+            _queues(self.work).by_path[self.path].examine()
 
     def fire(self) -> None:
         """Begin a round after a recovery or a backoff."""
@@ -236,6 +243,31 @@ class OutboxQueue:
                 return
             size, after = size + len(entry.data), post.number
         self._unanswered = len(self._asks)
+
+    def examine(self) -> None:
+        """Go on past a withheld head, unless it may be what has ended the sender's host."""
+        work, head = self._queues.work, self.entries[0]
+        absence = work.writer.absence
+        runtime: Any = work.cell.runtime
+        router = runtime.router(self.path, 0)
+        if absence is None or not absence.is_lasting or router is None:
+            return
+        if has_survived(absence, runtime, router.host_of(self.path)):
+            for entry in self.entries:
+                entry.is_cleared = True
+            work.arm(head)
+        elif stream := router.stream_at(self.path):
+            name = work.name._replace(type_name=stream[0], entity_id=stream[1].encode())
+            work.persistence.client.start(lambda: self._skip_handled(head, name))
+
+    async def _skip_handled(self, head: OutboxEntry, recipient: Name) -> None:
+        """End the messages that were handled, but whose rows the host has not deleted."""
+        mark = await stored_mark(self._queues.work.persistence.client, recipient, self._id)
+        if not (head.is_current and head.is_withheld):
+            return
+        proven = (reply_from(mark, entry.number) for entry in self.entries)
+        if replies := list(itertools.takewhile(lambda reply: reply is not None, proven)):
+            self._finish(replies)
 
     def cancel(self) -> None:
         """End the round in progress."""

@@ -6,7 +6,8 @@ The journal fences every commit, so only these need care:
 - An *exclusive* job, which has not opted in, may have outside effects. It runs only on a host that
   has contact.
 - Work may be what has ended a member. If it could end the next one before the cluster has removed
-  the first, the two losses would together cost the majority.
+  the first, the two losses would together cost the majority. An outbox message is *cleared* of
+  that if its recipient's member has survived. One that its recipient has handled needs no attempt.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import cast
 
+from gossip.membership import NodeId
 from node.actors.fenced import FencedAuthority, Reprieve
 from node.actors.routing import Absence
 from node.actors.runtime import Runtime
@@ -40,6 +42,11 @@ def is_withheld(
         reprieve.waiting[release] = None
         return True
     return False
+
+
+def has_survived(absence: Absence, runtime: Runtime, host: NodeId | None) -> bool:
+    """Return whether a recipient's host is known to have outlived the sender's."""
+    return host is not None and (host == runtime.here or absence.is_alive(host.uid))
 
 
 def bind_to_contact(writer: StreamWriter) -> None:

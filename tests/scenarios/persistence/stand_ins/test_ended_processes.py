@@ -70,6 +70,48 @@ def test_neither_does_stored_work(how):
         assert second - first > REMOVAL_S
 
 
+@pytest.mark.parametrize("recipient", ["same member", "other member"])
+def test_handled_posts_hold_up_no_later_one(recipient):
+    with Site() as site:
+        name, host = site.pick("entity")
+        target = name if recipient == "same member" else BOSS
+        for text in "abc":
+            site.call(name, "post", target, text)
+        site.run_for(s=0.05)
+        site.kill_container(host)
+        site.run_for(s=0.2)
+        site.call(name, "post", target, "later")
+        site.run_until(lambda: site.places("later"), within_s=2)
+        assert site.call(target, "lines") == [*"abc", "later"]
+
+
+def test_neither_do_posts_that_wait_for_a_surviving_member():
+    with Site() as site:
+        name, host = site.pick("entity")
+        site.spawn("web", site.calling(BOSS, "linger", 0.5))
+        for text in "abc":
+            site.call(name, "post", BOSS, text)
+        site.run_for(s=0.05)
+        site.kill_container(host)
+        site.run_for(s=0.2)
+        site.call(name, "post", BOSS, "later")
+        site.run_until(lambda: site.places("later"), within_s=2)
+        assert site.call(BOSS, "lines") == [*"abc", "later"]
+
+
+def test_a_fatal_post_still_waits_between_a_handled_and_a_later_one():
+    with Site() as site:
+        name, _ = site.pick("entity")
+        site.call(name, "post", name, "handled")
+        site.call(name, "plant", "own post", name)
+        site.run_for(s=0.3)
+        site.call(name, "post", name, "later")
+        site.run_until(lambda: len(site.times("explosion")) == 2, within_s=20)
+        first, second = site.times("explosion")
+        assert second - first > REMOVAL_S
+        assert not site.places("later")
+
+
 @pytest.mark.parametrize("how", ["reminder", "job"])
 def test_work_that_hangs_machines_ends_no_more_of_them_than_without_stand_ins(how):
     with Site(7) as site:
