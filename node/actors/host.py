@@ -41,6 +41,7 @@ class Admitting(Protocol[C_contra]):
     """`node.actors.overload.admission` implements and documents it."""
 
     def admits(self, delivery: Delivery, actor: type[Any], cell: C_contra | None) -> bool: ...
+    def expired(self, delivery: Delivery, cell: C_contra) -> None: ...
 
 
 class Host(Carrier[ActorRef[Any]], Protocol[C]):

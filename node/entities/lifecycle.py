@@ -222,6 +222,7 @@ class EntityLifecycle:
         shard = self.here[number] = LocalShard(number, self, self.passivation, set(remembered))
         if self._are_daemons:
             self.create(shard, str(number))
+        self._runtime.admission.queues.took_over()
         self._opened(number)
         if remembered:
             self._restores.add(self._restore(shard, sorted(remembered), 0))

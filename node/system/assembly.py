@@ -71,6 +71,7 @@ from singleton.effects import (
     WatchLease,
 )
 from singleton.events import SingletonStateChanged
+from singleton.state import State
 
 if TYPE_CHECKING:
     from node.discovery.driver import StoreDiscovery
@@ -406,6 +407,7 @@ class ClusterNode:
     def _member_ended(self, node: NodeId, cause: Cause | None) -> None:
         if cause is not Cause.LEFT:
             self.transport.close_data_link(node)  # its queue returns to the routers
+            self.runtime.admission.queues.member_lost()
         self._remote.node_removed(node, left=cause is Cause.LEFT)
 
     def _publish(self, event: object) -> None:
@@ -416,6 +418,8 @@ class ClusterNode:
                 return
             case SingletonStateChanged():
                 self.stand_ins.singleton_changed(event)
+                if event.state == State.RUNNING:
+                    self.runtime.admission.queues.took_over()
             case MembershipView():
                 self.stand_ins.view_changed(event)
                 self._member_at = {m.id[:2]: m.id for m in event.members if m.status < Status.DOWN}

@@ -10,10 +10,10 @@ from itertools import islice
 from sys import maxsize
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from node.actors.ask import time_left_s
+from node.actors.ask import WITHDRAWN, time_left_s
 from node.actors.cell import Cell
 from node.actors.mailbox import Delivery
-from node.actors.overload.limit import BURST, CALLS_MIN, CALM_S, ConcurrencyLimit
+from node.actors.overload.limit import BURST, CALLS_MIN, ConcurrencyLimit
 from node.actors.overload.queues import WAIT_S, SharedQueues
 from node.actors.overload.tickets import (
     SERIES_BITS,
@@ -68,7 +68,7 @@ class AdmissionControl:
         count = len(shared.calls)
         if count >= shared.probed_from and not queues.is_probing:
             queues.start_round()
-        is_crowded = count >= BURST or now < shared.overloaded_until
+        is_crowded = count >= shared.checked_from or now < shared.overloaded_until
         is_queued = cell is not None and cell.mailbox and len(cell.mailbox) >= BURST
         is_doubtful = is_crowded or is_queued or self._recipients or self._refused
         if is_doubtful and (refusal := self._check(delivery, shared, cell, now)):
@@ -88,18 +88,20 @@ class AdmissionControl:
         recipient = delivery.path, cls in READ_ONLY
         depth = 0 if cell is None else cell.waiting_count
         own = self._recipients.get(recipient)
-        if own is None and cell is not None and depth >= CALLS_MIN:
+        is_long = depth >= (CALLS_MIN if now < shared.overloaded_until else BURST)
+        if own is None and cell is not None and is_long:
             own = self._limit_for(recipient, cell, shared, now)
+        is_queued = own is not None and (depth >= CALLS_MIN or depth + 1 >= own.fitting(life_s))
         is_ordered = asker.ticket & SERIES_MASK != UNORDERED
         earlier = self._refused.pop((caller, recipient), None) if is_ordered else None
         if earlier is not None and earlier.ticket == asker.ticket:
             refusal, cause = earlier.refusal, earlier.cause
-        elif own is not None and depth >= CALLS_MIN and not own.has_room(caller, cls, life_s, now):
-            is_overload = own.refuse(caller, now, queues.outage_since(shared, now))
+        elif own is not None and is_queued and not own.has_room(caller, cls, life_s, now):
+            is_overload = self._refuse(own, shared, caller, now)
             cause = "recipient" if is_overload else ""
             refusal = self._refusal(f"{delivery.path} {cls in READ_ONLY}", cause, delivery.path)
         elif not shared.has_room(caller, cls, life_s, now):
-            is_overload = shared.refuse(caller, now, queues.outage_since(shared, now))
+            is_overload = self._refuse(shared, shared, caller, now)
             cause = queues.cause(shared, now) if is_overload else ""
             refusal = self._refusal(
                 f"{self._runtime.here.address} {shared is queues.stored}", cause, ""
@@ -113,6 +115,28 @@ class AdmissionControl:
             self._runtime.sweeper.watch(self)
         self._runtime.count(f"calls refused: {cause}" if cause else "calls deferred")
         return refusal
+
+    def _refuse(
+        self, limit: ConcurrencyLimit, shared: ConcurrencyLimit, caller: int, now: float
+    ) -> bool:
+        excused_until = self.queues.excused_until(shared, now)
+        return limit.refuse(caller, now, self.queues.outage_since(shared, now), excused_until)
+
+    def expired(self, delivery: Delivery, cell: Cell) -> None:
+        """Learn from a call that has expired in a mailbox, for the queue that has held it up."""
+        asker, queues, now = delivery.asker, self.queues, self._clock()
+        if asker is None or not asker.tallies or asker.late_at == WITHDRAWN:
+            return
+        is_stored = any(each is queues.stored.calls for each in asker.tallies)
+        shared = queues.stored if is_stored else queues.unstored
+        if now < queues.excused_until(shared, now):
+            return
+        queues.expired(shared, asker, now)
+        if cell.waiting_count:
+            recipient = delivery.path, type(delivery.message) in READ_ONLY
+            own = self._recipients.get(recipient) or self._limit_for(recipient, cell, shared, now)
+            if own is not None:
+                own.expired(asker, cell.waiting_count + 1, now)
 
     def _refusal(self, scope: str, cause: str, path: str) -> NotAdmittedError:
         if cause:
@@ -129,9 +153,8 @@ class AdmissionControl:
     def _limit_for(
         self, recipient: Recipient, cell: Cell, shared: ConcurrencyLimit, now: float
     ) -> ConcurrencyLimit | None:
-        """Give a recipient its own limit if it needs one. `mailbox_max` takes its place."""
-        is_long = cell.waiting_count >= BURST or now < shared.overloaded_until
-        if not is_long or cell.bounds.mailbox_max != maxsize:
+        """Give a recipient its own limit, unless `mailbox_max` takes its place."""
+        if cell.bounds.mailbox_max != maxsize:
             return None
         limit = self._recipients[recipient] = ConcurrencyLimit(RECIPIENT_WAIT_S)
         limit.overloaded_until = shared.overloaded_until
@@ -160,7 +183,7 @@ class AdmissionControl:
         self._recipients = {
             recipient: limit
             for recipient, limit in self._recipients.items()
-            if now < limit.refused_at + CALM_S or (limit.calls and self._is_busy(recipient[0]))
+            if limit.is_needed(now) or (limit.calls and self._is_busy(recipient[0]))
         }
         return len(self._refused) + len(self._recipients)
 

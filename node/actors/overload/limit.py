@@ -2,6 +2,9 @@
 
 By Little's law, calls take `wait_s` if as many are pending as end in that time. So that number is
 the limit, whatever a call costs and whichever resource is short.
+
+A burst is admitted beyond that. If calls are so slow that it outlasts their timeouts, expiry keeps
+the queue shorter than any limit. An expired call therefore shows how many *fit* into a timeout.
 """
 
 from __future__ import annotations
@@ -12,15 +15,16 @@ from itertools import islice, takewhile
 from math import exp, inf
 from typing import Any
 
-from node.actors.ask import Asker
+from node.actors.ask import Asker, time_left_s
 
 BURST = 64  # calls that may be pending without any evidence of capacity
 CALLS_MIN = 8  # the same during an overload
+FITTING_MIN = 2  # one call runs, and the next is ready
+FITTING_KEPT_S = 10.0  # from the last refusal or measurement
 CALLS_MAX = 1024  # more fill no batch, and would be too many if calls suddenly cost more
 LASTING_S = 0.25  # refusals for this long are an overload, or for `CALM_S` if calls are quick
 CALM_S, CALM_MAX_S = 1.0, 3.0  # which ends after this long without one
 STALL_S = 1.5  # a longer wait for the journal is an outage
-EXCUSED_MAX_S = 10.0  # its backlog is no overload for as long as it has lasted, up to this
 AGE_EVERY_S = 0.05
 TALLIES = 3  # in which a limit counts each call
 FORGOTTEN = 0.05  # of a call, below which a tally is deleted
@@ -54,9 +58,12 @@ class ConcurrencyLimit:
         "_aged_at",
         "_callers",
         "_classes",
-        "_excused_until",
+        "_measured_at",
+        "_served",
+        "_step_s",
         "_waited_s",
         "calls",
+        "checked_from",
         "overloaded_until",
         "probed_from",
         "refused_at",
@@ -68,6 +75,7 @@ class ConcurrencyLimit:
         self.wait_s = wait_s
         self.calls = Tally()
         self.probed_from = BURST // 2  # with fewer calls, it does not matter what they wait for
+        self.checked_from = BURST  # with fewer, there is room except in an overload
         self.refusing_since = -inf
         self.refused_at = -inf
         self.overloaded_until = -inf
@@ -75,11 +83,35 @@ class ConcurrencyLimit:
         self._classes = defaultdict[type, Tally](Tally)
         self._aged_at = -inf
         self._waited_s = 0.0  # the recent peak of the median age
-        self._excused_until = -inf
+        self._step_s = 0.0  # the wait per pending call; 0 unless calls have expired
+        self._measured_at = -inf
+        self._served = 0
+
+    def fitting(self, life_s: float) -> float:
+        """Return how many calls end in half of `life_s`. It is infinite unless some expire."""
+        return max(FITTING_MIN, life_s / 2 / self._step_s) if self._step_s else inf
+
+    def is_needed(self, now: float) -> bool:
+        """Return whether recent refusals or expiries have taught it something."""
+        self.age(now)
+        return now < self.refused_at + CALM_S or self._step_s > 0
+
+    def expired(self, asker: Asker, count: int, now: float) -> None:
+        """Learn from a call that has expired in a queue of `count`.
+
+        Those of that queue that do not expire too are as many as can be served in a timeout.
+        """
+        admitted_at = now + time_left_s(asker, now) - asker.life_s
+        if admitted_at > self._measured_at:
+            self._measured_at = now
+            self._served = count
+        self._served = max(1, self._served - 1)
+        self._step_s = max(self._step_s, asker.life_s / self._served)
+        self.checked_from = FITTING_MIN
 
     def size(self, now: float, life_s: float = inf) -> float:
         """Return how many calls may be pending for one with `life_s` left to be admitted."""
-        floor = CALLS_MIN if now < self.overloaded_until else BURST
+        floor = min(CALLS_MIN if now < self.overloaded_until else BURST, self.fitting(life_s))
         part = min(self.wait_s, life_s / 2) / max(self.wait_s, self._waited_s)
         return min(CALLS_MAX, max(floor, self.calls.ended * part))
 
@@ -99,7 +131,8 @@ class ConcurrencyLimit:
         callers, reserve = len(self._callers), max(size, BURST)
         has_few = len(own) < min(reserve / callers, count / 2)
         is_light = has_few and own.ended + own.refused < size / callers
-        return (is_light or len(own) + 1 <= size / callers) and count < 2 * reserve
+        most = min(2 * reserve, 1.5 * max(size, self.fitting(life_s)))
+        return (is_light or len(own) + 1 <= size / callers) and count < most
 
     def add(self, asker: Asker, caller: int, cls: type, now: float) -> None:
         """Count an admitted call."""
@@ -111,10 +144,10 @@ class ConcurrencyLimit:
             tally.admitted += 1
         asker.tallies += tallies
 
-    def refuse(self, caller: int, now: float, stalled_since: float) -> bool:
+    def refuse(self, caller: int, now: float, stalled_since: float, excused_until: float) -> bool:
         """Count a refusal, and return whether it is due to overload.
 
-        It is not if nothing could end since the refusals began, or just after an outage.
+        It is not if nothing could end since the refusals began, or before `excused_until`.
         """
         self._callers[caller].refused += 1
         if now >= max(self.refused_at + LASTING_S, self.overloaded_until):
@@ -122,10 +155,8 @@ class ConcurrencyLimit:
             middle = islice(self.calls.values(), BURST // 2, None)
             self.refusing_since = next(middle, now) if self.calls.ended < BURST else now
         self.refused_at = now
-        if stalled_since <= now - STALL_S:
-            self._excused_until = now + min(now - stalled_since, EXCUSED_MAX_S)
         lasting_s = LASTING_S if self.calls.ended < BURST else CALM_S
-        is_lasting = now >= max(self.refusing_since + lasting_s, self._excused_until)
+        is_lasting = now >= max(self.refusing_since + lasting_s, excused_until)
         if stalled_since > self.refusing_since and is_lasting:
             # A loop that is far behind also reads the next calls late.
             behind_s = now - next(iter(self.calls.values()), now)
@@ -152,6 +183,9 @@ class ConcurrencyLimit:
         middle = islice(self.calls.values(), len(self.calls) // 2, None)
         self._waited_s = max(self._waited_s * factor, now - next(middle, now))
         self.calls.fade(factor)
+        if self._step_s and now > max(self.refused_at, self._measured_at) + FITTING_KEPT_S:
+            self._step_s = 0.0
+            self.checked_from = BURST
         self.probed_from = BURST if self.calls.ended >= CALLS_MAX else BURST // 2
         _fade_all(self._callers, factor)
         _fade_all(self._classes, factor)

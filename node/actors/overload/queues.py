@@ -18,7 +18,7 @@ from math import inf
 from gossip.membership import NodeId
 from node.actors.ask import Asker
 from node.actors.mailbox import Delivery
-from node.actors.overload.limit import CALLS_MIN, ConcurrencyLimit
+from node.actors.overload.limit import CALLS_MIN, STALL_S, ConcurrencyLimit
 from node.actors.turns import TurnQueue
 
 WAIT_S = 0.6  # how long an admitted call takes during an overload
@@ -26,6 +26,8 @@ ROUNDS = 8  # a cold write passes the queues this often
 PAUSE_S = 0.01  # between rounds
 LAG_S = 0.002  # a probe that is later has waited for the CPU
 PACE_MIN_PER_S, DOUBLING_S, DOUBLINGS_MAX = 25.0, 3.0, 12
+EXCUSED_MAX_S = 10.0  # a backlog is no overload for as long as its outage has lasted, up to this
+FAILOVER_MAX_S = 120.0  # from a member's removal to the start of its actors elsewhere
 PEER_PAUSE_S, PEER_BEHIND_S = 0.1, 1.25 * WAIT_S
 # A distant database is slow without any queue, so calls get the time of several small commits.
 SMALL_BATCH, ROUND_TRIPS, WAIT_MAX_S = 4, 6, 10.0
@@ -52,7 +54,10 @@ class SharedQueues:
         self._rounds = {
             limit: deque[float](maxlen=ROUNDS) for limit in (self.stored, self.unstored)
         }
+        self._excused_until = dict.fromkeys(self._rounds, -inf)
+        self._lost_at = -inf  # when a member was last lost
         self._probed_at = 0.0
+        self._probes_until = -inf  # however few calls are pending
         self._slowed_at = -inf
         self._slowed_per_s = PACE_MIN_PER_S
         self._allowance = 0.0  # the calls that may stop counting now
@@ -73,8 +78,48 @@ class SharedQueues:
 
     def outage_since(self, limit: ConcurrencyLimit, now: float) -> float:
         """Like `stalled_since`, but a loop that reads the journal's replies late is no outage."""
-        is_late = self.is_probing and max(self._round_s, now - self._probed_at) > WAIT_S
+        is_late = self._lag_s(now) > WAIT_S
         return inf if is_late and self._may_act() else self.stalled_since(limit)
+
+    def expired(self, limit: ConcurrencyLimit, asker: Asker, now: float) -> None:
+        """Take a call that has expired. The probe shows whether it has waited for these queues."""
+        if ROUNDS * self._lag_s(now) > asker.life_s / 2:
+            limit.expired(asker, len(limit.calls) + 1, now)
+        self._probes_until = now + min(asker.life_s, WAIT_MAX_S)
+        if not self.is_probing:
+            self.start_round()
+
+    def _lag_s(self, now: float) -> float:
+        """Return how long the probe waits for its turn, or 0 if none is sent."""
+        return max(self._round_s, now - self._probed_at) if self.is_probing else 0.0
+
+    def excused_until(self, limit: ConcurrencyLimit, now: float) -> float:
+        """Return until when a backlog is due to an outage or a failover.
+
+        That also holds for the recipients of the limit's calls.
+        """
+        self._note_outage(limit, now)
+        return self._excused_until[limit]
+
+    def member_lost(self) -> None:
+        """Expect a failover. This member may have taken over before it has heard of the loss."""
+        self._lost_at = self._runtime.clock()
+        self.took_over()
+
+    def took_over(self) -> None:
+        """Expect the calls that have waited for a shard or singleton, if its host was lost."""
+        now = self._runtime.clock()
+        if now < self._lost_at + FAILOVER_MAX_S:
+            for limit in self._rounds:
+                self._excuse(limit, now + EXCUSED_MAX_S)
+
+    def _note_outage(self, limit: ConcurrencyLimit, now: float) -> None:
+        outage_s = now - self.outage_since(limit, now)
+        if outage_s >= STALL_S:
+            self._excuse(limit, now + min(outage_s, EXCUSED_MAX_S))
+
+    def _excuse(self, limit: ConcurrencyLimit, until: float) -> None:
+        self._excused_until[limit] = max(self._excused_until[limit], until)
 
     def calls_peer(self, item: object, node: NodeId) -> None:
         """Note that the handler of a mailbox item has sent a call to another member."""
@@ -144,6 +189,7 @@ class SharedQueues:
         kept = self._calling if now < self._behind_until else ()
         for limit, ends in self._rounds.items():
             limit.age(now)
+            self._note_outage(limit, now)  # its backlog may reach a limit only afterwards
             if not ends or self.stalled_since(limit) >= ends[-1]:
                 ends.append(now)
             if len(ends) == ROUNDS and (
@@ -152,7 +198,7 @@ class SharedQueues:
                 self._allowance -= count
                 self._dismissed_at = now
         self.is_probing = False
-        if any(
+        if now < self._probes_until or any(
             len(each.calls) >= each.probed_from or now < each.overloaded_until
             for each in self._rounds
         ):

@@ -1,6 +1,7 @@
 """A member keeps its speed beyond its capacity, and refuses nothing below it."""
 
 import asyncio
+from collections import Counter
 
 import pytest
 
@@ -133,6 +134,67 @@ def test_the_cause_is_reported(cause, monkeypatch):
         assert found.p99_s(from_s=3) <= 1.5
         world.run_for(s=3)
         assert set(saturation(world).values()) == {0}
+
+
+@pytest.mark.parametrize(
+    ("cause", "cost_s", "timeout_s"),
+    [
+        ("cpu", 0.2, 5),
+        ("cpu", 0.1, 2),
+        ("recipient", 0.2, 5),
+        ("recipient", 0.2, 1.5),
+        ("recipient", 1, 5),
+    ],
+)
+@pytest.mark.parametrize("where", ["web", "a"])
+@pytest.mark.core
+def test_an_overload_is_noticed_although_expiry_keeps_its_queue_short(
+    where, cause, cost_s, timeout_s
+):
+    with cluster() as world:
+        tabs = (world.client("web") if where == "web" else world.system()).entities(Tab)
+        calls = {
+            "cpu": lambda n: tabs[str(n)].add.options(timeout_s=timeout_s)(cost_s),
+            "recipient": lambda n: tabs["hot"].fetch.options(timeout_s=timeout_s)(cost_s),
+        }
+        (found,) = play(world, **{where: hurried(open_loop(calls[cause], (70, 2 / cost_s)))})
+        assert world.system().counters()[f"calls refused: {cause}"] > len(found.errors()) / 3
+        world.run_for(s=10)
+        assert set(saturation(world).values()) == {0}
+    errors = Counter(each.error for each in found if each.due_s > 15)
+    assert errors["AskTimeoutError"] < errors["OverloadedError"] / 100
+    assert found.goodput(15, 70) >= 0.85 / cost_s
+
+
+@pytest.mark.core
+def test_many_light_callers_cannot_keep_a_slow_recipient_overloaded():
+    def load(tabs, number):
+        async def run():
+            await asyncio.sleep(number / 10)
+            return await open_loop(lambda n: tabs["hot"].fetch.options(timeout_s=5)(0.2), (50, 1))
+
+        return hurried(run())
+
+    with cluster() as world:
+        loads = {f"web{n}": load(world.client(f"web{n}").entities(Tab), n) for n in range(10)}
+        found = [each for outcomes in play(world, **loads) for each in outcomes]
+    assert {each.error for each in found if each.due_s > 25} == {"", "OverloadedError"}
+
+
+@pytest.mark.core
+def test_calls_that_expire_for_reasons_of_their_own_get_no_others_refused():
+    with cluster() as world:
+        tabs, odd = (world.client(name).entities(Tab) for name in ("web", "odd"))
+
+        async def expire():
+            await asyncio.sleep(1)
+            hung = [odd["hung"].fetch.options(timeout_s=3 + n)(30) for n in range(3)]
+            hasty = odd["hot"].fetch.options(timeout_s=0.3)(0)
+            await asyncio.gather(*hung, hasty, return_exceptions=True)
+
+        loop = closed_loop(lambda n: tabs["hot"].fetch.options(timeout_s=5)(0.06), 60, 15)
+        play(world, web=hurried(loop), odd=expire())
+        assert not_admitted(world) == 0
 
 
 def test_the_dashboard_shows_an_overloaded_member():

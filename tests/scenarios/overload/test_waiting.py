@@ -8,7 +8,7 @@ from collections import Counter
 import pytest
 
 from bench.overload.calls.loops import open_loop
-from node import AskTimeoutError, DeadActorError, LinkFullError, OverloadedError
+from node import AskTimeoutError, DeadActorError, LinkFullError, OverloadedError, Settings
 from tests.scenarios.overload.kit import (
     CAPACITY,
     COST_S,
@@ -82,6 +82,32 @@ def test_the_backlog_of_a_short_outage_fails_no_hurried_call():
         outage(world, 1, 3)
         (found,) = play(world, web=hurried(open_loop(lambda n: tabs[str(n)].add(0.005), (8, 50))))
     assert found.errors() == []
+
+
+@pytest.mark.parametrize(("for_s", "wait_s"), [(12, 0.002), (12, 0.015), (2.4, 0.025)])
+def test_neither_does_the_backlog_at_one_recipient(for_s, wait_s):
+    with cluster() as world:
+        tab = world.client("web").entities(Tab)["hot"]
+        outage(world, 3, for_s)
+        (found,) = play(world, web=hurried(open_loop(lambda n: tab.fetch(wait_s), (25, 25))))
+    assert found.errors() == []
+
+
+@pytest.mark.parametrize(("role", "is_silent"), [("shard", True), ("shard", False), ("till", True)])
+@pytest.mark.parametrize("lease", [None, "sqlite:lease.db"])
+def test_neither_does_the_backlog_of_a_failover(lease, role, is_silent):
+    settings = Settings(protection="downing+lease" if lease else "downing", lease=lease)
+    with cluster(3, settings=settings) as world:
+        client = world.client("web")
+        tabs, till = client.entities(Tab), client.singleton(Till)
+        world.after(3, lambda: world.crash("a", silent=is_silent))
+        if role == "till":
+            load = open_loop(lambda n: till.add(0.01), (35, 15))
+        else:
+            load = open_loop(lambda n: tabs[str(n % 4)].fetch(0.02), (35, 40))
+        (found,) = play(world, web=hurried(load))
+    assert found.errors() == []
+    assert found.p99_s() > 3
 
 
 def test_a_gather_may_use_nearly_all_of_its_timeout():
