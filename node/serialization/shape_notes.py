@@ -13,6 +13,7 @@ import msgpack
 _pack = msgpack.Packer().pack  # it calls no Python code, so threads can share it
 
 
+@functools.lru_cache(maxsize=256)  # the calls of a method with automatic keys have the same note
 def with_note(shape: bytes, note: bytes) -> bytes:
     """Return the shape with a note."""
     return b"".join((_before_note(shape), _pack(note), b"\x90"))

@@ -149,7 +149,7 @@ class Running:
             # `drive` awaits the lookup.
             returning = transaction.coroutine = _returning(result)
             return returning
-        if (failure := self._finish(transaction, message, result)) is not None:
+        if (failure := self.commit(transaction, message, result)) is not None:
             executor.lifecycle.fail(failure, message)
         return None
 
@@ -259,7 +259,7 @@ class Running:
         if type(result) is Failed:
             transaction.error = transaction.error or result.error
         message = message_of(transaction.item)
-        failure = self._finish(transaction, message, result) if is_open else transaction.error
+        failure = self.commit(transaction, message, result) if is_open else transaction.error
         if failure is not None:
             return Failed(failure)
         return None if is_open else result
@@ -272,23 +272,6 @@ class Running:
             transaction.error = cancellation
 
     # The end of a transaction
-
-    def _finish(
-        self, transaction: Transaction, message: object, result: object
-    ) -> BaseException | None:
-        """Commit a handler that has ended, or have it run again. Return why it has failed."""
-        execution = transaction.execution
-        if execution is not None and self._executor.persistence.client.runtime.interrupter:
-            # Undoing events can restart the actor, and so the job that would send them again.
-            is_of_job = type(transaction.stored) is Progress
-            if transaction.error is None and not (
-                is_of_job and isinstance(transaction.policy, EventState)
-            ):
-                execution.is_stopped_by_test(is_end=True)
-        if execution is not None and execution.must_repeat:
-            self._repeat(transaction)
-            return None
-        return self.commit(transaction, message, result)
 
     def _repeat(self, transaction: Transaction) -> None:
         executor, execution = self._executor, transaction.execution
@@ -318,8 +301,17 @@ class Running:
     def commit(
         self, transaction: Transaction, message: object, result: object
     ) -> BaseException | None:
-        """Submit the transaction of a handler that returned, or return why it has failed."""
-        executor = self._executor
+        """Submit the transaction of a handler that has ended, or have it run again.
+
+        Returns why it has failed.
+        """
+        executor, execution = self._executor, transaction.execution
+        if execution is not None:
+            if executor.persistence.client.runtime.interrupter and _may_interrupt(transaction):
+                execution.is_stopped_by_test(is_end=True)
+            if execution.must_repeat:
+                self._repeat(transaction)
+                return None
         if transaction.error is not None:
             return transaction.error
         actor, state = executor.cell.actor, transaction.policy
@@ -433,6 +425,14 @@ class Running:
         transaction.put_back("its handler was interrupted")
         transaction.roll_back()
         return is_dirty
+
+
+def _may_interrupt(transaction: Transaction) -> bool:
+    """Undoing events can restart the actor, and so the job that would send them again."""
+    has_job_events = type(transaction.stored) is Progress and isinstance(
+        transaction.policy, EventState
+    )
+    return transaction.error is None and not has_job_events
 
 
 def _has_doubts(transaction: Transaction) -> bool:
