@@ -1,4 +1,4 @@
-"""The tables of docs/downing.md and docs/internals/simulation.md match the code."""
+"""The tables of strategies, presets and injected faults match the code."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from node.simulation.sabotage import SABOTAGES
 from tests.docs.pages import section
 
 PAGE = "docs/downing.md"
+PRESETS = ["local", "lan", "wan", "fast"]
 
 
 def test_strategy_table_lists_every_strategy_in_valid_syntax() -> None:
@@ -21,12 +22,12 @@ def test_strategy_table_lists_every_strategy_in_valid_syntax() -> None:
         assert parse(text.replace("HOST:PORT", "10.0.0.1:25520")) is not None
 
 
-@pytest.mark.parametrize("preset", ["local", "lan", "wan", "fast"])
+@pytest.mark.parametrize("preset", PRESETS)
 def test_timing_table_matches_the_presets(preset: str) -> None:
     timings = Settings(preset=preset).downing_settings()
-    column = {"wan": 1, "fast": 2}.get(preset, 0)
-    row = r"(?m)^\| `--([a-z-]+)` \| (\S+) \| (\S+) \| (\S+) \|"
-    rows = re.findall(row, section(PAGE, "Timings"))
+    column = PRESETS.index(preset)
+    row = r"(?m)^\| `--([a-z-]+)` \|" + r" (\S+) s \|" * len(PRESETS)
+    rows = re.findall(row, section("docs/membership.md", "Reference"))
     assert {flag: values[column] for flag, *values in rows} == {
         "contact-s": f"{timings.contact_s:g}",
         "down-after-s": f"{timings.down_after_s:g}",

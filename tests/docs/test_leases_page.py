@@ -31,15 +31,14 @@ def test_fence_and_backend_examples_run(
 ) -> None:
     assert markers(LEASES, "python") == ["first-lease", "fence"]
     assert markers(STORES, "python") == [
-        *("store", "store-contract", "backend", "backend-contract"),
+        *("store", "store-contract", "backend-contract"),
         *("conformance", "fencing"),  # run by tests/node/journal/test_sqlite.py
     ]
     load(LEASES, "fence")
     assert "token 7 of 'printer' is refused" in capsys.readouterr().out
     monkeypatch.setitem(sys.modules, "lease_backend", lease_backend)
-    examples = load(STORES, "backend", "backend-contract")
+    examples = load(STORES, "backend-contract")
     assert examples.TestTableLock.test_concurrent_acquires_have_one_winner
-    assert callable(examples.setup)
 
 
 _CONTRACT: Any = load(STORES, "store", "store-contract").TestListStore

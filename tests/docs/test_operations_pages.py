@@ -14,7 +14,7 @@ from node.settings.loader import load_settings
 from node.settings.model import DEFAULT_PORT
 from tests.docs.pages import block, blocks
 
-PAGES = ("bootstrap", "cli", "operations", "security")
+PAGES = ("bootstrap", "operations", "security")
 
 
 @pytest.mark.parametrize("name", PAGES)

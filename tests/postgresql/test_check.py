@@ -39,7 +39,7 @@ def granted(role_url, schema, sql):
     """The owner has created the tables, and made the documented grants."""
     for tables in (lease_tables, journal_tables):
         sql(tables.SCHEMA.script(schema))
-    grants = block("docs/journal-stores.md", "postgresql-grant")
+    grants = block("docs/postgresql.md", "postgresql-grant")
     sql(grants.replace("journal", schema).replace("member", schema))
 
 

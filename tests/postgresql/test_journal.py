@@ -25,7 +25,7 @@ from node.journal.conformance import (
 )
 from node.journal.store import DATA_BYTES_MAX, Snapshot, Span
 from tests.docs.pages import block
-from tests.node.journal.support import PAGE, fill_and_recover, run_documented, small_disk
+from tests.node.journal.support import fill_and_recover, run_documented, small_disk
 from tests.postgresql.requests import PATIENCE_S, eventually, until
 from tests.support.servers.postgresql import PASSWORD, USER, Postgresql, find_programs
 
@@ -36,7 +36,9 @@ pytestmark = pytest.mark.postgresql
 def documented(server, sql, tmp_path):
     """Run a shell block of the guide, which uses the schema `journal`, as the database's owner."""
     login = {"PGHOST": server.host, "PGPORT": str(server.port), "PGUSER": "app"}
-    yield lambda marker: run_documented(marker, tmp_path, path=[str(find_programs())], **login)
+    yield functools.partial(
+        run_documented, directory=tmp_path, path=[str(find_programs())], **login
+    )
     sql("DROP SCHEMA IF EXISTS journal CASCADE")
 
 
@@ -225,8 +227,8 @@ async def test_documented_privileges(connect, server, sql, documented):
     url = server.url("schema=journal", user="member")
     with pytest.raises(errors.JournalUnavailableError, match="CREATE"):
         await connect(url).identity()
-    documented("postgresql-create")
-    sql(block(PAGE, "postgresql-grant"))
+    documented("postgresql-create", page="docs/postgresql.md")
+    sql(block("docs/postgresql.md", "postgresql-grant"))
     journal = connect(url)
     await use_every_procedure(journal, await claim_all(journal, names(4)))
     (entry,) = await read_all(journal)

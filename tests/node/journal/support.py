@@ -29,10 +29,10 @@ from tests.docs.pages import block
 PAGE = "docs/journal-stores.md"
 
 
-def run_documented(marker, directory, *, path=(), **environment):
+def run_documented(marker, directory, *, page=PAGE, path=(), **environment):
     """Run a shell block of the guide."""
     search = os.pathsep.join([str(Path(sys.executable).parent), *path, os.environ["PATH"]])
-    command = ["bash", "-e", "-o", "pipefail", "-c", block(PAGE, marker)]
+    command = ["bash", "-e", "-o", "pipefail", "-c", block(page, marker)]
     environment = os.environ | environment | {"PATH": search}
     subprocess.run(command, cwd=directory, env=environment, check=True, timeout=120)
 
