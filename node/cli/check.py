@@ -25,7 +25,7 @@ from node.management.checklist.rules import Finding
 from node.settings.model import Settings
 
 MEMBERS_MAX = 1000
-OWN_FLAGS = ("--members", "--grace-period-s", "--ignore", "--actor", "--trial-s")
+OWN_FLAGS = ("--members", "--grace-period-s", "--ignore", "--ignore-type", "--actor", "--trial-s")
 
 _ASSUMED_BY_0_4 = ("journal", "lease-store", "members", "replication")
 _NOT_OBSERVED = Finding(
@@ -40,6 +40,7 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         planning = {
             "--members": arguments.members,
             "--actor": arguments.actor,
+            "--ignore-type": arguments.ignore_type,
             "--trial-s": arguments.trial_s,
         }
         if surplus := [*member_flags, *(flag for flag, value in planning.items() if value)]:
@@ -71,7 +72,9 @@ def _check_code(settings: Settings, arguments: argparse.Namespace) -> dict[str, 
         return {STORED_DATA: Finding("skipped", "the application is ignored")}
     reads = not {"journal", STORED_DATA} & set(arguments.ignore)
     trial_s = arguments.trial_s or TRIAL_S
-    found = check_application(settings, arguments.actor, trial_s if reads else None)
+    found = check_application(
+        settings, arguments.actor, arguments.ignore_type, trial_s if reads else None
+    )
     return found if reads else found | {STORED_DATA: Finding("skipped", "the journal is ignored")}
 
 
@@ -116,6 +119,8 @@ def _parser() -> Parser:
     add("--grace-period-s", metavar="S", type=_grace_period, help=text)
     text = f"skip one of {', '.join(CHECKS)}; repeatable"
     add("--ignore", metavar="CHECK", choices=CHECKS, action="append", default=[], help=text)
+    text = "accept stored data and work of a type that this code does not host; repeatable"
+    add("--ignore-type", metavar="TYPE", action="append", default=[], help=text)
     text = "the class of a stored type that setup(system) names; repeatable"
     add("--actor", metavar="TYPE=MODULE:CLASS", type=_actor, action="append", default=[], help=text)
     text = f"how long to try the application on the stored data ({TRIAL_S:g})"

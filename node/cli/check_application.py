@@ -23,7 +23,7 @@ from node.errors import SettingsError
 from node.journal.urls import journal_from_url
 from node.management.checklist.report import APPLICATION, STORED_DATA
 from node.management.checklist.rules import Finding, observe
-from node.management.checklist.stored_data import StoredType, check_stored_data
+from node.management.checklist.stored_data import Code, StoredType, check_stored_data
 from node.methods.hosting import classes_of, imported_classes
 from node.persistence.state.declared import why_unstorable
 from node.serialization.messages import unsupported_messages
@@ -38,7 +38,7 @@ _NOT_IMPORTED = Finding("skipped", "the application has to pass first")
 
 
 def check_application(
-    settings: Settings, actors: Sequence[str], trial_s: float | None
+    settings: Settings, actors: Sequence[str], ignored_types: Sequence[str], trial_s: float | None
 ) -> dict[str, Finding]:
     """`actors` has the values of `--actor`. Without `trial_s`, the journal is not opened."""
     if settings.app is None:
@@ -46,6 +46,7 @@ def check_application(
     request = {
         "app": settings.app,
         "actors": actors,
+        "ignored_types": ignored_types,
         "journal": settings.journal,  # not in the command line, which other users can read
         "cluster": settings.cluster_name,
         "trial_s": trial_s,
@@ -86,7 +87,8 @@ async def _serve(request: Mapping[str, Any], replies: IO[str]) -> None:
     async def try_journal() -> Finding:
         journal = journal_from_url(url, read_only=True)
         try:
-            return await check_stored_data(journal, request["cluster"], classes, request["trial_s"])
+            code = Code(classes, has_setup, request["ignored_types"])
+            return await check_stored_data(journal, request["cluster"], code, request["trial_s"])
         finally:
             await journal.close()
 

@@ -159,6 +159,22 @@ async def feed_names(read: ReadValues, head: Head, limit: int) -> list[str]:
     return [key[len(_COUNTERS) :].decode(errors="replace") for key, _ in rows]
 
 
+async def feeds_with_items(read: ReadValues, heads: Sequence[Head]) -> set[str]:
+    """Return the feeds of which some stream has an item. Raises `JournalDamagedError`."""
+    found = set()
+    ranges = [Range(head, b"F", b"G", 1) for head in heads]
+    while ranges:
+        rest = []
+        for each, rows in zip(ranges, _checked(await read(ranges)), strict=True):
+            for key, _ in rows:
+                prefix, _, part = key.partition(b"\0")
+                if part.startswith(b"i"):  # items precede names
+                    found.add(prefix[1:].decode(errors="replace"))
+                rest.append(each._replace(start=prefix + b"\1"))
+        ranges = rest
+    return found
+
+
 def _offset(key: bytes) -> int:
     return int.from_bytes(key[-8:], "big")
 

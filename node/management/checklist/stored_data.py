@@ -9,13 +9,16 @@ import asyncio
 import contextlib
 import random
 from collections import Counter, deque
-from collections.abc import AsyncIterator, Iterable, Mapping, Sequence
+from collections.abc import AsyncIterator, Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from node.actors.handlers import find_handler
 from node.actors.spawning import is_persistent
 from node.actors.supervision import describe
 from node.entities.entity import PREFIX as ENTITY_PREFIX
 from node.errors import MessageError
+from node.feeds.declaration import feeds_of
+from node.feeds.host.stored import feeds_with_items
 from node.feeds.host.stored_items import stored_items
 from node.feeds.topics import TYPE_NAME as TOPICS
 from node.journal.errors import JournalDamagedError, JournalNotFoundError
@@ -26,6 +29,7 @@ from node.persistence.catalog import Catalog
 from node.persistence.event_samples import Source, sampled
 from node.persistence.state import retention
 from node.persistence.state.maps.samples import stored_entries
+from node.persistence.state.maps.stored import ENTRIES, ENTRIES_END
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state.stored_states import StoredStates
 from node.persistence.state_forms import DURABLE_CLASSES, known_form
@@ -33,7 +37,7 @@ from node.persistence.survey import survey
 from node.persistence.work import job_queues, jobs, payloads
 from node.persistence.work.rows import describe_row
 from node.projections.api import PREFIX as PROJECTION_PREFIX
-from node.serialization.messages import message_class
+from node.serialization.messages import READ_ONLY, message_class
 from node.singletons.declaration import SingletonType
 
 STREAMS_PER_READ = 32
@@ -50,44 +54,44 @@ class StoredType(NamedTuple):
     name: str
     is_sharded: bool
 
+    def __str__(self) -> str:
+        return f"the {'entity type' if self.is_sharded else 'singleton'} {self.name}"
+
+
+class Code(NamedTuple):
+    """`classes` has all that members will host, unless the application `has_setup`."""
+
+    classes: Mapping[StoredType, type]
+    has_setup: bool
+    ignored_types: Collection[str]
+
 
 async def check_stored_data(
-    journal: Journal, cluster: str, classes: Mapping[StoredType, type], duration_s: float
+    journal: Journal, cluster: str, code: Code, duration_s: float
 ) -> Finding:
     """Passes only if it has tried everything. Raises what the journal raises."""
     try:
         found = await survey(journal, cluster)
     except JournalNotFoundError:
         return Finding("skipped", f"there is no journal at {journal.location}")
-    if misnamed := sorted(found.elsewhere.keys() & {each.name for each in classes}):
+    if found.retired:
+        return Finding("failed", found.retired)
+    if misnamed := sorted(found.elsewhere.keys() & {each.name for each in code.classes}):
         return Finding("failed", found.why_misnamed(misnamed[0]))
     stored = await _stored_types(journal, cluster)
     if not stored:
         return Finding("skipped", f"{journal.location} has no data of the cluster {cluster!r}")
-    known = {each: classes[each] for each in stored if _is_triable(classes.get(each))}
     tally = _Tally()
-    trials = [_Trial(journal, cluster, *each, classes, tally) for each in known.items()]
-    is_complete = await _take_turns([s for trial in trials for s in trial.parts()], duration_s)
+    known = [each for each in stored if _is_triable(code.classes.get(each))]
+    trials = [_Trial(journal, cluster, each, code, tally) for each in known]
+    parts = [part for trial in trials for part in trial.parts()]
+    parts += [_find_data(journal, cluster, e, code, tally) for e in stored if e not in known]
+    is_complete = await _take_turns(parts, duration_s)
     if not is_complete:
+        tally.gaps.add(f"there is more than fits in --trial-s {duration_s:g}")
         for trial in trials:
             await trial.try_samples()
-    if tally.problems:
-        return Finding(
-            "failed",
-            f"tried {tally.amounts()}, and this code cannot read {tally.failed} of them: "
-            f"{'; '.join(tally.problems)}. Keep the stored classes and methods, or add upgrades=",
-        )
-    gaps = [] if is_complete else [f"there is more than fits in --trial-s {duration_s:g}"]
-    if unknown := sorted({each.name for each in stored if each not in known}):
-        gaps.append(
-            f"no class with a declared state is known for the stored {', '.join(unknown)}: if "
-            f"that was not renamed or removed, pass --actor {unknown[0]}=MODULE:CLASS"
-        )
-    if tally.foreign:
-        gaps.append(f"{tally.foreign} outbox messages for other actors have unknown classes")
-    if gaps:
-        return Finding("skipped", f"read {tally.amounts()}, but {'; '.join(gaps)}")
-    return Finding("ok", f"read {tally.amounts()} in {len(trials)} stored types")
+    return tally.finding(len(trials))
 
 
 def _is_triable(actor: type | None) -> bool:
@@ -102,10 +106,69 @@ async def _stored_types(journal: Journal, cluster: str) -> list[StoredType]:
     found, after = [], Name(cluster, CATALOG, _AFTER_ALL_IDS)
     while heads := await journal.streams(cluster, after=after, limit=1):
         _, name, entity_id = heads[0].name
-        if not ("/" in name or name in (CATALOG, TOPICS) or name.startswith(PROJECTION_PREFIX)):
+        if not _is_of_runtime(name):
             found.append(StoredType(name, bool(entity_id)))
         after = Name(cluster, name, entity_id and max(entity_id, _AFTER_ALL_IDS))
     return list(dict.fromkeys(found))
+
+
+def _type_at(path: str) -> StoredType | None:
+    """Return the application's type that an outbox message is for, if it is for one."""
+    for prefix, is_sharded in ((ENTITY_PREFIX, True), (SingletonType._tenure_prefix, False)):
+        name = path.removeprefix(prefix).partition("/")[0]
+        if path.startswith(prefix) and not _is_of_runtime(name):
+            return StoredType(name, is_sharded)
+    return None
+
+
+def _is_of_runtime(name: str) -> bool:
+    return "/" in name or name in (CATALOG, TOPICS) or name.startswith(PROJECTION_PREFIX)
+
+
+async def _heads(journal: Journal, cluster: str, stored: StoredType) -> AsyncIterator[list[Head]]:
+    after = None
+    while heads := await journal.streams(cluster, stored.name, after=after, limit=STREAMS_PER_READ):
+        after = heads[-1].name
+        yield [head for head in heads if bool(head.name.entity_id) == stored.is_sharded]
+
+
+async def _find_data(
+    journal: Journal, cluster: str, stored: StoredType, code: Code, tally: _Tally
+) -> Steps:
+    """Report a type that cannot be tried, unless all its streams are erased or empty."""
+    async for heads in _heads(journal, cluster, stored):
+        if await _have_data(journal, heads):
+            break
+        yield
+    else:
+        return
+    actor = code.classes.get(stored)
+    is_durable = actor is not None and is_persistent(actor)
+    if stored.name in code.ignored_types and not is_durable:
+        tally.ignored.add(stored.name)
+    elif code.has_setup or is_durable:
+        tally.unknown.add(stored.name)
+    else:
+        tally.unhosted.add(stored)
+
+
+async def _have_data(journal: Journal, heads: Sequence[Head]) -> bool:
+    if any(head.seq > head.erased for head in heads):
+        return True
+    pages = await journal.load([Span(head, head.seq) for head in heads]) if heads else []
+    if any(not isinstance(page, Loaded) or page.reminders for page in pages):
+        return True
+    return await _have_entries(journal, heads) or bool(await _feeds_in(journal, heads))
+
+
+async def _have_entries(journal: Journal, heads: Sequence[Head]) -> bool:
+    if not heads or journal.revision < 2:
+        return False
+    return any(await journal.values([Range(head, ENTRIES, ENTRIES_END, 1) for head in heads]))
+
+
+async def _feeds_in(journal: Journal, heads: Sequence[Head]) -> set[str]:
+    return set() if journal.revision < 2 else await feeds_with_items(journal.values, heads)
 
 
 async def _take_turns(parts: Iterable[Steps], duration_s: float) -> bool:
@@ -126,38 +189,67 @@ class _Tally:
         self.failed = 0
         self.foreign = 0
         self.problems: list[str] = []
+        self.unhosted: set[StoredType] = set()
+        self.unknown: set[str] = set()
+        self.ignored: set[str] = set()
+        self.gaps: set[str] = set()
 
     def fail(self, what: str, why: object) -> None:
         self.failed += 1
         if len(self.problems) < LISTED_MAX:
             self.problems.append(f"{what}: {why!s:.{PROBLEM_MAX}}")
 
-    def amounts(self) -> str:
+    def finding(self, types: int) -> Finding:
         parts = [f"{count} {what}" for what, count in sorted(self.tried.items()) if count]
-        return ", ".join(parts) or "nothing"
+        amounts = ", ".join(parts) or "nothing"
+        if failures := self._failures(amounts):
+            return Finding("failed", ". Also, ".join(failures))
+        ignored = f"; ignored on request: {', '.join(sorted(self.ignored))}" if self.ignored else ""
+        if gaps := self._gaps():
+            return Finding("skipped", f"read {amounts}, but {'; '.join(gaps)}{ignored}")
+        return Finding("ok", f"read {amounts} in {types} stored types{ignored}")
+
+    def _failures(self, amounts: str) -> list[str]:
+        found = []
+        if self.problems:
+            found.append(
+                f"tried {amounts}, and this code cannot read {self.failed} of them: "
+                f"{'; '.join(self.problems)}. Keep the stored classes and methods, or add upgrades="
+            )
+        if unhosted := sorted(self.unhosted):
+            name = unhosted[0].name
+            found.append(
+                f"this code does not host {' or '.join(map(str, unhosted))}, for which data or "
+                f"work is stored: keep each type's name and kind. If it was dropped on purpose or "
+                f"another application hosts it, pass --ignore-type {name}"
+            )
+        return found
+
+    def _gaps(self) -> list[str]:
+        found = sorted(self.gaps)
+        if unknown := sorted(self.unknown):
+            found.append(
+                f"no class with a declared state is known for the stored {', '.join(unknown)}: if "
+                f"that was not renamed or removed, pass --actor {unknown[0]}=MODULE:CLASS"
+            )
+        if self.foreign:
+            found.append(f"{self.foreign} outbox messages for other actors have unknown classes")
+        return found
 
 
 class _Trial:
     """One class on the streams of its type."""
 
     def __init__(
-        self,
-        journal: Journal,
-        cluster: str,
-        stored: StoredType,
-        actor: type,
-        classes: Iterable[StoredType],
-        tally: _Tally,
+        self, journal: Journal, cluster: str, stored: StoredType, code: Code, tally: _Tally
     ) -> None:
+        actor = code.classes[stored]
         self._journal = journal
         self._cluster = cluster
         self._type = stored
         self._actor = actor
         self._tally = tally
-        self._own_paths = tuple(
-            f"{ENTITY_PREFIX if is_sharded else SingletonType._tenure_prefix}{name}/"
-            for name, is_sharded in classes
-        )
+        self._code = code
         self._events = StoredEvents(journal, actor)
         self._values: list[tuple[str, Source]] = [
             *(("map entries", each) for each in stored_entries(journal, actor)),
@@ -166,7 +258,12 @@ class _Trial:
 
     def parts(self) -> list[Steps]:
         first = self._states() if self._actor in DURABLE_CLASSES else self._histories()
-        return [first, self._work(), *(self._pages(*each) for each in self._values)]
+        return [
+            first,
+            self._work(),
+            self._undeclared(),
+            *(self._pages(*each) for each in self._values),
+        ]
 
     async def try_samples(self) -> None:
         """Read one value of each version of each class, as a starting member does."""
@@ -182,13 +279,8 @@ class _Trial:
     def _name(self, entity_id: bytes) -> Name:
         return Name(self._cluster, self._type.name, entity_id)
 
-    async def _heads(self) -> AsyncIterator[list[Head]]:
-        after = None
-        while heads := await self._journal.streams(
-            self._cluster, self._type.name, after=after, limit=STREAMS_PER_READ
-        ):
-            after = heads[-1].name
-            yield [head for head in heads if self._is_own(head.name.entity_id)]
+    def _heads(self) -> AsyncIterator[list[Head]]:
+        return _heads(self._journal, self._cluster, self._type)
 
     def _read(self, what: str, source: Source, entity_id: bytes, number: int, event: Event) -> None:
         self._tally.tried[what] += 1
@@ -217,6 +309,21 @@ class _Trial:
             for value in page:
                 if self._is_own(value[0]):
                     self._read(what, source, *value)
+            yield
+
+    async def _undeclared(self) -> Steps:
+        """A member runs without these declarations, and leaves their values stored."""
+        has_map = getattr(self._actor, "_tenure_map", None) is not None
+        feeds = {feed.name for feed in feeds_of(self._actor).values() if feed.durable}
+        async for heads in self._heads():
+            parts = [f"feed {name}" for name in await _feeds_in(self._journal, heads) - feeds]
+            if not has_map and await _have_entries(self._journal, heads):
+                parts.append("map")
+            self._tally.gaps.update(
+                f"the {part} of {self._type.name} is stored, and this code would not see it: "
+                f"keep its declaration, unless it is no longer needed"
+                for part in parts
+            )
             yield
 
     async def _histories(self) -> Steps:
@@ -271,18 +378,39 @@ class _Trial:
             found = describe_row(key, row)
         except Exception as error:  # noqa: BLE001 - a class may run its own code
             found = {"kind": "work", "key": row.kind.name, "error": _text(error)}
-        is_foreign = found["kind"] == "outbox" and not f"{found['key']}/".startswith(
-            self._own_paths
-        )
-        if is_foreign and message_class(row.kind.name) is None:
-            self._tally.foreign += 1  # only its recipient has to know the class
-            return
+        is_pending = found.get("state") == "pending"
+        recipient = _type_at(found["key"]) if found["kind"] == "outbox" else self._type
+        if recipient not in self._code.classes:
+            if recipient is not None and recipient.name in self._code.ignored_types:
+                self._tally.ignored.add(recipient.name)
+                return
+            if recipient is not None and is_pending and not self._code.has_setup:
+                self._tally.unhosted.add(recipient)
+                return
+            if message_class(row.kind.name) is None:
+                self._tally.foreign += 1  # only its recipient has to know the class
+                return
         self._tally.tried["reminders, jobs and outbox messages"] += 1
         why = found["error"]
-        if not why and found["kind"] == "job" and found["state"] == "pending":
+        if not why and is_pending and found["kind"] == "job":
             why = jobs.why_no_method(self._actor, found["message"])
+        elif not why and is_pending and recipient and recipient in self._code.classes:
+            self._review_delivery(found["kind"], type(found["message"]), recipient)
         if why:
             self._tally.fail(f"{found['kind']} {found['key']!r} of {head.name}", why)
+
+    def _review_delivery(self, kind: str, message: type, recipient: StoredType) -> None:
+        """Only running it shows whether a query changes anything, or a behaviour takes it."""
+        work = f"stored {kind} messages of {self._type.name}"
+        if find_handler(self._code.classes[recipient], message) is None:
+            self._tally.gaps.add(
+                f"{recipient.name} has no handler for {message.__name__}, which {work} need"
+            )
+        elif message in READ_ONLY:
+            self._tally.gaps.add(
+                f"{work} call {message.__name__}, which is a query, so they will keep failing if "
+                f"it changes anything: make it a command"
+            )
 
     async def _queued_jobs(self, head: Head) -> Steps:
         start, end = job_queues.VALUES

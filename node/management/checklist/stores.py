@@ -34,7 +34,7 @@ async def check_journal(deployment: Deployment) -> Finding:
     settings = deployment.settings
     or_else = ", or pass --ignore journal if no actor is persistent"
     flaw = _why_not_shared(deployment, "--journal", settings.journal, or_else)
-    return await _unless_failed(flaw, settings.journal, lambda: _try_journal(settings))
+    return await _with_trial(flaw, settings.journal, lambda: _try_journal(settings))
 
 
 async def check_lease_store(deployment: Deployment) -> Finding:
@@ -47,15 +47,18 @@ async def check_lease_store(deployment: Deployment) -> Finding:
     if deployment.lease_store_problem:
         return Finding("failed", deployment.lease_store_problem)
     flaw = _why_not_shared(deployment, "--store" if url == settings.store else "--lease", url)
-    return await _unless_failed(flaw, url, lambda: _try_lease_store(url))
+    return await _with_trial(flaw, url, lambda: _try_lease_store(url))
 
 
-async def _unless_failed(
+async def _with_trial(
     flaw: Finding | None, url: str, trial: Callable[[], Coroutine[Any, Any, Finding]]
 ) -> Finding:
-    if flaw is not None and flaw.status == "failed":
+    if flaw is None or flaw.status != "failed":
+        return _with_doubt(await observe(url, trial()), flaw)
+    if url.startswith("memory:"):
         return flaw
-    return _with_doubt(await observe(url, trial()), flaw)
+    found = await observe(url, trial())  # members may use the file despite the flaw
+    return flaw if found.status == "ok" else worst([flaw, found])
 
 
 def _with_doubt(found: Finding, doubt: Finding | None) -> Finding:

@@ -199,6 +199,23 @@ def test_the_source_of_a_copy_fails(used_files, tmp_path, capsys):
     assert check(capsys, *used_files, f"--journal={target}")["journal"]["status"] != "failed"
 
 
+@pytest.mark.parametrize(
+    ("lose", "text"),
+    [
+        (lambda: main(["journal", "copy", "sqlite:j.db", "sqlite:copy.db"]), "was retired"),
+        (Path("j.db").unlink, "last used the journal"),
+    ],
+)
+def test_a_relative_path_hides_no_other_failure(
+    lose, text, used_files, tmp_path, capsys, monkeypatch
+):
+    monkeypatch.chdir(tmp_path)
+    lose()
+    row = check(capsys, *used_files, "--journal=sqlite:j.db")["journal"]
+    assert shows(row, "failed", "is relative")
+    assert text in row["explain"]
+
+
 def test_data_under_another_cluster_name_is_named(used_files, capsys):
     assert "none under 'b'" in check(capsys, *used_files, "--cluster-name=b")["journal"]["explain"]
 
@@ -235,6 +252,7 @@ def test_the_forms_of_synchronous_standby_names(text, number, listed, unlisted):
         ("check --ignore keys", "invalid choice"),
         ("check --found --protection full", "protection='full'"),
         ("check --http 127.0.0.1:1 --config c.toml", "remove --config"),
+        ("check --http 127.0.0.1:1 --ignore-type a", "remove --ignore-type"),
         ("check --http 127.0.0.1:1 --trial-s 5", "remove --trial-s"),
         ("check --found --journal sqlite:///absent/j.db", "there is no folder"),
         ("check --actor Tally", "expected TYPE=MODULE:CLASS"),

@@ -1,5 +1,6 @@
 """`tenure check` imports new code, and tries it on what the old code has stored."""
 
+import asyncio
 import shutil
 import subprocess
 import sys
@@ -7,7 +8,11 @@ import sys
 import pytest
 
 from bench.harness.processes import ROOT
-from node.cli import check_application
+from node import message
+from node.cli import check_application, main
+from node.journal.store import Commit, Name, Reminder
+from node.persistence.records import encode_reminder
+from tests.node.journal.copies import opened
 from tests.support.checklist import check, shows
 from tests.support.waiting import PATIENCE_S
 
@@ -119,6 +124,13 @@ def from_v1(old: Cart) -> CartV2:
 
 class Shop(Entity[CartV2], name="shop", upgrades=[from_v1]):"""
 SHOP = 'class Shop(Entity[Cart], name="shop"):'
+RENAMED_SHOP = 'name="shop"', 'name="store"'
+SETUP = "def setup(system): ..."
+
+
+@message("check.unhandled")
+class Unhandled:
+    pass
 
 
 @pytest.fixture(scope="module")
@@ -192,12 +204,83 @@ def test_a_migration_that_fits_every_state_passes(run):
 
 
 def test_what_was_not_tried_does_not_pass(run):
-    assert shows(run(changed('name="shop"', 'name="store"'))[1], "skipped", "--actor shop=")
-    assert shows(run(changed('"mailer"', '"post"'))[1], "skipped", "1 outbox messages for other")
+    assert shows(run(changed(*RENAMED_SHOP) + SETUP)[1], "skipped", "--actor shop=")
+    assert shows(run(changed('"mailer"', '"post"') + SETUP)[1], "skipped", "1 outbox messages for")
     other = APP.replace('name="', 'name="other-')
     assert shows(run(other, "--cluster-name=b")[1], "skipped", "no data of the cluster 'b'")
     assert shows(run(APP, "--trial-s=0.000001")[1], "skipped", "--trial-s")
     assert shows(run(APP, "--ignore=journal")[1], "skipped", "ignored")
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "name"),
+    [
+        (*RENAMED_SHOP, "shop"),
+        ("Shop(Entity[", "Shop(Singleton[", "shop"),
+        ('name="ledger"', 'name="books"', "ledger"),
+        ('"mailer"', '"post"', "mailer"),
+        ("Mailer(Entity[", "Mailer(Singleton[", "mailer"),
+    ],
+)
+def test_a_type_that_would_not_be_hosted_fails_unless_that_is_accepted(old, new, name, run):
+    code = changed(old, new)
+    assert shows(run(code, "--ignore-type=other")[1], "failed", f"--ignore-type {name}")
+    assert shows(run(code, f"--ignore-type={name}")[1], "ok", f"ignored on request: {name}")
+
+
+def test_a_hosted_type_is_tried_even_if_it_is_ignored(run):
+    assert shows(run(changed("count: int", "count: bytes"), "--ignore-type=shop")[1], "failed", "0")
+
+
+def test_a_type_whose_streams_are_erased_or_empty_can_be_dropped(run, tmp_path, capsys):
+    async def claim():
+        async with opened(url) as journal:
+            await journal.claim([Name("tenure", "unused", b"a")])
+
+    url = f"sqlite://{tmp_path}/j.db"
+    (tmp_path / "app.py").write_text(changed('name="ledger"', 'name="books"'))
+    asyncio.run(claim())
+    assert main(["journal", "erase", "ledger", "--yes", f"--journal={url}"]) == 0
+    assert (
+        check(capsys, "--found", "--app=app", f"--journal={url}")["stored-data"]["status"] == "ok"
+    )
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "text"),
+    [
+        ("    lines = DurableMap[str, Line]()", "", "the map of shop"),
+        ("    sales = Feed[Sold](keep=10)", "", "the feed sales of shop"),
+        ("sales = Feed", "orders = Feed", "the feed sales of shop"),
+        ("(keep=10)", "(durable=False)", "the feed sales of shop"),
+        ("@command\n    def expire", "@query\n    def expire", "expire, which is a query"),
+        ("@command\n    def mail", "@query\n    def mail", "mail, which is a query"),
+    ],
+)
+def test_what_a_member_would_leave_unused_does_not_pass(old, new, text, run):
+    data = run(changed(old, new))[1]
+    assert shows(data, "skipped", text), data
+
+
+def test_a_reminder_without_a_handler_does_not_pass(run, tmp_path, capsys):
+    async def remind():
+        async with opened(url) as journal:
+            (head,) = await journal.claim([Name("tenure", "mailer", b"a")])
+            rows = {b"r": Reminder(*encode_reminder(Unhandled(), None), 3600)}
+            await journal.append([Commit(head.id, head.epoch, head.version, reminders=rows)])
+
+    url = f"sqlite://{tmp_path}/j.db"
+    (tmp_path / "app.py").write_text(APP + '@message("check.unhandled")\nclass Unhandled: ...')
+    asyncio.run(remind())
+    data = check(capsys, "--found", "--app=app", f"--journal={url}")["stored-data"]
+    assert shows(data, "skipped", "no handler for Unhandled"), data
+
+
+def test_a_retired_journal_fails(run, tmp_path, capsys):
+    (tmp_path / "app.py").write_text(APP)
+    assert main(["journal", "copy", "sqlite:j.db", "sqlite:copy.db"]) == 0
+    rows = check(capsys, "--found", "--app=app", "--journal=sqlite:j.db")
+    assert shows(rows["stored-data"], "failed", "was retired")
 
 
 def test_data_under_another_cluster_name_fails(run):
