@@ -117,7 +117,9 @@ def _parser() -> argparse.ArgumentParser:
     command = add("restore", _restore, "replace a stopped cluster's SQLite journal with a backup")
     command.add_argument("file", metavar="FILE", help="the backup; it is not changed")
     command.add_argument(
-        "--force", action="store_true", help="accept damaged rows, no data or another journal's"
+        "--force",
+        action="store_true",
+        help="accept damaged rows, no data or another journal's, or replace a retired journal",
     )
     command = add("copy", _copy, "copy a stopped cluster's journal to a new file or database")
     command.add_argument("source", metavar="FROM", help="the journal's URL")

@@ -20,8 +20,8 @@ from node.journal.errors import (
     JournalWentBackError,
 )
 from node.journal.store import Journal
-from node.settings.loader import load_settings, load_values
-from node.settings.model import Settings
+from node.settings.loader import load_values
+from node.settings.model import Settings, settings_from
 
 _CODES = (
     ((JournalTrimmedError, JournalWentBackError), exit_codes.NOT_FOUND),
@@ -31,6 +31,8 @@ _CODES = (
     (JournalError, exit_codes.FAILED),
     ((SettingsError, ValueError), exit_codes.USAGE),
 )
+# These need one another, and a member may get the rest from its flags or defaults.
+_NETWORK = ("seeds", "port", "bind_port", "data_port", "bind_data_port")
 
 
 def exit_code_of(command: Callable[[], int | None]) -> int:
@@ -55,9 +57,11 @@ def exit_code_of(command: Callable[[], int | None]) -> int:
 def journal_settings(arguments: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
     """Return the settings that name the journal, by default those of `tenure dev`."""
     flags, config = _sources(arguments, environ)
-    is_named = load_values(flags, environ, config).keys() & {"journal", "store", "lease"}
+    values = load_values(flags, environ, config)
+    is_named = values.keys() & {"journal", "store", "lease"}
     dev = {} if is_named else dev_settings("journal", "cluster_name")
-    return load_settings(flags, environ, config, defaults=dev)
+    used = {key: value for key, value in values.items() if key not in _NETWORK}
+    return settings_from(**{**dev, **used})
 
 
 def journal_url(arguments: argparse.Namespace, environ: Mapping[str, str]) -> str:

@@ -5,7 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from node.cli.journal_contents import has_actor_data
+from node.cli.journal_copy import successors_of
 from node.journal.copying import sqlite_files
+from node.journal.errors import JournalError
 from node.journal.sqlite import SqliteJournal
 from node.journal.store import Journal
 from node.journal.urls import journal_from_url
@@ -24,10 +26,25 @@ async def backup(url: str, file: str) -> dict[str, object]:
 async def restore(url: str, file: str, *, force: bool) -> dict[str, object]:
     """Return the fields of the result. Raises `JournalError`, or ValueError for a bad argument."""
     journal, source = _sqlite_journal(url), _named_file(file)
+    if not force:
+        await _check_not_retired(url, journal.location)
     contents, kept = await sqlite_files.restore(source, journal.path, has_actor_data, force=force)
     if not contents.has_data:
         _say(f"warning: the backup {source} has no actor's data")
     return _fields(journal, source, contents) | {"replaced": kept and str(kept)}
+
+
+async def _check_not_retired(url: str, location: str) -> None:
+    try:
+        successors = await successors_of(url)
+    except JournalError:  # it is missing or damaged, which are the usual reasons for a restore
+        return
+    if successors:
+        raise JournalError(
+            f"the journal {location} was retired when it was copied to "
+            f"{', '.join(successors.values())}, and a restore would let members start on it "
+            "again: correct --journal, or pass --force to go back to it"
+        )
 
 
 def _sqlite_journal(url: str) -> SqliteJournal:

@@ -35,7 +35,7 @@ async def copy(source_url: str, target_url: str, *, retires: bool = False) -> di
     Raises `JournalError`, or ValueError for an unusable URL.
     """
     source, target = _store_at(source_url, read_only=True), _store_at(target_url, read_only=False)
-    successors = await _successors(source_url)
+    successors = await successors_of(source_url)
     copier = Copier(
         source,
         target,
@@ -75,7 +75,7 @@ async def _catalogs(journal: Journal) -> list[catalog.Catalog]:
     return found
 
 
-async def _successors(url: str) -> dict[str, str]:
+async def successors_of(url: str) -> dict[str, str]:
     """Return the locations of the copies for which a journal was retired, by id."""
     journal = journal_from_url(url, read_only=True)
     try:

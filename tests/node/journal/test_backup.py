@@ -190,6 +190,33 @@ def test_doubtful_backup_needs_force(run, change, text):
     assert run("restore", "backup.db", "--force")[0] == 0
 
 
+def test_retired_source_of_a_copy_needs_force(run):
+    store(b"saved")
+    run("backup", "backup.db")
+    run("copy", URL, "sqlite:copy.db")
+    before = files()
+    code, _, error = run("restore", "backup.db")
+    assert (code, "copy.db" in error, files()) == (1, True, before)
+    assert run("restore", "backup.db", "--force")[0] == 0
+    assert "retired_for" not in run("info")[1]
+
+
+@pytest.mark.parametrize(
+    "variables",
+    [
+        {"TENURE_SEEDS": "127.0.0.1:26620"},
+        {"TENURE_PORT": "26620"},
+        {"TENURE_BIND_PORT": "26620", "TENURE_DATA_PORT": "26621"},
+    ],
+)
+def test_incomplete_network_settings_do_not_matter(run, monkeypatch, variables):
+    store(b"saved")
+    for name, value in variables.items():
+        monkeypatch.setenv(name, value)
+    for words in (["info"], ["streams"], ["backup", "backup.db"], ["restore", "backup.db"]):
+        assert run(*words)[0] == 0
+
+
 def test_journal_that_a_member_has_created_after_the_loss_needs_no_force(run):
     store(b"saved")
     run("backup", "backup.db")
