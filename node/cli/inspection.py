@@ -106,7 +106,8 @@ def _describe(found: Json) -> Iterator[str]:
     yield found["name"]
     yield from (f"  {key + ':':<14}{value}" for key, value in facts.items() if value is not None)
     if failure and "traceback" in failure:
-        yield from ["", *(f"  {line}" for line in failure["traceback"].split("\n"))]
+        # The margin keeps a line of the exception's text from passing for a field.
+        yield from ["", *(f"  | {line}" for line in failure["traceback"].split("\n"))]
     if "state" in found:
         state = json.dumps(found["state"], indent=2, ensure_ascii=False)
         yield from ["", "state:", *(f"  {line}" for line in state.split("\n"))]

@@ -179,7 +179,8 @@ def test_no_command_and_no_log_of_a_member_passes_on_what_a_user_typed(tmp_path,
         block_until(lambda: "cannot index" in tenure("status", "--json", *admin))
         block_until(lambda: "ValueError" in tenure("work", "list", *admin))
         for words in (["status"], ["entities", "profile"], ["inspect", name], ["work", "list"]):
-            assert_escaped(tenure(*words, *admin))
+            assert_escaped(output := tenure(*words, *admin))
+            assert "FORGED" not in map(str.strip, output.split("\n"))  # as an indented field
             assert_escaped(tenure(*words, "--json", *admin))
         assert json.loads(tenure("inspect", name, "--json", *admin))["state"] == TYPED
         assert_escaped(tenure("state", "get", name, *admin))
