@@ -61,6 +61,7 @@ class Histories:
         self._actors = list(DURABLE_CLASSES)  # kept alive, so that only a new one alters the count
         self.by_owner: dict[str, History] = {}
         self.by_class: dict[Any, dict[str, History]] = {}
+        self._applied: dict[type, dict[Any, None]] = {}
         self._stamped: dict[tuple[Target, bytes], bytes] = {}
         migrated = [each for each in self._actors if getattr(each, "_tenure_upgrades", ())]
         for actor in (*migrated, *_running):
@@ -68,10 +69,28 @@ class Histories:
                 self.by_owner[history.owner] = history
                 for cls in history.last:
                     self.by_class.setdefault(cls, {})[history.owner] = history
+                    if origin := get_origin(cls):
+                        self._applied.setdefault(origin, {})[cls] = None
+
+    def meanings(self, cls: Any) -> list[Any]:
+        """Return what a class without its type arguments may stand for, such as `Box[int]`.
+
+        Of each history, only the last version with that class counts.
+        """
+        if cls in self.by_class:
+            return []
+        return [each for each in self._applied.get(cls, ()) if self._is_latest(each)]
+
+    def _is_latest(self, cls: Any) -> bool:
+        return any(
+            history.last[cls] == max(history.last.get(e, 0) for e in self._applied[get_origin(cls)])
+            for history in self.by_class[cls].values()
+        )
 
     def stamps(self, target: Target) -> list[Stamp]:
         """Return the stamps of a value of this type that is written now."""
-        owners = ((cls, self.by_class.get(cls, {})) for cls in classes_of(target))
+        classes = (each for cls in classes_of(target) for each in self.meanings(cls) or [cls])
+        owners = ((cls, self.by_class.get(cls, {})) for cls in classes)
         return [each.stamp(cls) for cls, found in owners for each in found.values()]
 
     def stamped(self, target: Target, shape: bytes) -> bytes:

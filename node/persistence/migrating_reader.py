@@ -7,7 +7,7 @@ unless they are `lenient`: what another member would take on the wire is then re
 from __future__ import annotations
 
 import functools
-from typing import Any
+from typing import Any, get_origin
 
 from node.errors import MessageError
 from node.persistence.class_versions import History, Stamp, Target, histories, stamped, stamps_in
@@ -35,6 +35,14 @@ def read_value(shape: bytes, packed: object, schema: ValueSchema, *, lenient: bo
         return schema.kind.unpack(packed, 0)
     reader = _Reader(stamps_in(shape), lenient)
     return reader.read_value(packed, _shape(shape, strict=False).root, schema, 0)
+
+
+def check_unmigrated(shape: bytes, name: str, cls: type) -> None:
+    """Raise unless an instance that was stored as `name` can be built from its fields alone."""
+    if _Reader(stamps_in(shape), False).plan(name, cls) is not None:
+        raise UnknownVersionError(
+            f"{name} was stored without its type arguments, and has a migration; {_KEEP_OLD}"
+        )
 
 
 def read_message(shape: bytes, packed: object, cls: type, *, strict: bool, lenient: bool) -> Any:
@@ -71,7 +79,7 @@ class _Reader(ShapeReader):
 
     def read_class(self, values: list[Any], written: Any, cls: type, depth: int) -> Any:
         if (written.name, cls) not in self._plans:
-            self._plans[written.name, cls] = self._plan(written.name, cls)
+            self._plans[written.name, cls] = self.plan(written.name, cls)
         if (plan := self._plans[written.name, cls]) is not None:
             return self._migrate(values, written, cls, depth, *plan)
         try:
@@ -97,8 +105,15 @@ class _Reader(ShapeReader):
         found = (each for each in self._stamps if each.class_name == name)
         return [each for each in found if _type_of(each.owner) not in self._within]
 
-    def _plan(self, name: str, cls: type) -> tuple[History, int] | None:
+    def plan(self, name: str, cls: type) -> tuple[History, int] | None:
         """Return the history whose functions an instance needs, and its version in that."""
+        if meanings := self._known.meanings(cls):
+            if any(self.plan(name, each) for each in meanings) and not self._is_lenient:
+                raise UnknownVersionError(
+                    f"{name} is generic, and has a migration for some type arguments; return it "
+                    f"from a function whose annotation has them"
+                )
+            return None
         own, stamps = self._known.by_class.get(cls, {}), self._stamps_of(name)
         plans: dict[object, tuple[History, int]] = {}
         doubts: list[UnknownVersionError] = []
@@ -137,6 +152,9 @@ class _Reader(ShapeReader):
             return ()
         if not is_whole and cls not in history.last:
             return ()
+        origin = get_origin(cls)
+        if origin and cls not in history.last and origin in set(map(get_origin, history.last)):
+            return ()  # the same generic class, with other type arguments
         stored = f"{name} was stored in version {version} of {owner}"
         if version > history.form.version:
             raise UnknownVersionError(f"{stored}, which this code lacks; run the code that has it")

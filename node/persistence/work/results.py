@@ -24,7 +24,7 @@ import inspect
 import sys
 from collections import Counter, OrderedDict, deque
 from itertools import chain
-from typing import Any, Generic
+from typing import Any, Generic, get_origin
 
 import msgpack
 
@@ -178,11 +178,13 @@ def _read_described(
         readers = [(shape, _schema_named(of, name, module)) for of, name, shape in classes]
         return _build(tree, readers)
     except MessageError:
-        if schema is None or len(classes) != 1 or not classes_of(schema):
+        if schema is None or not classes or not classes_of(schema):
             raise
-        if (named := _schema(classes_of(schema)[0], module)) is None:
+        outer = classes_of(schema)[0]
+        if (len(classes) > 1 and not get_origin(outer)) or not (named := _schema(outer, module)):
             raise
-    return schema.accept(_build(tree, [(classes[0][2], named)]))
+    inner = [(shape, _schema_named(of, name, module)) for of, name, shape in classes[1:]]
+    return schema.accept(_build(tree, [(classes[0][2], named), *inner]))
 
 
 def replay(data: bytes, schema: ValueSchema | None, module: str = "") -> Any:
@@ -212,6 +214,7 @@ def _build(node: Any, readers: list[tuple[bytes, ValueSchema]]) -> object:
         if not fields:
             return migrating_reader.read_value(shape, content, schema)
         written: Any = Shape(shape).root()
+        migrating_reader.check_unmigrated(shape, written.name, schema.kind.record)
         record: Any = schema_of(schema.kind.record)
         positions = READER.match_fields(written, schema.kind.record)[0]
         return record.build(

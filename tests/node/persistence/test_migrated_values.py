@@ -230,6 +230,97 @@ def test_a_step_has_the_class_of_the_running_release(releases):
     assert result(releases) == 1
 
 
+BOXES = """
+from typing import Generic, TypeVar
+
+V = TypeVar("V")
+
+@dataclass
+class Line:
+    price: int = 0
+
+@dataclass
+class Box(Generic[V]):
+    price: int = 0
+    content: V | None = None
+
+@dataclass
+class OldBox(Generic[V]):
+    price: int = 0
+    content: V | None = None
+
+def cents(old: OldBox[CONTENT]) -> Box[CONTENT]:
+    return Box(100 * old.price, old.content)
+
+def as_stored() -> OldBox[CONTENT]: ...
+def as_state() -> Box[CONTENT]: ...
+def as_other() -> Box[str]: ...
+
+Account = Box[CONTENT]
+UPGRADES = []
+"""
+IN_CENTS = "UPGRADES = [cents]\n"
+WIDER_BOX = """
+@dataclass
+class Box(Generic[V]):
+    price: int = 0
+    content: V | None = None
+    note: str = ""
+
+Account = Box[int]
+"""
+
+
+def begin_with_box(releases, content, function, upgrades=""):
+    """Return a function that deploys the migration, with another function for the step."""
+    classes = BOXES.replace("CONTENT", content)
+
+    def deploy_boxes(more, function):
+        app = APP.replace("Account(20, Line(3))", f"Box(20, {content}(3))")
+        app = app.replace("FUNCTION", function)
+        releases.deploy(classes + more + app.replace("PRICE", "value.price"))
+
+    deploy_boxes(upgrades, function)
+    releases.call("ann", "open")
+    releases.world.run_for(s=1)
+    return lambda function, more=IN_CENTS: deploy_boxes(more, function)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("content", "annotated", "price"),
+    [("int", "as_state", 2000), ("int", "as_stored", 20), ("Line", "as_stored", 20)],
+)
+def test_a_generic_state_from_a_lambda_waits_for_an_annotation(releases, content, annotated, price):
+    migrate = begin_with_box(releases, content, "lambda: self.state")
+    migrate("lambda: self.state")
+    with pytest.raises(AskTimeoutError, match=r"'bill' is parked: .*Box"):
+        result(releases)
+    migrate(annotated)
+    assert result(releases) == price
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("content", ["int", "Line"])
+def test_a_generic_state_that_is_stored_after_the_migration_is_read(releases, content):
+    begin_with_box(releases, content, "lambda: self.state", IN_CENTS)("lambda: self.state")
+    assert result(releases) == 20
+
+
+@pytest.mark.slow
+def test_a_migration_between_type_arguments_is_not_repeated(releases):
+    upgrades = "def up(old: Box[bool]) -> Box[int]: return Box(100 * old.price)\nUPGRADES = [up]\n"
+    deploy_next = begin_with_box(releases, "int", "lambda: self.state", upgrades)
+    deploy_next("lambda: self.state", WIDER_BOX + upgrades)
+    assert result(releases) == 20
+
+
+@pytest.mark.slow
+def test_an_annotation_tells_another_use_of_a_generic_class_from_the_state(releases):
+    begin_with_box(releases, "int", "lambda: Box(7, 'text')")("as_other")
+    assert result(releases) == 7
+
+
 @dataclass
 class Foreign:
     price: int
