@@ -69,6 +69,36 @@ async def test_dropped_journal_is_never_used_or_created_again(connect, schema, s
     ]
 
 
+@pytest.mark.parametrize(
+    ("change", "error"),
+    [
+        ("UPDATE tenure_formats SET version = 2", errors.JournalFormatError),
+        ("UPDATE tenure_journal_meta SET journal_id = 'other'", errors.JournalReplacedError),
+    ],
+)
+async def test_a_read_takes_one_request_and_notices_another_journal(connect, sql, change, error):
+    journal = connect()
+    head = await claim(journal)
+    before = journal.requests
+    assert await journal.append([check(head)]) == [DONE]
+    assert journal.requests == before + 1
+
+    sql(change)
+    with pytest.raises(error):
+        await journal.append([check(head)])
+
+
+async def test_a_standby_confirms_no_read(connect, schema, sql):
+    journal = connect()
+    head = await claim(journal)
+    call = (
+        f"CALL {schema}.tenure_journal_check_v1('{await journal.identity()}', "
+        f"'{{{{{head.id}}},{{{head.epoch}}},{{0}}}}', NULL)"
+    )
+    assert sql(call) == ["\\xc3"]
+    assert not any(sql(f"SET default_transaction_read_only = on; {call}"))
+
+
 async def test_newer_format_stops_running_and_new_clients(connect, sql):
     journal = connect()
     head = await claim(journal)
