@@ -16,7 +16,7 @@ from tests.postgresql.conftest import _environment, pooled_url, pooler, schema, 
 
 __all__ = ["_environment", "pooled_url", "pooler", "schema", "server", "url"]
 
-OF_ACTORS = ("claim", "load", "receipts", "values", "append")
+OF_ACTORS = ("claim", "load", "receipts", "values", "append", "check")
 
 
 class Tally(Entity[int], name="cold-tally"):

@@ -37,4 +37,4 @@ def test_messages_and_replies_pass_in_both_directions(old_source):  # noqa: F811
             stack.callback(process.kill)
         old, new = (json.loads(member.stdout.readline()) for member in members)
     assert old == [2, [True] * 21, []]
-    assert new == [5, [True] * 21, []]
+    assert new == [6, [True] * 21, []]
