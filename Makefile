@@ -43,7 +43,7 @@ IF_AVAILABLE := $(if $(REQUIRE_ALL),,--skip-unavailable) -rfEs
 WITH_SERVERS := --postgresql --namespaces --chromium --promtool --nodejs --uwsgi $(IF_AVAILABLE)
 # A worker gets whole modules of the etcd tests, because each module starts its own servers.
 ETCD_TESTS := --etcd -m etcd --numprocesses $(WORKERS) --dist loadscope
-KUBERNETES_TESTS := --kubernetes -m kubernetes --numprocesses 2 --dist loadfile
+KUBERNETES_TESTS := --kubernetes -m kubernetes --numprocesses $(WORKERS) --dist loadfile
 DEPLOYMENT_TESTS := --deployment tests/deployment
 
 # Without cached bytecode every pytest worker compiles every test module again.
