@@ -57,17 +57,30 @@ class Budget:
         most = ASKS_MAX + RESERVED_ASKS if own < FEW_ASKS else ASKS_MAX
         if shared.asks >= most or self._used > shared.size + shared.slack:
             return False
-        self.add(size, asks=1)
-        return True
-
-    def add(self, size: int, asks: int = 0) -> None:
-        """Count bytes, or free them if `size` is negative. 0 only applies the others' changes."""
-        shared = self._shared
+        shared.asks += 1
         self._used += size
         shared.used += size
-        shared.asks += asks
-        if shared.used <= shared.size and not self._is_paused:
-            return
+        if shared.used > shared.size or self._is_paused:
+            self.review()
+        return True
+
+    def end_ask(self, size: int) -> None:
+        """Undo `take_ask`."""
+        shared = self._shared
+        shared.asks -= 1
+        self._used -= size
+        shared.used -= size
+        if shared.used > shared.size or self._is_paused:
+            self.review()
+
+    def _add(self, size: int) -> None:
+        self._used += size
+        self._shared.used += size
+        self.review()
+
+    def review(self) -> None:
+        """Pause or resume the client, after a change of its own or of the others."""
+        shared = self._shared
         is_crowded = shared.used > CROWDED_BUDGETS * shared.size
         limit = shared.size * (CROWDED_PART if is_crowded else 1)
         is_paused = self._used > (limit * 0.9 if self._is_paused else limit)
@@ -79,11 +92,11 @@ class Budget:
         """Count a tell of `size` bytes until the returned credit ends."""
         if self._window is None or self._window.key[1] != path:
             self._window = Window((None, path, 0), self._runtime.ref_at(None, path), None)
-        self.add(size + TELL_BYTES)
+        self._add(size + TELL_BYTES)
         return OwnCredit(self, self._window, size + TELL_BYTES, is_exempt=False)
 
     def give_back(self, window: Window, cost: int, mailbox_max: int) -> None:
-        self.add(-cost)
+        self._add(-cost)
 
     def note_loss(self, window: Window, why: str) -> None:
         """See `Lender`. A tell reports no failure to its sender."""

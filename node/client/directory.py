@@ -14,6 +14,8 @@ from sharding.settings import shard_of
 SINGLETON, SHARDED = "/singleton/", "/sharding/"
 PATHS_MAX = 4096  # whose parts are cached, because each call needs them
 
+Place = tuple[str, int | str]  # a kind, and a shard or a path
+
 
 @frozen
 class Listed:
@@ -60,6 +62,12 @@ def kind_of(path: str) -> str:
     """Return the kind of the singleton or entity at `path`."""
     end = path.find("/", path.find("/", 1) + 1)
     return path if end < 0 else path[:end]
+
+
+@functools.lru_cache(maxsize=PATHS_MAX)
+def place_of(path: str, shard_count: int | None) -> Place:
+    """Return a key that the recipients with the same host share."""
+    return kind_of(path), entity_at(path)[2] % shard_count if shard_count else path
 
 
 def described(kind: str) -> str:

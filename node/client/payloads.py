@@ -15,7 +15,7 @@ from node.actors.ask import LocalAsk
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.client.permissions import needs_search
-from node.client.protocol import HELD_BACK, LOCAL_ERRORS, SENDER
+from node.client.protocol import HELD_BACK, LOCAL_ERRORS, SENDER, JsonAsk, JsonCall
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.remote.codec import (
     HEADS_BYTES_MAX,
@@ -30,7 +30,7 @@ from node.remote.codec import (
 )
 from node.remote.links import invalid_sender
 from node.remote.replies import failure_body, packed_reply, read_failure, read_reply
-from node.serialization.messages import message_class
+from node.serialization.messages import message_class, wire_name
 from node.serialization.payloads import check_path, require_wire_name
 from node.serialization.schema import ANSWERS, ValueSchema, schema_of
 from node.serialization.shapes import MESSAGE_SHAPES, SHAPES, Shape
@@ -38,6 +38,7 @@ from node.serialization.shapes import MESSAGE_SHAPES, SHAPES, Shape
 _cached_shape = functools.lru_cache(maxsize=256)(Shape)
 _CACHED_BYTES_MAX = 16 * 1024
 _HEADER_BYTES_MAX = 8 * 1024  # of an envelope, apart from its body and shape
+_JSON_TAGS = frozenset(map(wire_name, (JsonAsk, JsonCall)))
 _TEN_VALUES = b"\x9a"  # the msgpack header of an envelope with its shape and extras
 
 
@@ -101,6 +102,11 @@ class ReceivedClass:
     unpack: Callable[[Any], object] | None = None
     replies: ValueSchema | None = None
 
+    @property
+    def is_json(self) -> bool:
+        """Whether its messages and their replies are JSON text."""
+        return self.tag in _JSON_TAGS
+
     @classmethod
     def defined(cls, tag: str, shape: bytes, reply_shape: bytes | None) -> ReceivedClass:
         """Compare a definition with this member's class. Each request reports any problem."""
@@ -110,7 +116,8 @@ class ReceivedClass:
             with contextlib.suppress(MessageError):
                 if written.is_that_of(own) and not needs_search(own):
                     received.unpack = schema_of(own).unpack
-                if received.is_ask and reply_shape == SHAPES[ANSWERS[own]]:
+                is_typed = received.is_ask and not received.is_json
+                if is_typed and reply_shape == SHAPES[ANSWERS[own]]:
                     received.replies = ANSWERS[own]
         return received
 
