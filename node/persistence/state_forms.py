@@ -11,7 +11,7 @@ import dataclasses
 import functools
 import typing
 import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
@@ -21,6 +21,7 @@ from node.errors import MessageError
 from node.journal.store import Event, Kind
 from node.persistence.upgrades import NO_UPGRADES, Upgrades, upgrades_of
 from node.serialization.fields import FieldKind
+from node.serialization.freezing import IMMUTABLE
 from node.serialization.json_form import json_form
 from node.serialization.models import is_model
 from node.serialization.restorable import Flaw, check_restorable
@@ -82,7 +83,12 @@ class StateForm:
     @functools.cached_property
     def has_varying_defaults(self) -> bool:
         """Whether a field may get another default each time, as with `default_factory=uuid4`."""
-        return bool(_varying_fields(self.field_kind, set()))
+        return bool(_varying_fields(self.field_kind))
+
+    @functools.cached_property
+    def accepts_any_scalar(self) -> bool:
+        """Whether a scalar may be replaced by any other of its class, unlike in a `Literal`."""
+        return all(map(_ignores_values, _kinds_in(self.field_kind)))
 
     @functools.cached_property
     def default_varies(self) -> bool:
@@ -107,7 +113,7 @@ class StateForm:
         if kind not in self._lacks_varying:
             classes = [raw for raw in msgpack.unpackb(kind.shape)[2] if raw[0] == "class"]
             stored = {(raw[1], name) for raw in classes for name, _ in raw[3]}
-            self._lacks_varying[kind] = not _varying_fields(self.field_kind, set()) <= stored
+            self._lacks_varying[kind] = not _varying_fields(self.field_kind) <= stored
         return self._lacks_varying[kind]
 
     def check_default(self) -> None:
@@ -206,16 +212,32 @@ def version_of(kind: Kind) -> int:
     return int(version)
 
 
-def _varying_fields(kind: FieldKind, seen: set[object]) -> set[tuple[str, str]]:
+def _kinds_in(root: FieldKind) -> Iterator[FieldKind]:
+    """Yield a kind and all that it consists of, with each class only once."""
+    pending, seen = [root], {None}
+    for kind in pending:  # which grows meanwhile
+        yield kind
+        pending += kind.parts
+        if kind.record not in seen:
+            seen.add(kind.record)
+            pending += [part for _, part in schema_of(kind.record).fields]
+
+
+def _ignores_values(kind: FieldKind) -> bool:
+    """Return whether a kind, apart from its parts, judges a scalar by its class alone."""
+    takes_none = IMMUTABLE.isdisjoint(kind.types)
+    return takes_none or kind.exact is not None or kind.form in ("any", "union", "tagged")
+
+
+def _varying_fields(root: FieldKind) -> set[tuple[str, str]]:
     """Return the class and name of each field whose default is not evidently constant."""
-    parts, found = list(kind.parts), set()
-    if kind.record is not None and kind.record not in seen:
-        seen.add(kind.record)
-        for field, part in schema_of(kind.record).fields:
-            if field.has_default and not field.is_default_constant:
-                found.add((kind.record.__name__, field.name))
-            parts.append(part)
-    return found.union(*(_varying_fields(part, seen) for part in parts))
+    return {
+        (kind.record.__name__, field.name)
+        for kind in _kinds_in(root)
+        if kind.record is not None
+        for field, _ in schema_of(kind.record).fields
+        if field.has_default and not field.is_default_constant
+    }
 
 
 def state_annotation(cls: type, state_type: type | None = None) -> Any:

@@ -1,7 +1,8 @@
 """Serialize and survey a state, without repeating that for one that consists of the same objects.
 
 A `DurableActor`'s state is examined before and after each message. For a small state of built-ins
-and plain dataclasses, the identities of its parts show more cheaply that a result still holds.
+and plain dataclasses, the identities of its parts show more cheaply that a result still holds, and
+that a valid state still is.
 """
 
 from __future__ import annotations
@@ -36,7 +37,7 @@ _Containers = tuple[list[Any], list[Any], list[Any]]  # records, dicts, and list
 class Examiner:
     """Remembers its last result, whether or not that state was committed."""
 
-    __slots__ = ("_containers", "_data", "_form", "_outline", "_parts", "_state")
+    __slots__ = ("_containers", "_data", "_form", "_is_valid", "_outline", "_parts", "_state")
 
     def __init__(self, form: StateForm) -> None:
         self._form = form
@@ -45,6 +46,7 @@ class Examiner:
         self._parts: list[Any] | None = None
         self._data = b""
         self._outline = 0
+        self._is_valid = False  # it has passed a check, and only its scalars have changed since
 
     def examine(self, state: object, drops_caches: bool = True) -> Examined:
         """Examine any value, which need not be a valid state."""
@@ -52,6 +54,7 @@ class Examiner:
             return self._data, self._outline, []
         self._state = _NOTHING
         self._containers = self._parts = None
+        self._is_valid = False
         data = self._data = self._form.dump(state)
         if type(state) in IMMUTABLE:
             self._state = state
@@ -64,6 +67,12 @@ class Examiner:
             self._parts = _parts(found)[0]
         return data, self._outline, flaws
 
+    def check(self, state: object, data: bytes, flaws: list[Flaw]) -> None:
+        """Like `StateForm.check`, for the last result of `examine`."""
+        if not (self._is_valid and data):  # `dump` refuses invalid text and too large integers
+            self._form.check(state, data, flaws)
+            self._is_valid = self._containers is not None and self._form.accepts_any_scalar
+
     def _follow(self, containers: _Containers) -> bool:
         """Return whether at most some atoms were replaced, each by another of its class."""
         (parts, value_count), before = _parts(containers), self._parts
@@ -74,6 +83,7 @@ class Examiner:
             cls = type(parts[at])
             if at >= value_count or cls is not type(before[at]) or cls not in _ATOMS:
                 return False
+            self._is_valid &= cls in IMMUTABLE
         if changed:
             self._parts = parts
             self._data = self._form.dump(self._state)

@@ -3,9 +3,13 @@
 import random
 from collections import Counter
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from decimal import Decimal
+from typing import Literal
 
 import pytest
 
+from node.errors import MessageError
 from node.persistence.state import examiner
 from node.persistence.state_forms import StateForm
 from node.serialization.restorable import survey
@@ -77,3 +81,63 @@ def test_a_changed_number_needs_no_survey(form, monkeypatch):
     monkeypatch.delattr(examiner, "survey")
     state.lines[1].count += 1
     assert form.load((form.kind, remembering.examine(state)[0])) == state
+
+
+@dataclass
+class Order:
+    count: int = 0
+    name: str | None = "a"
+    total: Decimal = Decimal(1)
+    at: datetime = datetime(2026, 1, 1, tzinfo=UTC)
+
+
+@dataclass
+class StagedOrder(Order):
+    stages: list[Literal["open", "paid"]] = field(default_factory=lambda: ["open"])
+
+
+VALUES = {
+    "count": [1, 2, -(1 << 63), 1 << 64, True, "1"],
+    "name": ["b", "\ud800", None, 1],
+    "total": [Decimal(2), Decimal("sNaN")],
+    "at": [datetime(2027, 1, 1, tzinfo=UTC), datetime.min],
+    "stages": ["open", "paid", "lost"],
+}
+
+
+def refusal(check, *arguments):
+    try:
+        check(*arguments)
+    except MessageError as error:
+        return str(error)
+    return None
+
+
+@pytest.mark.parametrize("cls", [Order, StagedOrder])
+def test_it_refuses_what_a_fresh_check_refuses(cls):
+    form, outcomes = StateForm(cls, __name__), set()
+    for seed in range(200):
+        dice, state, remembering = random.Random(seed), cls(), examiner.Examiner(form)
+        for name in dice.choices(list(vars(state)), k=5):
+            value = dice.choice(VALUES[name])
+            if name == "stages":
+                state.stages[0] = value
+            else:
+                setattr(state, name, value)
+            data, _, flaws = remembering.examine(state)
+            outcome = refusal(remembering.check, state, data, flaws)
+            assert outcome == refusal(form.check, state, form.dump(state)), seed
+            outcomes.add(outcome is None)
+    assert outcomes == {True, False}
+
+
+def test_a_changed_number_needs_no_second_check(monkeypatch):
+    form, state = StateForm(Order, __name__), Order()
+    remembering = examiner.Examiner(form)
+    data, _, flaws = remembering.examine(state)
+    remembering.check(state, data, flaws)
+    monkeypatch.delattr(StateForm, "check")
+    state.count += 1
+    data, _, flaws = remembering.examine(state)
+    remembering.check(state, data, flaws)
+    assert form.load((form.kind, data)) == state
