@@ -46,10 +46,10 @@ _ERASED_VALUES = (
 
 @dataclass(slots=True, eq=False, repr=False)
 class Life:
-    """One part of an executor. While `is_over`, its `admit` replaces that of `Admission`."""
+    """One part of an executor. While it is over, its `admit` replaces that of `Admission`."""
 
     _executor: PersistentExecutor
-    is_over: bool = False  # the instance has erased its stream, or is dormant
+    _is_over: bool = False  # the instance has erased its stream, or is dormant
     has_erased: bool = False  # this instance or an earlier one
     _erased_seq: int | None = None  # as the instance has recovered it
     _start: Callable[[], None] | None = None  # runs the `pre_start` of a dormant instance
@@ -58,7 +58,7 @@ class Life:
     def exists(self) -> bool:
         """See `StoredActor`."""
         executor, transaction = self._executor, self._executor.transaction
-        if self._erased_seq is None or self.is_over:
+        if self._erased_seq is None or self._is_over:
             return False
         seq = executor.visible_sequence_number
         if transaction is not None:
@@ -98,9 +98,14 @@ class Life:
         keys = [*changes, *(entry.key for entry in executor.loaded_work or ())]
         deleted = {key: None for key in keys if not key.startswith(_KEPT_ROWS)}
         transaction.work_changes = changes | deleted or None
-        self.is_over = self.has_erased = True
+        self.has_erased = True
+        self._set_over(True)
         executor.cell.runtime.count("journal: erasures")
         executor.cell.ensure_mailbox().appendleft(Signal())  # so that `admit` comes next
+
+    def _set_over(self, is_over: bool) -> None:
+        self._is_over = is_over
+        self._executor.admit = self.admit if is_over else self._executor.admission.admit
 
     @property
     def is_dormant(self) -> bool:
@@ -109,7 +114,7 @@ class Life:
 
     def begin(self, start: Callable[[], None]) -> Callable[[], None]:
         """Prepare for a new instance. Return what follows its recovery in place of `start`."""
-        self.is_over = False
+        self._set_over(False)
         self._erased_seq = self._start = None
         return functools.partial(self._recovered, start)
 
@@ -129,7 +134,7 @@ class Life:
             and cell.runtime.entity_of(cell.path) is not None
             and all(entry.key.startswith(_KEPT_ROWS) for entry in executor.loaded_work or ())
         ):
-            self.is_over = True
+            self._set_over(True)
             self._start = start
         start()
 
@@ -144,7 +149,7 @@ class Life:
         if not self._needs_handler(item):
             return True
         start, self._start = self._start, None
-        self.is_over = False
+        self._set_over(False)
         cell.current = None
         cell.state = State.STARTING
         start()

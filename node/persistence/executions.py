@@ -32,7 +32,7 @@ _NONCE_BYTES = 16
 class Repeatable(Execution):
     """Code of a persistent actor whose calls have derived keys. Without `origin`, it is random."""
 
-    __slots__ = ("_called", "_erased", "_executor", "_key", "_round", "has_ended", "origin")
+    __slots__ = ("_erased", "_executor", "_key", "_round", "called", "has_ended", "origin")
 
     def __init__(self, executor: PersistentExecutor, name: str, origin: bytes) -> None:
         Execution.__init__(self, executor.persistence.client.runtime.diagnostics, name)
@@ -42,7 +42,7 @@ class Repeatable(Execution):
         self._executor = executor
         self._erased = 0 if claim is None else claim.head.erased
         self._key = ""
-        self._called: tuple[str, ...] = ()  # the methods that it has called with derived keys
+        self.called: tuple[str, ...] = ()  # the methods that it has called with derived keys
         self._round: asyncio.Future[list[Found]] | None = None
 
     @property
@@ -77,8 +77,8 @@ class Repeatable(Execution):
             if self._round is not None and self._is_on_loop():
                 await asyncio.shield(self._round)  # so that it overtakes no earlier call
             return await send(message, b"")
-        if type(message).__name__ not in self._called:
-            self._called += (type(message).__name__,)
+        if type(message).__name__ not in self.called:
+            self.called += (type(message).__name__,)
         if self._is_on_loop():
             suffix = await self._read_round()
         else:  # a thread calls through a `BlockingClient`
@@ -110,14 +110,14 @@ class Repeatable(Execution):
     def end_round(self, *, is_retried: bool) -> None:
         """Make the next run's calls new ones. This must precede the commit of the failure."""
         executor = self._executor
-        if not self._called:
+        if not self.called:
             return
         if self.origin and executor.writer.claim is not None:
             transaction = Transaction(executor.cell)
             receipts = executor.admission.ensure_receipts()
             receipts.add(transaction, _ROUND + self.key.encode(), Receipt(b"", self._nonce()))
             executor.writer.submit(transaction)
-        for method in self._called if is_retried else ():
+        for method in self.called if is_retried else ():
             self.warn(
                 f"did not finish after it had called {method}, and each retry makes that call "
                 f"again; unless it is undone, pass it a key, as in "

@@ -141,6 +141,8 @@ def atom(cls: type, where: str) -> FieldKind:
         condition += f" and {INT_MIN} <= {{v}} <= {INT_MAX}"
 
     def check(value: object, _depth: int) -> None:
+        if type(value) is cls and (type(value) is not int or INT_MIN <= value <= INT_MAX):
+            return
         if not isinstance(value, cls) or (cls is int and isinstance(value, bool)):
             wrong(where, cls.__name__, value)
         if isinstance(value, int) and not INT_MIN <= value <= INT_MAX:

@@ -13,7 +13,7 @@ from node.actors.cell import Cell
 from node.actors.mailbox import Signal
 from node.actors.parts import State
 from node.actors.routing import Absence
-from node.errors import AuthorityLostError, MessageError
+from node.errors import AuthorityLostError
 from node.journal.store import Head
 from node.persistence.commits.client import Claim, JournalClient
 from node.persistence.commits.doubts import mark_first_commit
@@ -86,7 +86,7 @@ class StreamWriter:
     def submit(self, transaction: Transaction) -> None:
         """Queue a transaction, or abandon it if the claim is known to be lost."""
         if transaction.is_from_memory:
-            self._release((transaction,))
+            transaction.release()
             return
         claim, tracer, asker = self.claim, transaction.runtime.tracer, transaction.asker
         if tracer is not None and asker is not None and asker.trace is not None:
@@ -150,21 +150,14 @@ class StreamWriter:
     def finished(self, changes: Sequence[Transaction], *, is_durable: bool) -> None:
         """Release the output of confirmed transactions, or discard that of fenced ones."""
         if is_durable:
-            self._release(changes)
+            for transaction in changes:
+                transaction.release()
         elif self.has_stand_ins:  # that is routine, and the others come again or get an error
             for transaction in self._keep_repeats(changes, is_sent=True):
                 self._abandon(transaction, _FENCED)
         else:
             self._discard(changes, _FENCED)
         self._advance()
-
-    def _release(self, changes: Sequence[Transaction]) -> None:
-        for transaction in changes:
-            try:
-                transaction.release()
-            except MessageError as error:
-                diagnostics = self._client.runtime.diagnostics
-                diagnostics.actor_failed(self.cell.path, error, "answer", "resume")
 
     def _keep_repeats(
         self, fenced: Sequence[Transaction], *, is_sent: bool

@@ -65,11 +65,10 @@ class Admission:
         if executor.reads is not None and executor.reads.serves(item):
             return True
         message = item.message if kind is Delivery or kind is TimerTick else item
-        is_waiting = bool(claim.waiting or claim.sent) and (
-            claim.is_full
-            or ((claim.size > 0 or writer.holds_messages) and self._may_await(type(message)))
-        )
-        is_waiting = is_waiting or self._is_held
+        is_waiting = self._is_held
+        if not is_waiting and (claim.waiting or claim.sent):
+            has_effects = claim.size > 0 or writer.holds_messages
+            is_waiting = claim.is_full or (has_effects and self._may_await(type(message)))
         if not is_waiting and client.queue.is_full:
             is_waiting = True
             client.when_space(writer.resume)

@@ -106,8 +106,9 @@ class Running:
                 stored.put_back(None, "the actor has no handler for it")
             return None
         runtime.meters.handled += 1
-        is_query = type(message) in READ_ONLY
-        is_trusted = is_query and policy.trusts(cell.actor, type(message))
+        kind = type(message)
+        is_query = kind in READ_ONLY
+        is_trusted = is_query and policy.trusts(cell.actor, kind)
         if not is_trusted and policy.restore(cell.actor):
             executor.report_stray_change()
         asker = item.asker if type(item) is Delivery else None
@@ -117,7 +118,7 @@ class Running:
         if executor.writer.has_stand_ins and stored is None:
             keep_message(transaction, message)
         if self._savepoints is not None and not is_query:
-            self._save(self._savepoints, transaction, type(message))
+            self._save(self._savepoints, transaction, kind)
         cell.current = item
         cell.reply_to = executor.transaction = transaction
         thread = runtime.hold_output(transaction)
@@ -125,8 +126,14 @@ class Running:
             if stored is not None:
                 transaction.stored = stored
                 stored.begin(transaction)
-            is_keyed = type(message) in KEYED and type(handler) is not Repeat
-            if not (is_keyed and self._has_receipt(transaction, message)):
+            receipts = executor.admission.receipts
+            if kind not in KEYED or type(handler) is Repeat:
+                is_repeat = False
+            elif transaction.asker is None and (stored is not None or isinstance(item, Signal)):
+                is_repeat = self._is_own_repeat(transaction, message)
+            else:
+                is_repeat = receipts is not None and receipts.replay(transaction, message, item)
+            if not is_repeat:
                 if not is_query:
                     self._begin_execution(transaction, message, queued)
                 result = handler(cell.actor, message)
@@ -136,14 +143,14 @@ class Running:
             runtime.release_output(thread)
             if transaction.execution is not None:
                 EXECUTION.set(None)
-        if type(result) is CoroutineType and transaction.is_query:
+        if type(result) is CoroutineType:
+            if not is_query:
+                transaction.coroutine = result
+                claim = executor.writer.claim
+                is_early = executor.writer.holds_messages or (claim is not None and claim.size > 0)
+                return self._after_commits(result) if is_early else result
             result.close()
             transaction.error = PersistError(f"{result.__qualname__} {ASYNC_QUERY}")
-        elif type(result) is CoroutineType:
-            transaction.coroutine = result
-            claim = executor.writer.claim
-            is_early = executor.writer.holds_messages or (claim is not None and claim.size > 0)
-            return self._after_commits(result) if is_early else result
         execution = transaction.execution
         if execution is not None and execution.inline and _has_doubts(transaction):
             # `drive` awaits the lookup.
@@ -153,12 +160,9 @@ class Running:
             executor.lifecycle.fail(failure, message)
         return None
 
-    def _has_receipt(self, transaction: Transaction, message: object) -> bool:
-        """Answer a repeated key. A reminder or a timer has one only in the call of a method."""
+    def _is_own_repeat(self, transaction: Transaction, message: object) -> bool:
+        """Skip a repeated key. A reminder or a timer has one only in the call of a method."""
         item, receipts = transaction.item, self._executor.admission.receipts
-        is_own = transaction.asker is None and (isinstance(item, Signal) or transaction.stored)
-        if not is_own:
-            return receipts is not None and receipts.replay(transaction, message, item, False)
         if not isinstance(message, Addressed) or valid_key_of(message) is None:
             return False
         if receipts is None or (transaction.stored is None and type(item) is not TimerTick):
@@ -288,11 +292,8 @@ class Running:
 
     def _end_execution(self, transaction: Transaction) -> None:
         """For a handler that has returned. A message that it has stashed or refused comes again."""
-        execution, key = transaction.execution, transaction.key
-        is_used_up = transaction.stored is not None or (
-            key and key[0] in (transaction.receipts or ())
-        )
-        if transaction.failure is not None or not is_used_up:
+        execution = transaction.execution
+        if execution.called and not _is_used_up(transaction):
             execution.end_round(is_retried=False)
         if execution.inline is not None:
             execution.inline.record(self._executor.admission.ensure_receipts(), transaction)
@@ -433,6 +434,13 @@ def _may_interrupt(transaction: Transaction) -> bool:
         transaction.policy, EventState
     )
     return transaction.error is None and not has_job_events
+
+
+def _is_used_up(transaction: Transaction) -> bool:
+    """Return whether its message has succeeded, and cannot run again."""
+    key = transaction.key
+    has_receipt = key is not None and key[0] in (transaction.receipts or ())
+    return transaction.failure is None and (has_receipt or transaction.stored is not None)
 
 
 def _has_doubts(transaction: Transaction) -> bool:
