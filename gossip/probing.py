@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 
 from gossip.events import KeepLinks, LinkChanged, MemberTooSlow
 from gossip.health import LocalHealth
-from gossip.membership import NodeId
+from gossip.membership import NodeId, Status
 from gossip.messages import Ack, Nack, Ping, PingRequest
 from gossip.state import GossipState
 from gossip.suspicion import (  # noqa: F401 (release 0.1 defined the constants here)
@@ -230,10 +230,21 @@ class Prober:
         state = self._state
         others = (node for node in state.reachable_peers() if node != probe.target)
         trusted = [node for node in others if self._is_plain or node not in self.suspicions]
-        helpers = state.sample(trusted, state.settings.indirect_probes)
+        helpers = state.sample(self._without_joiners(trusted), state.settings.indirect_probes)
         probe.helpers = frozenset(helpers)
         for helper in helpers:
             state.send_with_rumours(helper, PingRequest(seq, probe.target))
+
+    def _without_joiners(self, peers: list[NodeId]) -> list[NodeId]:
+        """Return the peers that this node may watch or ask for help.
+
+        Joiners that have crashed would use up the probes and withhold their nacks, so that a lost
+        voter is found late. A joiner takes any peer, or a mass join would flood the first voters.
+        """
+        state = self._state
+        if not state.me.counts:
+            return peers
+        return [node for node in peers if state.table.members[node].status >= Status.UP] or peers
 
     def _end_probes(self, now: float) -> None:
         probes, self._probes = self._probes, {}
@@ -293,7 +304,8 @@ class Prober:
     def _choose_watched(self) -> None:
         self._choose_at = math.inf
         state = self._state
-        if self._watch.follow(state.self_id, state.unreachable):
+        skipped = state.table.members.keys() - self._without_joiners(state.reachable_peers())
+        if self._watch.follow(state.self_id, skipped):
             state.out.append(KeepLinks(self._watch.subjects))
 
     def paused(self, gap_s: float, now: float) -> None:

@@ -1,9 +1,9 @@
 """Choose the members that this node monitors closely, and decide when to quarantine one.
 
-Each member watches the next few reachable members on the ring of uids. A member that flaps or
-rarely replies is quarantined (*held*): it stays unreachable until it has answered nearly every ping
-for `HOLD_S`. The ring and the share of failed probes follow Rapid (ATC 2018). The penalty follows
-route flap damping (RFC 2439), without its decay.
+Each member watches the next few reachable members on the ring of uids, and a voter skips joiners.
+A member that flaps or rarely replies is quarantined (*held*): it stays unreachable until it has
+answered nearly every ping for `HOLD_S`. The ring and the share of failed probes follow Rapid (ATC
+2018). The penalty follows route flap damping (RFC 2439), without its decay.
 """
 
 from __future__ import annotations
@@ -59,13 +59,13 @@ class Watch:
         self._indirect_only.pop(node, None)
         self._histories.pop(node, None)
 
-    def follow(self, self_id: NodeId, unreachable: Container[NodeId]) -> bool:
-        """Choose the reachable members to watch; return True if the choice has changed."""
+    def follow(self, self_id: NodeId, skipped: Container[NodeId]) -> bool:
+        """Choose the members to watch; return True if the choice has changed."""
         ring, found = self._ring, []
         start = bisect_right(ring, (self_id.uid, self_id))
         for step in range(len(ring)):
             node = ring[(start + step) % len(ring)][1]
-            if node not in unreachable:
+            if node not in skipped:
                 found.append(node)
                 if len(found) == self._count:
                     break

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
@@ -14,6 +15,7 @@ from gossip.reachability import Record
 from gossip.settings import GossipSettings
 from tests.gossip.cluster import Cluster
 from tests.gossip.test_precedence import OTHER, PEER, SUBJECT, J, Subject
+from tests.support.marks import slow_after_first
 
 NEWCOMER = NodeId("10.0.0.9", 25520, 9)
 
@@ -220,3 +222,21 @@ def test_paused_node_confirms_its_membership_before_acting_as_a_helper() -> None
     subject.sent.clear()
     subject.tell(PingRequest(78, SUBJECT))
     assert not [send for send in subject.sent if isinstance(send.message, Ping)]
+
+
+@pytest.mark.parametrize("seed", slow_after_first(range(4)))
+def test_crashed_joiners_do_not_hide_a_lost_voter(seed: int) -> None:
+    cluster = Cluster(seed)
+    observer, _, lost = (cluster.start(name, "a") for name in "abc")
+    cluster.wait(cluster.all_up("a b c"), 10.0)
+    cluster.run_for(5.0)
+    for name in "defghijklmnopqrstuvwxyz":
+        if name == "o":
+            cluster.crash("c", sockets_close=False)
+        joiner = cluster.start(name, "a")
+        is_admitted = partial(lambda node: node.id in observer.view.by_id, joiner)
+        assert cluster.run_until(is_admitted, within_s=2.0, step_s=0.0002)
+        cluster.crash(name, sockets_close=False)
+        cluster.run_for(1.0)
+        assert observer.machine.local_health <= 2
+    assert lost.id in observer.view.unreachable
