@@ -6,8 +6,11 @@ joiner normally counts against this side, and is downed by promises like a voter
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
+from downing.bases import Electorate, PeerBases
 from downing.view import COUNTED, MAYBE_UP
-from gossip.membership import Member, MembershipView, NodeId, Status
+from gossip.membership import MembershipView, NodeId, Status
 
 
 class Joiners:
@@ -16,14 +19,15 @@ class Joiners:
     Attributes:
         blocked: the joiners that this member has seen only in views with an unreachable member.
             A promotion needs every voter's report of a view without one, so they are up nowhere.
+        bases: what is known about the bases of all peers.
     """
 
     def __init__(self) -> None:
         self.blocked: frozenset[NodeId] = frozenset()
+        self.bases = PeerBases()
         self._all: frozenset[NodeId] = frozenset()
         self._voters: frozenset[NodeId] = frozenset()
         self._older: frozenset[NodeId] = frozenset()  # these may have a base with other voters
-        self._bases: dict[NodeId, int] = {}  # the digest of each peer's base, as last heard
 
     def view_changed(self, view: MembershipView) -> None:
         """Apply a view. It must be called for every change of the members or their reachability."""
@@ -38,7 +42,6 @@ class Joiners:
         if voters != self._voters:
             self._voters = voters
             self._older = maybe_up
-        self._bases = {node: digest for node, digest in self._bases.items() if node in members}
 
     def delay_smaller_base(self, view: MembershipView) -> bool:
         """Whether a voter is down, and only `blocked` joiners keep the rest from agreeing on that.
@@ -58,21 +61,21 @@ class Joiners:
         """The lost joiners that the decision about the other `lost` members leaves out."""
         return frozenset() if lost <= self.blocked else lost & self.blocked
 
-    def base_heard(self, peer: NodeId, digest: int) -> None:
-        """Record the base that a member has named in a ping or a reply."""
-        self._bases[peer] = digest
-
     def without_vote(
-        self, lost: frozenset[NodeId], base: tuple[Member, ...] | None, base_digest: int
+        self, lost: frozenset[NodeId], base: Electorate | None, wins: Callable[[Electorate], bool]
     ) -> frozenset[NodeId]:
         """The joiners that cannot help the `lost` members to survive.
 
-        If those are known to have our base, they need a quorum of the same voters as we do, and no
-        promotion changes that.
+        A lost member needs a quorum of its base, and no promotion changes that. This side rules
+        that out if it needs a quorum of the same voters, or if it `wins` among those voters.
         """
-        if self._all == self.blocked or not base or self._voters != {each.id for each in base}:
+        if self._all == self.blocked or not base:
             return self.blocked
-        if lost <= self._all:
+        is_current = self._voters == {each.id for each in base}
+        if is_current and lost <= self._all:
             return self._all
-        is_shared = all(self._bases.get(node) == base_digest for node in lost - self._all)
+        electorates = self.bases.electorates(lost - self.blocked)
+        if electorates is not None and all(map(wins, electorates)):
+            return self._all
+        is_shared = is_current and self.bases.are_current(lost - self._all)
         return self._all - self._older if is_shared else self.blocked

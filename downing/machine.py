@@ -162,6 +162,10 @@ class DowningMachine:
         state.alive = frozenset(m.id for m in view.members if m.status < Status.DOWN)
         state.voters = frozenset(m.id for m in view.members if m.status in COUNTED)
         self._verdict.view_changed(view, before)
+        is_new_list = not before or before.members_digest != view.members_digest
+        if is_new_list and state.strategy is not None:
+            base = state.contact.base or ()
+            state.stability.joiners.bases.members_changed(view, base, state.contact.base_digest)
         state.contact.view_changed(view, now)
         state.stability.refusing &= view.unreachable | view.suspects
         if not before or before.unreachable != view.unreachable or before.members != view.members:
@@ -245,7 +249,7 @@ class DowningMachine:
         ping_all = is_deciding or state.links.needs_pings
         # A member that hosts nothing also pings while a peer may be too slow.
         is_wanted = self._needs_contact or bool(state.late_peers.peers or state.view.unresponsive)
-        contact.ask(now, wanted=is_wanted, all_members=ping_all)
+        contact.ask(now, wanted=is_wanted or self._lacks_bases, all_members=ping_all)
         contact.tick(now)
         self._out += map(MemberTooSlow, state.late_peers.too_slow(state.alive, now))
         previous_until = self._set_contact.until
@@ -258,6 +262,16 @@ class DowningMachine:
             state.counters["contact-gained" if held else "contact-lost"] += 1
             is_early = not held and previous_until > now
             state.emit(Publish(events.ContactChanged(held, contact.explain(now), is_early)))
+
+    @property
+    def _lacks_bases(self) -> bool:
+        """True until the voters have named our base. Joiners count for one that is lost earlier.
+
+        A cluster with hubs is spared these pings, because a few joiners cannot outvote it.
+        """
+        state = self._state
+        is_unconfirmed = bool(state.stability.joiners.bases.outdated)
+        return is_unconfirmed and state.is_settled and not state.contact.hubs.chosen
 
     def _current_contact(self) -> events.SetContact:
         state = self._state

@@ -77,7 +77,7 @@ class Peers:
     def _note_base(self, peer: NodeId, digest: int) -> None:
         state = self._state
         if state.strategy is not None and state.is_alive(peer):
-            state.stability.joiners.base_heard(peer, digest)
+            state.stability.joiners.bases.heard(peer, digest)
 
     def _on_ack(self, sender: NodeId, ack: ContactAck, via: NodeId | None, now: float) -> None:
         state = self._state

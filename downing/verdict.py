@@ -17,6 +17,7 @@ from collections.abc import Callable, Collection
 from operator import attrgetter
 
 from downing import events, messages
+from downing.bases import Electorate
 from downing.state import DowningState
 from downing.strategies import (
     Proposal,
@@ -167,8 +168,14 @@ class Verdict:
         )
 
     def _without_vote(self, lost: frozenset[NodeId]) -> frozenset[NodeId]:
-        contact = self._state.contact
-        return self._state.stability.joiners.without_vote(lost, contact.base, contact.base_digest)
+        state = self._state
+
+        def wins(electorate: Electorate) -> bool:
+            assert state.strategy is not None
+            promisers = state.voters - lost - state.contact.refused_for_good
+            return state.strategy.survives(electorate, promisers)
+
+        return state.stability.joiners.without_vote(lost, state.contact.base, wins)
 
     def _ask_strategy(self, lost: frozenset[NodeId], known: set[NodeId]) -> Proposal:
         """Apply the strategy, unless its inputs are unchanged, as they are after most frames."""

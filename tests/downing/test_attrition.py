@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from downing.bases import ELECTORATES_MAX
 from downing.events import ArbiterGranted, AskArbiter, ReleaseArbiter
 from downing.messages import ContactPing, ProposeDown
 from downing.strategies import WitnessMajority
@@ -127,10 +128,11 @@ def test_a_joiner_that_is_lost_alone_gets_the_whole_wait():
 
 @pytest.mark.parametrize(("base", "marked"), [("ours", "a d e"), ("other", ""), (None, "")])
 def test_joiners_count_for_the_other_side_unless_it_is_known_to_have_our_base(base, marked):
-    side = Driven("a b c", me="b")
+    side = Driven("a b c", me="b", agreed=False)
+    side.silent = {"a"}
+    side.see("a b c", agreed=True)
     if base:
         side.hear("a", ContactPing(1, side.view.members_digest + (base != "ours")))
-    side.silent = {"a"}
     side.see("a b c d? e?")
     side.see("b c | a d? e?")
     side.go(5.1)
@@ -151,3 +153,78 @@ def test_a_holder_leaves_the_lease_to_its_new_leader(picture, releases):
     side.go(3.0)
     assert bool(side.of(ReleaseArbiter)) is releases
     assert (side.contact_s <= 0) is releases
+
+
+COUNTING_JOINERS = [
+    "keep-majority", "keep-oldest", "keep-referee:referee=z:25520", "witness-majority",
+]  # fmt: skip
+
+
+@pytest.mark.parametrize("strategy", COUNTING_JOINERS)
+@pytest.mark.parametrize("is_agreed", [True, False])
+@pytest.mark.parametrize(("me", "promoted"), [("b", "d"), ("c", "d"), ("b", "a")])
+def test_dead_joiners_do_not_side_with_one_that_dies_just_after_its_promotion(
+    strategy, is_agreed, me, promoted
+):
+    side = Driven("b c", me=me, strategy=strategy)
+    side.silent = {"e", "f", promoted}
+    side.see("b c e? f?", agreed=True)
+    side.see(f"b c e? f? {promoted}?")
+    side.see(f"b c e? f? {promoted}", agreed=is_agreed)
+    side.see(f"b c | e? f? {promoted}")
+    side.go(5.1)
+    assert side.ended is None
+    assert sorted(side.marked.split()) == (sorted(["e", "f", promoted]) if me == "b" else [])
+
+
+@pytest.mark.parametrize("strategy", COUNTING_JOINERS)
+def test_joiners_count_if_the_other_side_can_survive_in_a_base_that_they_may_have(strategy):
+    """Lost `a` may have promoted them, and they may still count in the base `a b`."""
+    side = Driven("a b", me="b", strategy=strategy)
+    side.silent = {"d", "e"}
+    side.see("a b d? e?", agreed=True)
+    side.see("a b c d? e?", agreed=True)
+    side.hear("a", ContactPing(1, side.view.members_digest))
+    side.see("b c | a d? e?")
+    side.go(5.1)
+    assert (side.marked, side.has_ended) == ("", True)
+
+
+@pytest.mark.parametrize("named", ["", "de"])
+def test_a_new_member_does_not_know_the_bases_of_earlier_joiners(named):
+    """While it was joining, the voters could agree on a list without its report."""
+    side = Driven("a b? c f d? e?", me="b", agreed=False)
+    side.silent = {"d", "e"}
+    for name in named:
+        side.hear(name, ContactPing(1, side.view.members_digest))
+    side.see("a b c f d? e?", agreed=True)
+    side.hear("a", ContactPing(1, side.view.members_digest))
+    side.silent = {"a", "d", "e", "g"}
+    side.see("a b c f d? e? g?")
+    side.see("b c f | a d? e? g?")
+    side.go(5.1)
+    assert (side.marked, side.has_ended) == ("", True)
+
+
+def test_a_forgotten_electorate_is_not_taken_for_a_harmless_one():
+    side = Driven("a b", me="b")
+    side.silent = {"d", "e"}
+    side.see("a b d? e?", agreed=True)
+    for digest in range(1, 2 * ELECTORATES_MAX):
+        side.see("a b c d? e? g" + " f" * (digest % 2), digest=digest)
+    side.see("a b c d? e?", agreed=True)
+    side.hear("a", ContactPing(1, side.view.members_digest))
+    side.see("b c | a d? e?")
+    side.go(5.1)
+    assert (side.marked, side.has_ended) == ("", True)
+
+
+def test_a_member_that_hosts_nothing_learns_the_bases_of_the_voters_before_they_are_lost():
+    side = Driven("a b c", me="b")
+    side.go(10.0)
+    assert len(side.sent(ContactPing)) == 2
+    side.silent = {"a", "d", "e"}
+    side.see("a b c d? e?")
+    side.see("b c | a d? e?")
+    side.go(5.1)
+    assert (side.marked, side.ended) == ("a d e", None)

@@ -653,7 +653,7 @@ def test_member_exits_if_a_silent_crashed_side_may_have_downed_it(
     side.silent = set(dead.split())
     if lapse == "unreachable":
         side.see("a c | b" if dead == "b" else "a | b c")
-    side.go(3.0 if lapse in ("unanswered", "unreachable") else 1.0)
+    side.go(1.0 if lapse in ("none", "pause") else 3.0)
     if lapse == "pause":
         side.now += 3.0
         side.handle(Paused(3.0))

@@ -86,7 +86,7 @@ def test_members_that_the_strategy_cannot_keep_are_no_surviving_side(strategy, s
 
 FOUND_BY = {
     "no-contact": 9,
-    "no-joint": 354,
+    "no-joint": 357,
     "no-quiet": 43,
     "refusal-is-proof": 78,
     "crash-is-a-vote": 62,

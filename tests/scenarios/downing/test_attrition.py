@@ -42,6 +42,29 @@ def test_crash_looping_pods_do_not_block_a_takeover(members, pods, up_s, silent)
         assert world.log.overlaps("subject") == []
 
 
+@pytest.mark.parametrize(
+    ("strategy", "period_s", "up_s"),
+    slow_after_first_row(
+        [("witness-majority", 1.0, 0.9), ("keep-majority", 1.0, 0.01), ("keep-majority", 2.0, 0.4)]
+    ),
+)
+def test_two_members_outlast_a_pod_that_is_promoted_and_crashes(strategy, period_s, up_s):
+    with Replicas(nodes="a b x", absent="x", hosts=True, settings={"downing": strategy}) as world:
+        world.until_all_up()
+        world.run_for(s=3.0)
+        voters = set()
+        for _ in range(round(40.0 / period_s)):
+            world.move("x")
+            world.run_for(s=up_s)
+            world.crash("x", silent=True)
+            world.run_for(s=period_s - up_s)
+            assert world.exits == []
+            voters |= {member.id for member in world["a"].view.members if member.counts}
+        assert len(voters) > 2
+        assert world.log.steps[-1].at_s > world.now - 1.0
+        assert world.log.overlaps("subject") == []
+
+
 @pytest.mark.slow
 def test_base_shrinks_although_a_joiner_is_always_unreachable():
     """Under this strategy, only the leader has contact while a downed member is in the base."""
