@@ -78,7 +78,7 @@ class Verdict:
         if state.arbiter.uses_lease and not state.contact.survives(known - {*proposal.downed}):
             proposal = proposal.with_lease()  # a majority of this view may be half of the base
         by_lease, has_base = proposal.kind.asks_lease, state.contact.base is not None
-        joint = self._may_get_lease(known) if by_lease else self._may_win_vote(known)
+        joint = self._may_get_lease(known) if by_lease else self._may_win_vote(known, now)
         loses = not joint or (not by_lease and state.self_id in worst().downed)
         lacks_voters = not joint or (loses and has_base and not state.contact.survives(known))
         if state.stability.has_lost(loses, now, lacks_voters=lacks_voters):
@@ -198,12 +198,16 @@ class Verdict:
         downs_fewer = set(milder.downed) < set(proposal.downed)
         return milder if downs_fewer and state.self_id not in milder.downed else proposal
 
-    def _may_win_vote(self, present: Collection[NodeId]) -> bool:
-        """A voter without a base cannot decide, and exits so that it does not block others."""
+    def _may_win_vote(self, present: Collection[NodeId], now: float) -> bool:
+        """A voter without a base cannot decide, and exits so that it does not block others.
+
+        It has no contact, so it can safely wait for another member's decision first.
+        """
         state = self._state
         if state.contact.base is None:
             me = state.view.by_id.get(state.self_id)
-            return not (me and me.counts)
+            awaits_decider = not state.leads and now < state.stability.stable_at
+            return awaits_decider or not (me and me.counts)
         return self._survives_in_base(present)
 
     def _survives_in_base(self, present: Collection[NodeId], with_lease: bool = False) -> bool:

@@ -228,3 +228,15 @@ def test_a_member_that_hosts_nothing_learns_the_bases_of_the_voters_before_they_
     side.see("b c | a d? e?")
     side.go(5.1)
     assert (side.marked, side.ended) == ("a d e", None)
+
+
+@pytest.mark.parametrize(("me", "exit_s"), [("c", 10.0), ("a", 5.0)])
+def test_a_voter_without_a_base_gives_its_leader_time_to_down_the_lost(me, exit_s):
+    """`d` came up together with this member, and crashed before the voters agreed on that."""
+    side = Driven("a b c d e", me=me, agreed=False)
+    side.see("a b c e | d")
+    side.go(exit_s - 0.1)
+    assert not side.has_ended
+    assert side.contact_s <= 0
+    side.go(0.2)
+    assert side.has_ended
