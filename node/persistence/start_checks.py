@@ -6,6 +6,7 @@ A new journal, a deleted one and a shared one are all valid, so most findings ar
 from __future__ import annotations
 
 import asyncio
+import itertools
 import logging
 from collections.abc import Callable
 
@@ -20,6 +21,11 @@ from node.persistence.survey import Survey, survey
 logger = logging.getLogger(__name__)
 
 RETRY_S = 5.0
+WARNED_ATTEMPT = 3
+_NO_RECORD = (
+    "cannot use the lease store's record of the last journal, so a wrong journal may go unnoticed; "
+    "allow this member to read and write all leases of its cluster"
+)
 
 
 class StartChecks:
@@ -88,14 +94,16 @@ class StartChecks:
         store = open_store()
         if store.identity == found.journal.location:
             return  # the record would be lost or missed together with the journal
-        while True:
+        for attempt in itertools.count(1):
             try:
                 last = await last_journal.in_lease_store(store, self._cluster)
                 self._report_change(found, last)
                 if last is None or last.identity != found.journal.identity:
                     await last_journal.save_in_lease_store(store, self._cluster, found.journal)
                 return
-            except (LeaseUnavailableError, WriteConflict):  # the leases report an outage
+            except (LeaseUnavailableError, WriteConflict) as error:
+                if attempt == WARNED_ATTEMPT:  # the store may refuse only this record
+                    self._warn(_NO_RECORD, str(error))
                 await asyncio.sleep(RETRY_S)
 
     async def _survey(self) -> Survey:

@@ -1,16 +1,17 @@
-"""The record of the last journal in etcd and Kubernetes, as members and `tenure check` use it."""
+"""The record of the last journal in a lease store, as members and `tenure check` use it."""
 
 import asyncio
 
 import pytest
 
 from bench.harness.etcd import EtcdCluster
-from node.persistence import last_journal
+from lease import LeaseUnavailableError
+from node.persistence import last_journal, start_checks
 from tests.node.journal.starts import CHANGED, member, warnings
 from tests.support.checklist import check, shows
 from tests.support.patience import open_urls_patiently
 from tests.support.servers.apiserver import ApiServer
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import PATIENCE_S, until
 
 CLUSTER = "My_Shop"  # not a valid name of a Kubernetes object
 
@@ -76,6 +77,24 @@ def test_another_journal_fails_the_check_and_makes_a_member_warn(lease, tmp_path
     assert started(second) == [True]
     assert shows(checked(second), "skipped", "can be written")
     assert shows(checked(first), "failed", f"last used the journal {second}")
+
+
+async def test_a_member_that_is_refused_the_record_warns_once_and_keeps_trying(
+    tmp_path, monkeypatch, caplog
+):
+    read, attempts = last_journal.in_lease_store, []
+
+    async def refuse_at_first(store, cluster):
+        attempts.append(cluster)
+        if len(attempts) < 6:
+            raise LeaseUnavailableError(f"403 for attempt {len(attempts)}")
+        return await read(store, cluster)
+
+    monkeypatch.setattr(start_checks, "RETRY_S", 0.01)
+    monkeypatch.setattr(last_journal, "in_lease_store", refuse_at_first)
+    async with member(f"sqlite://{tmp_path}/j.db", lease=f"sqlite://{tmp_path}/leases.db"):
+        await until(lambda: len(attempts) == 6)
+    assert ["may go unnoticed" in each for each in warnings(caplog)] == [True]
 
 
 @pytest.mark.kubernetes
