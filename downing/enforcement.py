@@ -151,7 +151,10 @@ class Enforcement:
         if all(state.view.by_id[node].status > Status.UP for node in (state.self_id, *promisers)):
             # The other side removes leaving members without a vote, so they cannot decide alone.
             return False
-        return state.contact.survives({*promisers, state.self_id}, with_lease=with_lease)
+        side = {*promisers, state.self_id}
+        # The verdict may have counted on a voter that has dropped out of the round since.
+        is_favoured = self._verdict.favours(side, with_lease=with_lease)
+        return is_favoured and state.contact.survives(side, with_lease=with_lease)
 
     def _why_down(self, node: NodeId) -> str:
         for verdict in (self._verdict.proposal, self._link_verdict):

@@ -167,6 +167,22 @@ class Verdict:
             without_vote=self._without_vote(lost),
         )
 
+    def favours(self, side: Collection[NodeId], *, with_lease: bool) -> bool:
+        """True if the strategy keeps `side` against all other voters and the lost joiners.
+
+        Unlike `Strategy.survives`, that allows for the promotions and leaves in their views.
+        """
+        state = self._state
+        assert state.strategy is not None
+        if not state.voters.difference(side):
+            return True
+        away = (state.voters | state.lost | (state.doomed & state.alive)).difference(side)
+        records = tuple((state.self_id, node) for node in sorted(away))
+        members, without_vote = state.view.members, self._without_vote(away)
+        partition = PartitionView(members, away, records, frozenset(), state.self_id, without_vote)
+        proposal = state.strategy.decide(partition)
+        return state.self_id not in proposal.downed and (with_lease or not proposal.kind.asks_lease)
+
     def _without_vote(self, lost: frozenset[NodeId]) -> frozenset[NodeId]:
         state = self._state
 

@@ -240,3 +240,34 @@ def test_a_voter_without_a_base_gives_its_leader_time_to_down_the_lost(me, exit_
     assert side.contact_s <= 0
     side.go(0.2)
     assert side.has_ended
+
+
+@pytest.mark.parametrize(
+    ("side", "joiners", "is_marked"),
+    [
+        ("b c r s", "", True),
+        ("b c r s", "j? k?", False),
+        ("b c r s", "j? k? l? m?", False),
+        ("b c r s-", "", False),
+    ],
+    ids=["plain", "two joiners", "four joiners", "a leaver"],
+)
+def test_a_side_is_judged_again_if_a_voter_drops_out_of_its_round(side, joiners, is_marked):
+    """With `y`, the others have a quorum wherever the joiners are up or the leaver has left."""
+    run = Driven("a b c x y", me="b", wanted=True)
+    run.go(1)
+    run.silent = {"x", "j", "k", "l", "m"}
+    run.see(f"a {side} x y", agreed=True)
+    run.go(0.05)
+    run.see(f"a {side} x y {joiners}")
+    run.go(0.05)
+    run.see(f"{side} y | a x {joiners}")
+    run.go(4.9)
+    run.silent.add("y")
+    run.go(2.8)
+    assert run.sent(ProposeDown)
+    assert not run.marked
+
+    run.see(f"{side} | a x y {joiners}")
+    run.go(2.5)
+    assert bool(run.marked) is is_marked
