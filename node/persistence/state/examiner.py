@@ -18,6 +18,7 @@ from operator import is_not
 from typing import Any
 
 from node.persistence.state_forms import StateForm
+from node.serialization.fields import INT_MAX, INT_MIN
 from node.serialization.freezing import IMMUTABLE
 from node.serialization.instances import allocator, managed_fields, slots_of
 from node.serialization.restorable import Flaw, survey
@@ -69,7 +70,7 @@ class Examiner:
 
     def check(self, state: object, data: bytes, flaws: list[Flaw]) -> None:
         """Like `StateForm.check`, for the last result of `examine`."""
-        if not (self._is_valid and data):  # `dump` refuses invalid text and too large integers
+        if not (self._is_valid and data):  # `dump` refuses invalid text
             self._form.check(state, data, flaws)
             self._is_valid = self._containers is not None and self._form.accepts_any_scalar
 
@@ -83,7 +84,8 @@ class Examiner:
             cls = type(parts[at])
             if at >= value_count or cls is not type(before[at]) or cls not in _ATOMS:
                 return False
-            self._is_valid &= cls in IMMUTABLE
+            is_too_large = cls is int and not INT_MIN <= parts[at] <= INT_MAX
+            self._is_valid &= cls in IMMUTABLE and not is_too_large
         if changed:
             self._parts = parts
             self._data = self._form.dump(self._state)

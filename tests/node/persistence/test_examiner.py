@@ -5,6 +5,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from decimal import Decimal
+from enum import IntEnum
 from typing import Literal
 
 import pytest
@@ -83,8 +84,13 @@ def test_a_changed_number_needs_no_survey(form, monkeypatch):
     assert form.load((form.kind, remembering.examine(state)[0])) == state
 
 
+class Size(IntEnum):
+    SMALL = 1
+
+
 @dataclass
 class Order:
+    weight: float | Size = 1  # this union packs an int as a float
     count: int = 0
     name: str | None = "a"
     total: Decimal = Decimal(1)
@@ -97,6 +103,7 @@ class StagedOrder(Order):
 
 
 VALUES = {
+    "weight": [2, 2.5, (1 << 70) + 1],
     "count": [1, 2, -(1 << 63), 1 << 64, True, "1"],
     "name": ["b", "\ud800", None, 1],
     "total": [Decimal(2), Decimal("sNaN")],
