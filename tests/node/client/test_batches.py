@@ -79,8 +79,8 @@ async def test_a_malformed_class_or_batch_ends_only_its_session(cluster, raw, mo
     monkeypatch.setattr(protocol, "CLASS_BYTES_MAX", 1000)
     member = await cluster.member()
     wrong = {
-        "cls": [1, -1, None],
-        "corr": [-1, "1"],
+        "cls": [1, -1, None, False],
+        "corr": [-1, "1", True],
         "path": ["", 7, "/" * 2000],
         "timeout_s": [math.nan, None],
         "extras": [[], {protocol.SENDER: "no ref"}],
