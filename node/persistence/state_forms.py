@@ -156,7 +156,10 @@ class StateForm:
             restore = functools.partial(self.load, (self.kind, data)) if data else None
             check_restorable(state, flaws, restore=restore, allows_subclasses=True)
         if not data:
-            raise MessageError("it holds a ref or invalid text; store a ref's address or entity id")
+            raise MessageError(
+                "it holds a ref, or text with a lone surrogate; store the ref's address or entity "
+                "id, or the text as bytes"
+            )
 
     def reader(self, kind: Kind) -> Callable[[Any], Changed[Any]]:
         """Return the function that builds the event of a stored kind from its packed fields."""

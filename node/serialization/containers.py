@@ -146,7 +146,9 @@ def fixed_tuple_kind(items: list[FieldKind], where: str) -> FieldKind:
     name = f"tuple[{', '.join(item.name for item in items) or '()'}]"
 
     def check(value: object, depth: int) -> None:
-        if not isinstance(value, tuple) or len(value) != len(items):
+        if not isinstance(value, tuple):
+            wrong(where, name, value)
+        if len(value) != len(items):
             _wrong_length(where, name, value)
         if depth >= DEPTH_MAX:
             too_deep(where)

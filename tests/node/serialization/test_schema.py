@@ -148,6 +148,7 @@ def test_packed_form_is_positional() -> None:
         ("tags", ["a", 1], "Order.tags[*]: expected str, got int"),
         ("by_name", {1: 1}, "Order.by_name key: expected str, got int"),
         ("by_name", {"a": "b"}, "Order.by_name[*]: expected int, got str"),
+        ("pairs", ([1, "a"],), "Order.pairs[*]: expected tuple[int, str], got list"),
         ("pairs", ((1,),), "Order.pairs[*]: expected tuple[int, str], got 1 items"),
         ("fixed", (1, "x"), "Order.fixed[1]: expected float, got str"),
         ("color", 1, "Order.color: expected Color, got int"),
