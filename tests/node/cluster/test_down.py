@@ -67,6 +67,7 @@ def test_an_unreachable_member_is_downed_by_promises(by: str) -> None:
     settings = Settings(downing="keep-majority", down_after_s=60.0)
     with World(seed=5, nodes="a b c d", settings=settings) as world:
         converged(world)
+        world.run_for(s=60)  # the grants of the pings after the last join last nearly that long
         world.partition("a | b c d")
         world.run_until(lambda: all(bool(v and v.unreachable) for v in others(world)))
         request = start_down(world, by, "a")
