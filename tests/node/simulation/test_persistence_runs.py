@@ -75,7 +75,7 @@ DEPLOY_ANOMALY_OF = {
     "stored-shard-count": "work_unfinished",
 }
 NO_JOURNAL_SEED = 6
-DEPLOY_SEEDS = (2, 11, 14, 8, 5, 20)
+DEPLOY_SEEDS = (2, 35, 11, 14, 8, 5, 20)
 
 
 @pytest.mark.slow
