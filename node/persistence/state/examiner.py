@@ -70,7 +70,8 @@ class Examiner:
 
     def check(self, state: object, data: bytes, flaws: list[Flaw]) -> None:
         """Like `StateForm.check`, for the last result of `examine`."""
-        if not (self._is_valid and data):  # `dump` refuses invalid text
+        is_valid = self._is_valid or type(state) is self._form.field_kind.exact
+        if not (is_valid and data):  # `dump` refuses invalid text and too large an `int`
             self._form.check(state, data, flaws)
             self._is_valid = self._containers is not None and self._form.accepts_any_scalar
 

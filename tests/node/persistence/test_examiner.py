@@ -148,3 +148,12 @@ def test_a_changed_number_needs_no_second_check(monkeypatch):
     data, _, flaws = remembering.examine(state)
     remembering.check(state, data, flaws)
     assert form.load((form.kind, data)) == state
+
+
+@pytest.mark.parametrize("cls", [int, float, str, bool])
+@pytest.mark.parametrize("state", [1, 1 << 64, -(1 << 63) - 1, 0.5, "a", "\ud800", True, None])
+def test_it_judges_a_scalar_state_as_a_fresh_check_does(cls, state):
+    form = StateForm(cls, __name__)
+    remembering = examiner.Examiner(form)
+    data, _, flaws = remembering.examine(state)
+    assert refusal(remembering.check, state, data, flaws) == refusal(form.check, state, data)
