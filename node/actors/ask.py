@@ -36,6 +36,7 @@ NO_TALLIES: Tallies = ()
 class Asked(Protocol):
     """The recipient of an ask; `node.actors.ref` implements and documents it."""
 
+    _call_class: ClassVar[type[Any]]  # the record of a pending call to it
     path: str
     uid: int
 

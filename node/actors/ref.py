@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from bisect import bisect_left
 from threading import get_ident
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, TypeVar, overload
 
 from gossip.membership import NodeId
 from node.actors.ask import TIMEOUT_MAX_S as TIMEOUT_MAX_S
@@ -14,7 +14,7 @@ from node.actors.carrier import Carrier, Recipient
 from node.actors.execution import cancel_caller, is_dropped
 from node.actors.mailbox import BATCH, Delivery
 from node.actors.meters import ASK_BOUNDS_S
-from node.actors.retrying import ask_with_retries
+from node.actors.retrying import PendingCall, ask_with_retries
 from node.actors.subscribing import TIMEOUT_S, After, Readable, Subscription
 from node.errors import SendTimeoutError
 from node.serialization.messages import REPEATED, AskOf
@@ -40,6 +40,7 @@ class ActorRef(Extension, Generic[M_contra]):
     """
 
     __slots__ = ("_cell", "_node", "_runtime", "link", "names", "path", "target", "uid")
+    _call_class: ClassVar[type[PendingCall]] = PendingCall
 
     # Cached by `node.remote`: the connection to a remote actor, and its interned number there.
     link: DataLink | None

@@ -88,6 +88,17 @@ class SentClass:
         return b"".join((_TEN_VALUES, *map(codec.pack, before), body, *map(codec.pack, after)))
 
 
+class SentClasses(dict[type, SentClass]):
+    """The classes that a client has told, or those that it has asked."""
+
+    def __init__(self, *, is_tell: bool) -> None:
+        self._is_tell = is_tell
+
+    def __missing__(self, cls: type) -> SentClass:
+        sent = self[cls] = SentClass(cls, is_tell=self._is_tell)
+        return sent
+
+
 @dataclass(slots=True, eq=False)
 class ReceivedClass:
     """What a member knows of a client's message class.
