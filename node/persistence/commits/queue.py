@@ -119,18 +119,21 @@ class CommitQueue(Generic[C, Writer]):
 
     def __init__(self) -> None:
         self.size = 0
-        self.is_full = False  # all actors must wait before they handle another message
         self._ready: dict[Stream[C, Writer], None] = {}  # oldest first
 
     def __len__(self) -> int:
         return len(self._ready)
+
+    @property
+    def is_full(self) -> bool:
+        """Whether all actors must wait before they handle another message."""
+        return self.size >= PENDING_BYTES_MAX
 
     def add(self, stream: Stream[C, Writer], change: C) -> None:
         """Queue a change of a stream that is not fenced."""
         stream.waiting.append(change)
         stream.size += change.size
         self.size += change.size
-        self.is_full = self.size >= PENDING_BYTES_MAX
         if stream.commit is None:
             self._ready[stream] = None
 
@@ -200,7 +203,6 @@ class CommitQueue(Generic[C, Writer]):
                 stream.seq += len(commit.events)
                 stream.size -= size
                 self.size -= size
-                self.is_full = self.size >= PENDING_BYTES_MAX
         elif outcome is Outcome.FENCED or outcome is Outcome.WENT_BACK:
             return self.drop(stream)
         elif outcome is None and commit.version is not None:
@@ -214,7 +216,6 @@ class CommitQueue(Generic[C, Writer]):
         dropped = stream.sent + stream.waiting
         self._ready.pop(stream, None)
         self.size -= stream.size
-        self.is_full = self.size >= PENDING_BYTES_MAX
         stream.sent = []
         stream.waiting = []
         stream.commit = None
