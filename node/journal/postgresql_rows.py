@@ -69,17 +69,26 @@ def sql_table(array: str, columns: str) -> str:
 
     The subquery has the extra column `place`, which numbers its rows.
     """
+    source = f"generate_series(1, array_length({array}, 2)) place"
+    return f"(SELECT place, {_select_list(array, columns, 'place')} FROM {source})"
+
+
+def sql_only_row(array: str, columns: str) -> str:
+    """As `sql_table`, for a table of one row. The server has no scan to start and no join."""
+    return f"(SELECT {_select_list(array, columns, '1')})"
+
+
+def _select_list(array: str, columns: str, place: str) -> str:
     selected, at = [], 1
     for column in columns.split():
         if column.startswith("*"):
-            offset, length = f"{array}[{at}][place]::int", f"{array}[{at + 1}][place]::int"
+            offset, length = f"{array}[{at}][{place}]::int", f"{array}[{at + 1}][{place}]::int"
             selected.append(f"substr(blob, {offset}, {length}) AS {column[1:]}")
             at += 2
         else:
-            selected.append(f"{array}[{at}][place] AS {column}")
+            selected.append(f"{array}[{at}][{place}] AS {column}")
             at += 1
-    source = f"generate_series(1, array_length({array}, 2)) place"
-    return f"(SELECT place, {', '.join(selected)} FROM {source})"
+    return ", ".join(selected)
 
 
 def sql_row(columns: str) -> str:

@@ -143,6 +143,47 @@ async def test_a_batch_is_one_request_and_one_transaction(connect, sql):
     assert len(sql(writers)) == 1
 
 
+def keyed(key):
+    return {"receipts": {key: RECEIPT}, "unused_keys": [key]}
+
+
+@pytest.mark.core
+async def test_a_lone_commit_stores_the_same_rows_as_one_in_a_batch(connect, sql):
+    journal = connect()
+    heads = await claim_all(journal, names(3))
+    queries = [
+        "SELECT stream, seq, kind, data FROM tenure_journal_events",
+        "SELECT stream, key, digest, answer FROM tenure_journal_receipts",
+        "SELECT * FROM tenure_journal_marks",
+    ]
+    for extras in [
+        keyed(b"first"),
+        {"snapshot": Snapshot(2, b"", b""), "released": 1},
+        {"superseded": 1},  # it makes the row of marks pending again
+        {"superseded": 3, **keyed(b"second")},
+        {"superseded": 2, "receipts": {b"second": RECEIPT._replace(answer=b"other")}},
+        {"superseded": 4, "released": 2},
+    ]:
+        lone, *batch = [commit(head, b"%d" % head.seq, **extras) for head in heads]
+        late = commit(advanced(heads[0], 2), b"late", superseded=lone.seq + 1, **keyed(b"late"))
+        for _ in range(2):
+            assert await journal.append([lone]) + await journal.append(batch) == [DONE] * 3
+        assert await journal.append([late]) == [FENCED]
+        found = [row.partition("|") for row in sql(";".join(f"{q} ORDER BY 2" for q in queries))]
+        stored = [[rest for stream, _, rest in found if stream == str(h.id)] for h in heads]
+        assert stored[0] == stored[1] == stored[2], extras
+        sql("UPDATE tenure_journal_marks SET is_pending = false")
+        heads = [advanced(head, 1) for head in heads]
+
+
+async def test_a_commit_stores_its_kind_again_after_the_row_was_lost(connect, sql):
+    journal = connect()
+    head = await write(journal, await claim(journal), b"1")
+    sql("DELETE FROM tenure_journal_kinds")
+    head = await write(journal, head, b"2")
+    assert await replay(connect(), head) == [b"1", b"2"]
+
+
 async def test_load_of_more_than_one_reply_is_complete(connect):
     journal, data = connect(request_timeout_s=PATIENCE_S), bytes(DATA_BYTES_MAX)
     head = await write(journal, await claim(journal), data)
@@ -267,11 +308,18 @@ async def test_documented_privileges(connect, server, sql, documented):
     assert await replay(reader, await reader.head(names(2)[1])) == [entry.data]
 
 
+async def use_single_row_statements(journal, name):
+    head = await claim(journal, name)
+    for _ in range(3):
+        head = await write(journal, head, b"x", superseded=head.seq, **keyed(b"%d" % head.seq))
+    assert await journal.append([check(head)]) == [DONE]
+
+
 @pytest.mark.parametrize("analyzed_when", ["never", "small", "large"])
 async def test_plans_use_indexes_after_the_tables_have_grown(
     connect, url, schema, sql, analyzed_when
 ):
-    tables = "streams events batches snapshots receipts reminders"
+    tables = "streams events batches snapshots receipts reminders marks kinds"
     sessions = f"FROM pg_stat_activity WHERE application_name LIKE '{schema}%'"
     journal = connect(f"{url}&application_name={schema}")
     few = await claim_all(journal, names(4))
@@ -281,6 +329,7 @@ async def test_plans_use_indexes_after_the_tables_have_grown(
     if analyzed_when == "small":
         sql(analyze)
     await use_every_procedure(journal, few)
+    await use_single_row_statements(journal, few[3].name)
     position = (await read_all(journal))[-1].position
     # Only inserts: DDL, even for a temporary table, would discard the cached plans.
     for table, values in {
@@ -290,12 +339,15 @@ async def test_plans_use_indexes_after_the_tables_have_grown(
         "snapshots": "n, 0, 0, '', ''",
         "receipts": "n, 9e18, 0, '', '', ''",
         "reminders": "n, id, 9e18, 0, 0, 0, '', ''",
+        "marks": "n, 0, 0, 0, false, false",
+        "kinds": "n, '', ''",
     }.items():
         source = "generate_series(100, 20100) n, tenure_journal_types"
         sql(f"INSERT INTO tenure_journal_{table} SELECT {values} FROM {source}")
     if analyzed_when == "large":
         sql(analyze)
     await use_every_procedure(journal, few)
+    await use_single_row_statements(journal, few[3].name)
     assert await read_all(journal, position)
     await journal.close()
     await until(lambda: sql(f"SELECT count(*) {sessions}") == ["0"])
