@@ -79,7 +79,6 @@ class PostgresqlClient:
         self.requests = 0
         self._dsn = dsn
         self._schema = schema
-        self._query_of = functools.cache(functools.partial(schema.call, dsn.schema))
         self._unavailable = unavailable
         self._classify = classify
         self._lock = asyncio.Lock()
@@ -91,6 +90,9 @@ class PostgresqlClient:
         self._host = 0  # the index of the connection's host
         self._lost_host: int | None = None  # where the last connection was lost
         self._leftovers = Leftovers()
+        self._query_of = functools.cache(
+            functools.partial(_query, schema, dsn.schema, self._leftovers.comment)
+        )
         self._pid: int | None = None  # of the connection, once it has sent a procedure call
         self._warned_at = -math.inf
         self._used_at = -math.inf
@@ -149,9 +151,10 @@ class PostgresqlClient:
             raise self._unavailable("the connection was closed")
         self.requests += 1
         self._used_at = boot_time_s()
-        reply = None
+        reply = left = None
         try:
-            left = await self._leftovers.end(host, functools.partial(self._inquire, connection))
+            if self._leftovers.has(host):
+                left = await self._leftovers.end(host, functools.partial(self._inquire, connection))
             if left is None:
                 reply = await self._execute_or_create(connection, query, arguments)
         except asyncio.CancelledError:
@@ -181,16 +184,16 @@ class PostgresqlClient:
     async def _execute_or_create(
         self, connection: Any, query: str, arguments: tuple[object, ...]
     ) -> Any:
-        comment = self._leftovers.comment
         self._pid = connection.get_server_pid()
-        query = f"{query}; {comment}"  # after the statement, where pg_stat_statements ignores it
         try:
             return await self._execute(connection, query, arguments)
         except self._asyncpg.PostgresError as error:
             if error.sqlstate not in _MISSING or self._classify(error.sqlstate, str(error)):
                 raise
         try:
-            await connection.execute(comment + self._schema.script(self._dsn.schema))
+            await connection.execute(
+                self._leftovers.comment + self._schema.script(self._dsn.schema)
+            )
         except self._asyncpg.PostgresError as error:
             raise _SetupError(error) from None
         return await self._execute(connection, query, arguments)
@@ -308,6 +311,11 @@ class PostgresqlClient:
             statement_cache_size=0,
             timeout=self._dsn.connect_timeout_s,
         )
+
+
+def _query(schema: Schema, name: str, comment: str, procedure: str, argument_count: int) -> str:
+    """The comment follows the statement, where pg_stat_statements ignores it."""
+    return f"{schema.call(name, procedure, argument_count)}; {comment}"
 
 
 def _system_context(tls: dict[str, str]) -> ssl.SSLContext:

@@ -38,13 +38,15 @@ class Leftovers:
         """Record a connection that had sent requests and was closed without a reply."""
         self._pids[host] = pid
 
+    def has(self, host: int) -> bool:
+        """Return whether a process on `host` may be left."""
+        return host in self._pids
+
     async def end(self, host: int, execute: Callable[..., Awaitable[Any]]) -> str | None:
-        """End the process on `host`, if there is one. Returns its description if it still runs.
+        """End the process that was recorded for `host`. Returns its description if it still runs.
 
         `execute` takes a query and its arguments, and returns None if the role may not run it.
         """
-        if host not in self._pids:
-            return None
         arguments, left = (self.comment, self._pids[host]), None
         for _ in range(CHECKS_MAX):
             if (left := await execute(_FIND, *arguments)) is None:

@@ -9,6 +9,7 @@ A reply is a sequence of MessagePack values that SQL concatenates and the C exte
 
 from __future__ import annotations
 
+import functools
 from collections.abc import Sequence
 from itertools import accumulate
 from typing import Any
@@ -36,7 +37,7 @@ def pack_tables(*tables: Sequence[Row]) -> list[str | bytes | None]:
                     parts.append(value)
                 else:
                     numbers.append(value)
-            arguments.append("{{" + "},{".join(map(str, numbers)) + "}}")
+            arguments.append(_form_of_row(len(numbers)) % tuple(numbers))
             continue
         columns: list[Sequence[int]] = []
         for column in zip(*table, strict=True):
@@ -55,10 +56,17 @@ def pack_tables(*tables: Sequence[Row]) -> list[str | bytes | None]:
     return arguments
 
 
+@functools.cache
+def _form_of_row(width: int) -> str:
+    return "{" + ",".join(["{%d}"] * width) + "}"
+
+
 def unpack_reply(reply: bytes | None) -> list[Any]:
     """Decode the values of a reply. Arrays become tuples."""
     if not reply:
         return []
+    if len(reply) == 1:  # the reply to a check, which is not worth the memory of an `Unpacker`
+        return [msgpack.unpackb(reply, use_list=False)]
     unpacker = msgpack.Unpacker(use_list=False, max_buffer_size=len(reply), read_size=len(reply))
     unpacker.feed(reply)
     return list(unpacker)
