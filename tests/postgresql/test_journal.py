@@ -88,6 +88,15 @@ async def test_a_read_takes_one_request_and_notices_another_journal(connect, sql
         await journal.append([check(head)])
 
 
+@pytest.mark.core
+async def test_each_read_of_a_batch_is_checked(connect):
+    journal = connect()
+    current, stale = await claim_all(journal, names(2))
+    await claim(journal, stale.name)
+    assert await journal.append([check(current), check(stale)]) == [DONE, FENCED]
+    assert await journal.append([check(stale), check(current)]) == [FENCED, DONE]
+
+
 async def test_a_standby_confirms_no_read(connect, schema, sql):
     journal = connect()
     head = await claim(journal)
