@@ -17,12 +17,15 @@ from __future__ import annotations
 import asyncio
 from dataclasses import dataclass
 from math import inf
-from typing import Any, ClassVar, Protocol
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 
 from gossip.membership import NodeId
 from node.actors.timer_wheel import Bucket
 from node.errors import ActorFailedError, AskTimeoutError, MessageError, TenureError
 from node.serialization.schema import ValueSchema
+
+if TYPE_CHECKING:
+    from node.actors.retrying import PendingCall
 
 TIMEOUT_MAX_S = 1e9
 TRACE_BYTES_MAX = 600
@@ -36,7 +39,7 @@ NO_TALLIES: Tallies = ()
 class Asked(Protocol):
     """The recipient of an ask; `node.actors.ref` implements and documents it."""
 
-    _call_class: ClassVar[type[Any]]  # the record of a pending call to it
+    _call_class: ClassVar[type[PendingCall]]  # the record of a pending call to it
     path: str
     uid: int
 

@@ -27,7 +27,7 @@ class Watched(NamedTuple):
 
 @dataclass(slots=True, eq=False)
 class Watch:
-    """The watch on one connection. `asks` are by request number, oldest first."""
+    """The watch on one connection. `asks` are by serial, oldest first."""
 
     asks: dict[int, Watched] = field(default_factory=dict)
     heard_at: float = -math.inf

@@ -75,7 +75,9 @@ def used(member):
 async def paused(client):
     """Wait until the client is paused, and the member has read all that it has sent."""
     connections = client._dispatcher._connections.values()
-    await until(lambda: any(each._is_paused and not each._unconfirmed_count for each in connections))
+    await until(
+        lambda: any(each._is_paused and not each._unconfirmed_count for each in connections)
+    )
 
 
 @pytest.mark.parametrize("is_remote", [False, True], ids=["local", "forwarded"])

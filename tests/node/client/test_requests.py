@@ -25,6 +25,7 @@ class Asked(Ask[int]):
 @message("requests.called", read_only=True)
 class Called(Ask[int]):
     number: int
+    data: bytes = b""
 
 
 class Recorder(Actor):
@@ -79,6 +80,17 @@ def test_a_prompt_call_is_its_own_request_and_needs_no_collector(site, monkeypat
     finally:
         gc.enable()
     assert [each for each in kept if getattr(each.ask, "asked", None) is ref] == []
+
+
+def test_a_call_that_waits_for_admission_keeps_no_serialized_copy(site):
+    world, ref, _ = site
+    data = bytes(1000)
+    for number in range(1000):
+        world["client"].call(asyncio.ensure_future, ref.ask(Called(number, data), 60))
+    world.run_for(s=0.2)
+    calls = [each for each in ref._runtime.ask_timers.entries() if each.was_refused]
+    assert len(calls) > 100
+    assert sum(len(getattr(each, "body", b"")) for each in calls) == 0
 
 
 @pytest.mark.parametrize("accepted", range(1, 7))
