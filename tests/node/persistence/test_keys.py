@@ -107,7 +107,7 @@ def test_a_key_with_other_content_an_invalid_key_and_a_damaged_receipt_are_error
     with pytest.raises(ActorFailedError, match="'a' was already used for a different message"):
         ask(world, ref, Pay("a", 2))
     for key in ("", "x" * 257):
-        with pytest.raises(ActorFailedError, match=r"invalid idempotency key Pay\.request_id"):
+        with pytest.raises(ActorFailedError, match=r"key Pay\.request_id=.*: expected a length of"):
             ask(world, ref, Pay(key, 1))
     world.journal.damage_receipt(NAME, b"a")
     with pytest.raises(ActorFailedError, match="JournalDamagedError"):
