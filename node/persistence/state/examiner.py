@@ -33,6 +33,7 @@ Examined = tuple[bytes, int, list[Flaw]]
 """The results of `StateForm.dump` and `survey`."""
 
 _Containers = tuple[list[Any], list[Any], list[Any]]  # records, dicts, and lists or sets
+_Parts = tuple[list[Any], list[Any], list[Any]]  # values, the keys of dicts, and the layout
 
 
 class Examiner:
@@ -44,7 +45,7 @@ class Examiner:
         self._form = form
         self._state: object = _NOTHING
         self._containers: _Containers | None = None  # None for a scalar
-        self._parts: list[Any] | None = None
+        self._parts: _Parts | None = None
         self._data = b""
         self._outline = 0
         self._is_valid = False  # it has passed a check, and only its scalars have changed since
@@ -65,7 +66,7 @@ class Examiner:
         if not flaws and 0 < len(data) <= REMEMBERED_BYTES_MAX and (found := _containers(state)):
             self._state = state
             self._containers = found
-            self._parts = _parts(found)[0]
+            self._parts = _parts(found)
         return data, self._outline, flaws
 
     def check(self, state: object, data: bytes, flaws: list[Flaw]) -> None:
@@ -77,15 +78,18 @@ class Examiner:
 
     def _follow(self, containers: _Containers) -> bool:
         """Return whether at most some atoms were replaced, each by another of its class."""
-        (parts, value_count), before = _parts(containers), self._parts
-        if before is None or len(parts) != len(before):
+        assert self._parts is not None
+        parts = values, keys, layout = _parts(containers)
+        before, keys_before, layout_before = self._parts
+        # Equal keys can differ, as 1 and True do.
+        if layout != layout_before or any(map(is_not, keys, keys_before)):
             return False
-        changed = list(compress(count(), map(is_not, parts, before)))
+        changed = list(compress(count(), map(is_not, values, before)))
         for at in changed:
-            cls = type(parts[at])
-            if at >= value_count or cls is not type(before[at]) or cls not in _ATOMS:
+            cls = type(values[at])
+            if cls is not type(before[at]) or cls not in _ATOMS:
                 return False
-            is_too_large = cls is int and not INT_MIN <= parts[at] <= INT_MAX
+            is_too_large = cls is int and not INT_MIN <= values[at] <= INT_MAX
             self._is_valid &= cls in IMMUTABLE and not is_too_large
         if changed:
             self._parts = parts
@@ -93,14 +97,13 @@ class Examiner:
         return True
 
 
-def _parts(containers: _Containers) -> tuple[list[Any], int]:
-    """Return all values, followed by the keys, lengths and classes, and the number of values."""
+def _parts(containers: _Containers) -> _Parts:
+    """The layout has all lengths, and the attribute names and classes of the records."""
     records, dicts, collections = containers
-    dicts = [*map(vars, records), *dicts]
-    parts = [*_flatten(map(dict.values, dicts)), *_flatten(collections)]
-    value_count = len(parts)
-    parts += chain(_flatten(dicts), map(len, dicts), map(len, collections), map(type, records))
-    return parts, value_count
+    attributes: list[Any] = [*map(vars, records)]
+    values = [*_flatten(map(dict.values, attributes + dicts)), *_flatten(collections)]
+    lengths = map(len, attributes + dicts + collections)
+    return values, [*_flatten(dicts)], [*lengths, *_flatten(attributes), *map(type, records)]
 
 
 def _containers(state: object) -> _Containers | None:

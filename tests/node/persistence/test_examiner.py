@@ -84,6 +84,24 @@ def test_a_changed_number_needs_no_survey(form, monkeypatch):
     assert form.load((form.kind, remembering.examine(state)[0])) == state
 
 
+@dataclass
+class Tally:
+    counts: dict[int | bool, int] = field(default_factory=lambda: {1: 5})
+
+
+@pytest.mark.parametrize(
+    "change",
+    [lambda it: it.update({True: it.pop(1)}), lambda it: it.update({2: 5}), dict.clear],
+    ids=["an equal key", "a further key", "no key"],
+)
+def test_other_keys_are_a_change(change):
+    form, state = StateForm(Tally, __name__), Tally()
+    remembering = examiner.Examiner(form)
+    before = remembering.examine(state)[0]
+    change(state.counts)
+    assert before != remembering.examine(state)[0] == form.dump(state)
+
+
 class Size(IntEnum):
     SMALL = 1
 
