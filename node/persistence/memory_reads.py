@@ -107,7 +107,7 @@ class MemoryReads:
                 executor.writer.submit(Transaction(executor.cell))
         if executor.sequence_number != self.sequence_number:
             return self._answers_from_copy(item)
-        executor.running.read(item, executor.policy)
+        executor.running.handle(item, executor.policy, item, is_from_memory=True)
         return True
 
     def _answers_from_copy(self, item: object) -> bool:
@@ -121,7 +121,7 @@ class MemoryReads:
         live_state = getattr(actor, "state", None)
         actor.state = confirmed.holder.state
         try:
-            self._executor.running.read(item, policy)
+            self._executor.running.handle(item, policy, item, is_from_memory=True)
         finally:
             confirmed.holder.state = getattr(actor, "state", None)  # an undo replaces the object
             actor.state = live_state

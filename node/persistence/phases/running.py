@@ -65,60 +65,57 @@ class Running:
     def run(self, item: object) -> Driven | None:
         """Handle a dequeued item, or return the coroutine of its async handler."""
         executor, stored = self._executor, None
-        if executor.reads is not None and executor.reads.answers(item):
-            return None
         if type(item) is not Delivery:
             stored = item if isinstance(item, StoredMessage) else None
+        elif type(item.message) in READ_ONLY and item.asker is not None:
+            if executor.reads is not None and executor.reads.answers(item):
+                return None
+            if hasattr(item.message, "_tenure_job"):
+                await_result(executor.work, item.message, item.asker)
+                return None
         elif type(item.message) is Post and item.asker is not None:
             assert executor.work.inbox is not None
             if (stored := executor.work.inbox.accept(item.message, item.asker)) is None:
                 return None
-        elif (
-            type(item.message) in READ_ONLY and item.asker and hasattr(item.message, "_tenure_job")
-        ):
-            await_result(executor.work, item.message, item.asker)
-            return None
-        content = item if stored is None else stored.open()
-        if stored is not None and content is None:
-            return None
-        return self._handle(content, executor.policy, stored, item, is_from_memory=False)
+        if stored is None:
+            return self.handle(item, executor.policy, item)
+        content = stored.open()
+        return None if content is None else self.handle(content, executor.policy, item, stored)
 
-    def read(self, item: object, policy: StatePolicy) -> None:
-        """Answer a read from memory. `policy` is that of the state that the actor has now."""
-        self._handle(item, policy, None, item, is_from_memory=True)
-
-    def _handle(
+    def handle(
         self,
         item: object,
         policy: StatePolicy,
-        stored: StoredMessage | None,
         queued: object,
-        *,
-        is_from_memory: bool,
+        stored: StoredMessage | None = None,
+        is_from_memory: bool = False,
     ) -> Driven | None:
-        executor, cell = self._executor, self._executor.cell
-        runtime, result = cell.runtime, None
-        if type(item) is Delivery and item.original and turns_away(cell, item, runtime.diagnostics):
-            return None
+        """Run `item`, the content of `queued`. `policy` is that of the actor's current state."""
+        executor = self._executor
+        cell, asker, result = executor.cell, None, None
+        runtime = cell.runtime
+        if type(item) is Delivery:
+            if item.original and turns_away(cell, item, runtime.diagnostics):
+                return None
+            asker = item.asker
         message, handler = cell.open(item)
         if handler is None:
             if stored is not None:
                 stored.put_back(None, "the actor has no handler for it")
             return None
         runtime.meters.handled += 1
-        kind = type(message)
-        is_query = kind in READ_ONLY
-        is_trusted = is_query and policy.trusts(cell.actor, kind)
+        is_query = type(message) in READ_ONLY
+        is_trusted = is_query and policy.trusts(cell.actor, type(message))
         if not is_trusted and policy.restore(cell.actor):
             executor.report_stray_change()
-        asker = item.asker if type(item) is Delivery else None
         transaction = Transaction(cell, item, asker, True, policy)
-        transaction.is_query = is_query
-        transaction.is_from_memory = is_from_memory
+        if is_query:
+            transaction.is_query = True
+            transaction.is_from_memory = is_from_memory
+        elif self._savepoints is not None:
+            self._save(self._savepoints, transaction, type(message))
         if executor.writer.has_stand_ins and stored is None:
             keep_message(transaction, message)
-        if self._savepoints is not None and not is_query:
-            self._save(self._savepoints, transaction, kind)
         cell.current = item
         cell.reply_to = executor.transaction = transaction
         thread = runtime.hold_output(transaction)
@@ -126,16 +123,7 @@ class Running:
             if stored is not None:
                 transaction.stored = stored
                 stored.begin(transaction)
-            receipts = executor.admission.receipts
-            if kind not in KEYED or type(handler) is Repeat:
-                is_repeat = False
-            elif transaction.asker is None and (stored is not None or isinstance(item, Signal)):
-                is_repeat = self._is_own_repeat(transaction, message)
-            else:
-                is_repeat = receipts is not None and receipts.replay(transaction, message, item)
-            if not is_repeat:
-                if not is_query:
-                    self._begin_execution(transaction, message, queued)
+            if is_query or self._begin_command(transaction, message, handler, queued):
                 result = handler(cell.actor, message)
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
             transaction.error = error
@@ -177,15 +165,27 @@ class Running:
             )
         return is_repeat
 
-    def _begin_execution(self, transaction: Transaction, message: object, queued: object) -> None:
+    def _begin_command(
+        self, transaction: Transaction, message: object, handler: object, queued: object
+    ) -> bool:
+        """Give a command its execution, or return False if its receipt has dealt with it."""
+        executor, kind, item = self._executor, type(message), transaction.item
+        is_stored = transaction.stored is not None
+        if kind in KEYED and type(handler) is not Repeat:
+            receipts = executor.admission.receipts
+            if transaction.asker is None and (is_stored or isinstance(item, Signal)):
+                if self._is_own_repeat(transaction, message):
+                    return False
+            elif receipts is not None and receipts.replay(transaction, message, item):
+                return False
         # A timer tick, a pipe or a `Terminated` has been unwrapped, which must not happen twice.
-        is_intact = type(queued) is Delivery and type(message) is not Terminated
-        item = queued if is_intact or transaction.stored is not None else message
-        execution = HandlerExecution(self._executor, transaction, type(message), item)
-        if self._executor.writer.returned:
-            execution.follow(self._executor.writer.returned, message)
+        is_intact = is_stored or (type(queued) is Delivery and kind is not Terminated)
+        execution = HandlerExecution(executor, transaction, kind, queued if is_intact else message)
+        if executor.writer.returned:
+            execution.follow(executor.writer.returned, message)
         transaction.execution = execution
         EXECUTION.set(execution)
+        return True
 
     def inline(self, message: object, body: Callable[[], object]) -> object:
         """Run a keyed command as part of the current handler, unless its key was used."""
