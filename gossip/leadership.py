@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 
 from gossip.convergence import Convergence
-from gossip.leader_steps import JoinTimers, converged_steps, timeout_steps
+from gossip.leader_steps import JoinTimers, converged_steps, may_advance, timeout_steps
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from gossip.messages import Agreed, Gossip
 from gossip.probing import Prober
@@ -77,13 +77,17 @@ class Leadership:
         state = self._state
         return state.leader == state.self_id and (state.me.counts or state.up_count() == 0)
 
+    def _is_converged(self) -> bool:
+        state = self._state
+        return self._convergence.is_complete and state.is_confirmed and may_advance(state)
+
     def lead(self, now: float) -> bool:
         """Make the leader's changes that are due; return True if the view has changed."""
         state = self._state
         if not self._may_lead():
             return False
         steps = timeout_steps(state, self._timers, now)
-        if not steps and self._convergence.is_complete and state.is_confirmed:
+        if not steps and self._is_converged():
             steps = converged_steps(state, self._convergence.has_heard)
             if not steps:
                 return self._roster.prune(now)
@@ -107,7 +111,7 @@ class Leadership:
         """Return when the leader has work to do even if nothing changes."""
         if not self._may_lead():
             return math.inf
-        prune_at = self._roster.prune_at if self._convergence.is_complete else math.inf
+        prune_at = self._roster.prune_at if self._is_converged() else math.inf
         return min(self._timers.deadline, prune_at)
 
     def announce_agreed(self) -> None:
@@ -116,8 +120,9 @@ class Leadership:
         digest = state.table.members_digest
         if not state.settings.downing or self.agreed_digest == digest or not self._may_lead():
             return
-        if self._convergence.is_complete and state.is_confirmed:
+        if self._is_converged():
             self.agreed_digest = digest
+            state.note_known_up()
             for peer in state.reachable_peers():
                 state.send(peer, Agreed(digest))
 
@@ -127,3 +132,4 @@ class Leadership:
             self._state.counters["agreed-by-one-that-does-not-lead"] += 1
         elif message.members_digest == self._state.table.members_digest:
             self.agreed_digest = message.members_digest
+            self._state.note_known_up()

@@ -68,6 +68,7 @@ class UpdateMerger:
                 self._roster.take_tombstone(stone, now)
         for record in view.records:
             self._merge_record(sender, record, now)
+        state.note_known_up()
         state.rumours = RumourQueue(state.settings.rumours_max)
         state.has_new_verdict = False
 

@@ -42,6 +42,7 @@ class GossipState:
         self.unreachable: frozenset[NodeId] = frozenset()
         self.leader: NodeId | None = None
         self.is_confirmed = True  # False after a pause, until a peer confirms that we are a member
+        self.known_up: frozenset[NodeId] = frozenset()  # no counted member takes them for joiners
         self.congestion = Congestion()
         self.urgent: list[Rumour] = []
         self._notices: list[Rumour] | None = None  # collects rumours inside `notifying`
@@ -59,6 +60,14 @@ class GossipState:
         self.table = _table_of(self.settings)
         self.table.put_member(me)
         self._peers = (-1, [])
+
+    def note_known_up(self) -> None:
+        """Call this if the table is an agreed list, or the one with which this node was admitted.
+
+        In the second case its promotion needs every counted member to hold a later list.
+        """
+        members = self.table.members
+        self.known_up = frozenset(node for node, member in members.items() if member.counts)
 
     def send(self, to: NodeId, message: object) -> None:
         """Send a control message."""

@@ -30,7 +30,7 @@ def _last_words_count() -> Patches:
 
 
 def _joiners_count() -> Patches:
-    names = ("without", "ignored", "without_vote")
+    names = ("without", "ignored")
     return [(Joiners, name, lambda *_: frozenset()) for name in names]
 
 

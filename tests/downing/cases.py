@@ -42,7 +42,7 @@ from downing.strategies import (
     Strategy,
     down_everything,
 )
-from downing.view import PartitionView
+from downing.view import CHAIN_FROM_PROTOCOL, PartitionView
 from gossip.effects import PeerMessage, Publish, Send
 from gossip.events import Exit, PeerFrame, Started
 from gossip.machine import GossipMachine
@@ -117,6 +117,8 @@ class Drive:
     def __init__(self, case: Case) -> None:
         self.view, self.situation = view_of(case), situation_of(case)
         self.timing: dict[str, Any] = case.get("timing", {})
+        base = map(member_of, case.get("base", case["members"]))
+        self._base = tuple(sorted(base, key=lambda member: member.id))
         self.now = 100.0
         self.decided: DowningDecided | None = None
         self.marked: set[NodeId] = set()
@@ -136,7 +138,9 @@ class Drive:
         if situation.quarantined_by in {member.id for member in self.view.members}:
             assert situation.quarantined_by is not None
             return self._told_down(situation.quarantined_by)
-        self._show(frozenset(), converged=True)
+        self._handle(
+            MembershipView(self.view.self_id, 1, self._base, agreed=True, members_digest=2)
+        )
         if situation.is_unstable:
             # Each change arrives before the view has become stable. It concerns a voter, because
             # a joiner restarts no wait while a voter is lost.
@@ -200,7 +204,7 @@ class Drive:
                     return str(ProposalKind.DOWN_SELF_QUARANTINED), (self.view.self_id,)
         return "none", ()
 
-    def _show(self, unreachable: frozenset[NodeId], *, converged: bool = False) -> None:
+    def _show(self, unreachable: frozenset[NodeId]) -> None:
         view, situation = self.view, self.situation
         others = [m.id for m in view.members if m.id != view.self_id]
         members = tuple(sorted(view.members, key=lambda member: member.id))
@@ -215,9 +219,7 @@ class Drive:
                 unreachable=unreachable - down,
                 records=tuple(r for r in view.records if r[1] in unreachable),
                 leader=view.self_id if situation.is_leader else next(iter(others), None),
-                converged=converged,
-                agreed=converged,
-                members_digest=1,
+                members_digest=2 if members == self._base else 1,
             )
         )
 
@@ -311,6 +313,7 @@ def member_of(entry: dict[str, Any]) -> Member:
         roles=tuple(entry["roles"]),
         status=Status[entry["status"].upper().replace("-", "_")],
         up_number=entry["up_number"] or 0,
+        protocol_max=entry.get("protocol", CHAIN_FROM_PROTOCOL),
     )
 
 

@@ -1,13 +1,14 @@
 """Partitions drawn as text: `"a b | c? d-"` has two sides that cannot reach each other.
 
-Suffixes: `?` joining, `~` weakly up, `-` leaving, `!` exiting, `x` down, `*` has the role `core`.
+Suffixes: `?` joining, `~` weakly up, `-` leaving, `!` exiting, `x` down, `*` has the role `core`,
+`<` runs release 0.5, `'` has no vote yet, `+` has a new vote.
 Ages and addresses follow the alphabet, so `a` is the oldest and lowest.
 """
 
 from __future__ import annotations
 
 from downing.strategies import ProposalKind, Strategy
-from downing.view import PartitionView
+from downing.view import CHAIN_FROM_PROTOCOL, NEW_VOTE, NO_VOTE, PartitionView
 from gossip.membership import Member, NodeId, Status
 from tests.downing.cases import node_of
 
@@ -18,6 +19,7 @@ MARKS = {
     "!": Status.EXITING,
     "x": Status.DOWN,
 }
+VOTES = {"'": NO_VOTE, "+": f"{NEW_VOTE}1"}
 VERDICTS = {
     ProposalKind.DOWN_UNREACHABLE: "live",
     ProposalKind.DOWN_REACHABLE: "die",
@@ -89,4 +91,6 @@ def _member(word: str) -> Member:
         roles=("core",) if "*" in marks else (),
         status=status,
         up_number=ord(name) - ord("a") + 1 if has_number else 0,
+        protocol_max=CHAIN_FROM_PROTOCOL - ("<" in marks),
+        types=tuple(label for mark, label in VOTES.items() if mark in marks),
     )

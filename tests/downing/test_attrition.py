@@ -1,10 +1,10 @@
 """Members that are lost in turn, and joiners that keep crashing, do not stop the majority."""
 
+import re
 from dataclasses import replace
 
 import pytest
 
-from downing.bases import ELECTORATES_MAX
 from downing.events import ArbiterGranted, AskArbiter, ReleaseArbiter
 from downing.messages import ContactPing, ProposeDown
 from downing.strategies import WitnessMajority
@@ -24,8 +24,8 @@ def _members_are_witnesses(monkeypatch):
     """Without this label, `witness-majority` would follow `lease-majority`."""
 
     def labelled(picture):
-        types = (WitnessMajority.label,)
-        return [[replace(member, types=types) for member in part] for part in parts_of(picture)]
+        label = WitnessMajority.label
+        return [[replace(m, types=(*m.types, label)) for m in part] for part in parts_of(picture)]
 
     monkeypatch.setattr(driven, "parts_of", labelled)
 
@@ -99,15 +99,6 @@ def test_a_joiner_that_may_be_up_elsewhere_is_downed_by_promises(earlier):
     assert node_of("f") in side.sent(ProposeDown, "b")[-1].subjects
 
 
-def test_joiners_from_before_the_last_change_of_voters_count_for_lost_voters():
-    side = Driven("a b d? e?", me="b")
-    side.see("a b c d? e?", agreed=True)
-    side.hear("a", ContactPing(1, side.view.members_digest))
-    side.see("b c | a d? e?")
-    side.go(5.1)
-    assert side.marked == ""
-
-
 def test_a_leaving_member_cannot_rule_out_a_promotion():
     side = Driven("a- b c d e")
     side.see("a- b c d f? | e")
@@ -126,18 +117,15 @@ def test_a_joiner_that_is_lost_alone_gets_the_whole_wait():
     assert side.marked == "d"
 
 
-@pytest.mark.parametrize(("base", "marked"), [("ours", "a d e"), ("other", ""), (None, "")])
-def test_joiners_count_for_the_other_side_unless_it_is_known_to_have_our_base(base, marked):
-    side = Driven("a b c", me="b", agreed=False)
-    side.silent = {"a"}
-    side.see("a b c", agreed=True)
-    if base:
-        side.hear("a", ContactPing(1, side.view.members_digest + (base != "ours")))
-    side.see("a b c d? e?")
-    side.see("b c | a d? e?")
+@pytest.mark.parametrize(("lost", "marked"), [("a", "a d e"), ("a<", "")])
+def test_lost_joiners_count_only_for_a_lost_member_of_release_0_5(lost, marked):
+    side = Driven(f"{lost} b c", me="b")
+    side.see(f"{lost} b c d? e?")
+    side.see(f"b c | {lost} d? e?")
     side.go(5.1)
     assert side.marked == marked
     assert side.has_ended is not bool(marked)
+    assert marked or "older release" in side.ended.reason
 
 
 @pytest.mark.parametrize(("picture", "releases"), [("a b c | d", True), ("b c d | a", False)])
@@ -178,56 +166,21 @@ def test_dead_joiners_do_not_side_with_one_that_dies_just_after_its_promotion(
 
 
 @pytest.mark.parametrize("strategy", COUNTING_JOINERS)
-def test_joiners_count_if_the_other_side_can_survive_in_a_base_that_they_may_have(strategy):
-    """Lost `a` may have promoted them, and they may still count in the base `a b`."""
+def test_joiners_do_not_count_for_a_member_that_has_an_older_base(strategy):
+    """Lost `a` may have promoted them and have the base `a b`, but it has held `a b c` too."""
     side = Driven("a b", me="b", strategy=strategy)
     side.silent = {"d", "e"}
     side.see("a b d? e?", agreed=True)
     side.see("a b c d? e?", agreed=True)
-    side.hear("a", ContactPing(1, side.view.members_digest))
     side.see("b c | a d? e?")
     side.go(5.1)
-    assert (side.marked, side.has_ended) == ("", True)
+    assert (side.marked, side.has_ended) == ("a d e", False)
 
 
-@pytest.mark.parametrize("named", ["", "de"])
-def test_a_new_member_does_not_know_the_bases_of_earlier_joiners(named):
-    """While it was joining, the voters could agree on a list without its report."""
-    side = Driven("a b? c f d? e?", me="b", agreed=False)
-    side.silent = {"d", "e"}
-    for name in named:
-        side.hear(name, ContactPing(1, side.view.members_digest))
-    side.see("a b c f d? e?", agreed=True)
-    side.hear("a", ContactPing(1, side.view.members_digest))
-    side.silent = {"a", "d", "e", "g"}
-    side.see("a b c f d? e? g?")
-    side.see("b c f | a d? e? g?")
-    side.go(5.1)
-    assert (side.marked, side.has_ended) == ("", True)
-
-
-def test_a_forgotten_electorate_is_not_taken_for_a_harmless_one():
-    side = Driven("a b", me="b")
-    side.silent = {"d", "e"}
-    side.see("a b d? e?", agreed=True)
-    for digest in range(1, 2 * ELECTORATES_MAX):
-        side.see("a b c d? e? g" + " f" * (digest % 2), digest=digest)
-    side.see("a b c d? e?", agreed=True)
-    side.hear("a", ContactPing(1, side.view.members_digest))
-    side.see("b c | a d? e?")
-    side.go(5.1)
-    assert (side.marked, side.has_ended) == ("", True)
-
-
-def test_a_member_that_hosts_nothing_learns_the_bases_of_the_voters_before_they_are_lost():
+def test_a_member_that_hosts_nothing_sends_no_pings():
     side = Driven("a b c", me="b")
     side.go(10.0)
-    assert len(side.sent(ContactPing)) == 2
-    side.silent = {"a", "d", "e"}
-    side.see("a b c d? e?")
-    side.see("b c | a d? e?")
-    side.go(5.1)
-    assert (side.marked, side.ended) == ("a d e", None)
+    assert side.sent(ContactPing) == []
 
 
 @pytest.mark.parametrize(("me", "exit_s"), [("c", 10.0), ("a", 5.0)])
@@ -243,31 +196,44 @@ def test_a_voter_without_a_base_gives_its_leader_time_to_down_the_lost(me, exit_
 
 
 @pytest.mark.parametrize(
-    ("side", "joiners", "is_marked"),
+    ("older", "side", "joiners", "is_marked"),
     [
-        ("b c r s", "", True),
-        ("b c r s", "j? k?", False),
-        ("b c r s", "j? k? l? m?", False),
-        ("b c r s-", "", False),
+        ("<", "b c r s", "", True),
+        ("<", "b c r s", "j? k?", False),
+        ("<", "b c r s-", "", False),
+        ("", "b c r s-", "j? k? l? m?", True),
     ],
-    ids=["plain", "two joiners", "four joiners", "a leaver"],
+    ids=["plain", "two joiners", "a leaver", "all of this release"],
 )
-def test_a_side_is_judged_again_if_a_voter_drops_out_of_its_round(side, joiners, is_marked):
-    """With `y`, the others have a quorum wherever the joiners are up or the leaver has left."""
-    run = Driven("a b c x y", me="b", wanted=True)
+def test_a_side_is_judged_again_if_a_voter_drops_out_of_its_round(older, side, joiners, is_marked):
+    """With `y`, an older `a` has a quorum wherever the joiners are up or the leaver has left."""
+    a = f"a{older}"
+    run = Driven(f"{a} b c x y", me="b", wanted=True)
     run.go(1)
     run.silent = {"x", "j", "k", "l", "m"}
-    run.see(f"a {side} x y", agreed=True)
+    run.see(f"{a} {side} x y", agreed=True)
     run.go(0.05)
-    run.see(f"a {side} x y {joiners}")
+    run.see(f"{a} {side} x y {joiners}")
     run.go(0.05)
-    run.see(f"{side} y | a x {joiners}")
+    run.see(f"{side} y | {a} x {joiners}")
     run.go(4.9)
     run.silent.add("y")
     run.go(2.8)
     assert run.sent(ProposeDown)
     assert not run.marked
 
-    run.see(f"{side} | a x y {joiners}")
+    run.see(f"{side} | {a} x y {joiners}")
     run.go(2.5)
     assert bool(run.marked) is is_marked
+
+
+@pytest.mark.parametrize("strategy", ["keep-majority", "witness-majority"])
+@pytest.mark.parametrize(
+    "records", ["ed fe gf bg", "ed ad fe ae af ag", "gd ge gf ag", "de ad bf bg"]
+)
+def test_a_side_that_loses_to_members_lost_in_turn_does_not_blame_links(strategy, records):
+    side = Driven("a b c d e f g", strategy=strategy)
+    see_records(side, "a b c | d e f g", records)
+    side.go(5.1)
+    assert re.search("3 of 7 members reachable|too few of the 7 members", side.ended.reason)
+    assert "indirectly" not in side.ended.reason

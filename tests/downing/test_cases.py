@@ -8,10 +8,12 @@ from typing import Any
 
 import pytest
 
+from downing.view import CHAIN_FROM_PROTOCOL
 from tests.downing.cases import (
     Case,
     decide_case,
     load,
+    member_of,
     run_case,
     situation_of,
     strategy_of,
@@ -19,8 +21,29 @@ from tests.downing.cases import (
 )
 from tests.support.marks import slow_after_first
 
-GIVEN = load("sbr-cases.json")
-CASES = [*GIVEN, *load("keep-referee-cases.json")]
+# The reference downs all members in these cases, because the other side may count joiners or
+# leavers differently. Here that side also needs a quorum of the base, so this one can survive.
+GUESSED = ("KM-26", "KM-29", "KM-61", "KO-12", "KO-17", "KO-22", "KO-28", "KR-05")
+SURVIVORS = {
+    "KM-S13": ["c", "d", "e"],
+    "KM-S15": ["a", "b", "e"],
+    "KO-S6": ["c", "e"],
+    "KO-S9": ["d", "e"],
+    "KO-S11": ["a", "b", "c", "d"],
+    "KO-S14": ["b", "c", "d"],
+}
+
+
+def without_guess(case: Case) -> Case:
+    if case["id"] not in GUESSED:
+        return case
+    assert case["expect"]["decision"] == "down-all"
+    kind = "down-unreachable"
+    return case | {"expect": {"decision": kind, "proposal": kind, "downed": case["unreachable"]}}
+
+
+GIVEN = [*map(without_guess, load("sbr-cases.json"))]
+CASES = [*GIVEN, *map(without_guess, load("keep-referee-cases.json"))]
 GONE = ("exiting", "down")
 SCENARIOS = json.loads((Path(__file__).parent / "sbr-cases.json").read_text())["scenarios"]
 
@@ -62,14 +85,25 @@ def test_indirectly_connected_members_are_those_of_the_case(case: Case) -> None:
 def test_decisions_of_all_sides_leave_the_expected_survivors(
     scenario: dict[str, Any],
 ) -> None:
-    """Each decision affects only its own side."""
+    """Each decision affects only its own side. If views differ, the older one is the base."""
     survivors: set[str] = set()
-    cases = {case["id"]: case for case in GIVEN}
-    for case in (cases[number] for number in scenario["cases"]):
+    cases = [case for case in GIVEN if case["id"] in scenario["cases"]]
+    oldest = min(cases, key=lambda case: sum(member_of(each).status for each in case["members"]))
+    for case in (case | {"base": oldest["members"]} for case in cases):
         side = next(side for side in scenario["sides"] if case["self"] in side)
         gone = {entry["name"] for entry in case["members"] if entry["status"] in GONE}
-        survivors |= {*side} - gone - {*run_case(case)["downed"]}
-    assert sorted(survivors) == scenario["survivors"]
+        downed = run_case(case)["downed"]
+        if downed != [case["self"]]:  # it lacks a quorum of the base, and so does its whole side
+            survivors |= {*side} - gone - {*downed}
+    assert sorted(survivors) == SURVIVORS.get(scenario["id"], scenario["survivors"])
+
+
+@pytest.mark.parametrize("name", GUESSED)
+def test_side_that_the_reference_downs_still_exits_beside_release_0_5(name: str) -> None:
+    """Such a member may count another list, and does not know that it must not."""
+    case = next(case for case in CASES if case["id"] == name)
+    older = [entry | {"protocol": CHAIN_FROM_PROTOCOL - 1} for entry in case["members"]]
+    assert run_case(case | {"members": older})["decision"] == "down-reachable"
 
 
 @pytest.mark.parametrize("answer", slow_after_first(["denied", "error", "not-called"]))

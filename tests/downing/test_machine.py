@@ -171,13 +171,14 @@ def test_unconfirmed_leader_action_does_not_shrink_the_electorate() -> None:
     assert "too few of the 3 members" in side.ended.reason
 
 
-def test_other_side_counts_the_leaver_and_wins() -> None:
-    """b and the leaving c are 2 of 3 in both the view and the base."""
-    side = Driven("a b c-", me="b")
-    side.see("b c- | a")
+@pytest.mark.parametrize(("lost", "marked"), [("a", "a"), ("a<", "")])
+def test_other_side_counts_the_leaver_and_wins(lost: str, marked: str) -> None:
+    """b and the leaving c are 2 of 3 in the base, which a needs too unless it runs release 0.5."""
+    side = Driven(f"{lost} b c-", me="b")
+    side.see(f"b c- | {lost}")
     side.go(5.1)
-    assert side.marked == ""  # in a's view c may have left, which makes b 1 of 2 without a
-    assert side.ended is not None
+    assert side.marked == marked
+    assert side.has_ended is not bool(marked)
 
 
 def test_restarted_processes_do_not_count_for_their_predecessors() -> None:

@@ -5,11 +5,13 @@ from __future__ import annotations
 import itertools
 import random
 from collections.abc import Iterable
+from dataclasses import replace
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from downing.electorates import Electorates
 from downing.strategies import (
     DownAll,
     KeepMajority,
@@ -21,7 +23,7 @@ from downing.strategies import (
     Strategy,
     parse,
 )
-from downing.view import PartitionView, counted
+from downing.view import CHAIN_FROM_PROTOCOL, NEW_VOTE, NO_VOTE, PartitionView, counted
 from gossip.membership import Member, NodeId, Status
 from tests.downing.cases import node_of
 from tests.downing.pictures import view_of_part, views_of_parts
@@ -64,6 +66,8 @@ def clusters(draw: st.DrawFn) -> tuple[Member, ...]:
                 roles=draw(st.sampled_from([(), ("core",), ("core", "edge")])),
                 status=status,
                 up_number=0 if joins else draw(st.integers(1, 7)),
+                protocol_max=CHAIN_FROM_PROTOCOL,
+                types=draw(st.sampled_from([(), (), (), (NO_VOTE,), (f"{NEW_VOTE}2",)])),
             )
         )
     return tuple(members)
@@ -163,7 +167,7 @@ def test_at_most_one_side_of_a_clean_partition_survives(
 def test_at_most_one_side_survives_when_views_lag(
     strategy: Strategy, parts: list[list[Member]], data: st.DataObject
 ) -> None:
-    """Only the leader's side knows of the last status changes."""
+    """Only the leader's side knows of the last status changes, but both have held `before`."""
     before = tuple(member for part in parts for member in part)
     voters = [member for member in before if member.status in (Status.UP, Status.LEAVING)]
     if isinstance(strategy, LeaseMajority) or not voters:
@@ -176,9 +180,10 @@ def test_at_most_one_side_survives_when_views_lag(
         knows = leader in part
         own = [after[member.id] if knows else member for member in part]
         view = view_of_part(own, tuple(after.values()) if knows else before)
-        lives += bool(view.unreachable) and (
-            strategy.decide(view).kind is ProposalKind.DOWN_UNREACHABLE
-        )
+        electorates = Electorates()
+        electorates.rebase(before)
+        electorates.hold(view.members)
+        lives += all(strategy.survives(each, ids(part)) for each in electorates)
     assert lives <= 1
 
 
@@ -186,7 +191,7 @@ def moved_on(member: Member) -> Member:
     """Advance the member to its next status."""
     status = AHEAD.get(member.status, member.status)
     number = member.up_number or 8
-    return Member(member.id, roles=member.roles, status=status, up_number=number)
+    return replace(member, status=status, up_number=number)
 
 
 @given(strategies(), splits())

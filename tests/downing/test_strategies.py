@@ -39,15 +39,19 @@ CORE = "core"
         ("a b | c d | e f", "die | die | die"),
         ("a | b c d | e", "die | live | die"),
         ("a? b c | d", "live | die"),  # a joining member does not count, but survives with its side
-        # f may be up on the other side: a tie, and a is the lowest
-        ("b c d | a e f?", "all | die"),
-        ("a b | c? d?", "live | die"),  # even if both are up on the other side, a is the lowest
-        ("a- b | c d", "all | die"),  # a may have left already
-        ("a- c d | b e", "all | die"),  # and then it is a tie, with b as the lowest
+        ("b c d | a e f?", "live | die"),  # where f is up, a and e still need this electorate
+        ("a b | c? d?", "live | die"),
+        ("a- b | c d", "live | die"),  # a leaving member votes
+        ("a- c d | b e", "live | die"),
+        ("a b | c d' e'", "live | die"),  # new members without a vote do not count
+        ("a b | c d+ e'", "live | die"),
+        ("a b | c d+ e+", "die | live"),
+        ("a+ b+ | c' d' e'", "die | live"),  # but all do if none is established,
+        ("a b | c< d' e'", "die | live"),  # or beside an older member
         ("a- b c | d", "live | die"),
         ("a! b | c d", "die | live"),  # an exiting member does not vote
         ("ax b c | d", "live | die"),
-        ("a- | b-", "all | die"),  # all members may leave
+        ("a- | b-", "live | die"),
     ],
 )
 def test_keep_majority(picture: str, outcome: str) -> None:
@@ -84,12 +88,11 @@ def test_static_quorum(picture: str, outcome: str) -> None:
         ("a | b c", "die | live", "live | die"),
         ("a | b | c", "die | die | die", "live | die | die"),
         ("a! b c | d e", "live | die", "live | die"),  # b is the oldest now
-        # in the other view b may be the oldest, and alone
-        ("a- b | c d e", "all | die", "live | die"),
-        ("a- c d | b e", "all | die", "all | die"),  # in the other view b may be the oldest
-        ("a b- | c d e", "all | die", "live | die"),  # a may be alone
-        ("a b? | c d e", "die | all", "live | die"),  # b may be up, so a may not be alone
-        ("a? b | c d e", "die | all", "live | die"),  # a joining member is the youngest
+        ("a- b | c d e", "live | die", "live | die"),  # a leaving member is still the oldest
+        ("a- c d | b e", "live | die", "live | die"),
+        ("a b- | c d e", "live | die", "live | die"),
+        ("a b? | c d e", "die | live", "live | die"),  # a is alone, since b does not count
+        ("a? b | c d e", "die | live", "live | die"),  # a joining member is the youngest
     ],
 )
 def test_keep_oldest(picture: str, alone_goes: str, alone_stays: str) -> None:
@@ -104,10 +107,10 @@ def test_keep_oldest(picture: str, alone_goes: str, alone_stays: str) -> None:
         ("c | a b d e", "live | die"),
         ("a b d e | c", "die | live"),
         ("a b | d e", "live | die"),  # no referee: keep-majority
-        ("a b d | c?", "all | die"),  # in the other view c may be up and decide
+        ("a b d | c?", "live | die"),
         ("a b d c? | e", "live | die"),
-        ("c- d | a b e", "all | die"),  # in the other view c may have left, so the majority decides
-        ("c- a b | d e", "live | die"),  # this is the majority anyway
+        ("c- d | a b e", "live | die"),
+        ("c- a b | d e", "live | die"),
         ("c! d | a b e", "die | live"),
         ("cx d | a b e", "die | live"),
         ("a | c | b", "die | live | die"),
@@ -155,7 +158,7 @@ def test_down_all(picture: str) -> None:
         (KeepMajority(CORE), "a* b c d | e* f*", "die | live"),
         (KeepMajority(CORE), "a b* | c* d e", "live | die"),  # the lowest voter
         (KeepMajority(CORE), "a b c | d", "all | all"),  # no member has the role
-        (KeepMajority(CORE), "a c*- d* | b*", "all | die"),
+        (KeepMajority(CORE), "a c*- d* | b*", "live | die"),
         (StaticQuorum(2, CORE), "a* b* | c d e f g", "live | die"),
         (KeepOldest(role=CORE), "a b | c* d*", "die | live"),
         (KeepOldest(role=CORE), "b* a | c* d*", "die | live"),  # alone in its role
