@@ -140,6 +140,7 @@ def reachable_classes():
             "world.journal_faults(…)": world.journal_faults("a"),
             "blocking_client.entities(cls)": blocking.entities(_Called),
             "proxy.method": blocking.entities(_Called)["one"].change,
+            "proxy.job_method": blocking.entities(_Called)["one"].work,
             "self.job_method": object.__new__(_Called).work,
         }
         return {expression: type(value) for expression, value in objects.items()}

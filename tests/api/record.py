@@ -34,7 +34,7 @@ INTERNAL = {
 # The manual asks a custom journal to implement all of their members, without naming each.
 CONTRACTS = ("Journal", "Commit")
 # `test_snippets.py` runs the examples of these pages, as the release published them.
-PAGES = ("methods", "maps", "reads", "jobs-reference")
+PAGES = ("jobs", "running-again", "methods", "maps", "state-reference", "jobs-reference")
 
 
 def counter_strings():

@@ -56,6 +56,8 @@ EXPORTS = {
         "SingletonType", "Subscription", "Topic", "Undeliverable", "job",
         "DurableMap", "Entity", "MapEntries", "PersistentEntity", "PersistentSingleton", "Proxies",
         "Singleton", "command", "query", "ref_of",
+        "JobCancelledError", "JobNotFoundError", "MapChange", "OverloadedError", "current_key",
+        "fail_fast",
     ),
     "node.testkit": (
         "CheckFailedError", "LivelockError", "Probe", "SimNode", "Stage", "StepLog", "Subject",
@@ -99,6 +101,7 @@ NAMES = (
     "node.journal.conformance.JournalContract", "node.journal.sqlite.SqliteJournal",
     "node.journal.urls.journal_from_url", "node.journal.conformance_2.JournalContract2",
     "node.journal.memory.MemoryJournal", "node.journal.conformance_full.FullJournalContract",
+    "node.logs.EntityFilter",
     *(f"node.journal.store.{name}" for name in JOURNAL_NAMES),
     *(f"node.journal.errors.{name}" for name in JOURNAL_ERRORS),
 )  # fmt: skip
@@ -112,7 +115,7 @@ COMMANDS = (
     "node", "node status", "node members", "node shards", "node leave", "node down", "node move",
     "node rebalance", "node keygen", "node simulate", "lease",
     "node ask", "node bootstrap", "node demo", "node journal", "node dev", "node entities",
-    "node inspect", "node check", "node projection", "node work",
+    "node inspect", "node check", "node projection", "node work", "node migrate", "node state",
 )  # fmt: skip
 EXIT_CODES = {
     "node.cli.LEFT_IN_ORDER": 0,
@@ -150,6 +153,9 @@ ROUTES = {
     "GET /entities/inspect?name=/user/observed": 200,
     "GET /work": 200,
     "GET /check": 200,
+    "GET /state?name=observed": 403,
+    "POST /state/set": 403,
+    "POST /migrate": 403,
     "POST /work/retry": 403,
     "POST /work/cancel": 403,
     "POST /work/discard": 403,

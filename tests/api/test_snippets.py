@@ -292,26 +292,22 @@ def test_released_examples_of_method_calls_run(manual) -> None:
     with World(1, "a", setup=manual) as world:
         client, system = world.until_all_up().client("web"), world.system("a")
         assert world.run(manual.pay_in(client), node="web") == 5
-        world.run(system.singleton(manual.Payroll).close("may", {"alice": 100}))
-        world.run_for(s=1)
-        assert world.run(system.entities(manual.Account)["alice"].balance()) == 105
         world.run(system.entities(manual.Allowance)["alice"].begin(10))
         world.skip(8 * 86_400)
-        assert world.run(system.entities(manual.Account)["alice"].balance()) == 115
+        assert world.run(system.entities(manual.Account)["alice"].balance()) == 15
     with World(1, "a", setup=[manual.Wallet, manual.LoudTranslator]) as world:
         entities = world.until_all_up().system("a").entities
         assert world.run(entities(manual.Wallet)["w"].pay_in(amount=3)) == 3
         assert world.run(entities(manual.Translator)["t"].translate("hi")) == "HI"
 
 
-def test_released_examples_of_maps_reads_and_job_queues_run(manual, capsys) -> None:
-    classes = [manual.Board, manual.Stock, manual.Newsletter, manual.Approval]
+def test_released_examples_of_maps_reads_and_jobs_run(manual, capsys) -> None:
+    classes = [manual.Board, manual.Stock, manual.Approval]
     with World(1, "a", setup=classes) as world:
         system = world.until_all_up().system("a")
-        board, stock, newsletter, approval = (system.entities(each)["x"] for each in classes)
+        board, stock, approval = (system.entities(each)["x"] for each in classes)
         for text in "ab":
             world.run(board.say(text))
-            world.run(newsletter.add(text))
         world.run(board.like(2))
         assert world.run(board.latest(1)) == [(2, manual.Line("b", 1))]
         world.run(stock.add(3))
@@ -319,4 +315,39 @@ def test_released_examples_of_maps_reads_and_job_queues_run(manual, capsys) -> N
         world.run(approval.request(7))
         world.run(approval.decide(is_approved=True))
         world.run_for(s=1)
-    assert capsys.readouterr().out.splitlines() == ["sending a", "sending b", "building 7"]
+    assert capsys.readouterr().out.splitlines() == ["building 7"]
+
+
+@pytest.mark.parametrize("manual", ["0.4"], indirect=True)
+def test_released_examples_of_a_singleton_and_a_job_queue_run(manual, capsys) -> None:
+    with World(1, "a", setup=[manual.Account, manual.Payroll, manual.Newsletter]) as world:
+        system = world.until_all_up().system("a")
+        world.run(system.singleton(manual.Payroll).close("may", {"alice": 100}))
+        for text in "ab":
+            world.run(system.entities(manual.Newsletter)["x"].add(text))
+        world.run_for(s=1)
+        assert world.run(system.entities(manual.Account)["alice"].balance()) == 100
+    assert capsys.readouterr().out.splitlines() == ["sending a", "sending b"]
+
+
+@pytest.mark.parametrize("manual", list(RECORDS)[4:], indirect=True)
+def test_released_examples_of_steps_results_and_inner_calls_run(manual) -> None:
+    def setup(system):
+        system.host(manual.Order, manual.charge_card)
+        for each in (manual.Card, manual.Exchange, manual.Credits, manual.Chat):
+            system.host(each)
+
+    with World(1, "a", setup=setup) as world:
+        entities = world.until_all_up().system("a").entities
+        order, cards = entities(manual.Order)["o"], entities(manual.Card)
+        world.run(order.pay(500))
+        world.run(order.collect.result("payment"))
+        assert world.run(order.status()) == "paid"
+        world.run(cards["a"].add(30))
+        world.run(cards["b"].add(990))
+        exchange = entities(manual.Exchange)["x"]
+        for points in (10, 20):  # the second is undone
+            world.run(exchange.begin("a", "b", points))
+        world.run(exchange.move.result("moves"))
+        assert [world.run(cards[each].add(0)) for each in "ab"] == [20, 1000]
+        world.run(entities(manual.Chat)["c"].say("hi"))

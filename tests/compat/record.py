@@ -21,11 +21,12 @@ from pathlib import Path
 from bench.harness.etcd import EtcdCluster
 from bench.harness.processes import Members
 from lease import LeaseRecord, from_url
-from node import cli
+from node import ActorSystem, cli
 from node.discovery import record as discovery
 from node.entity_stores.urls import entity_store_of
+from node.persistence import last_journal
 from node.transport.cluster_key import ClusterKey, fingerprints
-from tests.compat import record_journal, record_work, release
+from tests.compat import billing_app, record_journal, record_work, release
 from tests.support.servers.fake_apiserver import FakeApiServer
 from tests.support.servers.postgresql import Postgresql
 
@@ -116,6 +117,22 @@ def write_member_files(scratch):
     (DATA / "cluster-leases.sqlite-shm").unlink()
 
 
+async def write_last_journal(scratch):
+    """What a state directory and a lease store remember of a journal that no longer exists."""
+    lease = f"sqlite://{DATA}/last-journal.sqlite"
+    settings = {"journal": f"sqlite://{scratch}/lost.db", "state_dir": str(scratch / "last")}
+    async with ActorSystem(port=0, found=True, lease=lease, **settings) as system:
+        await system.host(billing_app.Notebook, False)["lost"].note("lost")
+        store = from_url(lease)
+        async with asyncio.timeout(60):
+            while not await last_journal.in_lease_store(store, system.settings.cluster_name):
+                await asyncio.sleep(0.02)
+        await store.close()
+    (DATA / "last-journal").mkdir()
+    (path,) = scratch.glob("last/journal-*.json")
+    shutil.copy(path, DATA / "last-journal")
+
+
 def is_published(url, cluster_name):
     async def read():
         store = from_url(url)
@@ -188,6 +205,7 @@ def record(source):
         record_journal.record(server, DATA)
         record_work.record(server, DATA)
         write_member_files(Path(scratch))
+        asyncio.run(write_last_journal(Path(scratch)))
     write_cluster_key()
     write_keys()
     assert release.loaded_sources() == {source}

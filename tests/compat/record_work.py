@@ -1,7 +1,7 @@
 """Write a journal with unfinished work, and a read model, on both databases, for `record.py`.
 
 They are copied while the member runs, so they are what a crash leaves behind. Before that, the
-members of `calls_app` run this module as a program, and crash one after another.
+members of `billing_app` crash, and then those of `calls_app`, which run this module as a program.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from unittest import mock
 
 from node import ActorSystem, ref_of
 from node.journal.urls import journal_from_url
-from tests.compat import calls_app, release
+from tests.compat import calls_app, record_billing, release
 from tests.compat import work_app as app
 from tests.compat.journal_app import SAMPLE, Noted
 from tests.compat.record_journal import copy_sqlite, dump
@@ -144,6 +144,7 @@ async def run_and_crash(journal_url, number):
 
 
 async def write(journal_url, store, copy):
+    await asyncio.to_thread(record_billing.write, journal_url)
     for number in range(len(CRASHES)):
         command = [sys.executable, "-m", __name__, journal_url, str(number)]
         variables = os.environ | ({"ROLLED_BACK": "1"} if number == len(CRASHES) - 1 else {})
@@ -166,6 +167,8 @@ def record(server, directory):
         def copy():
             copy_sqlite(f"{folder}/work.db", directory / "work.sqlite")
             copy_sqlite(f"{folder}/view.db", directory / "view.sqlite")
+            backup = ["backup", directory / "backup.sqlite", f"--journal=sqlite://{folder}/work.db"]
+            subprocess.run([sys.executable, "-m", "node", "journal", *backup], check=True)
 
         asyncio.run(write(f"sqlite://{folder}/work.db", f"sqlite://{folder}/view.db", copy))
     url = server.url(f"schema={SCHEMA}")

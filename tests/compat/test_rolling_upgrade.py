@@ -38,7 +38,7 @@ PATIENT_TIMINGS = [
     "--lease-ttl-s=60", "--hand-over-timeout-s=60", "--stop-timeout-s=30", "--leave-timeout-s=30",
     "--shutdown-timeout-s=100",
 ]  # fmt: skip
-APPLICATIONS = {"0.2": persistent_app, "0.3": durable_app, "0.4": methods_app}
+APPLICATIONS = {"0.2": persistent_app, "0.3": durable_app, "0.4": methods_app, "0.5": methods_app}
 
 # Each step restarts one member. The oldest member hosts the singleton and the coordinators, so the
 # steps hand them over from old to old, old to new, new to old and old to new code, in that order.
@@ -246,7 +246,10 @@ def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, 
         pytest.param("0.3", "downing+lease", "postgresql", marks=POSTGRESQL),
         pytest.param("0.4", "none", None, marks=LONG),
         pytest.param("0.4", "downing", "sqlite", marks=LONG),
-        pytest.param("0.4", "downing+lease", "postgresql", marks=[POSTGRESQL, pytest.mark.core]),
+        pytest.param("0.4", "downing+lease", "postgresql", marks=POSTGRESQL),
+        pytest.param("0.5", "none", None, marks=LONG),
+        pytest.param("0.5", "downing", "sqlite", marks=LONG),
+        pytest.param("0.5", "downing+lease", "postgresql", marks=[POSTGRESQL, pytest.mark.core]),
     ],
     indirect=["old_source"],
 )
@@ -308,7 +311,7 @@ def test_rolling_upgrade_with_persistence_and_clients(
 
 @pytest.mark.slow
 @pytest.mark.linux("the kernel reports the exit of a killed member")
-@pytest.mark.parametrize("old_source", ["0.4"], indirect=True)
+@pytest.mark.parametrize("old_source", ["0.4", "0.5"], indirect=True)
 def test_each_call_counts_once_in_an_upgrade_that_kills_members(old_source, tmp_path):
     flags = ["--protection=downing", f"--journal=sqlite://{tmp_path}/journal.db"]
     with Members(tmp_path) as members:

@@ -18,6 +18,7 @@ import pytest
 import pytest_asyncio
 
 from node import ActorSystem, FeedGapError
+from node.cli import entry as cli
 from node.cli.journal_copy import copy
 from node.journal.errors import JournalTrimmedError
 from tests.compat import work_app as app
@@ -66,9 +67,15 @@ def stored(request, folder, due_us, tmp_path):
             return [value for (value,) in database.execute(sql)]
 
     journal, view = (shutil.copy(folder / f"{name}.sqlite", tmp_path) for name in ("work", "view"))
+    if request.param == "restored":
+        journal = tmp_path / "restored.sqlite"
+        backup = shutil.copy(folder / "backup.sqlite", tmp_path)
+        arguments = ["journal", "restore", backup, f"--journal=sqlite://{journal}"]
+        with ThreadPoolExecutor(1) as thread:
+            assert thread.submit(cli.main, arguments).result() == 0
     execute(journal, set_due)
     url = f"sqlite://{journal}"
-    if request.param != "sqlite":
+    if request.param == "copied to postgresql":
         source, url = url, request.getfixturevalue("server").url(f"schema=c{secrets.token_hex(4)}")
         with ThreadPoolExecutor(1) as thread:  # `asyncio.run` would unset the test's event loop
             thread.submit(asyncio.run, copy(source, url)).result()
