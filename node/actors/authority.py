@@ -133,11 +133,6 @@ class Gate:
         """Undo `hold`, if `resume` is held."""
         self._held.pop(resume, None)
 
-    @property
-    def held_count(self) -> int:
-        """The number of callbacks that wait for the gate to open."""
-        return len(self._held)
-
 
 @functools.lru_cache(maxsize=256)
 def _has_coroutines(cls: type) -> bool:

@@ -30,7 +30,7 @@ import weakref
 from collections.abc import Callable
 from dataclasses import dataclass
 from types import CoroutineType
-from typing import Any, cast
+from typing import Any
 
 from node.actors.actor import Actor, Context, Terminated, Timers
 from node.actors.call import Call
@@ -364,7 +364,7 @@ class Lifecycle:
         """End a message whose handler was cancelled for a stop or restart."""
         self._interrupt(Why.STOPPED_EARLY)
         above = self.cell.parent
-        while above is not None and _of(above)._ending.mode < StopMode.OVERDUE:
+        while above is not None and above.lifecycle._ending.mode < StopMode.OVERDUE:
             above = above.parent
         if above is not None and self.stop_reason is not None:
             self.stop(self.stop_reason, StopMode.FINISH)
@@ -389,7 +389,7 @@ class Lifecycle:
         cell, is_stopping = self.cell, self.stop_reason is not None
         group = []  # the siblings that restart or stop with it
         if cell.parent is not None and isinstance(self._supervision, AllForOne) and not is_stopping:
-            siblings = (_of(each) for each in cell.parent.children if each is not cell)
+            siblings = (each.lifecycle for each in cell.parent.children if each is not cell)
             group = [each for each in siblings if isinstance(each._supervision, AllForOne)]
         outcome, detail, delay_s = decide(
             self._supervision,
@@ -419,7 +419,7 @@ class Lifecycle:
             parent = cell.parent
             if outcome == "escalate" and parent is not None and parent.state is State.RUNNING:
                 parent.ensure_mailbox().appendleft(ChildFailed(error, parent.actor))
-                _of(parent)._wake_urgently()
+                parent.lifecycle._wake_urgently()
 
     def _ensure_failures(self) -> Failures:
         if self._failures is None:
@@ -677,10 +677,6 @@ class Lifecycle:
         self._ending.backoff = None
         if cell.gate is not None:
             cell.gate.tasks = None
-
-
-def _of(cell: Cell) -> Lifecycle:
-    return cast(Lifecycle, cell.lifecycle)
 
 
 def _as_exception(error: BaseException) -> Exception:

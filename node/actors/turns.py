@@ -13,11 +13,9 @@ import math
 from collections import deque
 from collections.abc import Callable
 from threading import get_ident
-from typing import Any
 
-from node.actors.carrier import OutputGate
 from node.actors.diagnostics import Diagnostics
-from node.actors.ref import ActorRef
+from node.actors.parts import OutputGate
 from node.errors import WrongProcessError, WrongThreadError
 
 PUMP_S = 0.001  # how long actors may run before the event loop gets control back
@@ -57,7 +55,7 @@ class TurnQueue:
         self.clock = clock
         self.diagnostics = Diagnostics(loop, clock)
         # Set during each step of a persistent actor's code, and never across an `await`.
-        self.output: OutputGate[ActorRef[Any]] | None = None
+        self.output: OutputGate | None = None
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
         self.turns: deque[Callable[[], None]] = deque()  # the run queue
@@ -161,7 +159,7 @@ class TurnQueue:
         self.diagnostics.raise_in_loop(error)
         self.until = -math.inf
 
-    def check_thread(self, awaits: bool = False) -> OutputGate[ActorRef[Any]] | None:
+    def check_thread(self, awaits: bool = False) -> OutputGate | None:
         """Raise `WrongThreadError` off the event loop's thread, and `WrongProcessError` in a forked
         child. Hot paths inline the first comparison. A caller that `awaits` must be on that loop.
 
@@ -197,7 +195,7 @@ class TurnQueue:
                 "event loop, or use a BlockingClient, which works from any loop and thread"
             )
 
-    def hold_output(self, gate: OutputGate[ActorRef[Any]]) -> int:
+    def hold_output(self, gate: OutputGate) -> int:
         """Send all messages through `gate`, and return the argument for `release_output`.
 
         Clearing the cached thread makes every sender call `check_thread`, so other actors pay

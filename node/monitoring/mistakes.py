@@ -33,7 +33,7 @@ Fingerprints = dict[str, list[object]]
 
 
 class Mistakes:
-    """Implements `node.actors.host.Checks`. It logs each mistake of a class once."""
+    """Implements `node.actors.routing.Checks`. It logs each mistake of a class once."""
 
     def __init__(self) -> None:
         self._reported: set[tuple[type, str]] = set()

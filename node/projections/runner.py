@@ -40,7 +40,6 @@ from node.projections.source import Batch, Item, Source, identify
 from node.projections.tables import Table
 
 if TYPE_CHECKING:
-    from node.actors.runtime import Runtime
     from node.persistence.service import Persistence
 
 POLL_S = 1.0  # finds what no member announced: erasures, and the commits of other processes
@@ -100,7 +99,7 @@ class Runner(DurableActor[Progress]):
         self._writers = writers
         self._review = Review()
         self._running = running
-        self._runtime = cast("Runtime", self.context._cell.runtime)
+        self._runtime = self.context._cell.runtime
         self._persistence = cast("Persistence", self._runtime.persistence())
         self._journal = self._persistence.client.journal
         self._source = Source(self._persistence, plan.source, skip_deleted=plan.skip_deleted)

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Generic, TypeVar, cast
 
 from node.actors.call import Call
 from node.actors.cell import Cell
-from node.actors.runtime import Runtime
 from node.actors.spawning import has_stand_ins
 from node.entities.entity import PREFIX as SHARDED
 from node.errors import MessageError
@@ -51,7 +50,7 @@ class Publisher(Generic[T]):
     def __init__(self, feed: Declaration[T], cell: Cell) -> None:
         self._feed = feed
         self._cell = cell
-        self._host = host_of(cast(Runtime, cell.runtime), cell.path)
+        self._host = host_of(cell.runtime, cell.path)
         self._position = self._confirmed = Position()  # with and without the pending commits
         self._origin = 0  # the offset before the first item that the recovery has found
         self._storage: Storage | None = None  # set by the recovery

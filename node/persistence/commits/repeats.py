@@ -10,11 +10,9 @@ an earlier attempt had no outcome. `doubts.py` has then looked for another.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import cast
 
 from node.actors.cell import Cell
 from node.actors.events import Why
-from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Delivery, Signal
 from node.actors.parts import State
 from node.errors import AuthorityLostError
@@ -77,6 +75,6 @@ def _put_back(cell: Cell, items: list[object]) -> None:
     if cell.state is not State.STOPPING:
         cell.ensure_mailbox().extendleft(reversed(items))
         return
-    hand_over = cast(Lifecycle, cell.lifecycle).hand_over
+    hand_over = cell.lifecycle.hand_over
     for item in items if hand_over is None else hand_over.return_messages(items, cell.path):
         cell.refuse(item, Why.STOPPED)

@@ -148,7 +148,7 @@ class RefusedEntry(MessageEntry):
 
     def content(self) -> Undeliverable:
         _, answer, payload = payloads.split(self.data, str, bytes, bytes)
-        recipient = self.work.cell.runtime.ref_at(None, self.path)  # type: ignore[attr-defined]
+        recipient = self.work.cell.runtime.ref_at(None, self.path)
         error = payloads.decode_outcome(answer)[1] or DomainError()
         return Undeliverable(recipient, payloads.decode_message(self.kind, payload), error)
 

@@ -13,7 +13,6 @@ The journal fences every commit, so only these need care:
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import cast
 
 from gossip.membership import NodeId
 from node.actors.fenced import FencedAuthority, Reprieve
@@ -37,7 +36,7 @@ def is_withheld(
     """Return whether a row must wait. `release` is called when a host may attempt it again."""
     if writer.absence is not None:
         return not may_stand_in(writer.absence, due, is_exclusive=is_exclusive)
-    reprieve: Reprieve = cast(Runtime, writer.cell.runtime).reprieve
+    reprieve: Reprieve = writer.cell.runtime.reprieve
     if is_exclusive and reprieve.is_needed:
         reprieve.waiting[release] = None
         return True

@@ -16,8 +16,7 @@ from typing import Any
 
 from gossip.events import Inquired
 from gossip.membership import NodeId
-from node.actors.ask import WITHDRAWN, LocalAsk, request_id
-from node.actors.carrier import Presence
+from node.actors.ask import WITHDRAWN, LocalAsk, Presence, request_id
 from node.actors.mailbox import Delivery
 from node.actors.posts import Post
 from node.actors.routing import kind_of
@@ -43,7 +42,7 @@ def _identity(ask: LocalAsk, path: str, message: object) -> tuple[str, object]:
 
 
 class Diversion:
-    """Implements `node.actors.carrier.Diverting`. `serve` takes a copy for a local stand-in."""
+    """Implements `node.actors.routing.Diverting`. `serve` takes a copy for a local stand-in."""
 
     def __init__(
         self,

@@ -110,7 +110,7 @@ async def test_forked_children_connect_themselves_and_exit_delivers_tells(cluste
     assert b"Traceback" not in errors
     counter = member.cluster.singleton.start_proxy(type_name="counter")
     assert await counter.ask(Add(0), LONG_S) == 1223
-    await until(lambda: gateway(member).session_count == 0)
+    await until(lambda: len(gateway(member)._sessions) == 0)
 
 
 async def test_a_tell_returns_once_a_member_has_it_or_a_warning_is_logged(

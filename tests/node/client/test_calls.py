@@ -190,7 +190,7 @@ async def test_closing_delivers_the_queued_tells(cluster):
     await client._close(LONG_S)
     here = member.cluster.singleton.start_proxy(type_name="counter")
     assert await here.ask(Notes(), LONG_S) == list(range(200))
-    await until(lambda: gateway(member).session_count == 0)
+    await until(lambda: len(gateway(member)._sessions) == 0)
 
 
 @pytest.mark.slow

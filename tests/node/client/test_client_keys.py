@@ -162,7 +162,7 @@ async def test_a_key_directory_admits_the_keys_in_its_clients_file_only_as_clien
         joiner.transport.send_control(member.cluster.self_id, b"join")
         await until(lambda: refused(member, Lane.CONTROL))
     (own / "clients").unlink()
-    await until(lambda: gateway(member).session_count == 0)
+    await until(lambda: len(gateway(member)._sessions) == 0)
 
 
 def test_keygen_replaces_nothing_but_a_client_key(files, tmp_path, capsys):

@@ -60,7 +60,7 @@ async def test_a_wrong_cluster_name_fails_without_waiting_for_the_timeout(cluste
     member = await cluster.member(cluster_name="shop")
     with pytest.raises(node.ConnectError, match=r"'tenure': .*set cluster_name='shop'"):
         await cluster.client(member)
-    await until(lambda: gateway(member).session_count == 0)
+    await until(lambda: len(gateway(member)._sessions) == 0)
 
 
 async def test_dead_seeds_are_named_and_skipped(cluster):
@@ -101,7 +101,7 @@ async def test_a_key_directory_admits_only_trusted_keys(cluster, tmp_path):
     assert await client.singleton("counter").ask(Add(1), LONG_S) == 1
     trust(own, member_line)
     await until(lambda: "does not trust" in client.ready()[1])
-    assert gateway(member).session_count == 0
+    assert len(gateway(member)._sessions) == 0
 
 
 @pytest.mark.slow

@@ -61,7 +61,7 @@ async def test_silent_clients_and_their_asks_expire(cluster, raw, monkeypatch):
     for _ in range(50):
         await raw(member, HELLO, request("/singleton/counter", "till.where", []))
     await until(lambda: dropped(member, "silent") == 50)
-    assert (gateway(member).session_count, gateway(member).ask_count) == (0, 0)
+    assert (len(gateway(member)._sessions), gateway(member).ask_count) == (0, 0)
     assert len(member.runtime.ask_timers) == 0
 
 

@@ -17,7 +17,7 @@ def cluster(seed=1, **settings):
 
 
 def sessions(world):
-    return sum(node.system._node.gateway.session_count for node in world.running)
+    return sum(len(node.system._node.gateway._sessions) for node in world.running)
 
 
 def test_tells_and_asks_keep_their_order():

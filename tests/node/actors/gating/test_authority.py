@@ -206,14 +206,14 @@ def test_gate_closes_by_time_alone_and_resumes_in_order() -> None:
         gate.hold(resume)
     gate.forget(third)
     gate.forget(third)
-    assert (gate.held_count, len(counted)) == (2, 4)
+    assert (len(gate._held), len(counted)) == (2, 4)
     gate.extend(5.0)
     gate.extend(2.0)
     assert turns == []
     gate.extend(5.5)
     assert turns == [first, second]
     gate.extend(9.0)
-    assert (turns, gate.held_count) == ([first, second], 0)
+    assert (turns, len(gate._held)) == ([first, second], 0)
 
 
 def test_gate_without_a_deadline_does_not_read_the_clock() -> None:
@@ -263,7 +263,7 @@ def test_messages_and_asks_wait_in_order() -> None:
     stage.run_for(5.0)
     assert stage.take() == []
     assert not asking.done()
-    assert (stage.count("holds"), stage.runtime.gate.held_count) == (1, 1)
+    assert (stage.count("holds"), len(stage.runtime.gate._held)) == (1, 1)
     stage.open()
     assert stage.take() == [*map(str, range(200)), "add 7"]
     assert stage.run(_result(asking)) == 7
@@ -496,7 +496,7 @@ def test_handler_that_ignores_the_loss_is_cancelled_again_and_abandoned(
     assert letters(stage) == ["AUTHORITY_LOST"]
     assert "the loss of its authority" in caplog.text
     assert "ignored the loss of its authority" in str(stage.ends[0])
-    assert stage.runtime.gate.held_count == 0
+    assert len(stage.runtime.gate._held) == 0
 
 
 @pytest.mark.parametrize("how", ["returned", "reply"])
@@ -1045,7 +1045,7 @@ def test_a_stop_does_not_wait_for_the_gate(at: str, drain: bool) -> None:
         assert stage.take() == cleans + ([] if at == "start" else ["post_stop, held: False"])
     lost = [] if at == "idle" else ["STOPPED"] * (2 if at == "draining" and not drain else 1)
     assert letters(stage) == (["AUTHORITY_LOST"] if at == "awaits" else []) + lost
-    assert (stage.failures, stage.runtime.gate.held_count) == ([], 0)
+    assert (stage.failures, len(stage.runtime.gate._held)) == ([], 0)
 
 
 def test_ask_fails_if_the_actor_stops_without_authority() -> None:
@@ -1175,7 +1175,7 @@ def test_unstarted_pipe_waits_for_authority() -> None:
     stage.runtime.stop(stage.ref)
     stage.settle()
     assert stage.take() == ["post_stop, held: False"]
-    assert stage.runtime.gate.held_count == 0
+    assert len(stage.runtime.gate._held) == 0
 
 
 def test_piped_future_keeps_its_result() -> None:
