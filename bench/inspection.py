@@ -21,7 +21,7 @@ from node.journal.store import Commit, Name
 from node.journal.urls import journal_from_url
 from node.management.messages import Request
 from node.management.routes import PAGE_MAX, Routes
-from node.persistence.state_forms import form_of
+from node.persistence.formats.state_forms import form_of
 from node.tuning import limit_collection_pauses, tune_process
 
 PAGE = Page("inspection.md", "Listing entities", "One member pages through `GET /entities`.")

@@ -18,6 +18,7 @@ from typing import Any
 
 from lease import backoff
 from lease.backend import LeaseBackend
+from lease.connections.redaction import redact_text
 from lease.errors import LeaseUnavailableError
 from lease.events import (
     LeaseAtRisk,
@@ -33,7 +34,6 @@ from lease.lease import Lease
 from lease.machine import State
 from lease.memory import MemoryStore
 from lease.record import LeaseRecord
-from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.store import LeaseStore
 

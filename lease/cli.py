@@ -19,6 +19,7 @@ import time
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, NoReturn
 
+from lease.connections.redaction import redact_text
 from lease.display import as_json, as_text, format_time
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.events import LeaseAwaited, LeaseDenied, LeaseGranted, LeaseLost, LeaseUnknown
@@ -26,7 +27,6 @@ from lease.lease import Lease
 from lease.process_group import PR_SET_PDEATHSIG as PR_SET_PDEATHSIG
 from lease.process_group import kill_with_parent, lend_terminal, reclaim_terminal, signal_group
 from lease.record import LeaseRecord, freed
-from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore

@@ -31,13 +31,13 @@ import pytest
 import pytest_asyncio
 
 from lease.backend_conformance import LeaseBackendContract as LeaseBackendContract
+from lease.connections.redaction import redact_text
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.events import LeaseGranted, LeaseLost, LeaseRenewed
 from lease.host_clock import boot_time_s
 from lease.lease import Lease
 from lease.machine import LOSSES
 from lease.record import LeaseRecord
-from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.store import LeaseStore
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from lease.redaction import redact_text
+from lease.connections.redaction import redact_text
 
 if TYPE_CHECKING:
     from lease.record import LeaseRecord

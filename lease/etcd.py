@@ -25,11 +25,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
-from lease.credentials import SecretFile, TlsFiles
+from lease.connections.credentials import SecretFile, TlsFiles
+from lease.connections.http_pool import Priority
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.etcd_client import NOT_FOUND, REQUEST_TIMEOUT_S, EtcdClient, RefusedError, text
 from lease.host_clock import boot_time_s
-from lease.http_pool import Priority
 from lease.record import MAX_TTL_S, LeaseRecord, trusted_ttl_s
 from lease.shared_watch import SharedWatch
 from lease.store import LeaseStore

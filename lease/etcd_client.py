@@ -17,8 +17,8 @@ from typing import Any
 
 import aiohttp
 
-from lease.credentials import SecretFile, TlsFiles
-from lease.http_pool import (
+from lease.connections.credentials import SecretFile, TlsFiles
+from lease.connections.http_pool import (
     BODY_BYTES_MAX,
     HttpPool,
     JsonLines,

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from lease.paths import exists
+from lease.connections.paths import exists
 
 # CLOCK_BOOTTIME counts system suspend. `time` lacks the name if Python was built against an old C
 # library, so its number is from <linux/time.h>. On macOS the monotonic clock counts suspend.

@@ -13,6 +13,7 @@ from collections.abc import Callable, Coroutine
 from typing import Any
 
 from lease.backoff import checked_retry_after
+from lease.connections.redaction import redact_text
 from lease.effects import ReadStore, WatchRecord, WriteStore
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.events import (
@@ -35,7 +36,6 @@ from lease.events import (
 )
 from lease.machine import LeaseMachine, State
 from lease.record import LeaseRecord
-from lease.redaction import redact_text
 from lease.settings import LeaseSettings
 from lease.store import LeaseStore
 from lease.traffic import traffic_of

@@ -35,9 +35,8 @@ from typing import Any, ClassVar
 
 import aiohttp
 
-from lease.credentials import FilePath
-from lease.errors import LeaseUnavailableError, WriteConflict
-from lease.http_pool import (
+from lease.connections.credentials import FilePath
+from lease.connections.http_pool import (
     BODY_BYTES_MAX,
     TLS_SHUTDOWN_S,
     HttpPool,
@@ -48,6 +47,7 @@ from lease.http_pool import (
     retry_after_s,
     whole_body,
 )
+from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.kubernetes_access import Access, AccessError, KubeconfigAccess, TokenAccess
 from lease.record import MAX_TTL_S, LeaseRecord, trusted_ttl_s
 from lease.shared_watch import Events, SharedWatch, WatchForbiddenError, Write

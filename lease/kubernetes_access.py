@@ -12,8 +12,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Protocol
 
-from lease.credentials import FilePath, SecretFile, TlsFiles, fingerprint
-from lease.proxies import Proxy, proxy_for
+from lease.connections.credentials import FilePath, SecretFile, TlsFiles, fingerprint
+from lease.connections.proxies import Proxy, proxy_for
 
 DEFAULT_KUBECONFIG = "default"
 LOAD_TIMEOUT_S = 60.0

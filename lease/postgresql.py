@@ -13,11 +13,11 @@ import contextlib
 import re
 from typing import Any, ClassVar
 
+from lease.connections.postgresql_batch import REQUEST_TIMEOUT_S, Batcher
+from lease.connections.postgresql_client import PostgresqlClient
+from lease.connections.postgresql_dsn import parse_dsn
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.host_clock import boot_time_s
-from lease.postgresql_batch import REQUEST_TIMEOUT_S, Batcher
-from lease.postgresql_client import PostgresqlClient
-from lease.postgresql_dsn import parse_dsn
 from lease.postgresql_tables import SCHEMA
 from lease.record import LeaseRecord
 from lease.store import LeaseStore

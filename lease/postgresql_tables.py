@@ -12,7 +12,7 @@ delay the rest of its batch and two batches cannot deadlock.
 
 from __future__ import annotations
 
-from lease.postgresql_schema import Procedure, Schema
+from lease.connections.postgresql_schema import Procedure, Schema
 
 _TABLES = """
 CREATE TABLE IF NOT EXISTS {schema}.tenure_leases (

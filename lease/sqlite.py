@@ -22,6 +22,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, ClassVar, Generic, TypeVar
 
+from lease.connections.store_thread import StoreThread
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.host_clock import boot_time_s, clock_identity
 from lease.record import LeaseRecord, store_remaining_s
@@ -29,7 +30,6 @@ from lease.sqlite_file import SqliteFile, checked_place
 from lease.sqlite_tables import FORMAT as FORMAT
 from lease.sqlite_tables import prepare, select, versions_of, write
 from lease.store import LeaseStore
-from lease.store_thread import StoreThread
 
 T = TypeVar("T")
 R = TypeVar("R", bound="_Request[Any]")

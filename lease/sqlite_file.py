@@ -4,8 +4,8 @@ A database in WAL mode is three files: the database, `-wal` and `-shm`. Processe
 different versions of them open each see a database of their own, and each can grant the same lease.
 Three rules prevent that:
 
-1. A connection repeats SQLite's "in use" locks as `lease.file_locks`, so no other client removes
-   or resets the log after this process has lost its POSIX locks.
+1. A connection repeats SQLite's "in use" locks as `lease.connections.file_locks`, so no other
+   client removes or resets the log after this process has lost its POSIX locks.
 2. A connection checks that the three names still refer to the files it opened: before each request,
    after each commit, and periodically while idle. If they do not, it closes.
 3. No connection opens an incomplete set of files while another one still uses the previous set.
@@ -27,8 +27,8 @@ from collections.abc import Callable
 from concurrent.futures import Executor
 from pathlib import Path
 
-from lease.file_locks import FileLocks, Inode, close_unused
-from lease.paths import exists
+from lease.connections.file_locks import FileLocks, Inode, close_unused
+from lease.connections.paths import exists
 
 _OPEN_RETRY_S = 0.005
 IDLE_CHECK_S = 0.2

@@ -9,14 +9,14 @@ from dataclasses import dataclass, fields
 from typing import TypeVar
 from urllib.parse import parse_qsl, unquote
 
-from lease.credentials import SecretFile, TlsFiles
+from lease.connections.credentials import SecretFile, TlsFiles
+from lease.connections.paths import expand_home
+from lease.connections.postgresql_dsn import is_postgresql
+from lease.connections.redaction import redact_error, redact_url
+from lease.connections.url_typos import check_separators
 from lease.memory import MemoryStore
-from lease.paths import expand_home
-from lease.postgresql_dsn import is_postgresql
-from lease.redaction import redact_error, redact_url
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
-from lease.url_typos import check_separators
 
 T = TypeVar("T")
 

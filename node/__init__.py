@@ -20,11 +20,11 @@ if TYPE_CHECKING:
     from node.actors.actor import on as on
     from node.actors.authority import Authority as Authority
     from node.actors.authority import InstanceEndedError as InstanceEndedError
+    from node.actors.calls.execution import current_key as current_key
     from node.actors.events import ActorFailed as ActorFailed
     from node.actors.events import DeadLetter as DeadLetter
     from node.actors.events import LoopBlocked as LoopBlocked
     from node.actors.events import Why as Why
-    from node.actors.execution import current_key as current_key
     from node.actors.overload.waiting import fail_fast as fail_fast
     from node.actors.ref import ActorRef as ActorRef
     from node.actors.routers import Broadcast as Broadcast
@@ -105,15 +105,15 @@ if TYPE_CHECKING:
     from node.persistence.errors import JobNotFoundError as JobNotFoundError
     from node.persistence.errors import PersistError as PersistError
     from node.persistence.errors import RecoveryError as RecoveryError
+    from node.persistence.formats.state_forms import Changed as Changed
     from node.persistence.state.maps.declaration import DurableMap as DurableMap
     from node.persistence.state.maps.entries import MapEntries as MapEntries
-    from node.persistence.state_forms import Changed as Changed
     from node.persistence.work.handles import Jobs as Jobs
     from node.persistence.work.handles import Outbox as Outbox
     from node.persistence.work.handles import Reminders as Reminders
+    from node.persistence.work.job.runs import JobEnded as JobEnded
+    from node.persistence.work.job.runs import Run as Run
     from node.persistence.work.outbox import Undeliverable as Undeliverable
-    from node.persistence.work.runs import JobEnded as JobEnded
-    from node.persistence.work.runs import Run as Run
     from node.projections.errors import ProjectionError as ProjectionError
     from node.projections.handle import Projection as Projection
     from node.projections.messages import Entry as Entry
@@ -164,7 +164,7 @@ _HOMES = {
         "WrongThreadError",
     ),
     "node.actors.overload.waiting": ("fail_fast",),
-    "node.actors.execution": ("current_key",),
+    "node.actors.calls.execution": ("current_key",),
     "node.actors.events": ("ActorFailed", "DeadLetter", "LoopBlocked", "Why"),
     "node.actors.subscribing": ("Subscription",),
     "node.feeds.errors": ("FeedError", "FeedGapError", "FeedTimeoutError"),
@@ -182,8 +182,8 @@ _HOMES = {
     "node.persistence.actor": ("DurableActor", "PersistentActor"),
     "node.persistence.state.maps.declaration": ("DurableMap",),
     "node.persistence.state.maps.entries": ("MapEntries",),
-    "node.persistence.state_forms": ("Changed",),
-    "node.persistence.work.runs": ("JobEnded", "Run"),
+    "node.persistence.formats.state_forms": ("Changed",),
+    "node.persistence.work.job.runs": ("JobEnded", "Run"),
     "node.persistence.work.outbox": ("Undeliverable",),
     "node.persistence.work.handles": ("Jobs", "Outbox", "Reminders"),
     "node.persistence.errors": (

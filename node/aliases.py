@@ -17,7 +17,7 @@ from typing import Any
 MOVED = {
     "actor": "actors.actor actors.handlers",
     "arbiter": "leases.arbiter",
-    "ask": "actors.ask",
+    "ask": "actors.calls.ask",
     "authority": "actors.authority",
     "cell": "actors.cell actors.handler_task actors.call actors.lifecycle actors.flow.limits",
     "cli": "cli.entry cli.member cli.parser cli.application cli.signals cli.keygen cli.supervisor",

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from traceback import TracebackException
 from typing import ClassVar, TextIO
 
-from lease.redaction import redact_store_urls
+from lease.connections.redaction import redact_store_urls
 from lease.terminal import printable, printable_lines, printable_traceback
 from node.log_writer import BackgroundHandler
 from node.member_names import LOGGED

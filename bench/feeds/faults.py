@@ -29,7 +29,7 @@ from bench.reporting.report import Metric, Row
 from node.feeds.feed import KEEP_MAX
 from node.journal.store import Loaded, Span
 from node.journal.urls import journal_from_url
-from node.persistence import records
+from node.persistence.formats import records
 from node.simulation.feeds_checker import Received, Session, check
 from node.simulation.feeds_workload import ASK_S
 

@@ -18,7 +18,7 @@ from typing import Protocol, Self
 
 from bench.harness.etcd import EtcdServer
 from bench.harness.namespaces import Hosts
-from lease.file_locks import FileLocks
+from lease.connections.file_locks import FileLocks
 from node.system.history import boottime_s
 
 POLL_S = 0.02

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from bench.harness.namespaces import NotPossibleError
 from bench.harness.relays import RelayThread
-from lease.postgresql_dsn import SCHEMES, parse_dsn
+from lease.connections.postgresql_dsn import SCHEMES, parse_dsn
 
 
 class Outage(Protocol):

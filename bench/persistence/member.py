@@ -17,7 +17,7 @@ from typing import Any, cast
 from bench.harness.facts import boottime_s, exit_with_parent
 from node import ActorRef, ActorSystem
 from node.journal.errors import JournalWentBackError
-from node.persistence.losses import WENT_BACK
+from node.persistence.hosting.losses import WENT_BACK
 from node.persistence.reader import EventPage, JournalReader
 from node.routing.stand_ins.events import StandInStarted
 from node.simulation import persistence_workload as workload

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from node.actors.ask import Asker
+from node.actors.calls.ask import Asker
 from node.actors.cell import Cell
 from node.actors.diagnostics import ask_error
 from node.actors.events import Why

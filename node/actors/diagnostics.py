@@ -8,7 +8,7 @@ import logging
 from collections.abc import Callable, Coroutine, Iterator
 from typing import Any
 
-from node.actors.ask import WITHDRAWN, uncount
+from node.actors.calls.ask import WITHDRAWN, uncount
 from node.actors.events import ActorFailed, DeadLetter, EventStream, LoopBlocked, Unreadable, Why
 from node.actors.log_limiter import LogLimiter
 from node.actors.mailbox import Delivery

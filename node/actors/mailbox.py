@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from gossip.frozen import frozen
-from node.actors.ask import Asker
+from node.actors.calls.ask import Asker
 from node.actors.flow.credits import Credit
 from node.actors.supervision import StopReason
 

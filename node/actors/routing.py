@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any, Protocol
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk, Presence
+from node.actors.calls.ask import LocalAsk, Presence
 from node.actors.cell import Cell
 from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Delivery

@@ -11,7 +11,7 @@ from collections import deque
 from dataclasses import dataclass
 
 from lease.backoff import doubled_s
-from lease.redaction import redact_store_urls
+from lease.connections.redaction import redact_store_urls
 from node.errors import ActorFailedError, TenureError
 from node.serialization.domain_errors import DomainError, for_asker
 

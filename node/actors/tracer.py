@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Protocol
 
-from node.actors.ask import Asker, LocalAsk
+from node.actors.calls.ask import Asker, LocalAsk
 from node.actors.handlers import Handler
 
 EndSpan = Callable[[BaseException | None], None]

@@ -15,7 +15,7 @@ import tempfile
 from collections.abc import Mapping, Sequence
 from typing import IO, Any
 
-from lease.redaction import redact_text
+from lease.connections.redaction import redact_text
 from node.actors.spawning import is_persistent
 from node.cli.application import ApplicationError, import_application, load_application
 from node.entities.declaration import EntityType

@@ -6,7 +6,7 @@ import asyncio
 import logging
 
 from gossip.membership import NodeId
-from lease.redaction import redact_text
+from lease.connections.redaction import redact_text
 from node.control.exit_report import ExitReport
 from node.errors import SettingsError
 from node.settings.model import Settings

@@ -27,12 +27,13 @@ from node.journal.errors import (
 )
 from node.journal.store import FORMAT, Entry, Erasure, Head, Journal, Kind, Name, Span
 from node.journal.urls import journal_from_url
-from node.persistence import admission, catalog, records
-from node.persistence.agreement import ID_MAX
+from node.persistence.formats import records
+from node.persistence.hosting import catalog, deployment
+from node.persistence.hosting.agreement import ID_MAX
 from node.persistence.reader import erase_stream
 from node.persistence.service import split_id
 from node.persistence.state.maps.stored import Scan
-from node.persistence.work import wait_markers
+from node.persistence.work.due import wait_markers
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 from node.settings.model import Settings
@@ -188,7 +189,7 @@ async def _restore(url: str, arguments: argparse.Namespace) -> None:
 async def _info(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
     # Every request refuses a journal of another format.
     identity = await journal.identity()
-    found = await admission.read(_catalog(journal, settings))
+    found = await deployment.read(_catalog(journal, settings))
     store = found.stores[-1] if found.stores else None
     retired = {} if found.copy is None else {"retired_for": found.copy[0]}
     _print(location=journal.location, id=identity, format=FORMAT, lease_store=store, **retired)
@@ -196,7 +197,7 @@ async def _info(journal: Journal, settings: Settings, arguments: argparse.Namesp
 
 async def _adopt(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
     store, replaces = (
-        admission.store_name(settings.lease_identity(), journal.location),
+        deployment.store_name(settings.lease_identity(), journal.location),
         arguments.replaces,
     )
     if replaces is not None and not (0 < len(replaces) <= ID_MAX and replaces.isprintable()):
@@ -212,20 +213,20 @@ async def _adopt(journal: Journal, settings: Settings, arguments: argparse.Names
                 f"{journal.location} has no streams of {settings.cluster_name!r}: pass the "
                 f"members' --cluster-name and --journal"
             )
-        owners = (await admission.read(_catalog(journal, settings))).stores
+        owners = (await deployment.read(_catalog(journal, settings))).stores
     except JournalNotFoundError:
         if replaces is None:
             raise
         owners = []
-    if arguments.no_lease_store and store != admission.NO_STORE:
+    if arguments.no_lease_store and store != deployment.NO_STORE:
         raise ValueError("--no-lease-store contradicts the store in the settings: pass only one")
-    if owners and store == admission.NO_STORE and not arguments.no_lease_store:
+    if owners and store == deployment.NO_STORE and not arguments.no_lease_store:
         raise ValueError(
             f"the journal belongs to the lease store {owners[-1]}, and these settings name none: "
             f"pass the members' --store or --lease, or --no-lease-store to admit any deployment"
         )
     whom = f"the deployment whose lease store is {store}, and any other stops hosting them"
-    if store == admission.NO_STORE:
+    if store == deployment.NO_STORE:
         whom = "any deployment, until the first one with a lease store takes them"
     if not arguments.yes:
         raise SettingsError(
@@ -234,7 +235,7 @@ async def _adopt(journal: Journal, settings: Settings, arguments: argparse.Names
         )
     writable = journal_from_url(settings.journal)
     try:
-        await admission.adopt(_catalog(writable, settings), store, replaces)
+        await deployment.adopt(_catalog(writable, settings), store, replaces)
         await _info(writable, settings, arguments)
     finally:
         await writable.close()

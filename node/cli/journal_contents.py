@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 
 from node.journal.copying.tables import RowStore
-from node.persistence import catalog
+from node.persistence.hosting import catalog
 from node.projections.api import PREFIX as PROJECTION
 
 

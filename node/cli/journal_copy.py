@@ -19,13 +19,13 @@ from node.journal.sqlite import SqliteJournal
 from node.journal.store import Journal
 from node.journal.urls import journal_from_url
 from node.logs import print_error
-from node.persistence import admission, catalog
-from node.persistence.survey import cluster_after
+from node.persistence.hosting import catalog, deployment
+from node.persistence.hosting.survey import cluster_after
 
 PROGRESS_EVERY_S = 2.0
 
 # The lease store usually moves too, so the copy admits the first deployment that starts on it.
-_OMITTED = {(catalog.TYPE_NAME.encode(), admission.KEY.encode())}
+_OMITTED = {(catalog.TYPE_NAME.encode(), deployment.KEY.encode())}
 
 
 async def copy(source_url: str, target_url: str, *, retires: bool = False) -> dict[str, object]:
@@ -79,7 +79,7 @@ async def successors_of(url: str) -> dict[str, str]:
     """Return the locations of the copies for which a journal was retired, by id."""
     journal = journal_from_url(url, read_only=True)
     try:
-        records = [await admission.read(each) for each in await _catalogs(journal)]
+        records = [await deployment.read(each) for each in await _catalogs(journal)]
     finally:
         await journal.close()
     return {each.copy[1]: each.copy[0] for each in records if each.copy is not None}
@@ -91,7 +91,7 @@ async def _retire(url: str, location: str, identity: str) -> bool:
         journal = journal_from_url(url)
         try:
             for each in await _catalogs(journal):
-                await admission.retire(each, location, identity)
+                await deployment.retire(each, location, identity)
         finally:
             await journal.close()
     except (JournalError, ValueError) as error:

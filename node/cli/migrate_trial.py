@@ -13,9 +13,9 @@ from node.cli.migrate import Json, run_pages
 from node.errors import SettingsError
 from node.journal.urls import journal_from_url
 from node.methods.hosting import imported_classes
+from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
 from node.persistence.state.declared import why_unstorable
 from node.persistence.state.stored_states import StoredStates
-from node.persistence.state_forms import DURABLE_CLASSES, known_form
 
 
 def run_trial(arguments: argparse.Namespace, environ: Mapping[str, str]) -> int:

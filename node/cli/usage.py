@@ -7,7 +7,7 @@ import sys
 from collections.abc import Sequence
 from typing import NoReturn
 
-from lease.redaction import redact_store_urls, redact_text
+from lease.connections.redaction import redact_store_urls, redact_text
 from node.exit_codes import (
     USAGE,
 )

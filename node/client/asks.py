@@ -6,7 +6,7 @@ import asyncio
 from math import inf
 from typing import TYPE_CHECKING
 
-from node.actors.ask import LocalAsk, Tallies
+from node.actors.calls.ask import LocalAsk, Tallies
 from node.client.payloads import ReceivedClass
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.serialization.schema import ValueSchema

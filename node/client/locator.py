@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from gossip.membership import NodeId
-from lease.redaction import redact_text
+from lease.connections.redaction import redact_text
 from node.addresses import resolve
 from node.client.channels import SeedsFound, Target
 from node.client.settings import ClientSettings

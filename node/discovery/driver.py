@@ -9,9 +9,9 @@ from collections.abc import Callable
 
 from gossip.events import Exit
 from gossip.membership import MembershipView
+from lease.connections.redaction import redact_text
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.record import LeaseRecord
-from lease.redaction import redact_text
 from lease.store import LeaseStore
 from node.discovery.machine import (
     DiscoveryMachine,

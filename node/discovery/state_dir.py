@@ -23,7 +23,7 @@ from typing import BinaryIO
 
 from gossip.lineage import NO_LINEAGE, Lineage, Memory, combine, is_same_member
 from gossip.membership import NodeId
-from lease.paths import exists
+from lease.connections.paths import exists
 from node.discovery import state_file
 from node.errors import SettingsError
 from node.forks import keep_file, stop_keeping

@@ -9,7 +9,7 @@ from __future__ import annotations
 import functools
 from typing import TYPE_CHECKING, cast
 
-from node.actors.ask import Asker
+from node.actors.calls.ask import Asker
 from node.actors.mailbox import Delivery
 from node.actors.spawning import is_persistent
 from node.control.core import COORDINATOR_PREFIX, NodeCore

@@ -14,8 +14,8 @@ from collections.abc import Callable
 
 from gossip.membership import NodeId
 from lease.backoff import doubled_s
-from node.actors.ask import RemoteAsk
 from node.actors.authority import Authority
+from node.actors.calls.ask import RemoteAsk
 from node.actors.cell import Cell
 from node.actors.events import Why
 from node.actors.flow.sweeps import is_expired

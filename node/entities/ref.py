@@ -5,7 +5,7 @@ from __future__ import annotations
 from threading import get_ident
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from node.actors.execution import EXECUTION, cancel_caller, is_dropped
+from node.actors.calls.execution import EXECUTION, cancel_caller, is_dropped
 from node.actors.ref import ActorRef
 from node.entities.entity import escaped
 from node.errors import MessageError
@@ -14,7 +14,7 @@ from node.serialization.payloads import require_wire_name
 
 if TYPE_CHECKING:
     from gossip.membership import NodeId
-    from node.actors.ask import LocalAsk
+    from node.actors.calls.ask import LocalAsk
     from node.actors.mailbox import Delivery
     from node.actors.runtime import Runtime
     from node.entities.region import Region

@@ -16,7 +16,7 @@ import ssl
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from lease.credentials import SecretFile, TlsFiles
+from lease.connections.credentials import SecretFile, TlsFiles
 from lease.etcd_client import REQUEST_TIMEOUT_S, EtcdClient, RefusedError, TooLargeError, encoded
 from node.entity_stores.store import (
     IDS_MAX,

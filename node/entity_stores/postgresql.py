@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from lease.postgresql_client import PostgresqlClient
-from lease.postgresql_dsn import parse_dsn
-from lease.postgresql_schema import Procedure, Schema
+from lease.connections.postgresql_client import PostgresqlClient
+from lease.connections.postgresql_dsn import parse_dsn
+from lease.connections.postgresql_schema import Procedure, Schema
 from node.entity_stores.store import (
     IDS_MAX,
     EntityStore,

@@ -14,6 +14,7 @@ import sqlite3
 from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 
+from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import (
     UPSERT_VERSION_MIN,
     SqliteFile,
@@ -22,7 +23,6 @@ from lease.sqlite_file import (
     inode_of,
     write_ahead,
 )
-from lease.store_thread import StoreThread
 from node.entity_stores.store import (
     IDS_MAX,
     EntityStore,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from lease.url_typos import check_separators
+from lease.connections.url_typos import check_separators
 from lease.urls import etcd_place, sqlite_path, store_kind
 from node.entity_stores.store import EntityStore, MemoryEntityStore
 from node.settings.model import refused_store

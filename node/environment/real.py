@@ -12,8 +12,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from gossip.membership import NodeId
+from lease.connections.paths import exists
 from lease.host_clock import boot_time_s as boot_time_s
-from lease.paths import exists
 from node.discovery.state_dir import FileStateStore as FileStateStore
 from node.discovery.state_dir import MemoryStateStore as MemoryStateStore
 from node.discovery.state_dir import check_state_dir as check_state_dir

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from lease.postgresql_schema import Procedure
+from lease.connections.postgresql_schema import Procedure
 from node.journal.postgresql_procedures import REPLY_BYTES, T, is_not_erasing, procedure
 from node.journal.postgresql_rows import sql_list, sql_or_nil, sql_row, sql_rows, sql_table
 from node.journal.store import PAGE_BYTES, PAGE_EVENTS

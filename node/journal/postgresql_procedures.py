@@ -6,7 +6,7 @@ access method except index and TID scans, and drive each join from their argumen
 
 from __future__ import annotations
 
-from lease.postgresql_schema import Procedure
+from lease.connections.postgresql_schema import Procedure
 
 T = "{schema}.tenure_journal"
 """The prefix of every table's name."""

@@ -10,7 +10,7 @@ history. A reader whose position lies in such a gap has read that history.
 
 from __future__ import annotations
 
-from lease.postgresql_schema import Procedure
+from lease.connections.postgresql_schema import Procedure
 from node.journal.postgresql_procedures import T, procedure
 from node.journal.postgresql_rows import sql_row, sql_rows
 from node.journal.store import PAGE_BYTES, PAGE_EVENTS

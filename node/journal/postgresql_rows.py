@@ -1,8 +1,9 @@
 """Pass rows to and from PostgreSQL procedures, with little work per row in Python.
 
-Parameters cannot be arrays of numbers or bytes (see `lease.postgresql_schema.Procedure`). A table
-is therefore sent as the text of a two-dimensional bigint array, one inner array per column. A bytes
-column is two such arrays, offsets and lengths into a `blob` parameter that all tables share.
+Parameters cannot be arrays of numbers or bytes (see
+`lease.connections.postgresql_schema.Procedure`). A table is therefore sent as the text of a
+two-dimensional bigint array, one inner array per column. A bytes column is two such arrays, offsets
+and lengths into a `blob` parameter that all tables share.
 
 A reply is a sequence of MessagePack values that SQL concatenates and the C extension decodes.
 """

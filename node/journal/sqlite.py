@@ -12,8 +12,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TypeVar
 
+from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import checked_place
-from lease.store_thread import StoreThread
 from node.journal import errors
 from node.journal.sqlite_database import FileDatabase
 from node.journal.sqlite_operations import SqliteOperations

@@ -15,7 +15,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from lease.file_locks import FileLocks, close_unused
+from lease.connections.file_locks import FileLocks, close_unused
 from node.journal import errors
 
 HEADER_BYTES = 100

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from lease.redaction import redact_error
-from lease.url_typos import check_separators
+from lease.connections.redaction import redact_error
+from lease.connections.url_typos import check_separators
 from lease.urls import shown, sqlite_path, store_kind
 from node.journal.store import Journal
 

@@ -14,7 +14,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from lease.redaction import redact_text
+from lease.connections.redaction import redact_text
 from node.environment.interface import Environment
 from node.errors import SettingsError
 from node.logs import wall_time

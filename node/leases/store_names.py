@@ -10,7 +10,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable
 
-from lease.identities import is_same_etcd
+from lease.connections.identities import is_same_etcd
 
 logger = logging.getLogger(__name__)
 

@@ -14,7 +14,7 @@ from collections.abc import Coroutine
 from types import CoroutineType
 from typing import TYPE_CHECKING, Any, Protocol
 
-from node.actors.ask import TRACE_BYTES_MAX, Asker, LocalAsk
+from node.actors.calls.ask import TRACE_BYTES_MAX, Asker, LocalAsk
 from node.errors import SettingsError
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import wire_name

@@ -16,7 +16,7 @@ from node.methods.messages import Generated, Options, generate
 from node.methods.notices import share_ends
 from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.persistence.actor import DurableActor, PersistentActor, StoredActor
-from node.persistence.work import runs
+from node.persistence.work.job import runs
 from node.singletons.declaration import SingletonType
 
 if TYPE_CHECKING:

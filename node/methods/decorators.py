@@ -25,8 +25,8 @@ from node.actors.delays import Delay
 from node.actors.signatures import Async
 from node.methods.calls import AwaitedJob, BoundJob, BoundMethod
 from node.methods.messages import Generated, Options, is_async, parameters_of
-from node.persistence.work import runs
-from node.persistence.work.runs import Run
+from node.persistence.work.job import runs
+from node.persistence.work.job.runs import Run
 
 A = TypeVar("A")
 M = TypeVar("M")

@@ -11,8 +11,8 @@ from node.methods.handlers import is_unimplemented
 from node.methods.inheritance import Declaration, annotations_of, declarations_of
 from node.methods.messages import Options
 from node.methods.notices import unused_handlers
+from node.persistence.work.job.runs import JobEnded
 from node.persistence.work.outbox import Undeliverable
-from node.persistence.work.runs import JobEnded
 
 
 def warnings_about(cls: Any) -> Iterator[tuple[str, str]]:

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from itertools import dropwhile
 from typing import NamedTuple
 
-from lease.redaction import redact_store_urls
+from lease.connections.redaction import redact_store_urls
 from node.actors.events import ActorFailed
 from node.actors.supervision import describe
 

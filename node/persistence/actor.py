@@ -9,13 +9,13 @@ from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar, cas
 
 from node.actors.actor import Actor
 from node.persistence.errors import ASYNC_QUERY
+from node.persistence.formats.state_forms import DURABLE_CLASSES
 from node.persistence.state.maps.declaration import collect_map
-from node.persistence.state_forms import DURABLE_CLASSES
-from node.persistence.work.runs import Declared, collect_jobs
+from node.persistence.work.job.runs import Declared, collect_jobs
 from node.serialization.messages import READ_ONLY
 
 if TYPE_CHECKING:
-    from node.persistence.executor import PersistentExecutor
+    from node.persistence.instance.executor import PersistentExecutor
     from node.persistence.work.handles import Jobs, Outbox, Reminders
 
 S = TypeVar("S")

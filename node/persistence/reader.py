@@ -10,8 +10,8 @@ from typing import Any, Generic, NamedTuple, TypeVar
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalUnavailableError
 from node.journal.store import PAGE_EVENTS, Entry, Journal, Kind, Name, Outcome, Page
-from node.persistence import records
 from node.persistence.errors import PersistError, RecoveryError
+from node.persistence.formats import records
 from node.persistence.service import Persistence, split_id
 
 E = TypeVar("E")

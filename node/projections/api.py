@@ -296,7 +296,7 @@ class Projections:
 
 
 def _check_maps(what: str, plan: Plan, actor: type | None) -> None:
-    from node.persistence.state_forms import DURABLE_CLASSES, state_annotation
+    from node.persistence.formats.state_forms import DURABLE_CLASSES, state_annotation
 
     if plan.store is None:
         raise SettingsError(

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from lease.backoff import doubled_s
-from node.persistence.catalog import Catalog
+from node.persistence.hosting.catalog import Catalog
 from node.persistence.work.life_cycle import POSTPONED_MAX_S, POSTPONED_S, Rules
 
 if TYPE_CHECKING:

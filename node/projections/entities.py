@@ -16,13 +16,13 @@ from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import PAGE_EVENTS, Entry, Erasure, Head, Journal, Loaded, Name, Range, Span
 from node.persistence.errors import RecoveryError
+from node.persistence.formats.state_forms import Changed, form_of, version_of
 from node.persistence.reader import ErasedStream, EventEntry
 from node.persistence.state.maps import change_log, stored
 from node.persistence.state.maps.change_log import NO_LOG, Place
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.form import ReadRecord
 from node.persistence.state.stored_states import StoredStates
-from node.persistence.state_forms import Changed, form_of, version_of
 from node.projections.marks import SKIPPED, Mark, Marks
 from node.projections.messages import MapChange, Page
 from node.projections.source import Batch, Damaged, Item, identify

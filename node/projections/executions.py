@@ -12,17 +12,17 @@ import contextlib
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
-from node.actors.execution import EXECUTION, Execution
+from node.actors.calls.execution import EXECUTION, Execution
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Range
 from node.persistence.commits.transaction import Transaction
-from node.persistence.executions import Repeatable
+from node.persistence.instance.executions import Repeatable
 from node.persistence.reader import EventEntry
 from node.projections.errors import ProjectionError
 from node.projections.messages import Page
 
 if TYPE_CHECKING:
-    from node.persistence.executor import PersistentExecutor
+    from node.persistence.instance.executor import PersistentExecutor
 
 _GENERATION = b"G"
 

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol
 
-from lease.redaction import redact_error
-from lease.url_typos import check_separators
+from lease.connections.redaction import redact_error
+from lease.connections.url_typos import check_separators
 from lease.urls import shown, sqlite_path, store_kind
 from node.environment.interface import Environment
 from node.projections.errors import ProjectionError

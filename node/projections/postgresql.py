@@ -7,9 +7,9 @@ import math
 from collections.abc import AsyncIterator
 from typing import Any
 
-from lease.postgresql_client import PostgresqlClient
-from lease.postgresql_dsn import parse_dsn
-from lease.postgresql_schema import Schema
+from lease.connections.postgresql_client import PostgresqlClient
+from lease.connections.postgresql_dsn import parse_dsn
+from lease.connections.postgresql_schema import Schema
 from node.projections.errors import ProjectionError
 from node.projections.handlers import Callback, call
 

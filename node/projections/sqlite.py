@@ -10,6 +10,7 @@ import sqlite3
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
 from typing import Any, TypeVar
 
+from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import (
     UPSERT_VERSION_MIN,
     SqliteFile,
@@ -17,7 +18,6 @@ from lease.sqlite_file import (
     checked_place,
     write_ahead,
 )
-from lease.store_thread import StoreThread
 from node.projections.errors import ProjectionError
 from node.projections.handlers import Callback, call, is_async
 

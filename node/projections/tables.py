@@ -19,7 +19,7 @@ from typing import Any
 from node.actors.supervision import describe
 from node.errors import MessageError
 from node.journal.store import PAGE_EVENTS
-from node.persistence.state_forms import StateForm
+from node.persistence.formats.state_forms import StateForm
 from node.projections.entities import EntityReader, Update
 from node.projections.errors import ProjectionError
 from node.projections.marks import Marks

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Callable
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
 from node.serialization.schema import answer_schema

@@ -19,8 +19,8 @@ from downing.settings import PRESETS as DOWNING_PRESETS
 from downing.settings import DowningSettings
 from downing.strategies import Strategy, parse
 from gossip.settings import PRESETS, GossipSettings, preset
-from lease.paths import expand_home
-from lease.redaction import redact_error, redact_text, redact_url
+from lease.connections.paths import expand_home
+from lease.connections.redaction import redact_error, redact_text, redact_url
 from node.addresses import is_host, is_wildcard, parse_address, share_ports, without_brackets
 from node.errors import SettingsError
 from singleton.settings import SingletonSettings
@@ -184,7 +184,7 @@ class Settings:
         if self.store is None:
             return
         _check_shared_store("store", self.store)
-        from lease.postgresql_dsn import is_postgresql
+        from lease.connections.postgresql_dsn import is_postgresql
 
         has_journal = is_postgresql(self.store.partition(":")[0])
         journal = self.store if has_journal else DEFAULT_JOURNAL

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any, cast
 
 from node.persistence.commits.transaction import Transaction
-from node.persistence.work.jobs import JobEntry
+from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.outbox import OutboxEntry, OutboxQueue, OutboxQueues
 from node.persistence.work.pending import PendingWork
 from node.projections.positions import Progress

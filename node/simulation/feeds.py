@@ -17,7 +17,7 @@ from node.actors.ref import ActorRef
 from node.client.api import Client
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Name, Span
-from node.persistence import records
+from node.persistence.formats import records
 from node.settings.model import Settings
 from node.simulation import feeds_checker as checker
 from node.simulation import operations, probes

@@ -9,7 +9,7 @@ from typing import Any
 from downing.joiners import Joiners
 from downing.view import PartitionView
 from gossip.membership import NodeId
-from node.persistence.fitness import Fitness
+from node.persistence.hosting.fitness import Fitness
 from singleton import election
 from singleton.machine import SingletonMachine
 from singleton.preference import Preference

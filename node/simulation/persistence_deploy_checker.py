@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
-from node.persistence import records
+from node.persistence.formats import records
 from node.simulation.persistence_checker import Verdict
 from node.simulation.persistence_releases import (
     INTERVALS_S,

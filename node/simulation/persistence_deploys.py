@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.journal.store import Kind
-from node.persistence import records
+from node.persistence.formats import records
 from node.simulation import persistence_releases as releases
 from node.simulation.persistence_checker import Verdict
 from node.simulation.persistence_deploy_checker import behind, check_releases, stored_notes

@@ -18,7 +18,7 @@ from node.actors.actor import Actor, on
 from node.entities.api import Entities
 from node.errors import TenureError
 from node.persistence.actor import PersistentActor
-from node.persistence.work.runs import JobEnded, Run, job
+from node.persistence.work.job.runs import JobEnded, Run, job
 from node.serialization.messages import Ask, message
 from node.simulation.persistence_checker import Verdict
 from node.simulation.persistence_releases import NEW_PREFIX

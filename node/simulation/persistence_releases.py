@@ -16,7 +16,7 @@ from node.entities.api import Entities
 from node.entities.declaration import EntityType
 from node.errors import TenureError
 from node.persistence.actor import PersistentActor
-from node.persistence.work.runs import JobEnded, Run, job
+from node.persistence.work.job.runs import JobEnded, Run, job
 from node.serialization.messages import Ask, message
 
 SUBSCRIPTION, INVOICE = "subscription", "invoice"

@@ -20,7 +20,7 @@ from node.errors import TenureError
 from node.methods.actors import PersistentEntity
 from node.methods.decorators import command, job, query
 from node.methods.proxies import Proxies
-from node.persistence.work.runs import JobEnded, Run
+from node.persistence.work.job.runs import JobEnded, Run
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message
 from node.simulation.persistence_checker import Verdict

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk
 from node.entities.declaration import EntityType
 from node.entities.entity import PREFIX
 from node.entities.router import Regions
@@ -18,9 +18,10 @@ from node.persistence.commits.client import Claim, JournalClient
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import RecoveryError
 from node.persistence.receipts import keys as receipts
-from node.persistence.work import inbox, jobs, reminders
+from node.persistence.work import inbox, reminders
+from node.persistence.work.job import entry as jobs
+from node.persistence.work.job.progress import Progress
 from node.persistence.work.pending import PendingWork, WorkItem
-from node.persistence.work.progress import Progress
 from node.remote.endpoint import Remote
 from node.remote.unsent import delivery_of
 

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
-from node.persistence import records
+from node.persistence.formats import records
 
 
 class Stored(NamedTuple):

@@ -20,10 +20,10 @@ from node.actors.parts import State
 from node.entities.api import Entities
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
-from node.persistence import records
 from node.persistence.actor import DurableActor, PersistentActor
+from node.persistence.formats import records
+from node.persistence.work.job.runs import JobEnded, Run, job
 from node.persistence.work.outbox import Undeliverable
-from node.persistence.work.runs import JobEnded, Run, job
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import Ask, message
 from node.simulation.persistence_transfer_checker import Stored, StoredStep

@@ -11,7 +11,7 @@ from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar, cast
 
 from node.journal.store import Journal, Loaded, Name, Span
-from node.persistence import records
+from node.persistence.formats import records
 from node.projections.messages import Page
 from node.simulation.persistence_checker import Verdict
 from node.simulation.persistence_transfer_checker import Stored

@@ -9,14 +9,15 @@ from dataclasses import dataclass
 from typing import Any, Literal
 
 from node.actors.actor import Actor, on
+from node.actors.calls.retrying import SILENCE_S
 from node.actors.mailbox import Delivery
 from node.actors.ref import ActorRef
-from node.actors.retrying import SILENCE_S
 from node.actors.supervision import Resume
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
-from node.persistence import catalog, records
 from node.persistence.actor import PersistentActor
+from node.persistence.formats import records
+from node.persistence.hosting import catalog
 from node.persistence.reader import JournalReader
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import Ask, message

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from node.persistence.executions import Repeatable
-from node.persistence.work.step_log import Label, Logged, StepLog
+from node.persistence.instance.executions import Repeatable
+from node.persistence.work.job.step_log import Label, Logged, StepLog
 from node.simulation.persistence_sabotage import Patches
 
 

@@ -24,7 +24,7 @@ from node.actors.actor import Actor, on
 from node.actors.ref import ActorRef
 from node.errors import TenureError
 from node.journal.store import Name
-from node.persistence.work import runs
+from node.persistence.work.job import runs
 from node.serialization.messages import message
 from node.settings.model import LEASED_LEVEL, Settings
 from node.simulation import feeds_checker, feeds_workload, operations, persistence_checker, probes

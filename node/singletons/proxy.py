@@ -22,7 +22,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk, RemoteAsk
+from node.actors.calls.ask import LocalAsk, RemoteAsk
 from node.actors.events import Why
 from node.actors.flow.credits import KEPT
 from node.actors.mailbox import Delivery

@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from node.actors.execution import EXECUTION
+from node.actors.calls.execution import EXECUTION
 from node.actors.gating.hook import DETACHED, GATED_CELL
 from node.actors.mailbox import message_of
 from node.actors.parts import State

@@ -19,9 +19,9 @@ from dataclasses import dataclass
 from gossip.events import Exit, LeaveRequested
 from gossip.frozen import frozen
 from node import exit_codes
-from node.actors.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk
+from node.actors.calls.retrying import PendingCall
 from node.actors.gating.hook import create_unguarded
-from node.actors.retrying import PendingCall
 from node.actors.runtime import Runtime
 from node.control.core import AllReleased
 from node.environment.interface import Environment

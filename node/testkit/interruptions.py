@@ -14,7 +14,7 @@ EARLY_S = 5.0  # later, code is stopped only at its end, so that callers do not 
 
 
 class Interruptions:
-    """Implements `node.actors.execution.Interrupter` for all members of a world."""
+    """Implements `node.actors.calls.execution.Interrupter` for all members of a world."""
 
     pause_s = 0.002
 

@@ -15,7 +15,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from lease.paths import exists
+from lease.connections.paths import exists
 from node.errors import SettingsError
 from node.transport.cluster_key import SECRETS_MAX, KeyFile, SharedKey
 from node.transport.keys import KeyPair, pair_of, read_secret_file

@@ -12,7 +12,7 @@ from node import Actor, ActorSystem, Ask, message, on
 pytestmark = pytest.mark.core
 
 ROOT = Path(__file__).parents[2]
-OPTIONAL = ("argparse", "asyncpg", "node.cli", "node.persistence.executor", "node.testkit")
+OPTIONAL = ("argparse", "asyncpg", "node.cli", "node.persistence.instance.executor", "node.testkit")
 OF_MEMBERS = (
     "downing.machine",
     "gossip.events",

@@ -10,7 +10,7 @@ import pytest
 from bench.failover import hosts, resume
 from bench.failover.callers_cluster import open_database
 from bench.harness.processes import spawn
-from node.persistence.fitness import GRACE_S
+from node.persistence.hosting.fitness import GRACE_S
 
 pytestmark = pytest.mark.namespaces
 

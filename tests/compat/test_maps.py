@@ -9,7 +9,7 @@ import pytest
 
 from tests.compat import release
 from tests.node.persistence.notebooks import FILL, FILLED, See
-from tests.node.persistence.test_stored_maps import session
+from tests.node.persistence.state.maps.test_stored_maps import session
 
 PROGRAM = """
 import asyncio, sys

@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from node.actors.dated_keys import new_key
+from node.actors.calls.dated_keys import new_key
 from tests.compat import release
 
 

@@ -5,8 +5,11 @@ from collections import Counter
 import pytest
 
 from node import Entity, JobEnded, Jobs, Outbox, Run, command, job, on
-from node.persistence.work import job_queues, jobs, outbox, threads
+from node.persistence.work import outbox
 from node.persistence.work import pending as work
+from node.persistence.work.job import entry as jobs
+from node.persistence.work.job import queues as job_queues
+from node.persistence.work.job import threads
 from node.testkit import World
 from tests.docs.pages import block, load, markers, section, type_check
 

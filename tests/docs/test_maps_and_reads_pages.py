@@ -5,7 +5,7 @@ import re
 import pytest
 
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX
-from node.persistence.memory_reads import CHECK_EVERY_S
+from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.persistence.state.maps import contents, keys
 from node.testkit import World
 from tests.docs.pages import load, markers, section

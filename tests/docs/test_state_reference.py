@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from node import Reminders
-from node.actors import outcomes
+from node.actors.calls import outcomes
 from node.persistence import service
 from node.persistence.actor import StoredActor
 from node.persistence.commits import queue as commits

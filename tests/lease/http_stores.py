@@ -11,7 +11,7 @@ import sys
 import pytest
 
 from lease import Lease, LeaseRecord, LeaseSettings, from_url
-from lease.http_pool import REQUESTS_MAX, Priority
+from lease.connections.http_pool import REQUESTS_MAX, Priority
 from tests.compat import release
 from tests.support.waiting import until
 

@@ -12,9 +12,9 @@ import pytest
 from bench.harness.etcd import EtcdCluster
 from lease import LeaseUnavailableError, from_url
 from lease.conformance import LeaseStoreContract
+from lease.connections.http_pool import HttpPool
 from lease.etcd import EtcdStore
 from lease.etcd_client import encoded, text
-from lease.http_pool import HttpPool
 from node.entity_stores.urls import entity_store_of
 from tests.lease import http_stores
 from tests.lease.http_stores import PATIENCE_S, record, renew

@@ -14,8 +14,8 @@ import os
 import pytest
 
 from lease import LeaseUnavailableError, from_url
+from lease.connections.proxies import proxy_for
 from lease.kubernetes import KubernetesStore
-from lease.proxies import proxy_for
 from tests.lease import http_stores
 from tests.lease.http_stores import record, renew
 from tests.lease.test_kubernetes import Raw, answering, lease_object

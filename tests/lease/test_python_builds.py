@@ -11,7 +11,8 @@ import time
 
 import pytest
 
-from lease import file_locks, host_clock
+from lease import host_clock
+from lease.connections import file_locks
 
 pytestmark = pytest.mark.linux("OFD locks, CLOCK_BOOTTIME and prctl")
 

@@ -10,7 +10,8 @@ import secrets
 import pytest
 import pytest_asyncio
 
-from lease import from_url, postgresql_schema
+from lease import from_url
+from lease.connections import postgresql_schema
 from node.journal.postgresql import PostgresJournal
 from tests.support.servers.pgbouncer import PgBouncer
 from tests.support.servers.postgresql import Postgresql

@@ -16,7 +16,7 @@ from node import ActorSystem, Entity, Settings, command
 from node.journal import postgresql_tables as journal_tables
 from node.management.checklist import replication
 from node.management.server import reserve, start_management
-from node.persistence.last_journal import LastJournal, save_in_lease_store
+from node.persistence.hosting.last_journal import LastJournal, save_in_lease_store
 from tests.docs.pages import block
 from tests.node.cli.test_check_application import APP, FILL
 from tests.support.checklist import check, shows

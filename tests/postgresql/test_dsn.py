@@ -9,7 +9,7 @@ import traceback
 import pytest
 
 from lease import from_url
-from lease.postgresql_dsn import parse_dsn
+from lease.connections.postgresql_dsn import parse_dsn
 from node.entity_stores.urls import entity_store_of
 from node.errors import SettingsError
 from node.settings.model import Settings

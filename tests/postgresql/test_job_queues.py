@@ -6,7 +6,7 @@ import pytest
 
 from node import ActorSystem
 from tests.node.persistence.accounts import Run
-from tests.node.persistence.test_job_queues import adding, ended
+from tests.node.persistence.work.job.test_job_queues import adding, ended
 from tests.node.persistence.workers import Durable, Script
 from tests.support.waiting import PATIENCE_S, until
 

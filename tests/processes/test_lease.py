@@ -17,7 +17,7 @@ import pytest
 
 from bench.harness.processes import Member, Members
 from bench.harness.stores import SqliteFile
-from lease.file_locks import FileLocks
+from lease.connections.file_locks import FileLocks
 from node.system.history import boottime_s
 from tests.conftest import loop_name
 from tests.support.waiting import PATIENCE_S

@@ -54,7 +54,7 @@ HEAVY = frozenset({"aiohttp", "kubernetes_asyncio", "prometheus_client", "rich"}
 HEAVY_MODULES = {
     "lease.etcd": Path("lease/etcd.py"),
     "lease.etcd_client": Path("lease/etcd_client.py"),
-    "lease.http_pool": Path("lease/http_pool.py"),
+    "lease.connections.http_pool": Path("lease/connections/http_pool.py"),
     "lease.kubernetes": Path("lease/kubernetes.py"),
     "node.cli.status": Path("node/cli/status.py"),
     "node.entity_stores.etcd": Path("node/entity_stores/etcd.py"),

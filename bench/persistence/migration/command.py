@@ -29,7 +29,7 @@ from bench.reporting.report import Metric
 from node import Client, TenureError
 from node.journal.store import Commit, Event, Journal, Name
 from node.journal.urls import journal_from_url
-from node.persistence.state_forms import form_of
+from node.persistence.formats.state_forms import form_of
 
 PAGE = Page("migration.md", "Migrating entities", " ".join((__doc__ or "").split()))
 TYPE = "bench-tenant"

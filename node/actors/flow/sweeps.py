@@ -12,7 +12,7 @@ from collections.abc import Callable
 from math import inf
 from typing import Protocol
 
-from node.actors.ask import time_left_s
+from node.actors.calls.ask import time_left_s
 from node.actors.mailbox import Delivery
 
 SWEEP_S = 0.25

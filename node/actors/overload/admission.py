@@ -10,7 +10,7 @@ from itertools import islice
 from sys import maxsize
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from node.actors.ask import WITHDRAWN, time_left_s
+from node.actors.calls.ask import WITHDRAWN, time_left_s
 from node.actors.cell import Cell
 from node.actors.mailbox import Delivery
 from node.actors.overload.limit import BURST, CALLS_MIN, ConcurrencyLimit

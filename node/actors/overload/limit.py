@@ -15,7 +15,7 @@ from itertools import islice, takewhile
 from math import exp, inf
 from typing import Any
 
-from node.actors.ask import Asker, time_left_s
+from node.actors.calls.ask import Asker, time_left_s
 
 BURST = 64  # calls that may be pending without any evidence of capacity
 CALLS_MIN = 8  # the same during an overload

@@ -16,7 +16,7 @@ from contextvars import Context
 from math import inf
 
 from gossip.membership import NodeId
-from node.actors.ask import Asker
+from node.actors.calls.ask import Asker
 from node.actors.mailbox import Delivery
 from node.actors.overload.limit import CALLS_MIN, STALL_S, ConcurrencyLimit
 from node.actors.turns import TurnQueue

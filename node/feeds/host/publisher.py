@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from node.journal.store import Head
     from node.persistence.commits.client import JournalClient
     from node.persistence.commits.transaction import Transaction
-    from node.persistence.executor import PersistentExecutor
+    from node.persistence.instance.executor import PersistentExecutor
 
 T = TypeVar("T")
 

@@ -19,7 +19,7 @@ from node.feeds.host.stored import stored_feed
 from node.persistence.commits.transaction import StoredMessage, Transaction
 
 if TYPE_CHECKING:
-    from node.persistence.executor import PersistentExecutor
+    from node.persistence.instance.executor import PersistentExecutor
 
 TOGETHER = 1000  # changes in one turn of the actor
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from gossip.membership import MembershipView, NodeId, Status
-from node.actors.ask import Asker, LocalAsk
+from node.actors.calls.ask import Asker, LocalAsk
 from node.actors.cell import Cell
 from node.actors.events import Why
 from node.actors.flow.credits import KEPT

@@ -1,4 +1,4 @@
-"""The stored items of a type's durable feed, as `node.persistence.event_samples` checks them."""
+"""The stored items of a type's durable feed, for `node.persistence.hosting.event_samples`."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from node.feeds.host.stored import stored_feed
 from node.feeds.items import STAMPS
 from node.journal.errors import JournalUnsupportedError
 from node.journal.store import PAGE_BYTES, PAGE_EVENTS, Commit, Event, Head, Journal, Kind, Name
-from node.persistence import records
-from node.persistence.event_samples import Source
+from node.persistence.formats import records
+from node.persistence.hosting.event_samples import Source
 from node.serialization.json_form import json_form
 from node.serialization.messages import message_class
 from node.serialization.shape_coverage import hides_classes, reads_all

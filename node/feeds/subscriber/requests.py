@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from node.actors.ask import COPY_BYTES, REQUEST_BYTES, LocalAsk
+from node.actors.calls.ask import COPY_BYTES, REQUEST_BYTES, LocalAsk
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.timer_wheel import TimerWheel

@@ -10,7 +10,7 @@ import urllib.parse
 from collections.abc import AsyncGenerator, Iterator, Sequence
 from pathlib import Path
 
-from lease.paths import exists
+from lease.connections.paths import exists
 from lease.sqlite_file import write_ahead
 from node.journal import errors, sqlite_tables
 from node.journal.copying.tables import (

@@ -8,9 +8,9 @@ import re
 from collections.abc import AsyncIterator, Sequence
 from typing import Any
 
-from lease.postgresql_client import PostgresqlClient
-from lease.postgresql_dsn import Dsn
-from lease.postgresql_schema import Schema
+from lease.connections.postgresql_client import PostgresqlClient
+from lease.connections.postgresql_dsn import Dsn
+from lease.connections.postgresql_schema import Schema
 from node.management.checklist.rules import TIMEOUT_S, Finding
 
 _NO_TABLES = Schema(component="check", version=1, tables="", procedures={})

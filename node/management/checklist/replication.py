@@ -11,7 +11,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from lease.postgresql_dsn import Dsn, is_postgresql, parse_dsn
+from lease.connections.postgresql_dsn import Dsn, is_postgresql, parse_dsn
 from node.management.checklist.postgresql import Session, session
 from node.management.checklist.rules import Deployment, Finding, observe, worst
 

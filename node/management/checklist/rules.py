@@ -8,7 +8,7 @@ from typing import Literal, NamedTuple
 
 from downing.strategies import LeaseMajority, warnings
 from gossip.membership import Member, NodeId
-from lease.redaction import redact_text
+from lease.connections.redaction import redact_text
 from node.cluster.hosts import host_of
 from node.errors import SettingsError
 from node.settings.model import Settings

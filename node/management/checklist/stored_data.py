@@ -24,17 +24,19 @@ from node.feeds.topics import TYPE_NAME as TOPICS
 from node.journal.errors import JournalDamagedError, JournalNotFoundError
 from node.journal.store import Event, Head, Journal, Loaded, Name, Range, Reminder, Span
 from node.management.checklist.rules import Finding
-from node.persistence.catalog import TYPE_NAME as CATALOG
-from node.persistence.catalog import Catalog
-from node.persistence.event_samples import Source, sampled
+from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
+from node.persistence.hosting.catalog import TYPE_NAME as CATALOG
+from node.persistence.hosting.catalog import Catalog
+from node.persistence.hosting.event_samples import Source, sampled
+from node.persistence.hosting.survey import survey
 from node.persistence.state import retention
 from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.maps.stored import ENTRIES, ENTRIES_END
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state.stored_states import StoredStates
-from node.persistence.state_forms import DURABLE_CLASSES, known_form
-from node.persistence.survey import survey
-from node.persistence.work import job_queues, jobs, payloads
+from node.persistence.work import payloads
+from node.persistence.work.job import entry as jobs
+from node.persistence.work.job import queues as job_queues
 from node.persistence.work.rows import describe_row
 from node.projections.api import PREFIX as PROJECTION_PREFIX
 from node.serialization.messages import READ_ONLY, message_class

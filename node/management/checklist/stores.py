@@ -8,7 +8,7 @@ from collections.abc import Callable, Coroutine
 from typing import Any
 
 from lease import postgresql_tables as lease_tables
-from lease.postgresql_dsn import parse_dsn
+from lease.connections.postgresql_dsn import parse_dsn
 from lease.sqlite_tables import check_format
 from lease.urls import from_url, sqlite_path, store_kind
 from node.journal import postgresql_tables as journal_tables

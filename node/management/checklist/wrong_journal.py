@@ -6,16 +6,16 @@ import asyncio
 import random
 
 from lease import postgresql_tables
-from lease.postgresql_dsn import parse_dsn
+from lease.connections.postgresql_dsn import parse_dsn
 from lease.urls import from_url, store_kind
 from node.journal.errors import JournalNotFoundError
 from node.journal.store import Journal
 from node.management.checklist import postgresql, sqlite
 from node.management.checklist.rules import TIMEOUT_S, Finding
-from node.persistence import admission, last_journal
-from node.persistence.catalog import Catalog
-from node.persistence.last_journal import LastJournal
-from node.persistence.survey import Survey, survey
+from node.persistence.hosting import deployment, last_journal
+from node.persistence.hosting.catalog import Catalog
+from node.persistence.hosting.last_journal import LastJournal
+from node.persistence.hosting.survey import Survey, survey
 from node.settings.model import Settings
 
 
@@ -23,10 +23,10 @@ async def why_wrong(journal: Journal, settings: Settings) -> Finding | None:
     """Return None if nothing speaks against a read-only journal. Raises what that raises."""
     cluster, found = settings.cluster_name, None
     catalog = Catalog(journal, cluster, random.Random())
-    store = admission.store_name(settings.lease_identity(), journal.location)
+    store = deployment.store_name(settings.lease_identity(), journal.location)
     try:
         async with asyncio.timeout(TIMEOUT_S):
-            if why := admission.refusal(await admission.read(catalog), store, catalog):
+            if why := deployment.refusal(await deployment.read(catalog), store, catalog):
                 return Finding("failed", why)
             found = await survey(journal, cluster)
     except JournalNotFoundError:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from node.errors import TenureError
 from node.journal.store import Head, Journal, Loaded, Span
 from node.monitoring.inspection.target import Target
-from node.persistence import records
+from node.persistence.formats import records
 from node.persistence.state import retention
 from node.persistence.state.ownership import own_state
 from node.persistence.state.recovery import reader_for

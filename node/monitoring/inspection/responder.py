@@ -29,7 +29,7 @@ from node.monitoring.inspection.target import Target, parse_target
 from node.monitoring.inspection.troubles import Query, Search
 from node.monitoring.inspection.work import running_work, stored_work
 from node.monitoring.texts import unquoted, unquoted_document
-from node.persistence.executor import PersistentExecutor
+from node.persistence.instance.executor import PersistentExecutor
 from node.persistence.work.commands import GONE
 from node.serialization.instances import attributes
 

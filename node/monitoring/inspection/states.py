@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Name
+from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form, version_of
 from node.persistence.state import rewriting
 from node.persistence.state.stored_states import (
     STATES_TOGETHER,
@@ -15,7 +16,6 @@ from node.persistence.state.stored_states import (
     StoredStates,
     intact,
 )
-from node.persistence.state_forms import DURABLE_CLASSES, known_form, version_of
 from sharding.settings import COORDINATOR_PREFIX
 
 if TYPE_CHECKING:

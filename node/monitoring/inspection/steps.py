@@ -11,8 +11,9 @@ from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, short
 from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES
-from node.persistence.work import payloads, results
-from node.persistence.work.step_log import Logged, range_of, read_value
+from node.persistence.work import payloads
+from node.persistence.work.job import results
+from node.persistence.work.job.step_log import Logged, range_of, read_value
 
 RESULT_BYTES_MAX = 16 << 10  # a larger one is not decoded
 _JOBS = JOB_PREFIX, JOB_PREFIX + b"\xff" * (RUN_ID_BYTES + 1)

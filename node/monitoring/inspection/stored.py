@@ -9,9 +9,9 @@ from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError
 from node.journal.store import Event, Head, Journal, Kind, Loaded, Span
 from node.monitoring.inspection.preview import preview
-from node.persistence import records
+from node.persistence.formats import records
+from node.persistence.formats.state_forms import CHANGED, DURABLE_CLASSES, known_form
 from node.persistence.state.stored_states import StoredStates
-from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, known_form
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 

@@ -1,7 +1,7 @@
 """Find one member's share of the work that needs attention, without starting or claiming anything.
 
 Running actors are read from memory. The others are found through the journal's due rows and through
-`node.persistence.work.wait_markers`, so healthy work that waits costs nothing.
+`node.persistence.work.due.wait_markers`, so healthy work that waits costs nothing.
 """
 
 from __future__ import annotations
@@ -18,10 +18,10 @@ from node.journal.store import Name
 from node.monitoring.inspection.target import Target
 from node.monitoring.inspection.work import LISTS, awaited_at
 from node.monitoring.texts import PATH_MAX, error_class, short
-from node.persistence.work import wait_markers
 from node.persistence.work.commands import item_id
-from node.persistence.work.job_queues import QueueEntry
-from node.persistence.work.jobs import EndedEntry, JobEntry
+from node.persistence.work.due import wait_markers
+from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
 from node.persistence.work.rows import kind_of

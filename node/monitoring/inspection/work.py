@@ -11,10 +11,10 @@ from node.journal.store import Head, Journal, Reminder
 from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, error_class, short
-from node.persistence.work import threads
 from node.persistence.work.attempts import read_record, record_key
-from node.persistence.work.job_queues import QueueEntry
-from node.persistence.work.jobs import EndedEntry, JobEntry
+from node.persistence.work.job import threads
+from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry
 from node.persistence.work.pending import prefix_of

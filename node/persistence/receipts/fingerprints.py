@@ -24,10 +24,10 @@ from typing import Any
 
 import msgpack
 
-from node.actors.digests import canonical, digest_of, has_digest, is_default
+from node.actors.calls.digests import canonical, digest_of, has_digest, is_default
 from node.errors import MessageError
 from node.journal.store import Receipt
-from node.persistence.records import stored_fingerprint
+from node.persistence.formats.records import stored_fingerprint
 from node.serialization.class_fields import fields_of
 from node.serialization.fields import Field, FieldKind
 from node.serialization.messages import wire_name

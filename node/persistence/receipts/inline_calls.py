@@ -12,8 +12,8 @@ from collections.abc import Callable
 from node.errors import TenureError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
-from node.persistence import records
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
+from node.persistence.formats import records
 from node.persistence.receipts.fingerprints import hashes_of
 from node.persistence.receipts.keys import WEAK, Found, Receipts, key_of, matches, warn_of_key
 from node.serialization.schema import CHECKS

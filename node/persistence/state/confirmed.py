@@ -14,9 +14,9 @@ from typing import Any, Protocol
 
 from node.actors.cell import Cell
 from node.journal.store import Event
-from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
+from node.persistence.formats import records
 from node.persistence.state.maps.policy import MappedState
 from node.persistence.state.policies import CHANGED_ELSEWHERE, DurableState, EventState, StatePolicy
 from node.persistence.state.recovery import Cursor

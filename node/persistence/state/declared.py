@@ -6,9 +6,9 @@ from typing import Any
 
 from node.errors import MessageError
 from node.persistence.errors import PersistError
+from node.persistence.formats.state_forms import DURABLE_CLASSES, form_of
 from node.persistence.state import retention
 from node.persistence.state.maps.declaration import map_form
-from node.persistence.state_forms import DURABLE_CLASSES, form_of
 
 
 def why_unstorable(cls: Any) -> str:

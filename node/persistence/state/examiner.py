@@ -17,7 +17,7 @@ from itertools import chain, compress, count
 from operator import is_not
 from typing import Any
 
-from node.persistence.state_forms import StateForm
+from node.persistence.formats.state_forms import StateForm
 from node.serialization.fields import INT_MAX, INT_MIN
 from node.serialization.freezing import IMMUTABLE
 from node.serialization.instances import allocator, managed_fields, slots_of

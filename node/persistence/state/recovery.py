@@ -24,10 +24,11 @@ from node.journal.store import (
     Snapshot,
     Span,
 )
-from node.persistence import records
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
+from node.persistence.formats import records
+from node.persistence.formats.state_forms import CHANGED, DURABLE_CLASSES, version_of
 from node.persistence.state import retention, rewriting
 from node.persistence.state.event_sourced import EventSourced
 from node.persistence.state.first_reads import FirstReads
@@ -43,7 +44,6 @@ from node.persistence.state.policies import (
     instance_form,
 )
 from node.persistence.state.snapshots import snapshots_of
-from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, version_of
 from node.serialization.definitions import nearest_base
 
 

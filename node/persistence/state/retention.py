@@ -13,9 +13,9 @@ import msgpack
 
 from node.errors import MessageError
 from node.journal.store import Event, Kind, Snapshot
-from node.persistence import records
 from node.persistence.errors import PersistError
-from node.persistence.state_forms import StateForm, form_of, state_annotation
+from node.persistence.formats import records
+from node.persistence.formats.state_forms import StateForm, form_of, state_annotation
 
 RETAINED = b"retained"
 SNAPSHOT = "tenure.snapshot"  # the name of its kind among the samples of a type

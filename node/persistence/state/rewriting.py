@@ -17,12 +17,12 @@ from node.journal.store import PAGE_EVENTS, Event, Head, Receipt, Reminder, Snap
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.queue import Extras, Stream
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
+from node.persistence.formats.state_forms import StateForm
 from node.persistence.state.maps import stored
 from node.persistence.state.maps.contents import BYTES_MAX, ENTRIES_MAX, ROW_BYTES, START_BYTES_MAX
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.form import MapForm
 from node.persistence.state.maps.table import size_of
-from node.persistence.state_forms import StateForm
 
 
 class EntryError(MessageError):

@@ -7,11 +7,11 @@ import functools
 
 from node.errors import MessageError
 from node.journal.store import Snapshot
-from node.persistence import records
 from node.persistence.commits.transaction import Transaction
+from node.persistence.formats import records
+from node.persistence.formats.state_forms import state_annotation
 from node.persistence.state import retention
 from node.persistence.state.event_sourced import EventSourced
-from node.persistence.state_forms import state_annotation
 from node.serialization.numpy_scalars import is_equal
 from node.serialization.restorable import check_restorable
 from node.serialization.schema import ValueSchema, value_schema

@@ -8,10 +8,16 @@ from collections.abc import AsyncIterator, Collection, Iterator
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Commit, Event, Head, Journal, Kind, Loaded, Name, Span
-from node.persistence import records
+from node.persistence.formats import records
+from node.persistence.formats.state_forms import (
+    CHANGED,
+    DURABLE_CLASSES,
+    form_of,
+    known_form,
+    version_of,
+)
 from node.persistence.state import retention
 from node.persistence.state.recovery import reader_for
-from node.persistence.state_forms import CHANGED, DURABLE_CLASSES, form_of, known_form, version_of
 from node.serialization.json_form import json_form
 from node.serialization.messages import message_class
 from node.serialization.shape_coverage import reads_all

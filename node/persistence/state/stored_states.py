@@ -12,11 +12,11 @@ import msgpack
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalUnavailableError
 from node.journal.store import Event, Head, Journal, Loaded, Name
-from node.persistence import records
+from node.persistence.formats import records
+from node.persistence.formats.state_forms import CHANGED, StateForm, version_of
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.stored import Scan
 from node.persistence.state.rewriting import Rewrite, last_of, plan
-from node.persistence.state_forms import CHANGED, StateForm, version_of
 from node.serialization.fields import ABSENT
 from node.serialization.json_edits import packed_from_json
 from node.serialization.json_form import json_form

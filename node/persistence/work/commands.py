@@ -15,8 +15,8 @@ from hashlib import blake2b
 from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.work import payloads
-from node.persistence.work.job_queues import QueueEntry
-from node.persistence.work.jobs import EndedEntry, JobEntry, queue_key
+from node.persistence.work.job.entry import EndedEntry, JobEntry, queue_key
+from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem

@@ -5,12 +5,14 @@ from __future__ import annotations
 from datetime import datetime, timedelta, tzinfo
 from typing import Any, Protocol, TypeVar
 
-from node.actors.addressed import check_work
+from node.actors.calls.addressed import check_work
 from node.actors.cell import Cell
 from node.actors.delays import seconds
 from node.actors.ref import ActorRef
 from node.persistence.commits.transaction import Transaction
-from node.persistence.work import job_keys, job_queues, outbox, schedules
+from node.persistence.work import outbox, schedules
+from node.persistence.work.job import keys as job_keys
+from node.persistence.work.job import queues as job_queues
 from node.persistence.work.pending import PendingWork, encode_key
 from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
 

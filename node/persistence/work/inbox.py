@@ -15,9 +15,9 @@ from collections.abc import Iterable
 from itertools import islice
 from typing import Any, cast
 
-from node.actors.ask import Asker, LocalAsk
+from node.actors.calls.ask import Asker, LocalAsk
+from node.actors.calls.posts import NUMBER_BYTES, QUEUE_ID_BYTES, Post, open_post, read_post
 from node.actors.mailbox import Delivery
-from node.actors.posts import NUMBER_BYTES, QUEUE_ID_BYTES, Post, open_post, read_post
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalError
@@ -25,7 +25,7 @@ from node.journal.store import Head, Name, Range
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.commits.writer import StreamWriter
-from node.persistence.migrating_reader import has_versions, read_message
+from node.persistence.formats.migrating_reader import has_versions, read_message
 from node.persistence.work import payloads
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, message_class

@@ -18,17 +18,17 @@ from dataclasses import dataclass
 from hashlib import blake2b
 from typing import Any, cast
 
-from node.actors.addressed import check_work
-from node.actors.ask import LocalAsk
-from node.actors.posts import QUEUE_ID_BYTES, Post
+from node.actors.calls.addressed import check_work
+from node.actors.calls.ask import LocalAsk
+from node.actors.calls.posts import QUEUE_ID_BYTES, Post
+from node.actors.calls.retrying import start_ask
 from node.actors.ref import ActorRef
-from node.actors.retrying import start_ask
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, AskTimeoutError, HostLostError, TenureError
 from node.journal.store import Name, Reminder
-from node.persistence import records
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import PersistError
+from node.persistence.formats import records
 from node.persistence.work import payloads
 from node.persistence.work.inbox import reply_from, stored_mark
 from node.persistence.work.life_cycle import NEW, Phase, Rules

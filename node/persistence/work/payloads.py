@@ -13,7 +13,7 @@ import msgpack
 
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.journal.store import Kind
-from node.persistence import records
+from node.persistence.formats import records
 from node.serialization.domain_errors import DomainError
 
 T = TypeVar("T")

@@ -9,13 +9,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from node.actors.addressed import Addressed
+from node.actors.calls.addressed import Addressed
 from node.actors.parts import State
 from node.errors import MessageError
 from node.journal.store import DELAY_MAX_S, Reminder
-from node.persistence import records
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
+from node.persistence.formats import records
 from node.persistence.work.life_cycle import NEW, POSTPONED_MAX_S, Phase, Status
 from node.persistence.work.pending import KEY_MAX as KEY_MAX
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem

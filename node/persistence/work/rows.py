@@ -9,8 +9,8 @@ from typing import Any, cast
 from node.errors import MessageError
 from node.journal.store import Reminder
 from node.persistence.work import payloads
-from node.persistence.work.job_queues import QueueEntry, waiting_behind
-from node.persistence.work.jobs import EndedEntry, JobEntry
+from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.job.queues import QueueEntry, waiting_behind
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem, prefix_of

@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from typing import NamedTuple
 
 from node.errors import MessageError
-from node.persistence.records import unpack
+from node.persistence.formats.records import unpack
 
 EXPRESSION_MAX = 256
 SHIFT_MAX_S = 3 * 3600.0  # the largest change of a zone's rules that is recognised without offset

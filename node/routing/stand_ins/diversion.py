@@ -1,8 +1,8 @@
 """The caller's member: it watches the copies of asks, and sends them to a stand-in.
 
 An overdue copy starts an inquiry into the member that has it. Silence fails the copy, so that
-`node.actors.retrying`, here or in a client, sends the next one, which is diverted. If the recipient
-is moving, the inquiries go to all hosts of its type, and a silent one counts as its host.
+`node.actors.calls.retrying`, here or in a client, sends the next one, which is diverted. If the
+recipient is moving, the inquiries go to all hosts of its type, and a silent one counts as its host.
 
 An ask that was in flight on a process when that ended may be the cause. It is *held back*: it waits
 for the successor, so that it cannot end a second member before the cluster has removed the first.
@@ -16,9 +16,9 @@ from typing import Any
 
 from gossip.events import Inquired
 from gossip.membership import NodeId
-from node.actors.ask import WITHDRAWN, LocalAsk, Presence, request_id
+from node.actors.calls.ask import WITHDRAWN, LocalAsk, Presence, request_id
+from node.actors.calls.posts import Post
 from node.actors.mailbox import Delivery
-from node.actors.posts import Post
 from node.actors.routing import kind_of
 from node.actors.runtime import Runtime
 from node.errors import AuthorityLostError, HostLostError

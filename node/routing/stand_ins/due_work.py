@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, cast
 
 from node.actors.runtime import Runtime
 from node.journal.store import Loaded, Name, Span
-from node.persistence.work.jobs import is_exclusive_row
-from node.persistence.work.lanes import DueRow
-from node.persistence.work.poller import PolledType
+from node.persistence.work.due.lanes import DueRow
+from node.persistence.work.due.poller import PolledType
+from node.persistence.work.job.entry import is_exclusive_row
 from node.persistence.work.withholding import may_stand_in
 from node.routing.stand_ins.context import shards_of
 from node.routing.stand_ins.instances import Instances

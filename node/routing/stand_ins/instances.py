@@ -26,7 +26,7 @@ from node.routing.stand_ins.lookout import HostAbsence, Lookout
 from node.routing.stand_ins.offers import Offers, key_of
 
 if TYPE_CHECKING:
-    from node.persistence.executor import PersistentExecutor
+    from node.persistence.instance.executor import PersistentExecutor
 
 IDLE_S = 2.0  # a stand-in stops after this long without an ask
 BUSY_S = 30.0  # after this long even a busy one does

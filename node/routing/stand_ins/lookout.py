@@ -15,7 +15,7 @@ from dataclasses import dataclass
 from gossip.events import Inquire, Inquired
 from gossip.inquiry import ranked
 from gossip.membership import NodeId
-from node.actors.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk
 from node.actors.routing import kind_of
 from node.actors.runtime import Runtime
 from node.errors import HostLostError

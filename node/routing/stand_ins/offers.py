@@ -10,7 +10,7 @@ from __future__ import annotations
 from gossip.inquiry import ranked
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 from node.control.core import COORDINATOR_PREFIX, STAND_IN_LABEL
-from node.persistence.fitness import is_failing
+from node.persistence.hosting.fitness import is_failing
 from singleton.election import hosted
 
 SINGLETON = "/singleton/"

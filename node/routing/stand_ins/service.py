@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, cast
 
 from gossip.membership import MembershipView, NodeId
-from node.actors.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter, Recipe

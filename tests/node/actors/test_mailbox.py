@@ -11,7 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from node.actors.actor import Actor, on
-from node.actors.ask import RemoteAsk
+from node.actors.calls.ask import RemoteAsk
 from node.actors.mailbox import Delivery, WhenFull
 from node.actors.ref import ActorRef
 from node.actors.supervision import Stop

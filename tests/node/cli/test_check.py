@@ -22,7 +22,7 @@ from node.management.checklist.report import CHECKS
 from node.management.messages import Request
 from node.management.routes import Routes
 from node.management.server import reserve, start_management
-from node.persistence import last_journal
+from node.persistence.hosting import last_journal
 from node.testkit import World
 from node.transport.cluster_key import generate_file
 from tests.docs.pages import section
@@ -110,7 +110,7 @@ def test_an_unreachable_database_fails_without_showing_its_password(capsys):
 def test_a_store_that_never_answers_fails(store, monkeypatch, capsys):
     for module in (postgresql, stores):
         monkeypatch.setattr(module, "TIMEOUT_S", 0.05)
-    monkeypatch.setattr("lease.postgresql_client.CLOSE_TIMEOUT_S", 0.01)
+    monkeypatch.setattr("lease.connections.postgresql_client.CLOSE_TIMEOUT_S", 0.01)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         url = store.format(f"127.0.0.1:{silent.getsockname()[1]}")
         rows = check(capsys, "--found", "--lease", url)

@@ -8,7 +8,7 @@ import pytest
 
 import node
 from node import Actor, Ask, DomainError, message, on
-from node.actors import retrying
+from node.actors.calls import retrying
 from node.client import protocol
 from node.client.session import Session
 from node.remote.codec import ITEMS_MAX

@@ -10,7 +10,7 @@ import pytest
 import node
 from bench.harness.ports import free_port
 from node import ActorRef, Ask, Client, DomainError, PersistentActor, message, on
-from node.actors import retrying
+from node.actors.calls import retrying
 from tests.node.client import app
 from tests.node.client.app import Add, Echo, Note, Notes, Where
 from tests.node.client.support import LONG_S, address, gateway

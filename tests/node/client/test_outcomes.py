@@ -6,7 +6,7 @@ from unittest import mock
 import pytest
 
 from node import Actor, ActorSystem
-from node.actors import retrying
+from node.actors.calls import retrying
 from node.client.session import Session
 from tests.node.client.support import LONG_S
 from tests.node.remote.releases import releases

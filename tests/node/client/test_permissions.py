@@ -12,7 +12,7 @@ import pydantic
 import pytest
 
 from node import Ask, DurableActor, EntityType, UnhandledMessageError, message, on
-from node.actors.posts import Post
+from node.actors.calls.posts import Post
 from node.client.permissions import CLIENT_MESSAGES, forbidden_in
 from node.client.protocol import JsonAsk
 from node.feeds.events import Joined, Left, Reset

@@ -11,7 +11,7 @@ from node.cli import entry
 from node.cli.journal_copy import copy
 from node.journal.errors import JournalError
 from node.journal.store import Name
-from node.persistence import last_journal
+from node.persistence.hosting import last_journal
 from tests.node.journal.copies import opened
 from tests.node.persistence.accounts import Account, Balance, Deposit
 from tests.support.waiting import PATIENCE_S, until

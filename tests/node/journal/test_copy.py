@@ -14,8 +14,8 @@ from node.journal.conformance import NAME, claim, write
 from node.journal.copying.tables import STORED
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Span
-from node.persistence import admission
-from node.persistence.catalog import Catalog
+from node.persistence.hosting import deployment
+from node.persistence.hosting.catalog import Catalog
 from tests.compat.record import FOLDERS
 from tests.node.journal.copies import CopyContract, RefusalContract, fill, opened, run_copy
 
@@ -132,13 +132,13 @@ def test_copy_of_damaged_rows_does_not_exit_as_a_success(source, target, execute
 async def test_copy_keeps_the_catalog_but_belongs_to_no_lease_store(source, target):
     async with opened(source) as journal:
         catalog = Catalog(journal, "shop", random.Random(1))
-        await admission.enter(catalog, "leases.db in the journal's directory")
+        await deployment.enter(catalog, "leases.db in the journal's directory")
         await catalog.update("samples", lambda _: {"kept": True})
     await copy(source, target)
     async with opened(target) as journal:
         catalog = Catalog(journal, "shop", random.Random(1))
         assert await catalog.read("samples") == {"kept": True}
-        assert (await admission.enter(catalog, "the journal's database")).admits(
+        assert (await deployment.enter(catalog, "the journal's database")).admits(
             "the journal's database"
         )
 

@@ -6,7 +6,7 @@ import pytest
 
 from bench.harness.etcd import EtcdCluster
 from lease import LeaseUnavailableError
-from node.persistence import last_journal, start_checks
+from node.persistence.hosting import last_journal, start_checks
 from tests.node.journal.starts import CHANGED, member, warnings
 from tests.support.checklist import check, shows
 from tests.support.patience import open_urls_patiently

@@ -15,7 +15,7 @@ from node.management.messages import Request
 from node.monitoring import report
 from node.monitoring.inspection import troubles
 from node.monitoring.reporter import Inquiry
-from node.persistence.work.jobs import JobEntry
+from node.persistence.work.job.entry import JobEntry
 from node.testkit import World
 from tests.node.monitoring import test_inspection
 from tests.node.monitoring.test_inspection import TOKEN

@@ -13,7 +13,7 @@ from node.errors import MessageError
 from node.management.routes import Routes
 from node.monitoring.inspection import commanding
 from node.persistence.commits.cleaning import CLEAN_EVERY_S
-from node.persistence.work.job_queues import QueueEntry
+from node.persistence.work.job.queues import QueueEntry
 from node.testkit import World
 from tests.node.monitoring.test_work_commands import Call, Do, Operator, Shop, app
 

@@ -5,7 +5,7 @@ from math import inf
 import msgpack
 import pytest
 
-from node.actors.ask import LocalAsk, time_left_s
+from node.actors.calls.ask import LocalAsk, time_left_s
 from node.remote.codec import DEFINE_TAG, DEFINE_TARGET, SHORT_ASK
 from node.serialization.schema import answer_schema
 from node.transport.interface import LinkMemory

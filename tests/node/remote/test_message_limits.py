@@ -17,7 +17,7 @@ from node import (
     codec,
     message,
 )
-from node.actors.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk
 from node.actors.mailbox import Delivery
 from node.remote.codec import ITEMS_MAX, V2_ENVELOPE_BYTES_MAX
 from node.serialization.schema import answer_schema

@@ -14,8 +14,8 @@ from pydantic import BaseModel, Field
 
 from node import message
 from node.errors import MessageError
-from node.persistence.records import unpack
-from node.persistence.state_forms import StateForm
+from node.persistence.formats.records import unpack
+from node.persistence.formats.state_forms import StateForm
 from node.serialization.json_edits import packed_from_json
 from node.serialization.shapes import strict_shape
 

@@ -14,7 +14,7 @@ import pytest
 import typing_extensions
 
 from node import Ask, MessageError, PersistentActor, message, on
-from node.actors.digests import digest_of
+from node.actors.calls.digests import digest_of
 from node.serialization.freezing import frozen
 from node.serialization.json_form import json_form
 from node.serialization.messages import report_unsupported

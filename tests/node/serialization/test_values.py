@@ -14,7 +14,7 @@ import pydantic
 import pytest
 
 from node import Ask, DomainError, MessageError, PersistentActor, message, on
-from node.persistence import records
+from node.persistence.formats import records
 from node.serialization.domain_errors import decode_error, encode_error
 from node.serialization.freezing import frozen
 from node.serialization.json_messages import message_from_json

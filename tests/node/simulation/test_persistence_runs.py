@@ -5,7 +5,7 @@ import json
 import pytest
 
 from node import Settings
-from node.persistence.work.poller import DuePoller
+from node.persistence.work.due.poller import DuePoller
 from node.simulation import command as simulate
 from node.simulation.persistence import PersistentWorld
 from node.simulation.persistence_sabotage import SABOTAGES

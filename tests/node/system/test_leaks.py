@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from node.actors.actor import Actor, Terminated, on
-from node.actors.ask import LocalAsk, RemoteAsk
+from node.actors.calls.ask import LocalAsk, RemoteAsk
 from node.actors.cell import Cell
 from node.actors.mailbox import Delivery, TimerTick
 from node.actors.pipe import Pipe

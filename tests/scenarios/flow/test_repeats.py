@@ -3,7 +3,8 @@
 import asyncio
 
 from node import Actor, Ask, message, on
-from node.actors import backlog, retrying
+from node.actors.calls import retrying
+from node.actors.calls import slow_replies as backlog
 from node.testkit import World
 from tests.node.persistence.accounts import start
 

@@ -6,7 +6,7 @@ from collections import Counter
 import pytest
 
 from bench.overload.calls.loops import closed_loop, impatient, open_loop
-from node.actors.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk
 from node.actors.mailbox import Delivery
 from node.journal.memory import MemoryJournal
 from node.management.metrics import families

@@ -7,7 +7,7 @@ import pytest
 
 from node import Ask, DurableActor, JobEnded, Settings, job, message, on
 from node.entities import waking
-from node.persistence.work import backlog, poller, turns
+from node.persistence.work.due import backlog, poller, turns
 from node.testkit import World
 from tests.support.marks import slow_after_first
 

@@ -8,9 +8,9 @@ import pytest
 
 from node import ActorFailedError, AskTimeoutError, PersistentActor, Settings, message, on
 from node.journal.store import Commit, Kind, Name
-from node.persistence import admission, event_samples
-from node.persistence.catalog import Catalog
-from node.persistence.records import encode_event
+from node.persistence.formats.records import encode_event
+from node.persistence.hosting import deployment, event_samples
+from node.persistence.hosting.catalog import Catalog
 from node.testkit import World
 from tests.node.persistence.accounts import Balance, Deposit, Deposited, ask
 
@@ -99,7 +99,7 @@ class Site(World):
 
     def adopt(self, store, replaces=None, node="a"):
         catalog = Catalog(self.journal, "tenure", random.Random(1))
-        self.run(admission.adopt(catalog, store, replaces), node=node)
+        self.run(deployment.adopt(catalog, store, replaces), node=node)
 
     def store(self, entity_id, *events):
         """Write as release 0.2 does, without a sample."""
@@ -169,7 +169,7 @@ def test_a_lease_store_may_be_added_and_etcd_endpoints_may_change(stores, is_adm
 
 
 def test_a_store_that_moves_with_the_journal_keeps_its_name():
-    name = admission.store_name
+    name = deployment.store_name
     assert name(BLUE, BLUE) == name(GREEN, GREEN) != name(GREEN, BLUE)
     assert name("sqlite:///a/l", "sqlite:///a/j") == name("sqlite:///b/l", "sqlite:///b/j")
     assert name("sqlite:///a/l", "sqlite:///a/j") != name("sqlite:///b/l", "sqlite:///a/j")
@@ -202,7 +202,7 @@ def test_an_adopted_journal_yields_while_members_host_with_the_old_one():
         world.ask("a", "1", Deposit(5))
         catalog = Catalog(world._journal_at("sqlite:new.db"), "tenure", random.Random(1))
         in_use = world.run(world.journal.identity(), node="a")
-        world.run(admission.adopt(catalog, BLUE, in_use), node="a")
+        world.run(deployment.adopt(catalog, BLUE, in_use), node="a")
         world.start("b")
         assert world.ready() == "a"
         assert "adopt" not in world.why("b")

@@ -9,9 +9,9 @@ from node import Settings
 from node.testkit import World
 from tests.node.monitoring.test_inspection import Operator
 from tests.node.persistence.accounts import ask
+from tests.node.persistence.instance.test_memory_reads import Glance
 from tests.node.persistence.notebooks import FILL, FILLED, Do, Notebook, See, notebook
-from tests.node.persistence.test_maps import Untagged
-from tests.node.persistence.test_memory_reads import Glance
+from tests.node.persistence.state.maps.test_maps import Untagged
 
 
 def cluster(classes, seed=1, **settings):

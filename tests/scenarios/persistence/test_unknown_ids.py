@@ -5,7 +5,7 @@ import contextlib
 import pytest
 
 from node import ActorFailedError
-from node.persistence import unused_streams
+from node.persistence.hosting import unused_streams
 from tests.scenarios.persistence.customers import Shop, UnknownError
 
 pytestmark = pytest.mark.slow

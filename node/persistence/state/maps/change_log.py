@@ -14,8 +14,8 @@ from typing import NamedTuple
 import msgpack
 
 from node.journal.store import Head, Range
-from node.persistence import records
 from node.persistence.commits.transaction import Transaction
+from node.persistence.formats import records
 from node.persistence.state.maps.stored import Rows
 
 TRIM_EVERY = 64  # changes

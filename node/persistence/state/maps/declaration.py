@@ -9,10 +9,10 @@ from typing import Any, Generic, Never, Self, TypeVar, overload
 
 from node.errors import MessageError
 from node.persistence.errors import PersistError
+from node.persistence.formats.state_forms import DURABLE_CLASSES, form_of
+from node.persistence.formats.upgrades import NO_UPGRADES, Upgrades, ValueUpgrade
 from node.persistence.state.maps.entries import ATTRIBUTE, MapEntries
 from node.persistence.state.maps.form import MapForm
-from node.persistence.state_forms import DURABLE_CLASSES, form_of
-from node.persistence.upgrades import NO_UPGRADES, Upgrades, ValueUpgrade
 
 K = TypeVar("K")
 V = TypeVar("V")

@@ -20,7 +20,7 @@ ATTRIBUTE = "_tenure_entries"  # of a recovered instance
 
 
 class Owner(Protocol):
-    """`node.persistence.executor` implements and documents it."""
+    """`node.persistence.instance.executor` implements and documents it."""
 
     cell: Cell
     transaction: Transaction | None

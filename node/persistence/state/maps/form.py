@@ -7,11 +7,11 @@ from typing import Any
 
 from node.errors import MessageError
 from node.journal.store import Kind
-from node.persistence import records
+from node.persistence.formats import records
+from node.persistence.formats.state_forms import CHANGED, StateForm, version_of
+from node.persistence.formats.upgrades import NO_UPGRADES, Upgrades
 from node.persistence.state.maps.keys import KeyForm
 from node.persistence.state.maps.stored import ENTRIES, TAG_BYTES, Format
-from node.persistence.state_forms import CHANGED, StateForm, version_of
-from node.persistence.upgrades import NO_UPGRADES, Upgrades
 from node.serialization.numpy_scalars import try_without_numpy
 from node.serialization.value_paths import ROOT
 

@@ -1,4 +1,4 @@
-"""The entries of a type's maps, as `node.persistence.event_samples` checks them."""
+"""The entries of a type's maps, as `node.persistence.hosting.event_samples` checks them."""
 
 from __future__ import annotations
 

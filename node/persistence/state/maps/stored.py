@@ -22,7 +22,7 @@ import msgpack
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import PAGE_EVENTS, Head, Range
-from node.persistence import records
+from node.persistence.formats import records
 from node.persistence.state.maps.keys import KeyForm
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape

@@ -3,7 +3,7 @@ import functools
 import pytest
 
 from node.journal.memory import MemoryJournal
-from node.persistence.work import job_executions
+from node.persistence.work.job import executions as job_executions
 
 
 @pytest.fixture

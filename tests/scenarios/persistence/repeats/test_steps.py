@@ -16,7 +16,8 @@ import pytest
 from pydantic import BaseModel
 
 from node import ActorFailedError, AskTimeoutError, Entity, command, current_key, ref_of
-from node.persistence.work import commands, step_log
+from node.persistence.work import commands
+from node.persistence.work.job import step_log
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Unkeyed, Wallet, cluster
 from tests.support.marks import slow_after_first
 

@@ -1,0 +1,41 @@
+"""Which of a URL's hosts this process uses.
+
+During a switchover two servers can accept writes. If each connection chose for itself, a member
+would read from one and write to the other. So all connections to the same hosts share one choice,
+and it changes only when one of them has lost its server and has found another that is writable.
+"""
+
+from __future__ import annotations
+
+import weakref
+from dataclasses import dataclass
+
+from lease.connections.postgresql_dsn import Dsn
+
+TIMELINE_QUERY = "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)"
+"""Returns hexadecimal digits. Each promotion starts a higher timeline."""
+
+
+@dataclass
+class ServerChoice:
+    """`host` is an index into `Dsn.hosts`. `timeline` is that server's, or 0 if it is unknown."""
+
+    host: int = 0
+    timeline: int = 0
+
+    def order(self, count: int, failed: int | None) -> list[int]:
+        """Return the order in which to try `count` hosts, after a request to `failed` was lost."""
+        first = self.host + (failed == self.host)
+        return [(first + step) % count for step in range(count)]
+
+    def is_superseded(self, host: int, timeline: int) -> bool:
+        """Return whether a server looks like a former primary, which is only a last resort."""
+        return host != self.host and 0 < timeline < self.timeline
+
+
+_CHOICES: weakref.WeakValueDictionary[object, ServerChoice] = weakref.WeakValueDictionary()
+
+
+def choice_of(dsn: Dsn) -> ServerChoice:
+    """Return the choice that this process's clients of these hosts and this database share."""
+    return _CHOICES.setdefault((dsn.hosts, dsn.database), ServerChoice())

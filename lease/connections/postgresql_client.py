@@ -1,0 +1,339 @@
+"""One asyncpg connection that calls the procedures of a `Schema`, for every PostgreSQL store.
+
+The client connects on demand, finds the primary among several hosts and creates missing tables. It
+keeps no session state, so it works through a pooler in transaction mode.
+
+A request that times out or is cancelled closes the socket. PostgreSQL's cancel request is never
+used: it hangs on a silent server, and it ends the wait for a synchronous standby with success.
+`lease.connections.postgresql_leftovers` ends the server process instead.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+import importlib
+import json
+import logging
+import math
+import random
+import ssl
+from collections.abc import Callable
+from typing import Any
+from urllib.parse import urlencode
+
+from lease.connections.postgresql_choice import TIMELINE_QUERY, choice_of
+from lease.connections.postgresql_dsn import Dsn
+from lease.connections.postgresql_leftovers import Leftovers
+from lease.connections.postgresql_schema import Schema
+from lease.host_clock import boot_time_s
+
+logger = logging.getLogger(__name__)
+
+WARNING_INTERVAL_S = 60.0
+RECONNECT_INTERVAL_S = 0.1
+REJECTED_INTERVAL_S = 1.0
+"""The longest wait after a server rejects a login, which costs it a process each time."""
+CLOSE_TIMEOUT_S = 1.0
+IDLE_MAX_S = 60.0
+"""A connection unused for this long is replaced, because a firewall may have dropped it."""
+SETUP_FAILED = "the setup script failed: "
+"""Starts the reason of an error that the server raised while it created or upgraded tables."""
+
+_MISSING = ("42883", "42P01", "3F000")  # undefined procedure, table, schema
+_REJECTED = ("28", "3D", "53")  # error classes: credentials, database name, too many connections
+_LOGIN_REFUSED = ("28", "08P01")  # PgBouncer uses the second
+_NOT_ALLOWED = ("42", "0A", "55")  # error classes: privileges and names, features, server state
+_READ_ONLY = "25006"
+_NO_PRIVILEGE = "42501"
+
+
+class _SetupError(Exception):
+    """The server's error during the setup script. Its text is the reason."""
+
+    def __init__(self, cause: Any) -> None:
+        super().__init__(SETUP_FAILED + _describe(cause))
+        self.sqlstate = cause.sqlstate
+
+
+class PostgresqlClient:
+    """Runs one call at a time. `unavailable` builds the exception to raise from a reason.
+
+    `classify` may return another exception for an SQLSTATE and reason. If it returns one for a
+    missing table, the table is not created. Raises ValueError if asyncpg is not installed.
+    """
+
+    def __init__(
+        self,
+        dsn: Dsn,
+        schema: Schema,
+        unavailable: Callable[[str], Exception],
+        classify: Callable[[str | None, str], Exception | None] = lambda state, reason: None,
+    ) -> None:
+        try:
+            self._asyncpg = importlib.import_module("asyncpg")
+        except ImportError:
+            raise ValueError(
+                "a PostgreSQL store needs asyncpg: run pip install 'tenure[postgresql]'"
+            ) from None
+        self.requests = 0
+        self._dsn = dsn
+        self._schema = schema
+        self._unavailable = unavailable
+        self._classify = classify
+        self._lock = asyncio.Lock()
+        self._connection: Any = None
+        self._connecting: asyncio.Task[str | None] | None = None
+        self._statements: dict[str, Any] = {}
+        self._warning: str | None = None
+        self._choice = choice_of(dsn)
+        self._host = 0  # the index of the connection's host
+        self._lost_host: int | None = None  # where the last connection was lost
+        self._leftovers = Leftovers()
+        self._query_of = functools.cache(
+            functools.partial(_query, schema, dsn.schema, self._leftovers.comment)
+        )
+        self._pid: int | None = None  # of the connection, once it has sent a procedure call
+        self._warned_at = -math.inf
+        self._used_at = -math.inf
+        self._connect_at = -math.inf
+        self._closed = False
+
+    async def connect(self) -> None:
+        """Connect if necessary. The attempt continues if the caller is cancelled."""
+        if self._closed:
+            raise self._unavailable("it was closed by this process")
+        if self._connection is not None and not self._connection.is_closed():
+            if self._host == self._choice.host and boot_time_s() - self._used_at < IDLE_MAX_S:
+                return
+            self._disconnect()
+        if self._connecting is None or self._connecting.done():
+            self._connecting = asyncio.create_task(self._connect())
+        attempt = self._connecting
+        await asyncio.wait([attempt])
+        failure = "it was closed by this process" if attempt.cancelled() else attempt.result()
+        if failure is not None:
+            raise self._unavailable(failure)
+
+    async def connection(self) -> Any:
+        """Return the asyncpg connection, for a user that never makes a `call`."""
+        await self.connect()
+        self._used_at = boot_time_s()
+        return self._connection
+
+    async def call(self, procedure: str, *arguments: object, timeout_s: float) -> Any:
+        """Call a procedure and return its decoded reply. After an error the outcome is unknown."""
+        query = self._query_of(procedure, len(arguments))
+        try:
+            async with asyncio.timeout(timeout_s), self._lock:
+                await self.connect()
+                return await self._call(query, arguments)
+        except TimeoutError:
+            raise self._unavailable(f"no reply within {timeout_s:g} s") from None
+
+    async def close(self) -> None:
+        """Close the connection. Calls in progress and later calls fail."""
+        self._closed = True
+        self._disconnect()
+        if self._connecting is not None and not self._connecting.done():
+            # asyncpg closes a cancelled TLS handshake gracefully, which can outlast the event loop.
+            try:
+                await asyncio.wait([self._connecting], timeout=CLOSE_TIMEOUT_S)
+            finally:
+                self._connecting.cancel()
+                self._disconnect()
+            await asyncio.wait([self._connecting])
+        await asyncio.sleep(0)  # the transport closes its socket in the next iteration
+
+    async def _call(self, query: str, arguments: tuple[object, ...]) -> Any:
+        connection, host = self._connection, self._host
+        if connection is None or self._closed:
+            raise self._unavailable("the connection was closed")
+        self.requests += 1
+        self._used_at = boot_time_s()
+        reply = left = None
+        try:
+            if self._leftovers.has(host):
+                left = await self._leftovers.end(host, functools.partial(self._inquire, connection))
+            if left is None:
+                reply = await self._execute_or_create(connection, query, arguments)
+        except asyncio.CancelledError:
+            if connection is self._connection:
+                self._disconnect(is_lost=True)
+            raise
+        except Exception as error:  # noqa: BLE001 - asyncpg's errors have no common base class
+            state = getattr(error, "sqlstate", None)
+            is_lost = state in (None, _READ_ONLY) or connection.is_closed()
+            if connection is self._connection and (is_lost or connection.is_in_transaction()):
+                self._disconnect(is_lost=is_lost)
+            reason = str(error) if isinstance(error, _SetupError) else _describe(error)
+            if state == _NO_PRIVILEGE:
+                reason += (
+                    f"; role {self._dsn.user!r} needs CREATE on schema {self._dsn.schema!r} until "
+                    "the tenure tables exist, then the grants listed in docs/postgresql.md"
+                )
+            raise self._classify(state, reason) or self._unavailable(reason) from None
+        if left is not None:
+            raise self._unavailable(f"a request that timed out is still on the server ({left})")
+        if self._warning is not None:
+            raise self._unavailable(f"the commit may not be replicated: {self._warning}")
+        if host != self._choice.host:
+            raise self._unavailable("this process has changed to another server meanwhile")
+        return json.loads(reply) if isinstance(reply, str) else reply
+
+    async def _execute_or_create(
+        self, connection: Any, query: str, arguments: tuple[object, ...]
+    ) -> Any:
+        self._pid = connection.get_server_pid()
+        try:
+            return await self._execute(connection, query, arguments)
+        except self._asyncpg.PostgresError as error:
+            if error.sqlstate not in _MISSING or self._classify(error.sqlstate, str(error)):
+                raise
+        try:
+            await connection.execute(
+                self._leftovers.comment + self._schema.script(self._dsn.schema)
+            )
+        except self._asyncpg.PostgresError as error:
+            raise _SetupError(error) from None
+        return await self._execute(connection, query, arguments)
+
+    async def _execute(self, connection: Any, query: str, arguments: tuple[object, ...]) -> Any:
+        self._warning = None
+        statements = self._statements
+        if query not in statements:
+            # asyncpg parses an unnamed statement again with each execution, in the same round
+            # trip. The server therefore does not have to remember it.
+            statements[query] = await connection.prepare(query, name="")
+        return await statements[query].fetchval(*arguments)
+
+    async def _inquire(self, connection: Any, query: str, *arguments: object) -> Any:
+        """Run a query about the server. Returns None if that is not allowed there."""
+        try:
+            return await (await connection.prepare(query, name="")).fetchval(*arguments)
+        except self._asyncpg.PostgresError as error:
+            if connection.is_closed() or not str(error.sqlstate).startswith(_NOT_ALLOWED):
+                raise
+            return None
+
+    def _on_notice(self, connection: object, message: Any) -> None:
+        if connection is not self._connection or message.severity_en != "WARNING":
+            return
+        # Its text is translated and it has no SQLSTATE of its own, but its source file tells.
+        source = str(message.server_source_filename)
+        if source.endswith("syncrep.c") or "synchronous replication" in message.message:
+            self._warning = message.message
+        elif boot_time_s() - self._warned_at >= WARNING_INTERVAL_S:
+            self._warned_at = boot_time_s()
+            fields = {"store": self._dsn.identity, "warning": message.message}
+            logger.warning("PostgreSQL sent a warning", extra=fields)
+
+    def _disconnect(self, *, is_lost: bool = False) -> None:
+        connection, self._connection = self._connection, None
+        if connection is not None:
+            if self._pid is not None:
+                self._leftovers.add(self._host, self._pid)
+            connection.terminate()
+            self._lost_host = self._host if is_lost else None
+
+    async def _connect(self) -> str | None:
+        """Try each host once. Returns None on success, otherwise the reasons."""
+        self._disconnect()
+        await asyncio.sleep(max(0.0, self._connect_at - boot_time_s()))
+        self._connect_at = boot_time_s() + RECONNECT_INTERVAL_S
+        hosts, choice, failures = self._dsn.hosts, self._choice, []
+        order = choice.order(len(hosts), self._lost_host)
+        for attempt, index in enumerate(order):  # former primaries are appended
+            if self._closed:
+                return "it was closed by this process"
+            host, port = hosts[index]
+            try:
+                connection, timeline = await self._open_primary(host, port)
+            except Exception as error:  # noqa: BLE001 - asyncpg's errors have no common base class
+                failures.append(f"{host}:{port}: {self._login_failed(error)}")
+                continue
+            if attempt < len(hosts) and choice.is_superseded(index, timeline):
+                connection.terminate()
+                order.append(index)
+                continue
+            connection.add_log_listener(self._on_notice)
+            self._connection = connection
+            self._statements = {}
+            self._pid = None
+            self._host = index
+            self._lost_host = None
+            self._used_at = boot_time_s()
+            choice.host = index
+            choice.timeline = timeline
+            return None
+        return f"cannot connect to {'; '.join(failures)}"
+
+    def _login_failed(self, error: Exception) -> str:
+        if isinstance(error, TimeoutError):
+            return f"no reply within {self._dsn.connect_timeout_s:g} s"
+        if isinstance(error, self._asyncpg.TargetServerAttributeNotMatched):
+            return "the server is a standby or read-only"
+        state = str(getattr(error, "sqlstate", ""))
+        if state.startswith(_REJECTED):
+            self._connect_at = boot_time_s() + random.uniform(0.5, 1) * REJECTED_INTERVAL_S
+        ignored = self._dsn.password_file_problem() if state.startswith(_LOGIN_REFUSED) else None
+        return _describe(error) + (f" ({ignored})" if ignored else "")
+
+    async def _open_primary(self, host: str, port: int) -> tuple[Any, int]:
+        """Return a connection, and the server's timeline if there are other hosts to compare."""
+        connection = await self._open(host, port)
+        if len(self._dsn.hosts) == 1:
+            return connection, 0
+        try:
+            async with asyncio.timeout(self._dsn.connect_timeout_s):
+                return connection, int(await self._inquire(connection, TIMELINE_QUERY) or "0", 16)
+        except BaseException:
+            connection.terminate()
+            raise
+
+    async def _open(self, host: str, port: int) -> Any:
+        """Certificates and the password file are read for each connection, so they can rotate."""
+        given = self._dsn.parameters
+        tls = {name: value for name, value in given.items() if name.startswith("ssl")}
+        settings = {"application_name": given.get("application_name", "tenure")}
+        if "options" in given:
+            settings["options"] = given["options"]
+        return await self._asyncpg.connect(
+            f"postgresql://?{urlencode(tls)}",
+            host=host,
+            port=port,
+            user=self._dsn.user,
+            database=self._dsn.database,
+            password=self._dsn.password(host, port) or "",
+            ssl=_system_context(tls) if tls.get("sslrootcert") == "system" else None,
+            server_settings=settings,
+            target_session_attrs="read-write",
+            statement_cache_size=0,
+            timeout=self._dsn.connect_timeout_s,
+        )
+
+
+def _query(schema: Schema, name: str, comment: str, procedure: str, argument_count: int) -> str:
+    """The comment follows the statement, where pg_stat_statements ignores it."""
+    return f"{schema.call(name, procedure, argument_count)}; {comment}"
+
+
+def _system_context(tls: dict[str, str]) -> ssl.SSLContext:
+    """Build the context for `sslrootcert=system`, which asyncpg would take for a file name."""
+    context = ssl.create_default_context()
+    context.set_alpn_protocols(["postgresql"])
+    if "sslcert" in tls:
+        context.load_cert_chain(tls["sslcert"], tls.get("sslkey"), tls.get("sslpassword", ""))
+    if "sslcrl" in tls:
+        context.load_verify_locations(tls["sslcrl"])
+        context.verify_flags |= ssl.VERIFY_CRL_CHECK_CHAIN
+    if tls.get("ssl_min_protocol_version") == "TLSv1.3":
+        context.minimum_version = ssl.TLSVersion.TLSv1_3
+    if tls.get("ssl_max_protocol_version") == "TLSv1.2":
+        context.maximum_version = ssl.TLSVersion.TLSv1_2
+    return context
+
+
+def _describe(error: Exception) -> str:
+    first_line = str(error).partition("\n")[0]
+    return f"{type(error).__name__}: {first_line}"

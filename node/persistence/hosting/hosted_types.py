@@ -1,0 +1,223 @@
+"""Decide which of its persistent types a member hosts, from their classes, data and versions."""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+import logging
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Protocol
+
+from gossip.membership import MembershipView, Status
+from node.journal.store import Commit, Journal, Name
+from node.persistence.commits.client import JournalClient
+from node.persistence.formats.class_versions import note_hosted
+from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
+from node.persistence.hosting.catalog import Catalog
+from node.persistence.hosting.event_samples import Samples, Source
+from node.persistence.hosting.fitness import Fitness, is_failing
+from node.persistence.hosting.peer_versions import PeerVersions, label_of
+from node.persistence.state.declared import why_unstorable
+from node.persistence.state.maps.samples import stored_entries
+from node.persistence.state.stored_events import StoredEvents
+from node.settings.model import Settings
+from sharding.settings import COORDINATOR_PREFIX
+from singleton.election import hosted
+
+logger = logging.getLogger(__name__)
+
+CHECK_EVERY_S = 5.0
+
+
+class Membership(Protocol):
+    """The part of a cluster member that persistence needs."""
+
+    def view(self) -> MembershipView | None:
+        """Return the current view."""
+
+    def advertise(self, label: str, key: str = ...) -> None:
+        """Show this label in the member record, in place of the previous one with that key."""
+
+
+@dataclass(slots=True)
+class _HostedType:
+    """A persistent singleton or sharded type that this member offers to host."""
+
+    name: str
+    actor: type
+    start: Callable[[], None]
+    stop: Callable[[], None]
+    unreadable: str | None = None  # why its stored events cannot be read; None until checked
+    is_hosted: bool = False
+    is_given_up: bool = False  # because this member is unfit
+    version: int = 1
+    waiting: str = ""  # why it leaves the type to members with another version
+    has_newer_peer: asyncio.Event = field(default_factory=asyncio.Event)
+
+    def follow(self, key: str, peers: PeerVersions) -> None:
+        """Note the versions of the other members."""
+        waiting = peers.why_wait(key, self.version, is_hosting=self.is_hosted)
+        if waiting and not self.waiting:
+            text = "forwarding a type's calls while members with another version host it"
+            logger.info(text, extra={"type": self.name, "why": waiting})
+        self.waiting = waiting
+        if peers.has_newer(key, self.version):
+            self.has_newer_peer.set()
+
+
+class HostedTypes:
+    """The types that a member offers, by the `key` of `Persistence.host`."""
+
+    def __init__(
+        self,
+        client: JournalClient,
+        catalog: Catalog,
+        settings: Settings,
+        membership: Membership | None,
+        stored_items: Callable[[Journal, type], list[Source]],
+        fitness: Fitness,
+    ) -> None:
+        self.given_up: set[str] = set()  # the names of the types that it leaves to fit members
+        self._fitness = fitness
+        self._client = client
+        self._catalog = catalog
+        self._settings = settings
+        self._membership = membership
+        self._stored_items = stored_items
+        self._types: dict[str, _HostedType] = {}
+        self._samples: dict[tuple[str, bool], list[Samples]] = {}  # by name and is_sharded
+        self._may_host = False
+        self._has_hosted = False
+
+    @property
+    def problem(self) -> str:
+        """Why this code cannot host one of its types; empty if no reason is known."""
+        return next((each.unreadable for each in self._types.values() if each.unreadable), "")
+
+    def is_checked(self, *, knows_journal: bool) -> bool:
+        """Return whether the checks at startup have ended."""
+        types = self._types.values()
+        return self._has_hosted or all(knows_journal and t.unreadable is not None for t in types)
+
+    def waiting(self) -> dict[str, str]:
+        """Return why each type is left to members with another version."""
+        return {each.name: each.waiting for each in self._types.values() if each.waiting}
+
+    def is_hosting(self, key: str) -> bool:
+        """See `Persistence.is_hosting`."""
+        return key in self._types and self._types[key].is_hosted
+
+    def has_host(self, type_name: str) -> bool:
+        """Return whether any member hosts a singleton or sharded type of this name."""
+        view = self._membership.view() if self._membership else None
+        members = [m for m in view.members if m.status < Status.DOWN] if view else []
+        keys = type_name, COORDINATOR_PREFIX + type_name
+        return any(hosted(member, key) for member in members for key in keys)
+
+    def may_write(self, key: str) -> bool:
+        """Return whether an operator may store states of a type with this member's class."""
+        offered = self._types.get(key)
+        return offered is None or (self._may_host and not offered.waiting)
+
+    def offer(
+        self, key: str, name: str, actor: type, start: Callable[[], None], stop: Callable[[], None]
+    ) -> None:
+        """See `Persistence.host`."""
+        offered = self._types.get(key)
+        if offered is None:
+            offered = self._types[key] = _HostedType(name, actor, start, stop)
+            self._client.start(functools.partial(self._check_type, key, offered))
+        offered.start = start
+        offered.stop = stop
+        if offered.is_hosted:
+            start()
+
+    def withdraw(self, key: str) -> None:
+        """Undo `offer` without calling back."""
+        if offered := self._types.pop(key, None):
+            offered.has_newer_peer.set()  # ends its checks
+
+    def wrote(self, name: Name, commit: Commit) -> None:
+        """Note the values of a durable commit."""
+        for samples in self._samples.get((name.type_name, bool(name.entity_id)), ()):
+            samples.wrote(name.entity_id, commit)
+
+    def update(self, *, may_host: bool) -> None:
+        """Follow the current view. `may_host` says whether the journal admits this member."""
+        self._may_host = may_host
+        self._start_or_stop_types()
+
+    def _start_or_stop_types(self) -> None:
+        view = self._membership.view() if self._membership else None
+        peers = PeerVersions(view, has_downing=self._settings.strategy() is not None)
+        for key, each in list(self._types.items()):
+            each.follow(key, peers)
+            each.is_given_up = view is not None and self._declines(key, view, peers)
+        self.given_up = {each.name for each in self._types.values() if each.is_given_up}
+        for each in list(self._types.values()):
+            is_fit = each.unreadable == "" and not (each.waiting or each.is_given_up)
+            may_host = self._may_host and is_fit
+            if may_host != each.is_hosted:
+                each.is_hosted = may_host
+                self._client.runtime.isolate(each.start if may_host else each.stop)
+        types = self._types.values()
+        self._has_hosted |= bool(types) and all(each.is_hosted for each in types)
+
+    def _declines(self, key: str, view: MembershipView, peers: PeerVersions) -> bool:
+        offered = self._types[key]
+        has_successor = self._fitness.is_unfit and any(
+            not is_failing(peer) and peer.id not in view.unreachable
+            for peer in peers.successors(key, offered.version)
+        )
+        return self._fitness.declines(is_hosted=offered.is_hosted, has_successor=has_successor)
+
+    async def _check_type(self, key: str, offered: _HostedType) -> None:
+        """Check a type's class and data, and the data again while a peer has a newer version."""
+        name, is_sharded = offered.name, key != offered.name
+        journal, actor = self._client.journal, offered.actor
+        if why := why_unstorable(actor):
+            offered.unreadable = f"this member does not host {name!r}, because {why}"
+            logger.error("this member cannot store a type", extra={"why": offered.unreadable})
+            return
+        note_hosted(actor)
+        form = known_form(actor) if actor in DURABLE_CLASSES else None
+        if form is not None and form.version > 1 and self._membership is not None:
+            offered.version = form.version
+            self._membership.advertise(label_of(key, form.version), f"version of {key}")
+        sources: list[Source] = [StoredEvents(journal, actor), *stored_entries(journal, actor)]
+        samples = self._samples[name, is_sharded] = [
+            Samples(self._client, self._catalog, source, name, is_sharded=is_sharded)
+            for source in (*sources, *self._stored_items(journal, actor))
+        ]
+        await self._check_events(key, offered, samples)
+        while self._types.get(key) is offered and not self._settings.allow_unreadable_events:
+            await offered.has_newer_peer.wait()
+            await asyncio.sleep(CHECK_EVERY_S)
+            offered.has_newer_peer.clear()
+            await self._check_events(key, offered, samples[:1])
+
+    async def _check_events(self, key: str, offered: _HostedType, samples: list[Samples]) -> None:
+        """Check a type's stored events until they can be read, as they can after an erase."""
+        name, searches = offered.name, offered.unreadable is None
+        while self._types.get(key) is offered:
+            checks = (functools.partial(each.check, searches=searches) for each in samples)
+            found = [await self._client.insist(f"check {key}", check) for check in checks]
+            why = next(filter(None, found), "")
+            if why and self._settings.allow_unreadable_events:
+                text = "hosting a type although some of its stored events cannot be read"
+                logger.warning(text, extra={"type": name, "why": why})
+                why = ""
+            unreadable = why and (
+                f"this member does not host {name!r}, because its code cannot read the stored "
+                f"events, entries or feed items: {why}. Deploy code that reads them (a changed "
+                f"state or map needs upgrades=), or pass "
+                f"--allow-unreadable-events to let only the streams and feeds with such data fail"
+            )
+            if unreadable and unreadable != offered.unreadable:
+                logger.error("this member cannot read stored events", extra={"why": unreadable})
+            offered.unreadable = unreadable
+            self._start_or_stop_types()
+            if not unreadable:
+                return
+            await asyncio.sleep(CHECK_EVERY_S)

@@ -1,0 +1,209 @@
+"""The execution of a handler: its inner commands get the same keys whenever it is run again.
+
+Its *origin* is what makes it run again: an idempotency key, a post, or one run of stored work. A
+handler that has raised may have undone its calls, so it ends its *round*, and the keys of the next
+round differ. The round is a receipt, which is read only by a handler that makes such a call.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import dataclasses
+import functools
+from typing import TYPE_CHECKING, Any
+
+from node.actors.calls.digests import call_digest
+from node.actors.calls.execution import Execution, Send, cancel_caller, hash_of
+from node.journal.errors import JournalDamagedError
+from node.journal.store import Receipt
+from node.persistence.commits.transaction import Transaction
+from node.persistence.receipts.inline_calls import InlineCalls
+from node.persistence.receipts.keys import Found
+from node.persistence.receipts.run_keys import DERIVED, handler_key
+from node.serialization.messages import KEYED, wire_name
+
+if TYPE_CHECKING:
+    from node.persistence.instance.executor import PersistentExecutor
+
+_ROUND = b"\xffN"
+_NONCE_BYTES = 16
+
+
+class Repeatable(Execution):
+    """Code of a persistent actor whose calls have derived keys. Without `origin`, it is random."""
+
+    __slots__ = ("_erased", "_executor", "_key", "_round", "called", "has_ended", "origin")
+
+    def __init__(self, executor: PersistentExecutor, name: str, origin: bytes) -> None:
+        Execution.__init__(self, executor.persistence.client.runtime.diagnostics, name)
+        claim = executor.writer.claim
+        self.origin = origin
+        self.has_ended = False
+        self._executor = executor
+        self._erased = 0 if claim is None else claim.head.erased
+        self._key = ""
+        self.called: tuple[str, ...] = ()  # the methods that it has called with derived keys
+        self._round: asyncio.Future[list[Found]] | None = None
+
+    @property
+    def key(self) -> str:
+        if not self._key:
+            # Not the stream's id, which changes if a stream without commits is discarded.
+            cluster, type_name, entity_id = self._executor.name
+            stream = cluster.encode(), type_name.encode(), entity_id, b"%d" % self._erased
+            self._key = handler_key(hash_of(*stream, self.origin or self._nonce()))
+        return self._key
+
+    def _nonce(self) -> bytes:
+        return self._executor.persistence.client.runtime.rng.randbytes(_NONCE_BYTES)
+
+    def counts(self, *, is_keyed: bool) -> bool:
+        """The next run repeats every unkeyed message, so this one must be able to undo its own."""
+        return not (is_keyed and self.is_superseded)
+
+    def promises_once(self, *, is_awaited: bool) -> bool:
+        """A tell waits for the commit."""
+        return is_awaited and bool(self.origin) and not self.has_ended
+
+    def automatic_key(self, path: str, message: object) -> str | None:
+        if self.has_ended:  # a task has outlived it, and may make any number of calls
+            return None
+        return f"{self.key}{DERIVED}{self.number(call_digest(path, message)).hex()}"
+
+    async def ask(self, path: str, message: Any, send: Send) -> Any:
+        field = KEYED.get(type(message), "")
+        key = getattr(message, field, None)
+        if not (self._key and type(key) is str and key.startswith(self._key + DERIVED)):
+            if self._round is not None and self._is_on_loop():
+                await asyncio.shield(self._round)  # so that it overtakes no earlier call
+            return await send(message, b"")
+        if type(message).__name__ not in self.called:
+            self.called += (type(message).__name__,)
+        if self._is_on_loop():
+            suffix = await self._read_round()
+        else:  # a thread calls through a `BlockingClient`
+            loop = self._executor.persistence.client.runtime.loop
+            reading = asyncio.run_coroutine_threadsafe(self._read_round(), loop)
+            suffix = await asyncio.wrap_future(reading)
+        if suffix:
+            message = dataclasses.replace(message, **{field: key + suffix})
+        return await send(message, self._request_for(key + suffix))
+
+    def _request_for(self, key: str) -> bytes:
+        """The same request id gives a repeated call the same refusal or failure."""
+        return hash_of(key.encode())
+
+    def _is_on_loop(self) -> bool:
+        return asyncio.get_running_loop() is self._executor.persistence.client.runtime.loop
+
+    async def _read_round(self) -> str:
+        if self._round is None:
+            if not self.origin or self.has_ended:
+                return ""
+            receipts = self._executor.admission.ensure_receipts()
+            self._round = receipts.find([_ROUND + self.key.encode()])
+        (found,) = await asyncio.shield(self._round)
+        if isinstance(found, JournalDamagedError):
+            raise found
+        return "" if found is None else found.answer.hex()
+
+    def end_round(self, *, is_retried: bool) -> None:
+        """Make the next run's calls new ones. This must precede the commit of the failure."""
+        executor = self._executor
+        if not self.called:
+            return
+        if self.origin and executor.writer.claim is not None:
+            transaction = Transaction(executor.cell)
+            receipts = executor.admission.ensure_receipts()
+            receipts.add(transaction, _ROUND + self.key.encode(), Receipt(b"", self._nonce()))
+            executor.writer.submit(transaction)
+        for method in self.called if is_retried else ():
+            self.warn(
+                f"did not finish after it had called {method}, and each retry makes that call "
+                f"again; unless it is undone, pass it a key, as in "
+                f'{method.rpartition(".")[2]}.options(key=f"{{current_key()}}/NAME")'
+            )
+
+
+@functools.lru_cache(maxsize=4096)
+def _origin_prefix(kind: type) -> bytes:
+    return f"k{wire_name(kind)} ".encode()
+
+
+class HandlerExecution(Repeatable):
+    """One run of a handler. `item` is what returns to the mailbox if it `must_repeat`."""
+
+    __slots__ = (
+        "_began_at",
+        "_is_interrupted",
+        "_may_repeat",
+        "_transaction",
+        "inline",
+        "item",
+        "must_repeat",
+    )
+
+    def __init__(
+        self, executor: PersistentExecutor, transaction: Transaction, kind: type, item: object
+    ) -> None:
+        if transaction.key is not None:  # two commands can share a key that one has used weakly
+            origin = _origin_prefix(kind) + transaction.key[0]
+        else:
+            origin = b"" if transaction.stored is None else transaction.stored.origin
+        Repeatable.__init__(self, executor, kind.__name__, origin)
+        self.item = item
+        self.inline: InlineCalls | None = None
+        self.must_repeat = False
+        self._transaction: Transaction | None = transaction
+        self._may_repeat = bool(origin) or transaction.to_repeat is not None
+        self._is_interrupted = False
+        self._began_at = transaction.runtime.looked_at
+
+    def follow(self, returned: list[tuple[object, Any]], message: object) -> None:
+        """Continue the execution that this message had before it returned to the mailbox."""
+        for at, (its_message, earlier) in enumerate(returned):
+            if its_message is message or (
+                earlier and self.origin and earlier.origin == self.origin
+            ):
+                del returned[at]
+                if earlier is not None:
+                    self._key = earlier._key
+                    self.inline = earlier.inline and InlineCalls(earlier.inline.found)
+                return
+
+    @property
+    def is_superseded(self) -> bool:
+        if self.must_repeat or not self.origin:  # without an origin, its clean-up is the only one
+            return self.must_repeat
+        transaction = self._transaction
+        if transaction is None:
+            return self._is_interrupted
+        is_awaiting = transaction.coroutine is not None and transaction.error is None
+        return is_awaiting and self._executor.lifecycle.runner.is_interrupting
+
+    async def ask(self, path: str, message: object, send: Send) -> Any:
+        reply = await super().ask(path, message, send)
+        if type(message) in KEYED and self.is_stopped_by_test(is_end=False):
+            self._executor.cell.runtime.loop.call_soon(self._cancel)
+            await cancel_caller()
+        return reply
+
+    def _cancel(self) -> None:
+        if not self.has_ended:
+            self._executor.lifecycle.runner.cancel_now()
+
+    def is_stopped_by_test(self, *, is_end: bool) -> bool:
+        """Let `World(interrupt=True)` decide that it `must_repeat`."""
+        interrupter = self._executor.persistence.client.runtime.interrupter
+        if interrupter is None or not self._may_repeat or self.has_ended or self.must_repeat:
+            return False
+        ran_s = self._executor.cell.runtime.clock() - self._began_at
+        self.must_repeat = interrupter.stops_handler(self.key, ran_s, is_end=is_end)
+        return self.must_repeat
+
+    def end(self, *, is_interrupted: bool) -> None:
+        """Note the end of its handler. Only the first call counts."""
+        if not self.has_ended:
+            self.has_ended = True
+            self._is_interrupted = is_interrupted
+            self._transaction = self.item = self._equal_calls = None

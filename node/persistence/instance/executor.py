@@ -1,0 +1,336 @@
+"""The executor of a persistent actor, which runs each message and hook as a `Transaction`.
+
+It holds what the other parts here share: the stream, the open transaction and the state's policy.
+An instance ends only after its commits have finished.
+"""
+
+from __future__ import annotations
+
+import functools
+import weakref
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from node.actors.cell import Cell
+from node.actors.driving import Driven, Owner
+from node.actors.lifecycle import Lifecycle
+from node.actors.mailbox import (
+    Delivery,
+)
+from node.actors.parts import AfterHook, Cancellable, Hook, State
+from node.actors.supervision import StopMode, StopReason
+from node.journal.store import Journal, Name, RowKind
+from node.persistence.commits.transaction import (
+    AWAIT_AFTER_PERSIST,
+    IN_A_QUERY,
+    Transaction,
+)
+from node.persistence.commits.writer import StreamWriter
+from node.persistence.errors import PersistError
+from node.persistence.formats.records import encode_event
+from node.persistence.instance.admission import Admission
+from node.persistence.instance.erasure import Life
+from node.persistence.instance.memory_reads import NO_WORK, MemoryReads
+from node.persistence.instance.running import Running
+from node.persistence.instance.start import Start
+from node.persistence.state.event_sourced import EventSourced
+from node.persistence.state.policies import (
+    AWAIT_AFTER_CHANGE,
+    CHANGED_ELSEWHERE,
+    UNRECOVERED,
+    StatePolicy,
+)
+from node.persistence.state.recovery import is_accepted, not_accepted
+from node.persistence.work.job.entry import waiting_jobs
+from node.persistence.work.pending import PendingWork
+
+if TYPE_CHECKING:
+    from node.persistence.service import Persistence
+
+
+@dataclass(slots=True, weakref_slot=True, eq=False, repr=False)
+class PersistentExecutor:
+    """Owns the stream `name`. `node.actors.parts.Executor` documents what the cell calls."""
+
+    lifecycle: Lifecycle
+    persistence: Persistence
+    name: Name
+    cell: Cell = field(init=False)  # a weak proxy once it has stopped
+    writer: StreamWriter = field(init=False)
+    # Of the running handler or hook, until it is submitted or rolled back. While there is one, it
+    # is also the cell's `reply_to`.
+    transaction: Transaction | None = None
+    sequence_number: int = 0  # of the last applied event, which may not be durable yet
+    is_unreliable: bool = True  # the instance's state may differ from the journal's
+    policy: StatePolicy = UNRECOVERED
+    loaded_work: PendingWork | None = None
+    reads: MemoryReads | None = None  # of this instance, if its class has reads from memory
+    start: Start = field(init=False)
+    admission: Admission = field(init=False)
+    running: Running = field(init=False)
+    life: Life = field(init=False)
+    # Of the phases. Each message needs them, so no method forwards them.
+    admit: Callable[..., bool] = field(init=False)
+    run: Callable[..., Driven | None] = field(init=False)
+    rest: Callable[[], None] = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.cell = self.lifecycle.cell
+        self.writer = StreamWriter(self.persistence.client, self.cell)
+        self._create_phases(self)
+
+    def _create_phases(self, executor: PersistentExecutor) -> None:
+        self.start = Start(executor)
+        self.admission = Admission(executor)
+        self.running = Running(executor)
+        self.life = Life(executor)
+        self.admit = self.admission.admit
+        self.run = self.running.run
+        self.rest = self.admission.rest
+
+    @property
+    def is_settled(self) -> bool:
+        work = self.loaded_work
+        if work is None or not self.writer.is_settled:
+            return self.writer.is_settled
+        return not (work.queues and work.queues.sending) and not work.is_starting
+
+    @property
+    def is_reliable(self) -> bool:
+        """Whether the instance's state is that of its submitted commits."""
+        return not self.is_unreliable
+
+    @property
+    def reads_from_memory(self) -> bool:
+        """Whether a query with `from_memory` needs no journal now."""
+        return self.reads is not None and self.reads.is_ready
+
+    @property
+    def visible_sequence_number(self) -> int:
+        """That of the state that the actor's code sees now."""
+        transaction = self.transaction
+        if self.reads is not None and transaction is not None and transaction.is_from_memory:
+            return self.reads.sequence_number
+        return self.sequence_number
+
+    @property
+    def journal(self) -> Journal:
+        """The store of the stream."""
+        return self.persistence.client.journal
+
+    @property
+    def silence(self) -> str:
+        cell, location = self.cell, self.persistence.client.journal.location
+        if self.writer.is_blocked:
+            return f"it is waiting for the journal {location}"
+        if cell.state is State.STARTING and self.writer.claim is None and cell.actor is not None:
+            return f"it is recovering from the journal {location}"
+        waiters = self.loaded_work and self.loaded_work.waiters
+        return waiters.silence if waiters else ""
+
+    # The API of `PersistentActor`
+
+    def writable(self, what: str) -> Transaction:
+        """Return the caller's transaction. Raises `PersistError` if it cannot do `what` in one."""
+        transaction = self.transaction
+        if (
+            not transaction
+            or transaction.is_ending
+            or transaction is not self.cell.runtime.check_thread()
+        ):
+            raise PersistError(
+                f"{self.cell.path}: cannot {what} here; do it in a handler or in pre_start, and "
+                f"not in apply, another hook or another task"
+            )
+        if transaction.is_query:
+            raise PersistError(f"{self.cell.path}: a query cannot {what}, because {IN_A_QUERY}")
+        transaction.check_not_applying(what)
+        return transaction
+
+    def why_cannot_await(self, transaction: Transaction) -> str:
+        """Return why a handler must not wait any more; empty if it may."""
+        if transaction.events:
+            return AWAIT_AFTER_PERSIST
+        return AWAIT_AFTER_CHANGE if self.policy.is_changed(self.cell.actor) else ""
+
+    def may_be_overtaken(self, transaction: Transaction) -> bool:
+        """Return whether a suspended handler has changed nothing that a query could see."""
+        return not (transaction.events or self.policy.seems_changed(self.cell.actor))
+
+    def persist(self, actor: EventSourced, events: Sequence[object]) -> None:
+        """Add events to the transaction and apply them."""
+        transaction = self.transaction
+        if (
+            transaction is None
+            or transaction is not self.cell.runtime.output
+            or transaction.is_applying
+            or transaction.is_ending
+            or transaction.is_query
+        ):
+            transaction = self.writable("persist events")
+        try:
+            self.policy.check(actor)
+        except PersistError as error:
+            transaction.error = error  # even if the handler catches it
+            raise
+        cls: type = self.cell.cls
+        encoded, copies, size = [], [], 0
+        for event in events:
+            stored, copy = encode_event(event)
+            encoded.append(stored)
+            copies.append(copy)
+            size += len(stored[1])
+            if not is_accepted(cls, type(event)):
+                raise PersistError(not_accepted(cls, type(event)))
+        transaction.reserve(size)
+        transaction.events += encoded
+        transaction.is_applying = True
+        apply: Callable[[object], object] = actor.apply
+        try:
+            for event in copies:  # exactly what a replay applies, sharing nothing with the state
+                self.sequence_number += 1
+                result = apply(event)
+                if result is not None and result is not getattr(actor, "state", None):
+                    raise PersistError(
+                        "apply() returned a value; it must update self.state instead"
+                    )
+        except BaseException as error:
+            transaction.error = error  # the state may be half updated, even if this is caught
+            raise
+        finally:
+            transaction.is_applying = False
+            self.policy.applied(actor)
+
+    def undo_stray_change(self) -> None:
+        """Undo and report a change of a `DurableActor`'s state that no handler has made."""
+        if self.policy.restore(self.cell.actor):
+            self.report_stray_change()
+
+    def undo_change(self) -> bool:
+        """Restore the state, and return whether it had changed. Only a handler learns of that."""
+        was_changed = self.policy.restore(self.cell.actor)
+        if was_changed and self.transaction is not None:
+            self.report_stray_change()
+        return was_changed
+
+    def report_stray_change(self) -> None:
+        """Fail a waiting handler, which may hold the discarded object, or else log the change."""
+        error = PersistError(CHANGED_ELSEWHERE)
+        if self.transaction is None:
+            self.cell.runtime.actor_failed(self.cell, error, "task", "resume")
+        elif self.transaction.error is None:
+            self.transaction.error = error
+
+    def is_state_changed(self, *, is_thorough: bool) -> bool:
+        """Compare the state with its copy. Only a thorough check reads all of a large state."""
+        state, actor = self.policy, self.cell.actor
+        return state.is_changed(actor) if is_thorough else state.seems_changed(actor)
+
+    @property
+    def work(self) -> PendingWork:
+        """The actor's reminders, jobs and outbox."""
+        if self.transaction is not None and self.transaction.is_from_memory:
+            raise PersistError(f"{self.cell.path}: {NO_WORK}")
+        if self.loaded_work is None:
+            self.loaded_work = PendingWork(self.persistence, self.name, self.writer)
+        return self.loaded_work
+
+    def wake(self) -> None:
+        """React to the journal listing a due reminder, which another writer may have set."""
+        claim, is_known = (
+            self.writer.claim,
+            self.loaded_work and self.loaded_work.has_due(within_s=1.0),
+        )
+        if (
+            self.cell.state is State.RUNNING
+            and claim is not None
+            and (claim.is_fenced or not is_known)
+        ):
+            self.writer.check_claim(_nothing)
+
+    def waiting_jobs(self) -> set[RowKind]:
+        """Return the kinds of its due jobs that have yet to get a slot."""
+        return set() if self.loaded_work is None else waiting_jobs(self.loaded_work)
+
+    # The phases
+
+    def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
+        return self.start.hold_start(start)
+
+    def recover(self, then: Callable[[], None]) -> None:
+        self.start.recover(self.life.begin(then))
+
+    def wrap(self, hook: Hook, then: AfterHook) -> tuple[Hook, AfterHook]:
+        return self.start.wrap(_nothing if self.life.is_dormant else hook, then)
+
+    def resume(self) -> None:
+        self.writer.resume()
+
+    def ask_waits(self, delivery: Delivery) -> None:
+        self.admission.ask_waits(delivery)
+
+    def drive(
+        self, owner: Owner, coroutine: Driven, begin: Callable[[], None], end: Callable[[], object]
+    ) -> Awaitable[object]:
+        return self.running.drive(owner, coroutine, begin, end)
+
+    def fail(self, error: BaseException, message: object, during: str) -> bool:
+        return self.running.fail(error, message, during)
+
+    def discard(self) -> None:
+        self.running.discard()
+
+    # Stopping
+
+    def stop(self, reason: StopReason, mode: StopMode) -> None:
+        """Wait for the journal for at most the stop timeout, and from `KILL` on not at all."""
+        if mode is not StopMode.ABANDON:
+            self.writer.limit_waits(functools.partial(self.cell.stop, reason, StopMode.FINISH))
+        if mode >= StopMode.KILL:
+            self.writer.give_up()
+        elif self.name.type_name in self.persistence.types.given_up:
+            self.cell.runtime.ready(functools.partial(self._stop_without_journal, reason, mode))
+
+    def _stop_without_journal(self, reason: StopReason, mode: StopMode) -> None:
+        """Nothing can commit on an unfit member, so a drain would only delay the successor."""
+        if self.persistence.executors.get(self.name) is self:
+            if mode < StopMode.CANCEL:
+                self.cell.stop(reason, StopMode.CANCEL)
+            self.writer.give_up()
+
+    def settle(self, then: Callable[[], None]) -> None:
+        """Wait for the instance's commits, so that its output precedes that of `post_stop`."""
+
+        def settled() -> None:
+            claim, self.writer.claim = self.writer.claim, None
+            self.is_unreliable |= claim is not None and claim.is_fenced
+            if claim is not None and not claim.version and self.cell.closed:
+                self.persistence.empty_streams.add(claim.head)
+            if self.writer.repeats is not None:
+                self.writer.repeats.instance_ended(self.cell)
+            then()
+
+        if self.transaction is not None:
+            self.running.roll_back(self.transaction)
+        self.reads = None
+        if self.loaded_work is not None:
+            self.loaded_work.clear()
+        self.start.instance_ends()
+        self.admission.instance_ends()
+        if self.cell.closed and not self.writer.is_settled:
+            self.writer.limit_waits(_nothing)
+        self.writer.when_settled(settled)
+
+    def close(self) -> None:
+        self.writer.close()
+        self.cell = self.writer.cell
+        self.policy = UNRECOVERED
+        self.loaded_work = None
+        self._create_phases(weakref.proxy(self))  # so that reference counting frees all of them
+        self.reads = None
+        self.persistence.unregister(self.name)
+
+
+def _nothing() -> None:
+    pass

@@ -1,0 +1,136 @@
+"""Answer the queries in a mailbox while an async handler is suspended.
+
+That is safe because such a handler has changed nothing yet. A query runs as a transaction of its
+own, so its reply waits for the earlier commits and for the check of the claim like any other.
+A read from memory waits for neither, so it also overtakes a message that waits for the journal.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from node.actors.cell import Cell
+from node.actors.mailbox import BATCH, Delivery
+from node.actors.parts import State
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import PersistError
+from node.persistence.state.policies import CHANGED_ELSEWHERE
+from node.serialization.messages import FROM_MEMORY, READ_ONLY
+
+if TYPE_CHECKING:
+    from node.persistence.instance.executor import PersistentExecutor
+
+FULL_S = 0.01  # the pause while too many commits are unconfirmed
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class QueryLane:
+    """Exists from the first query that has to wait until the mailbox is empty."""
+
+    _executor: PersistentExecutor
+    _cell: Cell = field(init=False)
+    path: str = field(init=False)  # the pump logs it if a turn raises
+    is_overtaking: bool = False  # a query runs while a handler is suspended
+    _count: int = 0  # at least the number of queries in the mailbox
+    _memory_count: int = 0  # the same for the reads from memory among them
+    _is_scheduled: bool = False
+    _is_retrying: bool = False
+
+    def __post_init__(self) -> None:
+        self._cell = self._executor.cell
+        self.path = self._cell.path
+
+    def add(self, kind: type) -> None:
+        """Note a query that enters the mailbox."""
+        self._count += 1
+        if kind in FROM_MEMORY:
+            self._memory_count += 1
+        self.wake()
+
+    def wake(self) -> None:
+        """Answer the waiting queries soon, if the mailbox is held up."""
+        if not self._is_scheduled and self._is_held_up():
+            self._is_scheduled = True
+            self._cell.runtime.ready(self._turn)
+
+    def _is_held_up(self) -> bool:
+        if self._executor.transaction is not None:
+            return self._count > 0
+        return self._memory_count > 0 and self._executor.writer.is_paused
+
+    def _turn(self) -> None:
+        cell, executor = self._cell, self._executor
+        outer, claim = executor.transaction, executor.writer.claim
+        self._is_scheduled = False
+        if cell.state is not State.RUNNING or claim is None or claim.is_fenced:
+            return
+        if not self._is_held_up():
+            return
+        if outer is not None and (outer.error is not None or not executor.may_be_overtaken(outer)):
+            return
+        if cell.gate is not None and not cell.gate.authority.is_open:
+            self._is_scheduled = True
+            cell.gate.authority.hold(self._turn)
+            return
+        # A handler that has not begun waits for all commits, which more queries would put off.
+        is_suspended = outer is not None and outer.coroutine.cr_suspended
+        if is_suspended and not claim.is_full:
+            queries, self._count = self._take(READ_ONLY, self._count)
+        elif self._memory_count and executor.reads_from_memory:
+            queries, self._memory_count = self._take(FROM_MEMORY, self._memory_count)
+        else:
+            if is_suspended and not self._is_retrying:
+                self._is_retrying = True
+                cell.runtime.loop.call_later(FULL_S, self._retry)
+            return
+        cell.variables.copy().run(self._overtake, outer, queries)
+        if cell.limits is not None and cell.limits.blocked:
+            cell.limits.admit()
+        self.wake()
+
+    def _retry(self) -> None:
+        self._is_retrying = False
+        self.wake()
+
+    def _overtake(self, outer: Transaction | None, queries: list[Delivery]) -> None:
+        cell, executor = self._cell, self._executor
+        current, reply_to, state = cell.current, cell.reply_to, getattr(cell.actor, "state", None)
+        self.is_overtaking = outer is not None
+        executor.transaction = None
+        try:
+            while queries and cell.state is State.RUNNING:
+                executor.run(queries.pop())
+                is_same = getattr(cell.actor, "state", None) is state and executor.is_reliable
+                if outer is not None and not is_same:
+                    outer.error = PersistError(CHANGED_ELSEWHERE)  # it may hold the old object
+                    break
+                if cell.look():
+                    break
+        finally:
+            self.is_overtaking = False
+            # Without `outer`, a read may have begun a restart, whose hook now owns these.
+            if outer is not None or cell.state is State.RUNNING:
+                executor.transaction = outer
+                cell.current = current
+                cell.reply_to = reply_to
+            cell.ensure_mailbox().extendleft(queries)
+            for each in queries:
+                self.add(type(each.message))
+
+    def _take(self, kinds: set[type], count: int) -> tuple[list[Delivery], int]:
+        """Remove the oldest of at most `count` queries, which are near the end of the mailbox.
+
+        Return them newest first, and the number of those that remain.
+        """
+        mailbox = self._cell.ensure_mailbox()
+        found: list[tuple[int, Delivery]] = []
+        for behind, item in enumerate(reversed(mailbox), 1):
+            if len(found) == count:
+                break
+            if type(item) is Delivery and item.asker and type(item.message) in kinds:
+                found.append((len(mailbox) - behind, item))
+        taken = found[-BATCH:]
+        for at, _ in taken:
+            del mailbox[at]
+        return [item for _, item in taken], len(found) - len(taken)

@@ -1,1 +1,0 @@
-"""The parts of a `PersistentExecutor`: the start of an instance, admission, and running."""

@@ -1,0 +1,163 @@
+"""Answer the callers that await a job's result, without holding up the mailbox.
+
+The outcome of the last job under each key is a receipt, so it expires like any other. Its digest
+names the job's method. That is part of the journal's format.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from node.actors.calls.ask import Asker, time_left_s
+from node.actors.calls.execution import hash_of
+from node.actors.supervision import failure_for_asker
+from node.errors import AuthorityLostError, TenureError
+from node.journal.errors import JournalDamagedError
+from node.journal.store import Kind, Receipt
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import JobNotFoundError
+from node.persistence.receipts.keys import Found
+from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.work.job import results
+from node.persistence.work.life_cycle import Phase
+from node.serialization.messages import message_class, wire_name
+from node.serialization.schema import ANSWERS, ValueSchema
+
+if TYPE_CHECKING:
+    from node.persistence.work.pending import PendingWork
+
+CHECK_S = 5.0  # finds expired asks, and queues that were cleared between two jobs
+_PREFIX = b"\xffD"
+
+Waiter = tuple[Any, Asker]  # the query, and its caller
+
+
+def schema_of_job(kind: Kind) -> ValueSchema | None:
+    """Return the schema of a job's result, unless its request is a hand-written message class."""
+    query = getattr(message_class(kind.name), "_tenure_result", None)
+    return None if query is None else ANSWERS[query]
+
+
+def _key_of(work: PendingWork, name: bytes) -> bytes:
+    """Receipts outlive `self.erase()`, so each life of an entity has its own keys."""
+    assert work.writer.claim is not None
+    return _PREFIX + hash_of(name, b"%d" % work.writer.claim.head.erased)
+
+
+def store_outcome(
+    work: PendingWork,
+    transaction: Transaction,
+    name: bytes,
+    kind: Kind,
+    outcome: bytes,
+    *,
+    is_last: bool,
+) -> None:
+    """Keep a job's outcome. If it `is_last` in its queue, pass that on once it is durable."""
+    receipt = Receipt(hash_of(kind.name.encode()), outcome)
+    transaction.add_receipt(_key_of(work, name), receipt)
+    if is_last and work.waiters is not None:
+        work.waiters.ended(transaction, name, receipt)
+
+
+class ResultWaiters:
+    """The waiting callers of one instance. `is_pending` tells whether a key has a job to end."""
+
+    def __init__(self, work: PendingWork, is_pending: Callable[[bytes], bool]) -> None:
+        self._work = work
+        self._is_pending = is_pending
+        self._waiting: dict[bytes, list[Waiter]] = {}
+        self._timer: asyncio.TimerHandle | None = None
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether no caller waits."""
+        return not self._waiting
+
+    @property
+    def silence(self) -> str:
+        """Why a caller may wait in vain; empty if no job is parked."""
+        jobs = self._work.rows(JOB_PREFIX).values()
+        parked = [each for each in jobs if each.status.phase is Phase.PARKED]
+        awaited = [each for each in parked if each.label.encode() in self._waiting]
+        if not awaited:
+            return ""
+        return f"the job {awaited[0].label!r} is parked: {awaited[0].status.error}"
+
+    def add(self, query: Any, asker: Asker) -> None:
+        """Answer a query now, or once its key has no job left."""
+        name = query.key.encode("utf-8", "surrogatepass")
+        if not self._is_pending(name):
+            self._look_up(name, [(query, asker)])
+            return
+        self._waiting.setdefault(name, []).append((query, asker))
+        if self._timer is None:
+            self._timer = self._work.cell.runtime.loop.call_later(CHECK_S, self._check)
+
+    def _check(self) -> None:
+        self._timer = None
+        now = self._work.cell.runtime.clock()
+        for query, asker in self._take_all():
+            if time_left_s(asker, now) > -CHECK_S / 2:  # its timeout still needs `silence`
+                self.add(query, asker)
+
+    def _take_all(self) -> list[Waiter]:
+        waiting, self._waiting = self._waiting, {}
+        return [waiter for waiters in waiting.values() for waiter in waiters]
+
+    def ended(self, transaction: Transaction, name: bytes, receipt: Receipt) -> None:
+        """Answer the callers of a key after the transaction."""
+        if waiters := self._waiting.pop(name, None):
+            answer = functools.partial(_answer, waiters, receipt)
+            transaction.emit(answer, functools.partial(_send_away, waiters))
+
+    def _look_up(self, name: bytes, waiters: list[Waiter]) -> None:
+        """The check of the claim follows the earlier commits, and shows that none is missing."""
+        work, claim = self._work, self._work.writer.claim
+        assert claim is not None
+
+        def read() -> None:
+            keys = [(claim.head, _key_of(work, name))]
+            lookup = work.persistence.client.receipts.submit_all(keys)
+            lookup.add_done_callback(lambda _: _answer(waiters, lookup.result()[0]))
+
+        check = Transaction(work.cell)
+        check.emit(read, functools.partial(_send_away, waiters))
+        work.writer.submit(check)
+
+    def close(self) -> None:
+        """Have the callers ask the next instance."""
+        if self._timer is not None:
+            self._timer.cancel()
+        _send_away(self._take_all())
+
+
+def _send_away(waiters: list[Waiter]) -> None:
+    for _, asker in waiters:
+        asker.fail(AuthorityLostError("the job's actor has moved or stopped"))
+
+
+def _answer(waiters: list[Waiter], found: Found) -> None:
+    for query, asker in waiters:
+        try:
+            value, error = _outcome(query, found)
+            if error is None:
+                asker.answer(value)
+            else:
+                asker.fail(error)
+        except TenureError as problem:
+            asker.fail(failure_for_asker(problem))
+
+
+def _outcome(query: Any, found: Found) -> tuple[object, TenureError | None]:
+    if isinstance(found, JournalDamagedError):
+        raise found
+    if found is None or found.digest != hash_of(str(wire_name(query._tenure_job)).encode()):
+        raise JobNotFoundError(
+            f"{query._tenure_job.__name__} has no job under the key {query.key!r:.300}; pass the "
+            f"key that it was started with. A result is kept for 24 hours, or until an erasure"
+        )
+    return results.decode(found.answer, ANSWERS[type(query)])

@@ -1,0 +1,676 @@
+"""Jobs: rows whose coroutine runs beside the mailbox until one attempt ends.
+
+An attempt is a pipe of the actor, so it is gated, prevents passivation and ends with its instance.
+A job ends in one commit, which replaces its row with the row of its `JobEnded`. That commit is
+made between two messages, so it cannot conflict with a handler that cancels the job.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import functools
+import inspect
+import logging
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from hashlib import blake2b
+from typing import Any, Protocol, cast, get_args
+from weakref import WeakValueDictionary
+
+from node.actors.authority import is_loss
+from node.actors.calls.execution import EXECUTION
+from node.actors.parts import State
+from node.actors.pipe import Pipe
+from node.actors.supervision import StopCause, describe, failure_for_asker
+from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
+from node.journal.store import Kind, Reminder, RowKind
+from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
+from node.persistence.errors import JobCancelledError, PersistError
+from node.persistence.formats import records
+from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES
+from node.persistence.work import payloads
+from node.persistence.work.due.slots import Slot, Slots
+from node.persistence.work.job import results
+from node.persistence.work.job.awaiting import schema_of_job, store_outcome
+from node.persistence.work.job.executions import Attempt, Fate, sole_refusal
+from node.persistence.work.job.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
+from node.persistence.work.job.state_watch import StateOwner, WatchedPipe
+from node.persistence.work.job.step_log import StepLog
+from node.persistence.work.life_cycle import NEW, Phase, Rules
+from node.persistence.work.pending import MessageEntry, PendingWork, WorkHost, WorkItem
+from node.persistence.work.withholding import bind_to_contact
+from node.serialization.definitions import nearest_base
+from node.serialization.domain_errors import DomainError
+from node.serialization.messages import message_class
+
+JOBS_MAX = 1000
+QUEUE_PREFIX = b"\xffQ"
+_WITH_STEPS = "steps"
+_COUNTERS = {"done": "jobs: done", "cancelled": "jobs: cancelled", "failed": "jobs: failed"}
+
+
+class Queue(Protocol):
+    """The jobs that wait for a key. `QueueEntry` implements and documents it."""
+
+    def unblock(self, transaction: Transaction) -> None: ...
+
+
+@dataclass(slots=True, eq=False)
+class JobEntry(WorkItem):
+    """A job that has not ended. Its row's key is random, and `name` is the user's key."""
+
+    PREFIX = JOB_PREFIX
+    WHAT = "a job"
+
+    name: bytes
+    attempt: Attempt | None = None  # the attempt that counts
+    pipe: Pipe | None = None
+    started_at: float = 0.0  # of that attempt
+    deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
+    has_bug: bool = False  # in its code, which another attempt would repeat
+    slot: Slot | None = None  # under `running_max`, until its attempt takes it over
+    has_steps: bool = False  # its stored row says so
+    log: StepLog = field(kw_only=True)
+
+    @classmethod
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
+        """Build the entry of a stored row."""
+        name, log = payloads.first_part(row.data, b""), StepLog(key, is_loaded=False)
+        entry = cls(work, key, row.kind, row.data, due, name, log=log)
+        with contextlib.suppress(MessageError):  # `check` reports it
+            entry.has_steps = _WITH_STEPS in _row_parts(row.data)[1:-1]
+        return entry
+
+    def check(self) -> None:
+        """Read the request, and find its method."""
+        if why := why_no_method(self.work.cell.cls, self.request):
+            raise MessageError(why)
+        if why := self.work.persistence.held_jobs.get(self.key, ""):
+            raise MessageError(why)
+
+    @property
+    def label(self) -> str:
+        return self.name.decode(errors="replace")
+
+    @property
+    def payload(self) -> bytes:
+        """The serialized request."""
+        return cast(bytes, _row_parts(self.data)[-1])
+
+    @property
+    def request(self) -> object:
+        """A new copy of the request."""
+        return payloads.decode_message(self.kind, self.payload)
+
+    @property
+    def declared(self) -> Declared | None:
+        """Its `@job`, unless this version of the actor has none."""
+        return _declared(self.work.cell.cls, message_class(self.kind.name) or object)
+
+    @property
+    def drain_s(self) -> float:
+        """How long a leave waits for it."""
+        declared = self.declared
+        return 0.0 if declared is None else declared.drain_s
+
+    @property
+    def rules(self) -> Rules:
+        """Those of its `@job`."""
+        declared = self.declared
+        return JOB_RULES if declared is None else declared.rules
+
+    @property
+    def is_exclusive(self) -> bool:
+        return is_exclusive_row(self.work.cell.cls, self.key, self.kind)
+
+    @property
+    def has_finished(self) -> bool:
+        """Whether its method has returned or refused, and only the commit of that is missing."""
+        outcome = self.attempt.outcome if self.attempt else None
+        if outcome is None:
+            return False
+        return outcome[1] is None or isinstance(sole_refusal(outcome[1]), DomainError)
+
+    def set_request(self, kind: Kind, payload: bytes) -> None:
+        """Change the row in memory. The job keeps its `Run.key`, its status and its steps."""
+        self.kind = kind
+        self.data = payloads.join(self.name, *[_WITH_STEPS] * self.has_steps, payload)
+
+    def require_steps(self, transaction: Transaction) -> None:
+        """Store the row in the form that release 0.4 parks, before the first step has an effect."""
+        self.work.persistence.jobs_with_steps.add(self.kind.name)
+        self.data = payloads.join(self.name, _WITH_STEPS, self.payload)
+        transaction.work_changes = {self.key: self}
+        transaction.size += len(self.data)
+        transaction.emit(functools.partial(setattr, self, "has_steps", True))
+        self.work.commit(transaction)
+
+    def added(self, transaction: Transaction | None) -> None:
+        """Record the first attempt in the same commit, unless it has to wait or to be parked."""
+        must_wait = self.status is not NEW or self.work.withholds(self)
+        if transaction is None or must_wait or not self.may_begin():
+            self.work.arm(self)
+        else:
+            self.work.begin_attempt(self, transaction)
+
+    def may_begin(self) -> bool:
+        """Take a slot, or wait for one. That precedes the record, so a crash uses no attempt."""
+        declared, work = self.declared, self.work
+        if work.writer.has_stand_ins and self.is_exclusive:
+            bind_to_contact(work.writer)
+        if declared is None or declared.running_max is None:
+            return True
+        if self.slot is None:
+            slots = slots_of(work.persistence, work.cell.cls, self.row_kind)
+            assert slots is not None
+            self.slot = slots.request(work.name, self.next_at, functools.partial(work.arm, self))
+            if not self.slot.is_granted:
+                self._wait_for_slot()
+        return self.slot.is_granted
+
+    def _wait_for_slot(self) -> None:
+        """The record of an interrupted attempt still names its member, whose loss would count."""
+        self.work.cell.runtime.count("jobs: throttled")
+        if self.has_record:
+            self.work.interrupted(self)
+        elif self.status is not NEW:
+            transaction = Transaction(self.work.cell)
+            self.work.record(transaction, self)
+            self.work.writer.submit(transaction)
+
+    @property
+    def is_throttled(self) -> bool:
+        """Whether it is due, and waits for a slot."""
+        return self.slot is not None and not self.slot.is_granted
+
+    @property
+    def may_rest(self) -> bool:
+        """Its turn must be far off. A caller that awaits a result would start its entity again."""
+        if self.slot is None or self.slot.is_near:
+            return False
+        waiters = self.work.waiters
+        return self.work.persistence.calls_throttled and (waiters is None or waiters.is_empty)
+
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
+        """Drop the attempt's messages from now on, and cancel it after the commit."""
+        if self.pipe is not None and self.attempt is not None:
+            self.attempt.decide(Fate.CANCELLED)
+            transaction.emit(self.pipe.end, self.attempt.supersede)
+        self._forget_attempt()
+        self.work.persistence.held_jobs.pop(self.key, None)
+        if self.work.persistence.client.journal.revision >= 2:
+            self.log.delete(transaction)
+        if self._notice_key not in (transaction.work_changes or ()):  # an operator discards it
+            _keep_outcome(self, transaction, None)
+        _unblock_queue(self.work, transaction, self.name)
+
+    def _release_slot(self) -> None:
+        slot, self.slot = self.slot, None
+        if slot is not None:
+            slot.release()
+
+    def _forget_attempt(self) -> None:
+        self._release_slot()
+        if self.deadline is not None:
+            self.deadline.cancel()
+        if self.attempt is not None:
+            self.attempt.decide(Fate.SUPERSEDED)
+        self.attempt = self.pipe = self.deadline = None
+
+    def restart(self) -> None:
+        """Cancel the running attempt without counting it, and begin another."""
+        if self.pipe is not None:
+            self.pipe.end()
+        self._forget_attempt()
+        self.work.arm(self)
+
+    def fire(self) -> None:
+        """Start an attempt now, or else after `pre_start`."""
+        if self.work.cell.state is State.RUNNING and self.has_record:
+            self.open()
+        else:
+            self._release_slot()  # a slow start must not hold up the jobs of other actors
+            self.work.cell.push(self)
+
+    def open(self) -> None:
+        """Start an attempt, or do what must happen between two messages."""
+        cell, declared = self.work.cell, self.declared
+        if not self.is_current or cell.closed or declared is None:
+            return
+        if self.attempt is not None:
+            if self.attempt.is_aborted:
+                self._attempt_ended(self.attempt, None)
+        elif self.has_record:
+            if self.may_begin():
+                cell.variables.copy().run(self._start, declared, self.request)
+        elif self.status.phase is Phase.ENDED:
+            why = self.status.error or "it has no attempts left"
+            error = ActorFailedError("PersistError", why)
+            if self.status.lost:
+                why = "the member that ran the last attempt of this job was lost"
+                error = ActorFailedError("HostLostError", why)
+            text = "a job has failed, because it has no attempts left"
+            cell.runtime.log(text, cell.path, level=logging.ERROR, key=self.label, error=why)
+            # Its `JobEnded` may be what has ended the members, so it needs a record of its own.
+            self._end("failed", payloads.encode_error(error), is_urgent=False)
+
+    def give_up(self, cause: BaseException | None) -> None:
+        """End the job as failed."""
+        if cause is None:
+            self.work.cell.push(self)
+        else:
+            self._end("failed", payloads.encode_error(failure_for_asker(cause)))
+
+    def _start(self, declared: Declared, request: object) -> None:
+        cell, returned = self.work.cell, self.work.returned
+        if returned and (earlier := returned.pop(self.name, None)) is not None:
+            earlier.supersede()
+        method = getattr(cell.actor, declared.name)
+        name = getattr(method, "__qualname__", declared.name).rpartition("<locals>.")[2]
+        attempt = self.attempt = Attempt(self, name, is_blocking=declared.is_blocking)
+        self.started_at = self.work.now()
+        EXECUTION.set(attempt)
+        coroutine: Any = self._perform(method, request, attempt)
+        coroutine.__qualname__ = f"{cell.cls.__qualname__}.{declared.name}"
+        ended = functools.partial(self._attempt_ended, attempt)
+        if getattr(cell.cls, "_tenure_watches_jobs", False) and not declared.is_blocking:
+            changed = functools.partial(self._changed_state, attempt)
+            self.pipe = WatchedPipe(cell, coroutine, ended, changed)
+        else:
+            self.pipe = Pipe(cell, coroutine, ended, ended)
+        cell.ensure_dependents().pipes[self.pipe] = None
+        cell.runtime.count("jobs: attempts")
+        self.work.watch(self)
+
+    async def _perform(self, method: Any, request: object, attempt: Attempt) -> None:
+        call = functools.partial(method, request, Run(attempt, self.status.attempt))
+        persistence = self.work.persistence
+        needs_thread = attempt.is_blocking and not persistence.is_simulated
+        slot: Slot | None = None  # held until the code ends, even if it ignores its cancellation
+
+        def begin() -> None:
+            nonlocal slot
+            if attempt is self.attempt:
+                slot, self.slot = self.slot, None
+                self._limit_time(attempt)
+
+        def end() -> None:
+            if slot is not None:
+                slot.release()
+
+        try:
+            if not self.log.is_loaded:
+                await self.log.load(self.work)
+                if self.has_steps:  # a later instance may have ended the job, and deleted them
+                    await attempt.store(lambda _: None)
+            if needs_thread:
+                result = await persistence.threads.run(call, begin, end, self.work.cell.path)
+            else:
+                begin()
+                result = call()
+            if inspect.isawaitable(result):
+                result = await result
+            await attempt.checkpoint(is_end=True)
+            self._returned(attempt, result)
+        except (asyncio.CancelledError, KeyboardInterrupt):
+            raise
+        except BaseException as error:
+            cell, pipe = self.work.cell, self.pipe
+            if attempt is not self.attempt or pipe is None or attempt.outcome is not None:
+                return
+            if pipe.driven is None:  # it ignored its cancellation, and its pipe reports no end
+                if cell.state is State.RUNNING:
+                    self._attempt_ended(attempt, None)
+            elif pipe.is_lost and is_loss(error):
+                raise
+            elif cell.authority is None or cell.authority.is_open:
+                attempt.outcome = None, error
+        finally:
+            attempt.decide(Fate.SUPERSEDED)
+            attempt.has_ended = True
+            if not needs_thread:
+                end()
+
+    def _returned(self, attempt: Attempt, result: object) -> None:
+        attempt.outcome = attempt.outcome or (result, None)
+        if attempt.fate is Fate.RUNNING:
+            attempt.decide(Fate.RETURNED)
+            if self.work.returned is None:
+                self.work.returned = WeakValueDictionary()
+            self.work.returned[self.name] = attempt
+
+    def _limit_time(self, attempt: Attempt) -> None:
+        timeout_s = self.declared and self.declared.timeout_s
+        if timeout_s is not None:
+            loop = self.work.cell.runtime.loop
+            self.deadline = loop.call_later(timeout_s, self._time_out, attempt, timeout_s)
+
+    def _time_out(self, attempt: Attempt, timeout_s: float) -> None:
+        """Give the attempt its outcome now, because it may ignore its cancellation."""
+        if self.pipe is not None and not self.pipe.is_done and attempt.outcome is None:
+            text = f"the attempt took more than timeout_s={timeout_s:g}"
+            attempt.outcome = None, TimeoutError(text)
+            attempt.is_aborted = True
+            is_last = self.status.failed(self.rules, text, 0.0, 0.0).phase is Phase.ENDED
+            attempt.decide(Fate.CANCELLED if is_last else Fate.SUPERSEDED)
+            self.pipe.end()
+            self.work.cell.push(self)
+
+    def _changed_state(self, attempt: Attempt, state: StateOwner) -> None:
+        """Undo the change and fail the job, even if the same step has returned a result."""
+        if not attempt.is_current or self.pipe is None:
+            return
+        jobs = cast("Iterable[JobEntry]", self.work.rows(JOB_PREFIX).values())
+        if any(each.attempt is not None and each.attempt.is_blocking for each in jobs):
+            return  # its thread may have made the change during this step
+        state.undo_change()
+        text = (
+            f"the job {self.label!r} changed self.state, which was undone because only a command "
+            f"can store a change; make it in a @command, and call that with "
+            f"await run.commit(self.METHOD.message(...))"
+        )
+        attempt.outcome = None, PersistError(text)
+        attempt.is_aborted = True
+        attempt.decide(Fate.CANCELLED)
+        self.has_bug = True
+        self.work.cell.runtime.loop.call_soon(self.pipe.end)  # its task is still running
+        self.work.cell.push(self)
+
+    def _attempt_ended(self, attempt: Attempt, interruption: Exception | None) -> None:
+        """Act on the end of an attempt. It runs between two messages."""
+        if attempt is not self.attempt:
+            return
+        if attempt.outcome is None and not isinstance(interruption, AuthorityLostError | None):
+            attempt.outcome = None, interruption
+        if attempt.outcome is None:  # it has lost its authority, which uses no attempt
+            self._forget_attempt()
+            self.work.arm(self)
+        else:
+            self._conclude(*attempt.outcome)
+
+    def _conclude(self, result: object, error: BaseException | None) -> None:
+        attempt = self.attempt
+        assert attempt is not None
+        self._forget_attempt()
+        if error is None or isinstance(sole_refusal(error), DomainError) or self.has_bug:
+            self._end(*self.ending(result, error))
+            return
+        if attempt.unstorable:  # the same code would repeat the step's effect in vain
+            why = str(next(iter(attempt.unstorable.values())))
+            self.work.persistence.held_jobs[self.key] = why
+            self._report(error)
+            self.work.park(self, describe(MessageError(why)))
+            return
+        if attempt.unreadable:
+            self.work.park(self, attempt.unreadable)
+            return
+        self._report(error)
+        self.work.failed(self, describe(error), cause=error)
+        if self.is_current:
+            attempt.warn_of_undo(error)
+
+    def ending(self, result: object, error: BaseException | None) -> tuple[JobOutcome, bytes]:
+        """Return the arguments of `notice` for the outcome of a last attempt."""
+        if error is None:
+            try:
+                return "done", results.encode(result, schema_of_job(self.kind))
+            except TenureError as unstorable:  # another attempt would repeat the work in vain
+                error = unstorable
+        error = sole_refusal(error)
+        if not isinstance(error, DomainError):
+            self._report(error)
+        return "failed", payloads.encode_error(failure_for_asker(error))
+
+    def _report(self, error: BaseException) -> None:
+        cell = self.work.cell
+        cell.runtime.actor_failed(cell, error, f"job {self.label}", "resume")
+
+    def _end(self, outcome: JobOutcome, answer: bytes, *, is_urgent: bool = True) -> None:
+        notice = self.notice(outcome, answer)
+        notice.is_urgent = is_urgent
+        self.work.write({self.key: None, notice.key: notice})
+
+    @property
+    def _notice_key(self) -> bytes:
+        return EndedEntry.PREFIX + self.key[len(JOB_PREFIX) :]
+
+    def notice(self, outcome: JobOutcome, answer: bytes) -> EndedEntry:
+        """Return the row that replaces this one when the job ends."""
+        key = self._notice_key
+        data = payloads.join(self.name, outcome, answer, payloads.last_part(self.data))
+        return EndedEntry(self.work, key, self.kind, data, self.work.now(), self.name, outcome)
+
+    def progressed(
+        self, transaction: Transaction, change: int, *, is_progress: bool = True
+    ) -> None:
+        """Note a change, in the transaction of a step or of a `Run.commit`."""
+        status = self.status.changed(change)
+        if is_progress:
+            status = status.progressed(self.work.now() - self.started_at)
+        self.work.progressed(self, transaction, status)
+
+    def halt(self) -> None:
+        """End the attempt. It counts only if it has an outcome, or has made the instance fail."""
+        attempt, cell = self.attempt, self.work.cell
+        reason = cell.lifecycle.stop_reason
+        has_failed = reason is None or reason.cause is StopCause.FAILED
+        if attempt is not None and attempt.outcome is not None:
+            self._conclude(*attempt.outcome)
+        elif attempt is not None and attempt.blame is not None and has_failed:
+            self._conclude(None, PersistError(f"a handler of run.commit failed: {attempt.blame!r}"))
+        else:
+            self._forget_attempt()
+            self.work.interrupted(self)
+
+
+@dataclass(slots=True, eq=False)
+class EndedEntry(MessageEntry):
+    """The `JobEnded` of a job, until a handler has committed it."""
+
+    PREFIX = b"\xffE"
+    WHAT = "the end of a job"
+    EXTRA_BYTES = COMMIT_BYTES_MAX  # a full state must not keep a job from ending
+
+    name: bytes
+    outcome: str
+    is_urgent: bool = True
+
+    @classmethod
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> EndedEntry:
+        """Build the entry of a stored row."""
+        try:
+            outcome = payloads.split(row.data, bytes, str, bytes, bytes)[1]
+        except MessageError:
+            outcome = "unknown"
+        return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, b""), outcome)
+
+    def check(self) -> None:
+        """Read the message, if the actor wants it."""
+        if self.work.cell.handler_for(JobEnded) is not None:
+            self.content()
+
+    @property
+    def label(self) -> str:
+        return self.name.decode(errors="replace")
+
+    def content(self) -> JobEnded:
+        _, outcome, answer, payload = payloads.split(self.data, bytes, str, bytes, bytes)
+        if outcome not in get_args(JobOutcome):
+            raise MessageError(f"unknown outcome {outcome!r}")
+        key = self.name.decode("utf-8", "surrogatepass")
+        request = payloads.decode_message(self.kind, payload)
+        return JobEnded(key, request, outcome, *results.decode(answer, schema_of_job(self.kind)))
+
+    @property
+    def _answer(self) -> bytes:
+        return cast(bytes, payloads.split(self.data, bytes, str, bytes, bytes)[2])
+
+    def added(self, transaction: Transaction | None) -> None:
+        """Go ahead of the waiting messages, so that none of them sees the job as inactive before
+        the actor knows of its end. If this ends the member, the job's own record counts that."""
+        cell = self.work.cell
+        if transaction is not None:
+            cell.runtime.count(_COUNTERS[self.outcome])
+            _keep_outcome(self, transaction, None if self.outcome == "cancelled" else self._answer)
+        if transaction is None or not self.is_urgent:
+            self.work.arm(self)
+        elif cell.state in (State.RUNNING, State.STARTING):
+            mailbox = cell.ensure_mailbox()
+            others = (at for at, item in enumerate(mailbox) if type(item) is not EndedEntry)
+            mailbox.insert(next(others, len(mailbox)), self)
+            cell.wake()
+
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
+        """Let the next job under its key start."""
+        _unblock_queue(self.work, transaction, self.name)
+
+    def open(self) -> object:
+        """See `StoredMessage`. An actor need not handle `JobEnded`."""
+        if self.is_current and self.work.cell.handler_for(JobEnded) is None:
+            self.work.write({self.key: None})
+            if self.outcome == "failed":
+                self._report_refusal()
+        return MessageEntry.open(self)
+
+    def _report_refusal(self) -> None:
+        """Any other error was reported by its attempt."""
+        cell, error = self.work.cell, payloads.decode_outcome(self._answer)[1]
+        if isinstance(error, DomainError):
+            text = "a job was refused, and its actor does not handle JobEnded"
+            cell.runtime.log(
+                text, cell.path, key=self.label, type=self.kind.name, error=describe(error)
+            )
+
+
+def _keep_outcome(
+    job: JobEntry | EndedEntry, transaction: Transaction, outcome: bytes | None
+) -> None:
+    """Store the end of a job for `result`. None is a cancellation."""
+    if schema_of_job(job.kind) is None:
+        return
+    if outcome is None:
+        outcome = payloads.encode_error(JobCancelledError(f"the job {job.label!r} was cancelled"))
+    is_last = job.work.get(queue_key(job.name), transaction) is None
+    store_outcome(job.work, transaction, job.name, job.kind, outcome, is_last=is_last)
+
+
+def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
+    """Serialize a job's request. Raises `PersistError` if the actor has no job for it."""
+    encoded, cls = records.encode_message(request), work.cell.cls
+    if _declared(cls, type(request)) is None:
+        raise PersistError(
+            f"{cls.__qualname__} has no job for {type(request).__name__}; decorate a method "
+            f"with @job({type(request).__name__})"
+        )
+    return encoded
+
+
+def check_count(work: PendingWork, transaction: Transaction) -> None:
+    """Raise `PersistError` if the actor cannot have another job or queue."""
+    count = len(work.after(JOB_PREFIX, transaction)) + len(work.after(QUEUE_PREFIX, transaction))
+    if count + len(work.rows(EndedEntry.PREFIX)) >= JOBS_MAX:
+        raise PersistError(
+            f"this actor has {JOBS_MAX} jobs, which is the limit; let them wait under fewer keys "
+            f"with jobs.enqueue, or use more entities"
+        )
+
+
+def new_job(work: PendingWork, name: bytes, kind: Kind, payload: bytes) -> JobEntry:
+    """Return the row of a job that is due."""
+    row_key = JOB_PREFIX + work.cell.runtime.rng.randbytes(RUN_ID_BYTES)
+    job = JobEntry(work, row_key, kind, b"", work.now(), name, log=StepLog(row_key, is_loaded=True))
+    job.has_steps = kind.name in work.persistence.jobs_with_steps  # which saves it a commit
+    job.set_request(kind, payload)
+    return job
+
+
+def find_job(work: PendingWork, transaction: Transaction | None, name: bytes) -> JobEntry | None:
+    """Return the job under a user's key, as it will be after the transaction."""
+    jobs = cast("list[JobEntry]", work.after(JOB_PREFIX, transaction))
+    return next((each for each in jobs if each.name == name), None)
+
+
+def queue_key(name: bytes) -> bytes:
+    """Return the key of a queue's row. The user's key may be too long to be part of it."""
+    return QUEUE_PREFIX + blake2b(name, digest_size=16).digest()
+
+
+def is_taken(work: PendingWork, transaction: Transaction | None, name: bytes) -> bool:
+    """Return whether a user's key has a job or a `JobEnded` after the transaction."""
+    rows = work.after(JOB_PREFIX, transaction) + work.after(EndedEntry.PREFIX, transaction)
+    return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
+
+
+def _unblock_queue(work: PendingWork, transaction: Transaction, name: bytes) -> None:
+    if not work.rows(QUEUE_PREFIX):
+        return
+    key = queue_key(name)
+    queue = work.rows(QUEUE_PREFIX).get(key)
+    is_replaced = key in (transaction.work_changes or ())  # by a row that knows of this change
+    if queue is not None and not is_replaced and not is_taken(work, transaction, name):
+        cast(Queue, queue).unblock(transaction)
+
+
+def has_running_job(work: PendingWork | None) -> bool:
+    """Return whether a restart of the actor would interrupt a job."""
+    return work is not None and any(job.has_record for job in work.rows(JOB_PREFIX).values())
+
+
+def waiting_jobs(work: PendingWork) -> set[RowKind]:
+    """Return the kinds of the due jobs that wait for a slot, or may be about to ask for one."""
+    jobs, now = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values()), work.now()
+    return {
+        job.row_kind
+        for job in jobs
+        if job.is_throttled
+        or (job.slot is None and job.is_starting and job.next_at <= now and not job.is_withheld)
+    }
+
+
+def slots_of(host: WorkHost, cls: type, kind: RowKind) -> Slots | None:
+    """Return the slots of an actor class's rows, if those are jobs with a `running_max`."""
+    if kind.prefix != JOB_PREFIX:
+        return None
+    declared = _declared(cls, message_class(kind.name) or object)
+    if declared is None or declared.running_max is None:
+        return None
+    method = getattr(cls, declared.name)
+    if method not in host.slots:
+        host.slots[method] = Slots(declared.running_max, host.client.runtime.loop.time)
+    return host.slots[method]
+
+
+def longest_drain_s(work: PendingWork) -> float:
+    """Return how long a leave should wait for the actor's running jobs."""
+    jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
+    return max((each.drain_s for each in jobs if each.has_record), default=0.0)
+
+
+def is_exclusive_row(cls: type, key: bytes, kind: Kind | RowKind) -> bool:
+    """Return whether a row is a job that has not opted in to stand-ins."""
+    if not key.startswith(JOB_PREFIX):
+        return False
+    declared = _declared(cls, message_class(kind.name) or object)
+    return declared is None or not declared.stand_in
+
+
+def why_no_method(cls: type, request: object) -> str:
+    """Explain that an actor class cannot run a stored job; empty if it can."""
+    if _declared(cls, type(request)) is not None:
+        return ""
+    return f"the actor has no @job method for {type(request).__name__}"
+
+
+def _declared(cls: Any, request: type) -> Declared | None:
+    jobs: dict[type, Declared] = cls._tenure_jobs
+    base = nearest_base(request, jobs)
+    return None if base is None else jobs[base]
+
+
+def _row_parts(data: bytes) -> list[Any]:
+    """Split a job's row, which has a middle part if it has steps. Raises `MessageError`."""
+    with contextlib.suppress(MessageError):
+        if (parts := payloads.split(data, bytes, str, bytes))[1] == _WITH_STEPS:
+            return parts
+    return payloads.split(data, bytes, bytes)

@@ -1,0 +1,415 @@
+"""The executions of a job: an attempt, and each step within it."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import enum
+import functools
+import inspect
+import sys
+from collections.abc import Awaitable, Callable
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, cast
+
+from node.actors.calls.addressed import Addressed
+from node.actors.calls.digests import call_digest
+from node.actors.calls.execution import EXECUTION, Execution, Send, cancel_caller, hash_of
+from node.actors.calls.retrying import job_request, step_request
+from node.errors import ActorFailedError, MessageError, TenureError
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import PersistError
+from node.persistence.receipts.keys import KEY_MAX, valid_key_of
+from node.persistence.receipts.run_keys import DERIVED, JOB_PREFIX, hold_of, run_key
+from node.persistence.work import payloads
+from node.persistence.work.job import results
+from node.persistence.work.job.progress import Progress
+from node.persistence.work.pending import encode_key
+from node.serialization.calls import KEY_FIELD
+from node.serialization.domain_errors import DomainError
+from node.serialization.messages import KEYED, READ_ONLY
+from node.serialization.schema import ANSWERS, ValueSchema
+
+if TYPE_CHECKING:
+    from node.persistence.work.job.entry import JobEntry
+
+_WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
+RECALLED_AFTER_S = 3600.0  # until then a call is sent again, for a recipient without receipts
+
+
+class Fate(enum.Enum):
+    """What has become of an attempt."""
+
+    RUNNING = enum.auto()
+    RETURNED = enum.auto()  # its tasks count until another job starts under its key
+    CANCELLED = enum.auto()  # for good, so it may clean up
+    SUPERSEDED = enum.auto()  # it has raised, or another attempt or job follows
+
+
+class Attempt(Execution):
+    """One attempt of a job. `Run` is what the job's code sees of it."""
+
+    def __init__(self, entry: JobEntry, name: str, *, is_blocking: bool) -> None:
+        work, run_id = entry.work, entry.key[len(JOB_PREFIX) :]
+        assert work.writer.claim is not None
+        self._runtime = work.persistence.client.runtime
+        super().__init__(self._runtime.diagnostics, name)
+        self.entry = entry
+        self.is_blocking = is_blocking
+        self.fate = Fate.RUNNING
+        self.is_aborted = False  # it has an outcome although its code may still run
+        self.has_ended = False  # its method has
+        self.outcome: tuple[object, BaseException | None] | None = None  # the result or error
+        self.blame: TenureError | None = None  # a handler's failure that the job has yet to get
+        self.unreadable = ""  # why the job must be parked if this attempt fails
+        self.unstorable: dict[str, TenureError] = {}  # by step; those must not run again
+        self.earlier_commits = entry.status.commits
+        self.request = job_request(run_id)
+        self._key = run_key(work.writer.claim.head.id, run_id)
+        self._step_names: set[str] = set()
+        self._running_steps = 0
+        self._effects = 0
+        self._undo: tuple[BaseException, str] | None = None  # a call while an error propagated
+
+    @property
+    def key(self) -> str:
+        return self._key
+
+    @property
+    def is_current(self) -> bool:
+        """Whether it may store anything in its own actor."""
+        return self.entry.attempt is self and not self.is_aborted
+
+    @property
+    def is_superseded(self) -> bool:
+        pipe = self.entry.pipe
+        is_lost = self.fate is Fate.RUNNING and pipe is not None and pipe.is_lost
+        return is_lost or self.fate is Fate.SUPERSEDED
+
+    def counts(self, *, is_keyed: bool) -> bool:
+        if self.fate is Fate.CANCELLED and self.has_ended and not self.is_blocking:
+            task = asyncio.current_task()  # `gather` does not wait for the clean-up of its tasks
+            return task is not None and task.cancelling() > 0
+        return not self.is_superseded
+
+    def decide(self, fate: Fate) -> None:
+        """Give a running attempt its fate."""
+        if self.fate is Fate.RUNNING:
+            self.fate = fate
+
+    def supersede(self) -> None:
+        """Drop its calls from now on, whatever its fate was."""
+        self.fate = Fate.SUPERSEDED
+
+    # Calls
+
+    def automatic_key(self, path: str, message: object) -> str:
+        name = type(message).__name__
+        method = name.partition(".")[2]
+        raise TypeError(
+            f"{name} needs a key inside a job, because the job's next attempt would run it "
+            f'again: pass it uncalled to run.step("NAME", PROXY.{method}, *arguments), or write '
+            f'{method}.options(key=f"{{run.key}}/STEP")(…), with another STEP for each call'
+        )
+
+    async def ask(self, path: str, message: object, send: Send) -> Any:
+        if type(message) in READ_ONLY:
+            return await send(message, b"")
+        self._note_undo(type(message).__name__)
+        label = self._label_of(path, message)
+        if label is None:
+            reply = await send(message, self.request)
+        else:
+            reply = await self._ask_and_log(label, message, send)
+        await self.checkpoint()
+        return reply
+
+    def _label_of(self, path: str, message: object) -> bytes | None:
+        """Return the label of a keyed call whose receipt may expire before the job ends."""
+        key = valid_key_of(message)
+        if key is None or self.entry.work.persistence.client.journal.revision < 2:
+            return None
+        if (hold := hold_of(key)) is not None and hold.key == self.entry.key:
+            return None
+        label = hash_of(call_digest(path, message))
+        if self.entry.log.is_half_full and self.entry.log.get(label) is None:
+            self.warn(
+                f"has made too many calls to remember them, so an attempt after 24 hours would "
+                f"repeat {type(message).__name__}; put run.key in its key=, or use several jobs"
+            )
+            return None
+        return label
+
+    async def _ask_and_log(self, label: bytes, message: object, send: Send) -> Any:
+        schema, logged = ANSWERS[type(message)], self.entry.log.get(label)
+        if logged is not None and self._runtime.wall_clock() - logged.at > RECALLED_AFTER_S:
+            return results.replay(logged.outcome, schema)
+        try:
+            reply = await send(message, self.request)
+        except DomainError as refusal:
+            self._log_call(label, payloads.encode_error(refusal))
+            raise
+        with contextlib.suppress(TenureError):  # no receipt could have such a reply either
+            self._log_call(label, results.encode(reply, schema))
+        return reply
+
+    def _log_call(self, label: bytes, outcome: bytes) -> None:
+        """The job does not wait for this, because the recipient's receipt covers a crash now."""
+        entry, writer = self.entry, self.entry.work.writer
+
+        def write() -> None:
+            if entry.is_current and entry.log.get(label) is None:
+                transaction = Transaction(writer.cell)
+                entry.log.add(transaction, label, outcome)
+                writer.submit(transaction)
+
+        if asyncio.get_running_loop() is self._runtime.loop:
+            writer.in_turn(write)
+        else:
+            self._runtime.loop.call_soon_threadsafe(writer.in_turn, write)
+
+    async def commit(self, message: object, is_progress: bool | None) -> Any:
+        """See `Run.commit`."""
+        self._runtime.check_thread()
+        if not self.is_current or self.is_superseded:
+            await cancel_caller()
+        progress, step = Progress(self, message, is_progress), EXECUTION.get()
+        if valid_key_of(message) is not None:
+            progress.label = self._label_of("", message)
+        elif isinstance(step, Step) and step.attempt is self:
+            self.entry.log.check_room(self._running_steps)
+            progress.label = hash_of(step.automatic_key("", message).encode())
+            progress.is_in_step = True
+            if isinstance(message, Addressed) and KEYED.get(type(message)) == KEY_FIELD:
+                progress.message = replace(cast(Any, message), **{KEY_FIELD: step.call_key})
+        try:
+            reply = await progress.handled()
+        except ActorFailedError:
+            if isinstance(step, Step) and progress.is_in_step:
+                step.failed("", message)
+            raise
+        await self.checkpoint()
+        return reply
+
+    def _note_undo(self, name: str) -> None:
+        if (error := sys.exception()) is not None:
+            self._undo = error, name
+
+    def warn_of_undo(self, error: BaseException) -> None:
+        """Report a clean-up for the error after which the job is retried."""
+        undo, self._undo = self._undo, None
+        if undo is not None and undo[0] is error:
+            self.warn(
+                f"called {undo[1]} on its way out of a failed attempt, but the next attempt does "
+                f"not repeat what that has undone; undo only after a DomainError or a "
+                f"cancellation, or in the handler of JobEnded"
+            )
+
+    # Steps
+
+    async def step(self, name: str, call: Callable[[], Any], asked: type | None) -> Any:
+        """See `Run.step`. `asked` is the class of the message, if the step is just that call."""
+        self._runtime.check_thread()
+        name = encode_key(name, "step", "name").decode(errors="backslashreplace")
+        name = name.replace(_WITHIN, 2 * _WITHIN)  # so that no two labels are equal
+        names = self._step_names
+        # A later attempt skips a stored outer step, and would not see that its names were used.
+        if isinstance(outer := EXECUTION.get(), Step) and outer.attempt is self:
+            name = f"{outer.label} {_WITHIN} {name}"
+            names = outer.inner_names
+        if not self.counts(is_keyed=True):
+            await cancel_caller()
+        if name in names:
+            self.entry.has_bug = True  # an attempt that resumes a loop would skip an item
+            raise PersistError(
+                f"the step {name!r} is used twice in one attempt, and would get the first result; "
+                f"give each its own name, for example with the id of its item"
+            )
+        if name in self.unstorable:
+            raise self.unstorable[name]
+        names.add(name)
+        schema = results.schema_of_result(call) if asked is None else ANSWERS[asked]
+        if (logged := self.entry.log.get(name)) is None:
+            step = Step(self, name, is_one_call=asked is not None)
+            outcome = await self._run_step(step, names, call, schema)
+        else:
+            outcome = logged.outcome
+            self._runtime.count("jobs: steps replayed")
+            if self._runtime.should_yield():
+                await asyncio.sleep(0)
+        module = self.entry.work.cell.cls.__module__
+        try:
+            return results.replay(outcome, schema, module)  # all attempts see the same value
+        except MessageError as error:
+            self.unreadable = f"the stored step {name!r} cannot be read: {error}"
+            raise MessageError(self.unreadable) from None
+
+    async def _run_step(
+        self, step: Step, names: set[str], call: Callable[[], Any], schema: ValueSchema | None
+    ) -> bytes:
+        entry, interrupter = self.entry, self._runtime.interrupter
+        entry.log.check_room(self._running_steps)
+        self._running_steps += 1
+        try:
+            if not entry.has_steps:
+                entry.work.persistence.client.journal.require("a step of a job")
+                await self.store(entry.require_steps)
+            outcome = await step.outcome_of(call, schema)
+            if interrupter is not None and self._is_running():  # as if it had not been stored
+                await asyncio.sleep(interrupter.pause_s)
+                outcome = await step.outcome_of(call, schema)
+
+            def add(transaction: Transaction) -> None:
+                entry.log.add(transaction, step.label, outcome)
+                entry.progressed(transaction, 1)
+                self._runtime.count("jobs: steps")
+
+            await self.store(add)
+        except BaseException:
+            names.discard(step.label)  # it may be tried again, with the same keys
+            raise
+        finally:
+            self._running_steps -= 1
+        return outcome
+
+    async def store(self, fill: Callable[[Transaction], None]) -> None:
+        """Commit beside the mailbox, and wait until that is durable. If the stream is fenced, the
+        instance is replaced, which cancels the wait. A job that has ended stores nothing."""
+        writer, stored = self.entry.work.writer, self._runtime.loop.create_future()
+
+        def finish() -> None:
+            if not stored.done():
+                stored.set_result(None)
+
+        def write() -> None:
+            if not self.is_current:
+                finish()
+                return
+            transaction = Transaction(writer.cell)
+            fill(transaction)
+            transaction.emit(finish)
+            writer.submit(transaction)
+
+        writer.in_turn(write)
+        await stored
+        if self.is_superseded:
+            await cancel_caller()
+
+    # For `World(interrupt=True)`
+
+    async def checkpoint(self, *, is_end: bool = False) -> None:
+        """Let a test interrupt the attempt after an effect, or at its end."""
+        interrupter, entry = self._runtime.interrupter, self.entry
+        if interrupter is None or not self._is_running():
+            return
+
+        def restart() -> None:
+            if entry.attempt is self:
+                entry.retry_at = entry.work.now() + interrupter.pause_s
+                entry.restart()
+
+        self._effects += 1
+        ran_s = entry.work.now() - entry.started_at
+        if interrupter.stops_job(self.key, ran_s, self._effects, is_end=is_end):
+            self.supersede()
+            self._runtime.loop.call_soon(restart)
+            await cancel_caller()
+
+    def _is_running(self) -> bool:
+        return self.fate is Fate.RUNNING and self.is_current
+
+
+class Step(Execution):
+    """One run of a step's function. It counts while its attempt does."""
+
+    __slots__ = ("attempt", "call_key", "inner_names", "label")
+
+    def __init__(self, attempt: Attempt, label: str, *, is_one_call: bool) -> None:
+        super().__init__(attempt._diagnostics, attempt.name)
+        self.attempt = attempt
+        self.label = label
+        self.inner_names: set[str] = set()
+        self.call_key: str | None = None  # of the one call that it consists of
+        if is_one_call:
+            # The key that a job without steps would write, so that running jobs can be rewritten.
+            named = f"{attempt.key}/{label}"
+            self.call_key = named if len(named) <= KEY_MAX else self.key
+
+    @property
+    def key(self) -> str:
+        return f"{self.attempt.key}-{hash_of(self.label.encode())[:10].hex()}"
+
+    @property
+    def is_superseded(self) -> bool:
+        return self.attempt.is_superseded
+
+    def counts(self, *, is_keyed: bool) -> bool:
+        return self.attempt.counts(is_keyed=is_keyed)
+
+    def automatic_key(self, path: str, message: object) -> str:
+        if self.call_key is not None:
+            return self.call_key
+        return f"{self.key}{DERIVED}{self.number(call_digest(path, message)).hex()}"
+
+    def promises_once(self, *, is_awaited: bool) -> bool:
+        return True
+
+    def failed(self, path: str, message: object) -> None:
+        """Give a retry the key of a call that has failed. No failure is stored for a job, so the
+        next attempt's first try would otherwise take effect beside this attempt's second."""
+        if self._equal_calls and self._equal_calls.get(call := call_digest(path, message)) == 1:
+            del self._equal_calls[call]
+
+    async def ask(self, path: str, message: object, send: Send) -> Any:
+        def send_as_step(message: object, request: bytes) -> Awaitable[Any]:
+            return send(message, step_request(request))
+
+        is_whole = self.call_key is not None and valid_key_of(message) == self.call_key.encode()
+        try:
+            return await self.attempt.ask(path, message, send_as_step if is_whole else send)
+        except ActorFailedError:
+            if (valid_key_of(message) or b"").startswith(f"{self.key}{DERIVED}".encode()):
+                self.failed(path, replace(cast(Any, message), **{KEYED[type(message)]: None}))
+            raise
+
+    async def outcome_of(self, call: Callable[[], Any], schema: ValueSchema | None) -> bytes:
+        """Run the step's function, and return its result or refusal in stored form."""
+        self._equal_calls = None
+        self.inner_names = set()
+        token = EXECUTION.set(self)
+        try:
+            value = call()
+            if inspect.isawaitable(value):
+                value = await value
+        except Exception as error:
+            if not isinstance(refusal := sole_refusal(error), DomainError):
+                raise
+            return self._encoded(functools.partial(payloads.encode_error, refusal))
+        finally:
+            with contextlib.suppress(ValueError):  # an abandoned coroutine is closed from outside
+                EXECUTION.reset(token)
+        if isinstance(value, Addressed):
+            raise TypeError(
+                f"the step {self.label!r} has only built a message: write "
+                f"run.step(NAME, run.commit, self.METHOD.message(…))"
+            )
+        return self._encoded(functools.partial(results.encode_step, value, schema))
+
+    def _encoded(self, encode: Callable[[], bytes]) -> bytes:
+        try:
+            return encode()
+        except Exception as cause:  # noqa: BLE001 - a field's own code may raise anything
+            cls = PersistError if isinstance(cause, PersistError) else MessageError
+            error = cls(
+                f"the step {self.label!r} cannot be stored: {cause}. It has run, and runs again "
+                f"after a deploy or `tenure work retry`"
+            )
+            self.attempt.unstorable[self.label] = error
+            raise error from None
+
+
+def sole_refusal(error: BaseException) -> BaseException:
+    """Take a task group that was only refused for its first refusal."""
+    if isinstance(error, BaseExceptionGroup) and error.split(DomainError)[1] is None:
+        return sole_refusal(error.exceptions[0])
+    return error

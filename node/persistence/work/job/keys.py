@@ -1,0 +1,125 @@
+"""What handlers and callers do with the job under a key: start, cancel, check and await it."""
+
+from __future__ import annotations
+
+from typing import cast
+
+from node.actors.calls.ask import Asker
+from node.actors.parts import State
+from node.errors import MessageError
+from node.journal.store import Kind
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import PersistError
+from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.work import payloads
+from node.persistence.work.job.awaiting import ResultWaiters
+from node.persistence.work.job.entry import (
+    EndedEntry,
+    JobEntry,
+    check_count,
+    encode_request,
+    find_job,
+    new_job,
+    queue_key,
+)
+from node.persistence.work.job.runs import JobOutcome
+from node.persistence.work.pending import PendingWork, encode_key
+
+_CANCELLED: tuple[JobOutcome, bytes] = "cancelled", payloads.encode_result(None)
+
+
+def start_job(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
+    """Add a job to the transaction."""
+    _start(work, transaction, key, *encode_request(work, request))
+
+
+def _start(
+    work: PendingWork, transaction: Transaction, key: str, kind: Kind, payload: bytes
+) -> None:
+    name = encode_key(key, "job")
+    old = find_job(work, transaction, name)
+    has_queue = work.get(queue_key(name), transaction) is not None
+    is_replaced = old is not None and old.has_finished and not has_queue
+    if old is not None and not is_replaced and _continues(old, transaction, key, kind, payload):
+        return
+    if old is None and has_queue:
+        raise PersistError(
+            f"jobs are waiting under the key {key!r}, and this one would overtake them; use "
+            f"jobs.enqueue, or another key"
+        )
+    if old is None:
+        check_count(work, transaction)
+    job = new_job(work, name, kind, payload)
+    work.stage(transaction, job.key, job)
+    if old is not None:
+        outcome = old.attempt.outcome if old.attempt else None
+        _end(old, transaction, *(_CANCELLED if outcome is None else old.ending(*outcome)))
+
+
+def _continues(
+    old: JobEntry, transaction: Transaction, key: str, kind: Kind, payload: bytes
+) -> bool:
+    """Return whether an active job stands for the one that is started. Raises `PersistError`."""
+    work = old.work
+    is_stored_at_start = work.cell.state is State.STARTING and old.is_current
+
+    def start_if_finished() -> None:
+        if old.has_finished and work.get(old.key, transaction) is old:
+            _start(work, transaction, key, kind, payload)
+
+    try:
+        if old.request == payloads.decode_message(kind, payload):
+            if transaction.coroutine is not None:  # the job may return while the handler awaits
+                transaction.deferred = [*(transaction.deferred or ()), start_if_finished]
+            return True
+    except MessageError:  # it is parked
+        if is_stored_at_start:  # an error would keep the actor from answering
+            return True
+    if not is_stored_at_start:
+        raise PersistError(
+            f"the job {key!r} is active with another request; check jobs.is_active, cancel it "
+            f"first, or use another key"
+        )
+    # A deploy has changed what `pre_start` starts. No attempt runs before that returns.
+    if old.kind.name != kind.name:
+        return False
+    transaction.reserve(max(0, len(payload) - len(old.data)))
+    work.stage(transaction, old.key, old)
+    old.set_request(kind, payload)
+    return True
+
+
+def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
+    """Add the end of a job to the transaction, and return whether there was one."""
+    entry = find_job(work, transaction, encode_key(key, "job"))
+    if entry is not None:
+        _end(entry, transaction, *_CANCELLED)
+    return entry is not None
+
+
+def _end(entry: JobEntry, transaction: Transaction, outcome: JobOutcome, answer: bytes) -> None:
+    notice = entry.notice(outcome, answer)
+    entry.work.stage(transaction, entry.key, None)
+    assert transaction.work_changes is not None
+    # Not counted towards the limit, so that a job with a large request can be cancelled.
+    transaction.work_changes[notice.key] = notice
+
+
+def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> bool:
+    """Return whether a job has not ended, or an earlier `JobEnded` of it is yet to be handled."""
+    name, ended = encode_key(key, "job"), work.rows(EndedEntry.PREFIX)
+    if work.get(queue_key(name), transaction):
+        return True
+    rows = work.after(JOB_PREFIX, transaction)
+    rows += [each for each in ended.values() if work.get(each.key, transaction)]
+    return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
+
+
+def await_result(work: PendingWork, query: object, asker: Asker) -> None:
+    """Answer the query of a proxy's `JOB.result(key)` once there is an outcome."""
+
+    def is_pending(name: bytes) -> bool:
+        return bool(find_job(work, None, name) or work.get(queue_key(name), None))
+
+    work.waiters = work.waiters or ResultWaiters(work, is_pending)
+    work.waiters.add(query, asker)

@@ -1,0 +1,247 @@
+"""Job queues: the jobs that wait for the job under their key to end.
+
+The head of a queue is an ordinary job. The others are values of the stream, which a recovery does
+not load: `Q`, the digest of the key and a position in 8 bytes. A queue with such values has one row
+that counts them. It is due exactly while its key has neither a job nor a `JobEnded`. One commit
+then turns the first value into a job.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from dataclasses import dataclass
+from typing import Any, NamedTuple, cast
+
+from node.errors import MessageError
+from node.journal.errors import JournalDamagedError, JournalUnsupportedError
+from node.journal.store import DELAY_MAX_S, Kind, Range, Reminder
+from node.persistence.commits.queue import Extras
+from node.persistence.commits.transaction import StoredMessage, Transaction
+from node.persistence.errors import PersistError
+from node.persistence.work import payloads
+from node.persistence.work.job import entry as jobs
+from node.persistence.work.life_cycle import NEW
+from node.persistence.work.pending import PendingWork, WorkItem, encode_key
+
+WAITING_MAX = 200_000
+WAITING_BYTES_MAX = 1 << 30
+VALUES = (b"Q", b"R")  # the range of the keys of all waiting jobs
+_KIND = Kind("tenure.job-queue", b"")
+_DAMAGED = Kind("tenure.damaged-job", b"")  # no class has this name, so such a job is parked
+
+
+class Extent(NamedTuple):
+    """The positions `first <= position < end` of the waiting jobs, and their number of bytes."""
+
+    first: int = 0
+    end: int = 0
+    size: int = 0
+
+
+@dataclass(slots=True, eq=False)
+class QueueEntry(WorkItem):
+    """The row of a queue. Each change replaces it, so that a rollback needs no undo."""
+
+    PREFIX = jobs.QUEUE_PREFIX
+    WHAT = "a job queue"
+
+    name: bytes
+    extent: Extent | None  # None if it cannot be read
+    promotion: Promotion | None = None  # of the first job; a successor with that job takes it over
+
+    @classmethod
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> QueueEntry:
+        """Build the entry of a stored row."""
+        try:
+            extent = Extent(*payloads.split(row.data, bytes, int, int, int)[1:])
+        except MessageError:
+            extent = None
+        return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, b""), extent)
+
+    def check(self) -> None:
+        """Read the positions."""
+        payloads.split(self.data, bytes, int, int, int)
+
+    @property
+    def label(self) -> str:
+        """The user's key."""
+        return self.name.decode(errors="replace")
+
+    @property
+    def count(self) -> int:
+        """The number of waiting jobs."""
+        return 0 if self.extent is None else self.extent.end - self.extent.first
+
+    @property
+    def is_starting(self) -> bool:
+        """The entity stays in memory from one job to the next."""
+        return self.extent is not None
+
+    def added(self, transaction: Transaction | None) -> None:
+        """Go on unless it is blocked. After a recovery that is an attempt, like any that can start
+        an entity. In a running actor, the next job's record is enough."""
+        if self.due > self.work.now() + DELAY_MAX_S / 2:
+            return
+        if transaction is None:
+            self.work.arm(self)
+        elif self.promotion is None and self.extent is not None:
+            self.promotion = Promotion(self.work, self.key, self.extent.first)
+            transaction.emit(self.promotion.read)
+
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
+        """Delete the values that the successor does not count, and clear the record."""
+        extras = transaction.extras = transaction.extras or Extras()
+        following = cast("QueueEntry | None", successor)
+        if following is None:
+            extras.clear(*_value_range(self.key))
+        elif self.extent and following.extent and following.extent.first > self.extent.first:
+            extras.values[_value_key(self.key, self.extent.first)] = None
+        if self.status is not NEW or not self.is_known:
+            self.status = NEW
+            self.work.record(transaction, self)
+
+    def unblock(self, transaction: Transaction) -> None:
+        """Become due in the commit that frees the key, so that no crash can come in between."""
+        self.work.make_due(self, transaction)
+        self.added(transaction)
+
+    def fire(self) -> None:
+        """Read the first job. A row that has replaced this one does that by itself."""
+        if self.is_current and self.promotion is None and self.extent is not None:
+            self.promotion = Promotion(self.work, self.key, self.extent.first)
+            self.promotion.read()
+
+
+class Promotion(StoredMessage):
+    """Turns the first value of a queue into a job, between two messages."""
+
+    __slots__ = ("_key", "_position", "_value", "_work")
+
+    def __init__(self, work: PendingWork, key: bytes, position: int) -> None:
+        self._work = work
+        self._key = key
+        self._position = position
+        self._value = b""  # empty if it is damaged or missing
+
+    def _queue(self) -> QueueEntry | None:
+        entry = _entry(self._work, self._key, None)
+        return entry if entry is not None and entry.promotion is self else None
+
+    def read(self) -> None:
+        """Request the value. If another writer has changed it, the commit will be fenced."""
+        claim, key = self._work.writer.claim, _value_key(self._key, self._position)
+        if claim is not None and self._queue() is not None:
+            values = self._work.persistence.client.values
+            values.submit_all([Range(claim.head, key, key + b"\0")]).add_done_callback(self._got)
+
+    def _got(self, lookup: asyncio.Future[list[Any]]) -> None:
+        if lookup.cancelled() or self._queue() is None:
+            return
+        (page,) = lookup.result()
+        if page and not isinstance(page, JournalDamagedError):
+            self._value = page[0][1]
+        self._work.cell.push(self)
+
+    def open(self) -> None:
+        """Commit the job, and the queue without it."""
+        work, queue = self._work, self._queue()
+        if queue is None or queue.extent is None:
+            return
+        if jobs.is_taken(work, None, queue.name):  # a handler has put its `JobEnded` back
+            work.write({queue.key: _new_entry(work, queue.name, queue.extent, is_blocked=True)})
+            return
+        try:
+            job = jobs.new_job(work, queue.name, *read_value(self._value))
+        except MessageError:
+            job = jobs.new_job(work, queue.name, _DAMAGED, b"")
+        try:
+            job.check()
+        except MessageError:
+            job.status = job.status.due()  # unlike a new one, it is checked and then parked
+        first, end, size = queue.extent
+        rest = Extent(first + 1, end, size - len(self._value))
+        following = _new_entry(work, queue.name, rest, is_blocked=True) if first + 1 < end else None
+        work.write({queue.key: following, job.key: job})
+
+
+def enqueue(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
+    """Add a job to the transaction, behind the others under `key`."""
+    try:
+        work.persistence.client.journal.require("a job queue")
+    except JournalUnsupportedError as error:
+        raise PersistError(str(error)) from None
+    name = encode_key(key, "job")
+    kind, payload = jobs.encode_request(work, request)
+    old = _entry(work, jobs.queue_key(name), transaction)
+    is_blocked = jobs.is_taken(work, transaction, name)
+    if old is None:
+        jobs.check_count(work, transaction)
+        if not is_blocked:
+            job = jobs.new_job(work, name, kind, payload)
+            work.stage(transaction, job.key, job)
+            return
+    extent = Extent() if old is None else old.extent
+    if extent is None:
+        raise PersistError(f"the job queue {key!r} is parked, because this code cannot read it")
+    value = payloads.join(kind.name, kind.shape, payload)
+    first, end, size = extent
+    if end - first >= WAITING_MAX or size + len(value) > WAITING_BYTES_MAX:
+        raise PersistError(
+            f"the job queue {key!r} is full: {end - first} jobs with {size} bytes are waiting, and "
+            f"the limits are {WAITING_MAX} and {WAITING_BYTES_MAX}; check jobs.pending first"
+        )
+    new = _new_entry(work, name, Extent(first, end + 1, size + len(value)), is_blocked=is_blocked)
+    if old is not None:
+        new.promotion = old.promotion
+    value_key = _value_key(new.key, end)
+    extras = transaction.extend(len(value_key) + len(value))
+    work.stage(transaction, new.key, new)  # it may raise, so it precedes the other change
+    extras.values[value_key] = value
+
+
+def clear(work: PendingWork, transaction: Transaction, key: str) -> int:
+    """Add the deletion of the waiting jobs to the transaction, and return their number."""
+    queue = _entry(work, jobs.queue_key(encode_key(key, "job")), transaction)
+    if queue is None:
+        return 0
+    work.stage(transaction, queue.key, None)
+    transaction.extend(0).clear(*_value_range(queue.key))
+    return queue.count
+
+
+def pending(work: PendingWork, transaction: Transaction | None, key: str) -> int:
+    """Return the number of jobs under `key` that have not ended."""
+    name = encode_key(key, "job")
+    queue = _entry(work, jobs.queue_key(name), transaction)
+    has_head = jobs.find_job(work, transaction, name) is not None
+    return has_head + (0 if queue is None else queue.count)
+
+
+def waiting_behind(job: jobs.JobEntry | jobs.EndedEntry) -> int:
+    """Return the number of jobs that wait for this one."""
+    queue = _entry(job.work, jobs.queue_key(job.name), None)
+    return 0 if queue is None else queue.count
+
+
+def read_value(data: bytes) -> tuple[Kind, bytes]:
+    """Return the kind and the serialized request of a waiting job. Raises `MessageError`."""
+    type_name, shape, payload = payloads.split(data, str, bytes, bytes)
+    return Kind(type_name, shape), payload
+
+
+def _entry(work: PendingWork, key: bytes, transaction: Transaction | None) -> QueueEntry | None:
+    return cast("QueueEntry | None", work.get(key, transaction))
+
+
+def _new_entry(work: PendingWork, name: bytes, extent: Extent, *, is_blocked: bool) -> QueueEntry:
+    due = work.now() + (DELAY_MAX_S if is_blocked else 0.0)
+    data = payloads.join(name, *extent)
+    return QueueEntry(work, jobs.queue_key(name), _KIND, data, due, name, extent)
+
+
+def _value_key(row_key: bytes, position: int) -> bytes:
+    return b"Q" + row_key[len(QueueEntry.PREFIX) :] + position.to_bytes(8, "big")
+
+
+def _value_range(row_key: bytes) -> tuple[bytes, bytes]:
+    return _value_key(row_key, 0), _value_key(row_key, 2**64 - 1)

@@ -1,0 +1,230 @@
+"""What the code of a job sees: the `@job` decorator, its `Run`, and the `JobEnded` message."""
+
+from __future__ import annotations
+
+import functools
+import inspect
+import math
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, ParamSpec, TypeVar, overload
+
+from node.actors.calls.addressed import Addressed, Uncalled, check_work
+from node.actors.delays import Delay, seconds
+from node.errors import TenureError
+from node.persistence.errors import PersistError
+from node.persistence.work.life_cycle import DELAYS_S, Rules
+from node.serialization.freezing import frozen
+from node.serialization.messages import Ask
+from node.serialization.schema import CHECKS
+
+if TYPE_CHECKING:
+    from node.persistence.work.job.executions import Attempt
+
+A = TypeVar("A")
+M = TypeVar("M")
+P = ParamSpec("P")
+R = TypeVar("R")
+T = TypeVar("T")
+
+JobOutcome = Literal["done", "cancelled", "failed"]
+JOB_RULES = Rules(lost_max=3, stored_from_s=10.0)
+SECONDS_MAX = 1e9
+
+
+@dataclass(frozen=True, slots=True)
+class JobEnded:
+    """Tells an actor that one of its jobs has ended. It is delivered until one delivery commits.
+
+    `result` is what a job that is "done" has returned. `error` is why one has "failed": its
+    `DomainError`, or else an `ActorFailedError` that describes its last attempt.
+    """
+
+    key: str
+    request: Any
+    outcome: JobOutcome
+    result: Any = None
+    error: TenureError | None = None
+
+
+class Declared(NamedTuple):
+    """The arguments of `@job`, and the method that it decorates."""
+
+    request: type
+    rules: Rules
+    drain_s: float
+    timeout_s: float | None
+    running_max: int | None
+    is_blocking: bool
+    stand_in: bool
+    name: str = ""
+
+
+def job(
+    request: type[M],
+    *,
+    attempts: int | None = 3,
+    drain_s: Delay = 5.0,
+    backoff_s: Delay | Sequence[Delay] = 1.0,
+    timeout_s: Delay | None = None,
+    running_max: int | None = None,
+    stand_in: bool = False,
+) -> Callable[[Callable[[A, M, Run], R]], Callable[[A, M, Run], R]]:
+    """Register a method `(self, request, run)` as the job for a `@message` class.
+
+    `node.job` calls this, and documents the arguments.
+    """
+    if not isinstance(request, type):
+        raise TypeError("@job takes the class of its request, as in @job(Generate)")
+    if attempts is not None and (type(attempts) is not int or attempts < 1):
+        raise ValueError(f"invalid attempts={attempts!r}: expected 1 or more, or None for no limit")
+    if running_max is not None and (type(running_max) is not int or running_max < 1):
+        raise ValueError(
+            f"invalid running_max={running_max!r}: expected 1 or more, or None for no limit"
+        )
+    if type(stand_in) is not bool:
+        raise ValueError(f"invalid stand_in={stand_in!r:.80}: expected True or False")
+    drain_s = seconds(drain_s)
+    if type(drain_s) not in (int, float) or not 0 <= drain_s <= math.inf:
+        raise ValueError(f"invalid drain_s={drain_s!r}: expected 0 or more seconds")
+    rules = JOB_RULES._replace(attempts=attempts, delays_s=_delays_s(backoff_s))
+    limit_s = None if timeout_s is None else _positive_s("timeout_s", timeout_s)
+
+    def mark(method: Callable[[A, M, Run], R]) -> Callable[[A, M, Run], R]:
+        layers = method, inspect.unwrap(method)
+        if any(inspect.isasyncgenfunction(f) or inspect.isgeneratorfunction(f) for f in layers):
+            raise TypeError(
+                f"{method.__qualname__} is a generator; use run.commit instead of yield"
+            )
+        try:
+            inspect.signature(method, follow_wrapped=False).bind(None, None, None)
+        except TypeError:
+            raise TypeError(
+                f"{method.__qualname__} has the wrong signature for a job: write "
+                f"def {method.__name__}(self, request, run)"
+            ) from None
+        is_blocking = not any(map(inspect.iscoroutinefunction, layers))
+        vars(method)["__job__"] = Declared(
+            request, rules, drain_s, limit_s, running_max, is_blocking, stand_in
+        )
+        return method
+
+    return mark
+
+
+def _delays_s(backoff_s: Delay | Sequence[Delay]) -> tuple[float, ...]:
+    if isinstance(backoff_s, list | tuple) and backoff_s:
+        return tuple(_positive_s("backoff_s", each) for each in backoff_s)
+    first_s = _positive_s("backoff_s", backoff_s)
+    return tuple(first_s * factor for factor in DELAYS_S)
+
+
+def _positive_s(name: str, given: Any) -> float:
+    value_s = seconds(given)
+    if type(value_s) not in (int, float) or not 0 < value_s <= SECONDS_MAX:
+        raise ValueError(
+            f"invalid {name}={given!r:.80}: expected more than 0 and at most {SECONDS_MAX:g} "
+            f"seconds, as a number or a timedelta"
+        )
+    return float(value_s)
+
+
+def collect_jobs(cls: type) -> dict[type, Declared]:
+    """Return the `@job` methods by request. Raises `TypeError` if two take the same class."""
+    found: dict[type, Declared] = {}
+    for base in reversed(cls.__mro__):
+        own: dict[type, Declared] = {}
+        for name, value in vars(base).items():
+            declared = getattr(value, "__job__", None)
+            if not isinstance(declared, Declared):
+                continue
+            if other := own.get(declared.request):
+                raise TypeError(
+                    f"{cls.__qualname__}: {other.name} and {name} are both the job for "
+                    f"{declared.request.__name__}; keep one of them"
+                )
+            own[declared.request] = declared._replace(name=name)
+        found |= own
+    return found
+
+
+class Run:
+    """One attempt of a job.
+
+    `key` identifies the job in the whole cluster, and is the same in all attempts. Use it in the
+    idempotency keys of external calls and of asks. `attempt` is 1 plus the attempts used so far.
+    """
+
+    __slots__ = ("_execution", "attempt", "key")
+
+    def __init__(self, execution: Attempt, attempt: int) -> None:
+        self.key = execution.key
+        self.attempt = attempt
+        self._execution = execution
+
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether this attempt no longer counts. A thread should then return soon."""
+        return not self._execution.is_current
+
+    @overload
+    def step(
+        self, name: str, function: Callable[P, Awaitable[T]], /, *args: P.args, **kwargs: P.kwargs
+    ) -> Coroutine[Any, Any, T]: ...
+    @overload
+    def step(
+        self, name: str, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
+    ) -> Coroutine[Any, Any, T]: ...
+    def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> Any:
+        """Call `function`, and store its result or `DomainError` under `name` before returning it.
+
+        Later attempts get that outcome without a call. Any other exception stores nothing. Inside
+        the function, commands and `commit` need no key, and `current_key()` is that of the step.
+
+        Raises:
+            PersistError: This attempt has used `name` before, or a limit is exceeded.
+            MessageError: The result has a type that no command could return.
+        """
+        if not callable(function):
+            if inspect.iscoroutine(function):
+                function.close()
+            raise TypeError(
+                f"the step {name!r:.80} needs a function, which it may not have to call: write "
+                f"run.step(NAME, function, *arguments) instead of function(*arguments)"
+            )
+        self._check_async("store a step")
+        call = functools.partial(function, *args, **kwargs)
+        asked = call.func._message_class if isinstance(call.func, Uncalled) else None
+        if call.args and call.func == self.commit:
+            asked = type(call.args[0])
+        return self._execution.step(name, call, asked)
+
+    @overload
+    def commit(
+        self, message: Ask[T], *, progress: bool | None = None
+    ) -> Coroutine[Any, Any, T]: ...
+    @overload
+    def commit(
+        self, message: object, *, progress: bool | None = None
+    ) -> Coroutine[Any, Any, Any]: ...
+    def commit(self, message: object, *, progress: bool | None = None) -> Coroutine[Any, Any, Any]:
+        """Pass `message` to the actor's handler, and return its result once its commit is durable.
+
+        Raises what an ask would raise, but has no timeout. In an attempt that no longer counts, it
+        drops the message and raises `asyncio.CancelledError`.
+
+        `progress` tells whether this commit brings the job nearer to its end, which gives it its
+        attempts back. By default it does if the attempt's commits leave a net change.
+        """
+        self._check_async("commit")
+        check_work(message, self._execution.entry.work.cell.path)
+        CHECKS[type(message)](message)
+        is_call = isinstance(message, Addressed)
+        return self._execution.commit(frozen(message) if is_call else message, progress)
+
+    def _check_async(self, what: str) -> None:
+        if self._execution.is_blocking:
+            raise PersistError(
+                f"a job that runs in a thread cannot {what}; return its result, which JobEnded "
+                f"delivers, or declare the job with async def"
+            )

@@ -1,0 +1,18 @@
+"""The stored form of a result does not depend on where tenure defines its own classes."""
+
+from node import Changed
+from node.persistence.work.job import results
+
+# What release 0.5 stores for a step that returns `Changed(3)` from a lambda.
+STORED_BY_0_5 = (
+    b"\x93\x04\x91\x93\xbcnode.persistence.state_forms\xa7Changed\xc4!\x93\x01\x00\x91\x95"
+    b"\xa5class\xa7Changed\xc0\x91\x92\xa5state\xa3any\x80\x92\x00\x91\x03"
+)
+
+
+def test_a_state_event_that_release_0_5_stored_is_read():
+    assert results.replay(STORED_BY_0_5, None) == Changed(3)
+
+
+def test_a_state_event_is_stored_as_release_0_5_reads_it():
+    assert results.encode(Changed(3), None) == STORED_BY_0_5
