@@ -304,9 +304,13 @@ class Running:
     ) -> BaseException | None:
         """Submit the transaction of a handler that has ended, or have it run again.
 
-        Returns why it has failed.
+        Returns why it has failed. Stages 1 to 3 may refuse the transaction, so `roll_back` must
+        be able to undo what they do. Stages 4 to 8 must not fail. The stages are written inline,
+        because every message passes through them.
         """
         executor, execution = self._executor, transaction.execution
+
+        # 1. Verdict. A run that is repeated or has raised must add nothing to the transaction.
         if execution is not None:
             if executor.persistence.client.runtime.interrupter and _may_interrupt(transaction):
                 execution.is_stopped_by_test(is_end=True)
@@ -315,11 +319,15 @@ class Running:
                 return None
         if transaction.error is not None:
             return transaction.error
+
         actor, state = executor.cell.actor, transaction.policy
         try:
+            # 2. Changes. They precede the receipt, which depends on whether anything has changed.
             for decide in transaction.deferred or ():
                 decide()
             state.change(actor, transaction, executor.sequence_number)
+
+            # 3. Reply and receipt. Encoding the reply is the last thing that can fail.
             if transaction.asker is not None or transaction.key is not None:
                 transaction.answer(result)
             if executor.admission.receipts is not None and transaction.key is not None:
@@ -330,17 +338,27 @@ class Running:
                     transaction.value = schema.accept(transaction.value)
         except (TenureError, RecursionError) as error:
             return error
+
+        # 4. The message is used up. This writes rows, so it precedes an erasure and stage 6.
         if transaction.execution is not None:
             self._end_execution(transaction)
         if transaction.stored is not None:
             transaction.stored.end(transaction, has_returned=True)
+
+        # 5. Erasure. It turns the changes of work into deletions, before any of them is applied.
         if transaction.extras is not None and transaction.extras.erases:
             executor.life.end(transaction)
+
+        # 6. Stored work. Its rows are final now, and the next message must see them.
         if transaction.work_changes is not None:
             executor.work.commit(transaction)
+
+        # 7. The state in memory. Reads from memory follow it, so they need its new number.
         executor.sequence_number = state.committed(actor, transaction, executor.sequence_number)
         if executor.reads is not None and transaction.size:
             executor.reads.follow(transaction, is_start=executor.cell.state is State.STARTING)
+
+        # 8. Submission. It may release the output at once, so the transaction is closed first.
         executor.cell.reply_to = executor.transaction = None
         if transaction.size or transaction.has_reply or transaction.actions:
             executor.writer.submit(transaction)
