@@ -1,4 +1,4 @@
-"""A lease store in etcd v3, for processes on different hosts. Use on one event loop.
+"""A lease store in etcd v3, for processes on different machines. Use on one event loop.
 
 Each lease has two keys. `PREFIX/leases/NAME` holds the record. `PREFIX/fences/NAME` is written only
 on acquisition and release, so its `mod_revision` is the holder's fencing token, which a guarded

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from lease.connections.credentials import FilePath, SecretFile, TlsFiles, fingerprint
-from lease.connections.proxies import Proxy, proxy_for
+from lease.connections.proxies import HttpProxy, proxy_for
 
 DEFAULT_KUBECONFIG = "default"
 LOAD_TIMEOUT_S = 60.0
@@ -32,7 +32,7 @@ class Credentials:
 
     headers: Sequence[tuple[str, str]]
     tls: TlsFiles | None
-    proxy: Proxy | None
+    proxy: HttpProxy | None
     server_name: str | None = None
 
     def options(self) -> dict[str, Any]:
@@ -211,7 +211,7 @@ class _Kubeconfig:
                 "insecure-skip-tls-verify is not supported; set certificate-authority instead"
             )
         proxy = self._cluster.get("proxy-url")
-        self._proxy = Proxy.parse(proxy) if proxy else proxy_for(self.server, os.environ)
+        self._proxy = HttpProxy.parse(proxy) if proxy else proxy_for(self.server, os.environ)
         self.files = [*paths, *_named_files(cluster, "certificate-authority")]
         self._user: dict[str, Any] = {}
         entry = config["users"].get_with_name(names.get("user"), safe=True)

@@ -15,7 +15,7 @@ writes, validity counts from when *that* write was sent.
 
 **Waiting.** Another holder's record is taken over once it has been unchanged for its ttl on our
 clock, counted from when we first *received* it, or when the store's clock says it has expired.
-Timestamps from other hosts are never compared with ours. `LeaseDenied` means that the holder was
+Timestamps from other machines are never compared with ours. `LeaseDenied` means that the holder was
 certainly alive less than a ttl ago: we saw the record change, or the store's clock shows it. A
 record of unknown age yields `LeaseAwaited`.
 

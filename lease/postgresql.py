@@ -1,4 +1,4 @@
-"""A lease store in PostgreSQL, for processes on different hosts.
+"""A lease store in PostgreSQL, for processes on different machines.
 
 The store uses two connections for any number of leases. One carries only renewals and releases.
 The other carries reads, acquisitions and one poll for all watched leases. LISTEN is not used,

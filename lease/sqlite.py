@@ -1,10 +1,10 @@
-"""A lease store in an SQLite file, for the processes of one host.
+"""A lease store in an SQLite file, for the processes of one machine.
 
 All work runs on a dedicated thread, so the event loop never waits for the disk. Requests that queue
 up are served as a batch, with all writes in one transaction. Watches share one poller.
 
-The file must be on a local disk: other hosts share neither its locks nor its clock. A process that
-is paused during a commit holds the file's lock. That is safe, but no lease is renewed until it
+The file must be on a local disk: other machines share neither its locks nor its clock. A process
+that is paused during a commit holds the file's lock. That is safe, but no lease is renewed until it
 resumes.
 """
 

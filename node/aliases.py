@@ -95,6 +95,7 @@ RENAMED = {
     "codec.name_to_travel": "serialization.payloads.require_wire_name",
     "daemon.Arbiter": "leases.arbiter.LeaseArbiter",
     "daemon.BUG_EXIT": "exit_codes.BUG",
+    "daemon.Daemon": "control.driver.Driver",
     "daemon.Host": "singletons.host.SingletonHost",
     "daemon.Sharded": "entities.router.Regions",
     "processes.START_AGAIN": "cli.supervisor.RESTART_CODES",

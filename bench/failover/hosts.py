@@ -46,7 +46,7 @@ SOAK_ASKS = 4  # per member, entity and tick
 PAGE = Page(
     "failover-hosts.md",
     "Failover between separate hosts",
-    "[Benchmarks](../../docs/benchmarks.md#members-on-separate-hosts) describes the method.",
+    "[Benchmarks](../../docs/benchmarks.md#members-on-separate-machines) describes the method.",
 )
 
 

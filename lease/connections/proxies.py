@@ -12,14 +12,14 @@ _Address = ipaddress.IPv4Address | ipaddress.IPv6Address
 
 
 @dataclass(frozen=True, slots=True)
-class Proxy:
+class HttpProxy:
     """A proxy's URL without credentials, and the header that carries them."""
 
     url: str
     headers: Mapping[str, str] = field(repr=False)
 
     @classmethod
-    def parse(cls, text: str) -> Proxy:
+    def parse(cls, text: str) -> HttpProxy:
         """Parse `[scheme://][user:password@]host[:port]`. Raises ValueError."""
         try:
             parts = urlsplit(text if "://" in text else f"http://{text}")
@@ -40,7 +40,7 @@ class Proxy:
         return cls(f"{parts.scheme}://{parts.netloc.rpartition('@')[2]}", headers)
 
 
-def proxy_for(server: str, environment: Mapping[str, str]) -> Proxy | None:
+def proxy_for(server: str, environment: Mapping[str, str]) -> HttpProxy | None:
     """Return the proxy for the URL `server`, or None to connect directly. Raises ValueError."""
 
     def variable(name: str) -> str:
@@ -56,7 +56,7 @@ def proxy_for(server: str, environment: Mapping[str, str]) -> Proxy | None:
     rules = (rule.strip() for rule in variable("no_proxy").lower().split(","))
     if any(_excludes(rule, host, address, port) for rule in rules if rule):
         return None
-    return Proxy.parse(proxy)
+    return HttpProxy.parse(proxy)
 
 
 def _excludes(rule: str, host: str, address: _Address | None, port: str) -> bool:

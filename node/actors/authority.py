@@ -1,8 +1,8 @@
 """Authority: the permission of a singleton or entity to run, and the gate that represents it.
 
-A *step* is user code that runs without yielding to the event loop. The gate is checked against the
-clock before each step, so it closes without any event, even while the process is paused. Quorum
-contact and leases extend it. `node.actors.cell` and `node.actors.gating` enforce it.
+The gate is checked against the clock before each call of a handler or hook, and each resumption of
+a coroutine. So it closes without any event, even while the process is paused. Quorum contact and
+leases extend it. `node.actors.cell` and `node.actors.gating` enforce it.
 """
 
 from __future__ import annotations
@@ -115,7 +115,7 @@ class Gate:
             del self._waiting[waiting]
 
     def is_open(self, now: float) -> bool:
-        """Return whether a step may start at `now`."""
+        """Return whether user code may run at `now`."""
         return now < self.until
 
     @property
@@ -164,18 +164,18 @@ class Authority:
 
     @property
     def held(self) -> bool:
-        """True while the actor has authority. It can become False in the middle of a step."""
+        """True while the actor has authority. It can become False while its code runs."""
         gate = self._gate
         return gate is None or gate.is_open_now
 
     @property
     def open_until(self) -> float:
-        """The time until which the runtime starts steps: `valid_until`, unless unguarded."""
+        """The time until which the runtime runs user code: `valid_until`, unless unguarded."""
         return math.inf if self._gate is None else self._gate.until
 
     @property
     def is_open(self) -> bool:
-        """True while the runtime starts steps: `held`, unless unguarded."""
+        """True while the runtime runs user code: `held`, unless unguarded."""
         gate = self._gate  # `held`, inlined: this is read several times per message
         return gate is None or gate.until == math.inf or gate.clock() < gate.until
 
@@ -185,7 +185,7 @@ class Authority:
         return math.inf if gate is None else max(0.0, self.valid_until - gate.clock())
 
     def check(self) -> None:
-        """Raise `AuthorityLost` unless authority is held. Call it before effects in a long step."""
+        """Raise `AuthorityLost` unless authority is held. Call it before each effect."""
         if not self.held:
             raise lost("")
 
@@ -280,7 +280,7 @@ class LeasedAuthority(Authority):
         self._is_unguarded = False
 
     def unguard(self) -> None:
-        """Let steps start without the lease, as long as the node has contact.
+        """Let user code run without the lease, as long as the node has contact.
 
         This lets an instance drain (`on_lease_lost="drain"`) while another one may be running.
         """
@@ -303,7 +303,7 @@ class LeasedAuthority(Authority):
 
     @property
     def valid_until(self) -> float:
-        """Already past if this host may have been frozen; see `Lease.check_alive`."""
+        """Already past if this machine may have been frozen; see `Lease.check_alive`."""
         assert self._gate is not None
         return self._gate.until if self._lease.check_alive() else -math.inf
 

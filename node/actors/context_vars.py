@@ -34,7 +34,7 @@ def start_task(
 ) -> asyncio.Task[None]:
     """Start one of the runtime's own tasks in `context`, through the application's task factory.
 
-    An eager factory runs the first step within this call, so `driver` must check for that.
+    An eager factory starts the coroutine within this call, so `driver` must check for that.
     """
     if loop.get_task_factory() is not None and _is_entered(context):
         return asyncio.Task(driver, loop=loop, context=context)  # an eager start would fail

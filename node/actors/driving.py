@@ -30,36 +30,36 @@ class Owner(Protocol):
 
 @types.coroutine
 def drive(
-    owner: Owner, coroutine: Driven, begin_step: Callable[[], None], end_step: Callable[[], object]
+    owner: Owner, coroutine: Driven, on_resume: Callable[[], None], on_yield: Callable[[], object]
 ) -> Generator[Any, Any, object]:
     """Await a user coroutine, and return its result or a `Failed`.
 
     Raises `Abandoned` instead of resuming a coroutine that is no longer `owner.driven`.
-    `begin_step` is called before each step except the first, and `end_step` after each step.
+    `on_resume` is called before each resumption, and `on_yield` when the coroutine awaits or ends.
     """
-    step: Callable[[Any], Any] = coroutine.send
+    resume: Callable[[Any], Any] = coroutine.send
     value: object = None
     while True:
         try:
-            awaited = step(value)
+            awaited = resume(value)
         except StopIteration as done:
-            end_step()
+            on_yield()
             return done.value
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
-            end_step()
+            on_yield()
             return Failed(error)
-        end_step()
+        on_yield()
         try:
             value = yield awaited
-            step = coroutine.send
+            resume = coroutine.send
         except GeneratorExit:  # the task is being destroyed with its loop
             coroutine.close()
             raise
         except BaseException as thrown:  # noqa: BLE001 - mostly a cancellation
-            step, value = coroutine.throw, thrown
+            resume, value = coroutine.throw, thrown
         if owner.driven is not coroutine:
             raise Abandoned
-        begin_step()
+        on_resume()
 
 
 def cancelled_by_others() -> RuntimeError:

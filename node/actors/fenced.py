@@ -54,7 +54,7 @@ class Reprieve:
 
 
 class FencedAuthority(Authority):
-    """The authority `strict` of one actor, whose steps also start during a reprieve.
+    """The authority `strict` of one actor, whose code also runs during a reprieve.
 
     What the actor's code can read, such as `held`, still says whether it is the only instance.
     """

@@ -89,10 +89,10 @@ class Pipe(Signal):
         else:
             raise outcome.error
 
-    def _begin_step(self) -> None:
-        self._cell.runtime.step()
+    def _on_resume(self) -> None:
+        self._cell.runtime.start_slice()
 
-    def _end_step(self) -> None:
+    def _on_yield(self) -> None:
         runtime = self._cell.runtime
         now = runtime.clock()
         took_s = now - runtime.looked_at
@@ -159,9 +159,9 @@ class Pipe(Signal):
             await self._wait_for_authority(self._authority)
             coroutine = self._guard()
         self.driven = coroutine
-        self._begin_step()
+        self._on_resume()
         try:
-            outcome = await drive(self, coroutine, self._begin_step, self._end_step)
+            outcome = await drive(self, coroutine, self._on_resume, self._on_yield)
         except Abandoned:
             return
         if self.driven is not coroutine:

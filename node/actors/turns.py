@@ -54,7 +54,7 @@ class TurnQueue:
         self.loop = loop
         self.clock = clock
         self.diagnostics = Diagnostics(loop, clock)
-        # Set during each step of a persistent actor's code, and never across an `await`.
+        # Set while a persistent actor's code runs, and never across an `await`.
         self.output: OutputGate | None = None
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
@@ -144,7 +144,7 @@ class TurnQueue:
         self.loop.call_soon(self.pump, context=self._pump_context)
         self.is_idle = False
 
-    def step(self) -> None:
+    def start_slice(self) -> None:
         """Start a new time slice, because the event loop has just resumed an actor."""
         self.looked_at = now = self.clock()
         self.until = now + PUMP_S

@@ -1,4 +1,4 @@
-"""`tenure --processes N`: run and supervise N member processes on one host.
+"""`tenure --processes N`: run and supervise N member processes on one machine.
 
 A member that crashed, was removed or was downed by a strategy is restarted with exponential
 backoff. Once a failed member's whole process group is gone, the supervisor reports its exit to the

@@ -20,5 +20,5 @@ def host_of(member: Member) -> str:
 
 
 def spans_hosts(members: Iterable[Member]) -> bool:
-    """Return whether the members that are not down run on more than one host."""
+    """Return whether the members that are not down run on more than one machine."""
     return len({host_of(member) for member in members if member.status < Status.DOWN}) > 1

@@ -65,7 +65,7 @@ class DataPlane(Protocol):
     ) -> None: ...
 
 
-class Daemon:
+class Driver:
     """Drives one member's `NodeCore`, and is its transport's `Inbox`.
 
     `performers` maps the effects that other components perform to their functions; they must

@@ -1,4 +1,4 @@
-"""Remembered entities in etcd v3, for processes on different hosts. Use on one event loop.
+"""Remembered entities in etcd v3, for processes on different machines. Use on one event loop.
 
 Each entity is one key without a value: `PREFIX/entities/LENGTH:TYPE/SHARD/ID`. Nothing is escaped:
 the length delimits the type name, and the id is the rest. Keys have no etcd lease, because they

@@ -1,4 +1,4 @@
-"""Remembered entities in an SQLite file, for the processes of one host.
+"""Remembered entities in an SQLite file, for the processes of one machine.
 
 All work runs on a dedicated thread, so the event loop never waits for the disk. The file must be on
 a local disk and may be shared with leases. A process that is paused during a commit holds the

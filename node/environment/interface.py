@@ -37,7 +37,7 @@ class HostFacts:
 
 
 class ProcessWatch(Protocol):
-    """Notification that a process on this host has exited (a pidfd on Linux)."""
+    """Notification that a process on this machine has exited (a pidfd on Linux)."""
 
     def watch(self, peer: NodeId, pid: int, start_ticks: int, ended: Callable[[], None]) -> bool:
         """Call `ended` once the process has exited. Returns False if it cannot be watched."""

@@ -1,4 +1,4 @@
-"""A journal in an SQLite file, for the processes of one host.
+"""A journal in an SQLite file, for the processes of one machine.
 
 Each transaction runs on the journal's own thread, so the event loop never waits for the disk. The
 store's clock is the host's wall clock.

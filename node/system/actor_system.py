@@ -20,7 +20,7 @@ from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.supervision import Supervision
 from node.cluster.api import Cluster
-from node.control.driver import Daemon
+from node.control.driver import Driver
 from node.entities.declaration import EntityType
 from node.environment.interface import Environment
 from node.errors import MemberEndedError, SettingsError
@@ -243,7 +243,7 @@ class ActorSystem:
         return self._node.cluster
 
     @property
-    def daemon(self) -> Daemon:
+    def daemon(self) -> Driver:
         """The driver of the state machines. Raises `SettingsError` for a local system."""
         if self._node is None:
             raise SettingsError("a local system has no daemon: pass port= and seeds=")

@@ -16,7 +16,7 @@ import zmq
 from gossip import messages as g
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from node import ActorSystem
-from node.control.driver import Daemon
+from node.control.driver import Driver
 from node.transport import wire as w
 from node.transport.handshake import Hello, pack_hello
 from node.transport.interface import Lane
@@ -116,7 +116,7 @@ async def test_noise_on_a_lane(
         whole = control_frames(system) if is_control else data_frames(system)
         read = 0
         reader = "control_frame" if is_control else "data_frame"
-        original = getattr(Daemon, reader)
+        original = getattr(Driver, reader)
 
         def counted(*arguments: object) -> None:
             nonlocal read
@@ -124,7 +124,7 @@ async def test_noise_on_a_lane(
             original(*arguments)
 
         # Count the frames that arrive over the connection that sent a hello.
-        monkeypatch.setattr(Daemon, reader, counted)
+        monkeypatch.setattr(Driver, reader, counted)
         with zmq.Context() as context:
             known, unknown = dealer(context, port), dealer(context, port)
             known.send(pack_hello(Hello(PEER, lane, 2, 0, 1, 1, 2)))

@@ -51,7 +51,7 @@ class Deployment:
         return self.settings.lease is None and isinstance(self.settings.strategy(), LeaseMajority)
 
     def across_hosts(self, fact: str, consequence: str) -> Finding:
-        """Judge a setting that is safe only on one host."""
+        """Judge a setting that is safe only on one machine."""
         if self.one_host:
             return Finding("skipped", f"{fact}, which suits only one host; {self.one_host}")
         return Finding("failed", f"{fact} on several hosts, so {consequence}")
@@ -75,7 +75,7 @@ async def observe(url: str, trial: Awaitable[Finding]) -> Finding:
 
 
 def check_protection(deployment: Deployment) -> Finding:
-    """Several hosts need a downing strategy."""
+    """Several machines need a downing strategy."""
     settings = deployment.settings
     if strategy := settings.strategy():
         level = "downing+lease" if settings.leases_singletons else "downing"

@@ -222,20 +222,20 @@ class Running:
     async def drive(
         self, owner: Owner, coroutine: Driven, begin: Callable[[], None], end: Callable[[], object]
     ) -> object:
-        """Hold the output of each step of an async handler or hook, and commit a handler."""
+        """Hold the output of an async handler or hook while it runs, and commit a handler."""
         executor = self._executor
         cell, runtime, transaction = executor.cell, executor.cell.runtime, executor.transaction
         if transaction is None:
             return await drive(owner, coroutine, begin, end)
         thread = runtime.hold_output(transaction)
 
-        def begin_step() -> None:
+        def on_resume() -> None:
             nonlocal thread
             begin()
             executor.undo_stray_change()
             thread = runtime.hold_output(transaction)
 
-        def end_step() -> None:
+        def on_yield() -> None:
             runtime.release_output(thread)
             end()
             if transaction.coroutine.cr_frame is None:
@@ -251,7 +251,7 @@ class Running:
             executor.admission.wake_queries()
 
         EXECUTION.set(transaction.execution)
-        result = await drive(owner, coroutine, begin_step, end_step)
+        result = await drive(owner, coroutine, on_resume, on_yield)
         EXECUTION.set(None)  # this task goes on with the next message
         is_open = cell.state is _RUNNING and executor.transaction is transaction
         is_cancelled = type(result) is Failed and not isinstance(result.error, Exception)

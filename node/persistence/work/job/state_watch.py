@@ -1,6 +1,6 @@
-"""Find the job that changes `self.state`, by comparing the state around each of its steps.
+"""Find the job that changes `self.state`, by comparing the state around each resumption.
 
-No other task runs during a step, so a change that appears within one is the job's own.
+No other task runs during a resumption, so a change that appears within one is the job's own.
 """
 
 from __future__ import annotations
@@ -11,8 +11,8 @@ from typing import Any, Protocol, cast
 from node.actors.cell import Cell
 from node.actors.pipe import Pipe
 
-THOROUGH_STEPS_MAX = 16
-"""Later steps check only the top level of a large state, because a job may stream many items."""
+THOROUGH_CHECKS_MAX = 16
+"""Later checks see only the top level of a large state, because a job may stream many items."""
 
 
 class StateOwner(Protocol):
@@ -23,9 +23,9 @@ class StateOwner(Protocol):
 
 
 class WatchedPipe(Pipe):
-    """Calls `on_change` after a step that changed the state, unless it is being cancelled."""
+    """Calls `on_change` after a resumption that changed the state, unless it is being cancelled."""
 
-    __slots__ = ("_on_change", "_state", "_steps", "_was_unchanged")
+    __slots__ = ("_on_change", "_resumptions", "_state", "_was_unchanged")
 
     def __init__(
         self,
@@ -36,19 +36,19 @@ class WatchedPipe(Pipe):
     ) -> None:
         self._on_change = on_change
         self._state = cast(StateOwner, cell.executor)
-        self._steps = 0
+        self._resumptions = 0
         self._was_unchanged = False
         super().__init__(cell, awaitable, on_end, on_end)
 
     def _is_changed(self) -> bool:
-        return self._state.is_state_changed(is_thorough=self._steps <= THOROUGH_STEPS_MAX)
+        return self._state.is_state_changed(is_thorough=self._resumptions <= THOROUGH_CHECKS_MAX)
 
-    def _begin_step(self) -> None:
-        super()._begin_step()
-        self._steps += 1
+    def _on_resume(self) -> None:
+        super()._on_resume()
+        self._resumptions += 1
         self._was_unchanged = not (self._cancels or self._is_changed())
 
-    def _end_step(self) -> None:
+    def _on_yield(self) -> None:
         if self._was_unchanged and not self.is_lost and self._is_changed():
             self._on_change(self._state)
-        super()._end_step()
+        super()._on_yield()
