@@ -1,5 +1,8 @@
 """Cluster membership and failure detection: SWIM as a pure state machine.
 
+Start at `machine.py`, whose parts share `state.py`. Silence makes a member unreachable and never
+removes it, and no update overrides the tombstone of a removed one.
+
 The machine is imported on first use, because a client needs only the records of members.
 """
 

@@ -1,5 +1,8 @@
 """Leases with fencing tokens, and the stores that keep them.
 
+Start at `lease.py` (the API), `machine.py` (the decisions) and `store.py` (the contract). A lease
+is held only until a local deadline, which counts from when its write was sent.
+
 Names are imported on first use, so a member without a lease loads no store.
 """
 

@@ -3,6 +3,8 @@
 This package exports the actor and cluster API. Test tools are in `node.testkit`, logging setup in
 `node.logs` and process tuning in `node.tuning`; import those modules explicitly. Names load on
 first use, so that the client commands of `tenure` start quickly.
+
+To read the code, start at `system/assembly.py`. A subpackage imports only from lower layers.
 """
 
 from __future__ import annotations

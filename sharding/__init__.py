@@ -1,6 +1,6 @@
 """Cluster sharding: one actor per entity id, spread over the members.
 
-An id always maps to the same shard (`shard_of`), and a shard lives on one node at a time, its
-*home*. `sharding.coordinator` assigns shards, and `sharding.region` hosts and routes them on each
-node. Both are pure state machines, owned by `node.control.core`.
+An id always maps to the same shard (`shard_of`), and a shard lives on one member at a time, its
+*home*. Start at `coordinator.py`, which assigns shards, and `region.py`, which hosts and routes
+them on each member. Both are pure state machines, owned by `node.control.core`.
 """

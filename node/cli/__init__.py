@@ -1,4 +1,8 @@
-"""The command line: `tenure` and its subcommands."""
+"""The command line: `tenure` and its subcommands.
+
+Start at `entry.py`. `parser.py` has the flags, `member.py` runs a member, and most other modules
+are one command each. A command imports only what it needs, so that it starts quickly.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Clients, which call singletons and entities without being members, and the members' gateway."""
+"""Clients, which call singletons and entities without being members, and the members' gateway.
+
+Start at `api.py` and `dispatcher.py` for a client, and `gateway.py` and `session.py` for a member.
+A client repeats a command that a member may have taken only if it has a key.
+"""
 
 from node.aliases import old_names
 

@@ -1,4 +1,7 @@
-"""`system.cluster`: membership and administration."""
+"""`system.cluster`: membership and administration.
+
+Start at `api.py`. It decides nothing: it reads the state machines, and sends them events.
+"""
 
 from node.aliases import old_names
 

@@ -1,4 +1,8 @@
-"""The HTTP API and the Prometheus metrics."""
+"""The HTTP API, the dashboard, Prometheus metrics and tracing.
+
+Start at `routes.py` or `metrics.py`. Every POST route is authorized by `auth.py`, and application
+data is shown only with the token.
+"""
 
 from node.aliases import old_names
 

@@ -1,1 +1,5 @@
-"""Persistent actors: event sourcing on a journal, with fencing, receipts and reminders."""
+"""Persistent actors: state, receipts and work that are stored in a journal.
+
+Start at `actor.py` (the API), then `instance/` (one actor) and `service.py` (one member). Each
+message is one atomic commit, and none of its output leaves before that commit is durable.
+"""

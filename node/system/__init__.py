@@ -1,4 +1,8 @@
-"""`ActorSystem`: assembles a member, starts it and shuts it down."""
+"""`ActorSystem`: assembles a member, starts it and shuts it down.
+
+Start at `actor_system.py`, then `assembly.py` and `shutdown.py`. A system installs no signal
+handler and never exits its process.
+"""
 
 from node.aliases import old_names
 

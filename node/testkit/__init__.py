@@ -10,6 +10,8 @@
 Tests are plain functions. They run the production code with a simulated event loop, network, clock
 and random source, so a seed always gives the same run. Threads, sockets and subprocesses raise an
 error. A set of tasks or futures iterates by memory address: sort it first.
+
+To read the code, start at `world.py`, then `stage.py` and `loop.py`.
 """
 
 from node.shadowing import check_packages

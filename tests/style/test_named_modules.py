@@ -1,11 +1,14 @@
-"""Code that recognises a frame or timer by a module's name would miss a move without an error."""
+"""Names of modules in strings, which a move would leave wrong without any error."""
 
+import ast
 import pkgutil
+import re
 
 from node.actors.flow import deadlocks
 from node.client import permissions
 from node.monitoring.inspection import work
 from node.testkit import skipping
+from tests.style.sources import ROOT, WHEEL_PACKAGES, files, tree
 
 PREFIXES = (
     *skipping._HOUSEKEEPING,
@@ -26,3 +29,13 @@ def current_name(name):
 def test_each_name_is_the_current_one_of_a_module_or_function():
     names = [each.removesuffix(".") for each in PREFIXES]
     assert [current_name(each) for each in names] == names
+
+
+def test_each_package_names_only_files_that_exist():
+    missing = []
+    for path in files(*WHEEL_PACKAGES):
+        if path.name == "__init__.py":
+            named = re.findall(r"`([\w/]+(?:\.py|/))`", ast.get_docstring(tree(path)))
+            if not all((ROOT / path.parent / each).exists() for each in named):
+                missing.append(str(path))
+    assert missing == []

@@ -1,5 +1,5 @@
 """List and describe entities without starting them or claiming their streams.
 
-The `Inspector` of the member that serves HTTP sends inquiries, and each member's `Responder`
-replies with JSON. A reply's size and the work between two awaits are bounded.
+Start at `inspector.py`, which sends inquiries from the member that serves HTTP, then
+`responder.py`. A reply's size and the work between two awaits are bounded.
 """

@@ -2,4 +2,6 @@
 
 A stand-in claims the stream like any instance, so the journal alone keeps it safe. A wrong choice
 in this package costs one recovery. The placement of shards and singletons knows nothing of it.
+
+Start at `service.py`, then `lookout.py` and `diversion.py`.
 """
