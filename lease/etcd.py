@@ -1,4 +1,4 @@
-"""A lease store in etcd v3, for processes on different hosts. Use on one event loop.
+"""A lease store in etcd v3, for processes on different machines. Use on one event loop.
 
 Each lease has two keys. `PREFIX/leases/NAME` holds the record. `PREFIX/fences/NAME` is written only
 on acquisition and release, so its `mod_revision` is the holder's fencing token, which a guarded
@@ -25,11 +25,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
-from lease.credentials import SecretFile, TlsFiles
+from lease.connections.credentials import SecretFile, TlsFiles
+from lease.connections.http_pool import Priority
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.etcd_client import NOT_FOUND, REQUEST_TIMEOUT_S, EtcdClient, RefusedError, text
 from lease.host_clock import boot_time_s
-from lease.http_pool import Priority
 from lease.record import MAX_TTL_S, LeaseRecord, trusted_ttl_s
 from lease.shared_watch import SharedWatch
 from lease.store import LeaseStore

@@ -1,10 +1,10 @@
-"""A lease store in an SQLite file, for the processes of one host.
+"""A lease store in an SQLite file, for the processes of one machine.
 
 All work runs on a dedicated thread, so the event loop never waits for the disk. Requests that queue
 up are served as a batch, with all writes in one transaction. Watches share one poller.
 
-The file must be on a local disk: other hosts share neither its locks nor its clock. A process that
-is paused during a commit holds the file's lock. That is safe, but no lease is renewed until it
+The file must be on a local disk: other machines share neither its locks nor its clock. A process
+that is paused during a commit holds the file's lock. That is safe, but no lease is renewed until it
 resumes.
 """
 
@@ -22,6 +22,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, ClassVar, Generic, TypeVar
 
+from lease.connections.store_thread import StoreThread
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.host_clock import boot_time_s, clock_identity
 from lease.record import LeaseRecord, store_remaining_s
@@ -29,7 +30,6 @@ from lease.sqlite_file import SqliteFile, checked_place
 from lease.sqlite_tables import FORMAT as FORMAT
 from lease.sqlite_tables import prepare, select, versions_of, write
 from lease.store import LeaseStore
-from lease.store_thread import StoreThread
 
 T = TypeVar("T")
 R = TypeVar("R", bound="_Request[Any]")

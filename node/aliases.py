@@ -17,7 +17,7 @@ from typing import Any
 MOVED = {
     "actor": "actors.actor actors.handlers",
     "arbiter": "leases.arbiter",
-    "ask": "actors.ask",
+    "ask": "actors.calls.ask",
     "authority": "actors.authority",
     "cell": "actors.cell actors.handler_task actors.call actors.lifecycle actors.flow.limits",
     "cli": "cli.entry cli.member cli.parser cli.application cli.signals cli.keygen cli.supervisor",
@@ -95,6 +95,7 @@ RENAMED = {
     "codec.name_to_travel": "serialization.payloads.require_wire_name",
     "daemon.Arbiter": "leases.arbiter.LeaseArbiter",
     "daemon.BUG_EXIT": "exit_codes.BUG",
+    "daemon.Daemon": "control.driver.Driver",
     "daemon.Host": "singletons.host.SingletonHost",
     "daemon.Sharded": "entities.router.Regions",
     "processes.START_AGAIN": "cli.supervisor.RESTART_CODES",

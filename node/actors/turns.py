@@ -13,11 +13,9 @@ import math
 from collections import deque
 from collections.abc import Callable
 from threading import get_ident
-from typing import Any
 
-from node.actors.carrier import OutputGate
 from node.actors.diagnostics import Diagnostics
-from node.actors.ref import ActorRef
+from node.actors.parts import OutputGate
 from node.errors import WrongProcessError, WrongThreadError
 
 PUMP_S = 0.001  # how long actors may run before the event loop gets control back
@@ -56,8 +54,8 @@ class TurnQueue:
         self.loop = loop
         self.clock = clock
         self.diagnostics = Diagnostics(loop, clock)
-        # Set during each step of a persistent actor's code, and never across an `await`.
-        self.output: OutputGate[ActorRef[Any]] | None = None
+        # Set while a persistent actor's code runs, and never across an `await`.
+        self.output: OutputGate | None = None
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
         self.turns: deque[Callable[[], None]] = deque()  # the run queue
@@ -146,7 +144,7 @@ class TurnQueue:
         self.loop.call_soon(self.pump, context=self._pump_context)
         self.is_idle = False
 
-    def step(self) -> None:
+    def start_slice(self) -> None:
         """Start a new time slice, because the event loop has just resumed an actor."""
         self.looked_at = now = self.clock()
         self.until = now + PUMP_S
@@ -161,7 +159,7 @@ class TurnQueue:
         self.diagnostics.raise_in_loop(error)
         self.until = -math.inf
 
-    def check_thread(self, awaits: bool = False) -> OutputGate[ActorRef[Any]] | None:
+    def check_thread(self, awaits: bool = False) -> OutputGate | None:
         """Raise `WrongThreadError` off the event loop's thread, and `WrongProcessError` in a forked
         child. Hot paths inline the first comparison. A caller that `awaits` must be on that loop.
 
@@ -197,7 +195,7 @@ class TurnQueue:
                 "event loop, or use a BlockingClient, which works from any loop and thread"
             )
 
-    def hold_output(self, gate: OutputGate[ActorRef[Any]]) -> int:
+    def hold_output(self, gate: OutputGate) -> int:
         """Send all messages through `gate`, and return the argument for `release_output`.
 
         Clearing the cached thread makes every sender call `check_thread`, so other actors pay

@@ -1,4 +1,4 @@
-"""Remembered entities in etcd v3, for processes on different hosts. Use on one event loop.
+"""Remembered entities in etcd v3, for processes on different machines. Use on one event loop.
 
 Each entity is one key without a value: `PREFIX/entities/LENGTH:TYPE/SHARD/ID`. Nothing is escaped:
 the length delimits the type name, and the id is the rest. Keys have no etcd lease, because they
@@ -16,7 +16,7 @@ import ssl
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from lease.credentials import SecretFile, TlsFiles
+from lease.connections.credentials import SecretFile, TlsFiles
 from lease.etcd_client import REQUEST_TIMEOUT_S, EtcdClient, RefusedError, TooLargeError, encoded
 from node.entity_stores.store import (
     IDS_MAX,

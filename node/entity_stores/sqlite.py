@@ -1,4 +1,4 @@
-"""Remembered entities in an SQLite file, for the processes of one host.
+"""Remembered entities in an SQLite file, for the processes of one machine.
 
 All work runs on a dedicated thread, so the event loop never waits for the disk. The file must be on
 a local disk and may be shared with leases. A process that is paused during a commit holds the
@@ -14,6 +14,7 @@ import sqlite3
 from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 
+from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import (
     UPSERT_VERSION_MIN,
     SqliteFile,
@@ -22,7 +23,6 @@ from lease.sqlite_file import (
     inode_of,
     write_ahead,
 )
-from lease.store_thread import StoreThread
 from node.entity_stores.store import (
     IDS_MAX,
     EntityStore,

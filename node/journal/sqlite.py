@@ -1,4 +1,4 @@
-"""A journal in an SQLite file, for the processes of one host.
+"""A journal in an SQLite file, for the processes of one machine.
 
 Each transaction runs on the journal's own thread, so the event loop never waits for the disk. The
 store's clock is the host's wall clock.
@@ -12,8 +12,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TypeVar
 
+from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import checked_place
-from lease.store_thread import StoreThread
 from node.journal import errors
 from node.journal.sqlite_database import FileDatabase
 from node.journal.sqlite_operations import SqliteOperations

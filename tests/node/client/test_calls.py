@@ -10,7 +10,7 @@ import pytest
 import node
 from bench.harness.ports import free_port
 from node import ActorRef, Ask, Client, DomainError, PersistentActor, message, on
-from node.actors import retrying
+from node.actors.calls import retrying
 from tests.node.client import app
 from tests.node.client.app import Add, Echo, Note, Notes, Where
 from tests.node.client.support import LONG_S, address, gateway
@@ -190,7 +190,7 @@ async def test_closing_delivers_the_queued_tells(cluster):
     await client._close(LONG_S)
     here = member.cluster.singleton.start_proxy(type_name="counter")
     assert await here.ask(Notes(), LONG_S) == list(range(200))
-    await until(lambda: gateway(member).session_count == 0)
+    await until(lambda: len(gateway(member)._sessions) == 0)
 
 
 @pytest.mark.slow
