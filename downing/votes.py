@@ -31,25 +31,32 @@ def awaiting_vote(strategy: Strategy | None, members: Sequence[Member]) -> set[N
 class OwnVote:
     """Chooses the label of this member. It is empty once the member is established."""
 
-    def __init__(self, strategy: Strategy | None) -> None:
+    def __init__(self, strategy: Strategy | None, wait_s: float) -> None:
         self.label = first_label(strategy)
         self.deadline = math.inf
         self._strategy = strategy
+        self._wait_s = wait_s
+        self._based_at = math.inf
         self._judged: MembershipView | None = None
 
     def update(self, view: MembershipView, now: float, *, has_base: bool) -> bool:
         """Return True if the label has changed."""
+        if not self.label or not has_base:
+            return False
+        # A new record ends the agreement on the list, so the others get `wait_s` to learn of it.
+        self._based_at = min(self._based_at, now)
+        self.deadline = self._based_at + self._wait_s
+        if now < self.deadline:
+            return False
+        before = self.label
+        self.deadline = self._based_at + ESTABLISHED_AFTER_S
         if now >= self.deadline:
             self.label = ""
             self.deadline = math.inf
-            return True
-        # A change of the record would delay the agreement that gives this member its first base.
-        if self.label != NO_VOTE or not has_base or view is self._judged:
-            return False
-        self._judged = view
-        self.deadline = min(self.deadline, now + ESTABLISHED_AFTER_S)
-        self.label = self._label_in(view)
-        return self.label != NO_VOTE
+        elif self.label == NO_VOTE and view is not self._judged:
+            self._judged = view
+            self.label = self._label_in(view)
+        return self.label != before
 
     def _label_in(self, view: MembershipView) -> str:
         """Vote if the established members can still do without all new ones.

@@ -37,7 +37,7 @@ class Leaving:
         self._leadership = leadership
         self._convergence = convergence
         self._prober = prober
-        self._leave_by = math.inf
+        self._announced_at = self._leave_by = math.inf
         self._vote_by = math.inf  # a requested leave waits for downing until then
         self._verdicts: dict[NodeId, float] = {}  # peers that report us as gone, and since when
         self._verdict_asked_at = -math.inf
@@ -69,11 +69,19 @@ class Leaving:
             self._vote_by = now + self._state.settings.vote_timeout_s
         return now < self._vote_by
 
+    def _may_need_vote(self, now: float) -> bool:
+        """Return True while the member that has not acknowledged the leave may be lost."""
+        settings, suspects = self._state.settings, self._prober.suspicions.suspects
+        limit_s = settings.leave_timeout_s + settings.vote_timeout_s
+        is_awaited = settings.downing and self._vote_by == math.inf and bool(suspects)
+        return is_awaited and now < self._announced_at + limit_s
+
     def _announce_leave(self, now: float) -> None:
         state = self._state
         if not state.reachable_peers():
             state.out.append(Exit(0, "left; no other reachable member"))
             return
+        self._announced_at = now
         self._leave_by = now + state.settings.leave_timeout_s
         self._roster.move(state.me, Status.LEAVING, now)
         peers = state.reachable_peers()
@@ -88,6 +96,8 @@ class Leaving:
         if now >= self._leave_by:
             if self._must_stay_to_vote(now):
                 self._leave_by = min(now + self._state.settings.leave_timeout_s, self._vote_by)
+            elif self._may_need_vote(now):
+                self._leave_by = now + self._state.settings.probe_interval_s
             else:
                 why = "left; the others did not acknowledge it in time"
                 self._state.out.append(Exit(0, why))

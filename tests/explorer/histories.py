@@ -146,8 +146,8 @@ def _changes(entries, bounds, changes_left):
         for lows in range(count + 1):
             joins = tuple(Entry(name, vote=vote) for name in (*low[:lows], *high[: count - lows]))
             for leaving in subsets(leaves, changes_left - count):
-                for voting in subsets(votes, changes_left - count - len(leaving)):
-                    found.append(Changes(joins, leaving, voting))
+                rest = subsets(votes, changes_left - count - len(leaving))
+                found += (Changes(joins, leaving, voting) for voting in rest)
     return found
 
 
@@ -188,7 +188,8 @@ def _knowledge(history, changes, names):
         # Records spread one by one, so a side may know only of its own promotions.
         promoted = tuple(e for e in entries if e.name in names & lists.joiners(before))
         starts.append((lists.merged(before, promoted), len(history) - 1))
-    variants = {Changes(*parts) for parts in itertools.product(*zip(changes, changes.of(names)))}
+    all_or_own = zip(changes, changes.of(names), strict=True)
+    variants = {Changes(*parts) for parts in itertools.product(*all_or_own)}
     views = {_applied(start, each): held for start, held in starts[::-1] for each in variants}
     agreed = [index for index, stage in enumerate(history) if stage.kind == AGREED]
     return [Side(names, view, views[view], told) for view in sorted(views) for told in agreed]

@@ -55,19 +55,19 @@ class Search:
         self._rules = rules
         self._older = older
 
-    def violations(self, sample=None):
-        """Yield the violations, smallest first, in all situations or in a fixed `sample`."""
+    def violations(self, sample=None, where=None):
+        """Yield the violations, smallest first, in a fixed `sample` of the situations or in all."""
         # The other side's votes and processes can come back, or be removed by the proof of a crash.
         sides = {faults.healing: 1, faults.crashes: 0}.get(self._kind, 2)
-        situations = candidates(self._strategy, self._bounds, sides)
+        situations = list(filter(where, candidates(self._strategy, self._bounds, sides)))
         self.counts["candidates"] = count = len(situations)
         chosen = sorted(random.Random(1).sample(range(count), min(count, sample or count)))
         for situation in map(situations.__getitem__, chosen):
             self.counts["played"] += 1
             everyone = lists.alive(situation.lost.view) | {faults.SUCCESSOR}
             for fault, older in itertools.product(self._kind(situation), self._mixes(situation)):
-                pair = self._play(situation, fault, older)
-                if pair and not (older and self._play(situation, fault, everyone)):
+                pair = self.play(situation, fault, older)
+                if pair and not (older and self.play(situation, fault, everyone)):
                     yield Violation(situation, fault, older, pair)
 
     def _mixes(self, situation):
@@ -78,7 +78,9 @@ class Search:
         mixes = {*sides, frozenset(map(min, sides)), frozenset(map(max, sides))}
         return sorted(mixes - {sides[0] | sides[1]}, key=sorted)
 
-    def _play(self, situation, fault, older):
+    def play(self, situation, fault, older=()):
+        """Return the pair of members that violates the claim in this one run, or None."""
+
         def rules_of(name):
             return self._older if name in older else self._rules
 

@@ -1,0 +1,77 @@
+"""No situation lets two sides run. CI plays the small searches, and `make test-all` the rest."""
+
+import pytest
+
+from tests.explorer import faults
+from tests.explorer.histories import Bounds
+from tests.explorer.search import STRATEGIES, Search
+
+pytestmark = [pytest.mark.slow, pytest.mark.virtual_time]
+
+MAJORITIES, LEASES = STRATEGIES[:2], STRATEGIES[1:3]
+WITH_A_WINNER = [each for each in STRATEGIES if each != "down-all"]
+OTHER_FAULTS = [kind for kind in faults.KINDS.values() if kind is not faults.partitions]
+NEW_MEMBERS = [Bounds(4, 2, votes=True), Bounds(4, 2, unheard=True)]
+
+
+def check(search, sample=None):
+    assert [str(violation) for violation in search.violations(sample)] == []
+    assert search.counts["takeovers"] > 0, "no side has won, so the search shows nothing"
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("strategy", WITH_A_WINNER)
+def test_partitions_of_four_processes(ours, strategy):
+    """Covers I-942."""
+    check(Search(strategy, Bounds(4, 2), faults.partitions, ours), sample=60)
+
+
+@pytest.mark.core
+def test_no_side_wins_under_down_all_while_the_other_runs(ours):
+    search = Search("down-all", Bounds(3, 2), faults.crashes, ours)
+    check(search, sample=40)
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("kind", OTHER_FAULTS, ids=lambda kind: kind.__name__)
+@pytest.mark.parametrize("strategy", MAJORITIES)
+def test_other_faults_of_four_processes(ours, strategy, kind):
+    sample = {faults.healing: 10, faults.staggered: 60}.get(kind, 20)
+    check(Search(strategy, Bounds(4, 2), kind, ours), sample)
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("bounds", NEW_MEMBERS, ids=["votes", "unheard"])
+@pytest.mark.parametrize("strategy", MAJORITIES)
+def test_new_members_that_do_not_vote_or_miss_lists(ours, strategy, bounds):
+    check(Search(strategy, bounds, faults.partitions, ours), sample=30)
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("strategy", MAJORITIES)
+def test_mixed_cluster_is_as_safe_as_the_previous_release(ours, previous, strategy):
+    check(Search(strategy, Bounds(4, 2), faults.partitions, ours, previous), sample=15)
+
+
+@pytest.mark.parametrize("strategy", STRATEGIES)
+def test_partitions_of_five_processes(ours, strategy, how_many):
+    sample = how_many(short=3000, long=0) if strategy in LEASES else None
+    check(Search(strategy, Bounds(5, 3), faults.partitions, ours), sample)
+
+
+@pytest.mark.parametrize("kind", OTHER_FAULTS, ids=lambda kind: kind.__name__)
+@pytest.mark.parametrize("strategy", WITH_A_WINNER)
+def test_other_faults_with_three_changes(ours, strategy, kind, how_many):
+    check(Search(strategy, Bounds(4, 3), kind, ours), how_many(short=100, long=10_000))
+
+
+@pytest.mark.parametrize("strategy", MAJORITIES)
+def test_delayed_votes_of_five_processes(ours, strategy, how_many):
+    search = Search(strategy, Bounds(5, 3, votes=True), faults.partitions, ours)
+    check(search, how_many(short=1000, long=0))
+
+
+@pytest.mark.parametrize("strategy", WITH_A_WINNER)
+def test_mixed_cluster_with_three_changes(ours, previous, strategy, how_many):
+    search = Search(strategy, Bounds(4, 3), faults.partitions, ours, previous)
+    check(search, how_many(short=100, long=5000))
