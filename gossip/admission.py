@@ -4,6 +4,11 @@ A joiner must echo a challenge first, and meanwhile its data port is checked, so
 cannot receive from us on both lanes never enters the view. If a member already has the joiner's
 address, that member is probed. When two clusters meet, the smaller one stops. `gossip.joining` is
 the joiner's side of the protocol.
+
+A removed process never returns under its uid. While its tombstone is kept, that refuses it. Once
+the tombstone is pruned, the cluster's floor is above the floor of that process, which can only
+cover removals that preceded its own. So a process is introduced again only if its floor is not
+lower. Both ends check this, because either may run a release that does not.
 """
 
 from __future__ import annotations
@@ -57,21 +62,26 @@ class _Pending:
 
 
 class Admission:
-    """The member's side of the join protocol. `admit` adds a new member to the view."""
+    """The member's side of the join protocol.
+
+    `admit` adds a new member to the view, and `is_converged` describes the latest view.
+    """
 
     def __init__(
         self, state: GossipState, agreement: Agreement, checks: PortChecks,
-        admit: Callable[[Member, float], None],
+        admit: Callable[[Member, float], None], is_converged: Callable[[], bool],
     ) -> None:  # fmt: skip
         self._state = state
         self._checks = checks
         self._admit = admit
+        self._is_converged = is_converged
         self._agreement = agreement
         self._pending: dict[NodeId, _Pending] = {}
         self._asked: dict[Address, int] = {}  # nonce of the last WhoAreYou per address
         self._mutual_strangers: dict[NodeId, float] = {}  # unknown to each other since then
         self._ask_back = Throttle(state.settings.island_probe_s, state.settings.pending_joins_max)
         self._strangers: dict[NodeId, float] = {}  # non-members with our cluster id: met or invited
+        self._invited: set[NodeId] = set()  # among the strangers
         self._newcomers: dict[NodeId, None] = {}  # admitted here and not yet announced
         self._welcomed: dict[NodeId, float] = {}  # recently welcomed; they get notices until then
         self._notice_at = math.inf
@@ -79,6 +89,7 @@ class Admission:
         self._removed_at = math.inf
         self._survivor_noted_at = -math.inf
         self._asked_again: dict[NodeId, float] = {}  # members to which we reintroduced ourselves
+        self._invited_at: dict[NodeId, float] = {}  # each peer's first invitation that we declined
         self._island_at = math.inf
         self.deadline = math.inf
 
@@ -299,22 +310,46 @@ class Admission:
         if since is None:
             if len(self._strangers) >= state.settings.pending_joins_max:
                 self._strangers.clear()
+                self._invited.clear()
             self._strangers[stranger] = now
         elif now - since >= state.settings.island_probe_s:
             self._strangers[stranger] = now
-            state.send(stranger, Invite(state.cluster_name))
+            self._invited.add(stranger)
+            state.send(stranger, Invite(state.cluster_name, state.table.floor))
 
-    def invited(self, sender: NodeId, message: Invite, now: float) -> None:
-        """Introduce ourselves to a peer that does not know us."""
+    def introduced(self, sender: NodeId, request: JoinRequest, now: float) -> None:
+        """Handle the join request of a process that has our cluster id already."""
+        state = self._state
+        if sender in state.table.members or request.floor >= state.table.floor:
+            self.requested(sender, request, now)
+        elif sender in self._invited:
+            state.send(sender, YouAreGone(sender.uid, int(Cause.NONE)))
+        else:  # a new joiner's last retry can be sent with the head that follows its welcome
+            state.counters["joins-dropped"] += 1
+
+    def invited(self, sender: NodeId, message: Invite, now: float) -> bool:
+        """Introduce ourselves to a peer that does not know us. Return True instead if the peer may
+        have removed us and pruned our tombstone."""
         state = self._state
         if not state.table.live(sender) or message.cluster_name != state.cluster_name:
             state.counters["invite-ignored"] += 1
-            return
+            return False
+        if message.floor > state.table.floor:
+            return self._is_invitation_repeated(sender, now)
         if len(self._asked_again) >= state.settings.pending_joins_max:
             self._asked_again.clear()
         self._asked_again[sender] = now
         agreement = tuple(sorted(self._agreement.pairs))
-        state.send(sender, JoinRequest(state.me, state.cluster_name, agreement, ()))
+        request = JoinRequest(state.me, state.cluster_name, agreement, (), floor=state.table.floor)
+        state.send(sender, request)
+        return False
+
+    def _is_invitation_repeated(self, sender: NodeId, now: float) -> bool:
+        """A single invitation proves nothing: it may have been sent before we joined."""
+        settings = self._state.settings
+        if len(self._invited_at) >= settings.pending_joins_max:
+            self._invited_at.clear()
+        return now - self._invited_at.setdefault(sender, now) >= settings.island_probe_s / 2
 
     def challenged(self, sender: NodeId, message: JoinChallenge, now: float) -> None:
         """Echo the challenge of a peer to which we introduced ourselves."""
@@ -406,8 +441,11 @@ class Admission:
             you_are = Standing.GONE
         elif sender in state.table.members:
             you_are = Standing.MEMBER
-        answer = IAm(state.cluster_name, state.cluster_id, size, message.nonce, *oldest, you_are)
-        state.send(sender, replace(answer, replaced=state.replaced))
+        answer = IAm(
+            state.cluster_name, state.cluster_id, size, message.nonce, *oldest, you_are,
+            state.replaced, state.table.floor, self._is_converged(),
+        )  # fmt: skip
+        state.send(sender, answer)
         is_other = message.cluster_id != state.cluster_id or sender not in state.table.members
         is_same_name = message.cluster_name == state.cluster_name
         if is_other and is_same_name and self._ask_back.allows(sender[:2], now):
@@ -418,7 +456,8 @@ class Admission:
 
         A process without a cluster is invited. Of two clusters, or two disjoint parts of one, the
         smaller stops. In a tie, the later cluster or the part with the younger oldest member does.
-        A cluster that the other has replaced in the lease store stops whatever its size.
+        A cluster that the other has replaced in the lease store stops whatever its size. So does
+        a process that the other part has removed, unless its own view has converged without it.
         """
         state = self._state
         # The reply to a question for a virtual address comes from the process's own address.
@@ -451,17 +490,23 @@ class Admission:
                 # It has not learned of its removal yet.
                 state.send(sender, YouAreGone(sender.uid, int(state.table.gone[sender])))
             return False
+        elif self._is_left_behind(sender, message):
+            return False  # it exits when it asks us in turn
         elif sender in state.table.gone:
             we_stop = self._is_smaller(message)
             self._note_survivor(sender, message.cluster_size, we_stop, now)
             what = "two parts of this cluster have removed each other"
-        elif message.you_are is Standing.GONE and not state.is_confirmed:
-            reason = f"this member was removed while it was paused, says {sender.address}"
+        elif message.you_are is Standing.GONE and not self._is_current:
+            absence = "unreachable" if state.is_confirmed else "paused"
+            reason = f"this member was removed while it was {absence}, says {sender.address}"
             state.out.append(Exit(GONE_EXIT, reason))
             return True
         else:
             if not self._is_stranger_for_long(sender, now):
                 return False
+            if message.floor > state.table.floor and not self._is_current:
+                state.out.append(Exit(GONE_EXIT, f"no longer a member: {forgotten_text(sender)}"))
+                return True
             we_stop = self._is_smaller(message)
             what = "two parts of this cluster do not know each other"
         if we_stop:
@@ -484,6 +529,17 @@ class Admission:
         for peer in self._state.peers():
             self._state.send(peer, message)
         self._state.out.append(Exit(GONE_EXIT, message.reason))
+
+    @property
+    def _is_current(self) -> bool:
+        """False while our view may describe a cluster that has moved on without us."""
+        return self._state.is_confirmed and self._is_converged()
+
+    def _is_left_behind(self, sender: NodeId, message: IAm) -> bool:
+        """Return True if the sender's size comes from a view that preceded its removal."""
+        table = self._state.table
+        is_removed = sender in table.gone or message.floor < table.floor
+        return is_removed and message.you_are is Standing.UNKNOWN and not message.is_converged
 
     def _is_smaller(self, message: IAm) -> bool:
         size, oldest = self._state.own_side()
@@ -511,6 +567,14 @@ class Admission:
             for pending in self._pending.values()
         )
         self.deadline = min(self._island_at, self._notice_at, self._removed_at, *expiries)
+
+
+def forgotten_text(peer: NodeId) -> str:
+    """Explain an exit because of a peer that may have pruned our tombstone."""
+    return (
+        f"{peer.address} does not know this member, and may have removed it too long ago to "
+        "remember; only a new process can join"
+    )
 
 
 def _wait_for(occupant: NodeId) -> JoinRefused:

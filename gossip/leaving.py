@@ -135,7 +135,8 @@ class Leaving:
 
     def _exit_as_gone(self, cause: int, how: str) -> None:
         known = Cause(cause) if cause in Cause.__members__.values() else Cause.NONE
-        code, outcome = EXIT_BY_CAUSE.get(known, (GONE_EXIT, f"no longer a member ({known.name})"))
+        name = "" if known is Cause.NONE else f" ({known.name})"
+        code, outcome = EXIT_BY_CAUSE.get(known, (GONE_EXIT, f"no longer a member{name}"))
         if self._leave_by < math.inf:
             code, outcome = 0, "left"
         self._state.out.append(Exit(code, f"{outcome}: {how}"))

@@ -16,7 +16,7 @@ import random
 from collections.abc import Callable
 
 from gossip import events, messages
-from gossip.admission import GONE_EXIT, Admission
+from gossip.admission import GONE_EXIT, Admission, forgotten_text
 from gossip.agreement import Agreement, Equivalent
 from gossip.convergence import Convergence
 from gossip.corroboration import VOICES, Corroborator
@@ -29,7 +29,7 @@ from gossip.leader_steps import JoinTimers
 from gossip.leadership import LEADS, Leadership  # noqa: F401
 from gossip.leaving import EXIT_BY_CAUSE, VERDICT_ASKS, VERDICT_VALID_S, Leaving  # noqa: F401
 from gossip.member_list import MemberList
-from gossip.membership import Member, MembershipView, NodeId
+from gossip.membership import Cause, Member, MembershipView, NodeId
 from gossip.merging import UpdateMerger
 from gossip.probing import Prober
 from gossip.roster import CLOSE_DELAY_S, Roster  # noqa: F401
@@ -68,7 +68,9 @@ class GossipMachine:
         self._port_checks = PortChecks(state)
         self._data_links = DataLinks(state, self._port_checks)
         self._joiner = Joiner(state, shared, self._port_checks)
-        self._admission = Admission(state, shared, self._port_checks, self._admit)
+        self._admission = Admission(
+            state, shared, self._port_checks, self._admit, self._is_converged
+        )
         self._prober = Prober(state)
         self._evidence = LinkEvidence(state, self._prober)
         self._inquiries = Inquiries(state)
@@ -139,7 +141,7 @@ class GossipMachine:
             messages.JoinRequest: self._admission.requested,
             messages.JoinConfirm: self._admission.confirmed,
             messages.JoinChallenge: self._admission.challenged,
-            messages.Invite: self._admission.invited,
+            messages.Invite: self._invited,
             messages.WhoAreYou: self._admission.asked_who,
             messages.IAm: self._identified,
             messages.Dissolve: self._dissolved,
@@ -304,10 +306,13 @@ class GossipMachine:
         if sender == state.self_id:
             state.counters["frame-from-ourselves"] += 1
             return
+        is_ours = 0 != state.cluster_id == head.cluster_id
         for message in event.messages:
             if type(message) in messages.JOIN_MESSAGES:
                 if self._joiner.is_misdirected(sender, head.cluster_id, message):
                     state.counters["foreign-cluster"] += 1
+                elif type(message) is messages.JoinRequest and is_ours:
+                    self._admission.introduced(sender, message, now)
                 else:
                     self._join_message(sender, message, now)
             elif not state.cluster_id or head.cluster_id != state.cluster_id:
@@ -407,6 +412,13 @@ class GossipMachine:
     def _admit(self, member: Member, now: float) -> None:
         self._roster.take_member(member, now, spread=False)
         self._validator.vouch(member)
+
+    def _is_converged(self) -> bool:
+        return self.view is not None and self.view.converged
+
+    def _invited(self, sender: NodeId, message: messages.Invite, now: float) -> None:
+        if self._admission.invited(sender, message, now):
+            self._leaving.reported_gone(sender, int(Cause.NONE), forgotten_text(sender), now)
 
     def _identified(self, sender: NodeId, message: messages.IAm, now: float) -> None:
         if self._admission.identified(sender, message, now):

@@ -6,7 +6,7 @@ import enum
 
 from gossip.frozen import frozen
 from gossip.lineage import NO_LINEAGE, Lineage
-from gossip.membership import NOBODY, Member, NodeId, Tombstone
+from gossip.membership import NOBODY, NUMBER_MAX, Member, NodeId, Tombstone
 from gossip.reachability import Record
 
 
@@ -127,6 +127,7 @@ class JoinRequest:
 
     `agreement` holds the settings that all members must share. `remembered` and `lineage` describe
     the sender's previous cluster. `is_seed` is True if it is its own seed and so may bootstrap.
+    `floor` is the pruning floor of a member that replies to an `Invite`. Release 0.5 sends none.
     """
 
     member: Member
@@ -135,6 +136,7 @@ class JoinRequest:
     remembered: tuple[str, ...]
     lineage: Lineage = NO_LINEAGE
     is_seed: bool = False
+    floor: int = 0
 
 
 @frozen
@@ -224,7 +226,8 @@ class IAm:
     """The reply to `WhoAreYou`. `cluster_id` is 0 if the sender has no cluster.
 
     `oldest_number` and `oldest` identify the oldest member that the sender can reach. `replaced`
-    lists the clusters that the sender's has succeeded in the lease store.
+    lists the clusters that the sender's has succeeded in the lease store. `floor` is its pruning
+    floor, and `is_converged` describes its view.
     """
 
     cluster_name: str
@@ -235,13 +238,20 @@ class IAm:
     oldest: NodeId = NOBODY
     you_are: Standing = Standing.UNKNOWN
     replaced: tuple[int, ...] = ()
+    floor: int = 0
+    is_converged: bool = True
 
 
 @frozen
 class Invite:
-    """Invites a process to send a join request to this member."""
+    """Invites a process to send a join request to this member.
+
+    A process that has the cluster id gets the sender's pruning `floor`. Release 0.5 sends none,
+    and may have pruned anything.
+    """
 
     cluster_name: str
+    floor: int = NUMBER_MAX
 
 
 @frozen

@@ -227,7 +227,7 @@ def test_welcome_without_a_challenge_is_ignored() -> None:
 def test_only_invites_from_members_are_answered(sender: str | NodeId) -> None:
     cluster = formed("a b")
     cluster.log = []
-    cluster.say(sender, "a", Invite("test"))
+    cluster.say(sender, "a", Invite("test", floor=0))
     assert bool(cluster.log) is (sender == "b")
 
 
