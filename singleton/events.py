@@ -137,6 +137,15 @@ class TermsDiffer:
 
 
 @frozen
+class HandOverStalled:
+    """Published as a warning: no instance starts until this reachable member replies or is gone."""
+
+    type_name: str
+    silent_peer: NodeId
+    waited_s: float
+
+
+@frozen
 class UniquenessNotProven:
     """Published as a warning: hosting begins although these peers may be running an instance."""
 

@@ -2,6 +2,7 @@
 
 The candidate asks every member that might run an instance, and starts once each has replied `NONE`
 in the current round. Only silence counts towards `hand_over_timeout_s`; any reply restarts it.
+Under a strategy, a silent member is waited for until it is down, because it may still have contact.
 
 `NONE` is a promise to ask the asker before starting. A candidate replies `BUSY` to a younger asker.
 It replies `NONE` to an older one only after starting a new round, which discards its own replies.
@@ -19,6 +20,7 @@ from gossip.effects import Send
 from gossip.membership import Cause, MembershipView, NodeId, Status
 from singleton.candidates import Candidates
 from singleton.election import has_role, hosted, may_ask, peers_to_ask
+from singleton.events import HandOverStalled
 from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk
 from singleton.state import Context
 
@@ -104,6 +106,7 @@ class _Reply:
     kind: AnswerKind | None = None
     why: str = ""
     stopping_since: float | None = None
+    is_reported: bool = False  # as overdue
 
 
 class HandOverRound:
@@ -170,6 +173,23 @@ class HandOverRound:
                 helpers = sorted(self._candidates.reachable - {peer})
                 for helper in self._context.rng.sample(helpers, min(HELPERS, len(helpers))):
                     self.ask(peer, via=helper)
+        self._report_overdue(now)
+
+    def _report_overdue(self, now: float) -> None:
+        """Warn once of each healthy member whose silence no timeout and no downing will end."""
+        context = self._context
+        for peer, reply in sorted(self.pending.items()):
+            silent_s = now - reply.heard_at
+            if silent_s < context.settings.hand_over_timeout_s or reply.is_reported:
+                continue
+            if self._must_reply(peer) and peer not in self._candidates.doubted:
+                reply.is_reported = True
+                context.publish(HandOverStalled(context.type_name, peer, silent_s))
+
+    def _must_reply(self, peer: NodeId) -> bool:
+        candidates = self._candidates
+        is_member = peer in candidates.reachable or peer in candidates.doubted
+        return is_member and self._context.settings.downing
 
     def answered(self, peer: NodeId, answer: HandOverAnswer, now: float) -> None:
         """Record the reply of a peer in `asked`."""
@@ -195,9 +215,9 @@ class HandOverRound:
 
     @property
     def timeout_at(self) -> float:
-        """When the last pending peer times out: never, while one awaits a downing decision."""
+        """When the last pending peer times out: under a strategy, never while one is a member."""
         pending = self.pending
-        if not pending or pending.keys() & self._candidates.doubted:
+        if not pending or any(map(self._must_reply, pending)):
             return math.inf
         heard_at = max(reply.heard_at for reply in pending.values())
         return heard_at + self._context.settings.hand_over_timeout_s

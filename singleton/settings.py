@@ -24,7 +24,7 @@ class SingletonSettings:
     lease_ttl_s: float = 15.0  # a member is unfit after this long without the store
     acquire_retry_interval_s: float = 5.0  # the wait before a lost lease is requested again
     release_wait_s: float = 2.0  # the longest wait for a release to be confirmed
-    hand_over_timeout_s: float = 10.0  # the longest wait for a silent peer
+    hand_over_timeout_s: float = 10.0  # the wait for a silent peer; a strategy only warns then
     ask_resend_s: float = 0.5  # the interval between repeated requests
     restart_on_termination: bool = True  # if False, the member withdraws instead
     restart_backoff_s: float = 1.0  # the first restart delay, which then doubles

@@ -225,6 +225,13 @@ class EventLog:
                     token=None if token is None else str(token),
                     detail=event.detail,
                 )
+            case singleton.HandOverStalled():
+                silent, waited_s = event.silent_peer.address, round(event.waited_s, 3)
+                text = (
+                    "a singleton cannot start here: a reachable member does not reply to the "
+                    "hand-over; restart or down that member"
+                )
+                _log(WARNING, text, singleton=name, silent_peer=silent, waited_s=waited_s)
             case singleton.UniquenessNotProven():
                 silent, waited_s = _addresses(event.silent_peers, ", "), round(event.waited_s, 3)
                 text = "hosting although uniqueness is not proven: silent peers may host too"
