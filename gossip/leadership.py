@@ -107,7 +107,8 @@ class Leadership:
         """Return when the leader has work to do even if nothing changes."""
         if not self._may_lead():
             return math.inf
-        prune_at = self._roster.prune_at if self._convergence.is_complete else math.inf
+        may_prune = self._convergence.is_complete and self._state.is_confirmed
+        prune_at = self._roster.prune_at if may_prune else math.inf
         return min(self._timers.deadline, prune_at)
 
     def announce_agreed(self) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import replace
+from operator import attrgetter
 
 from gossip.admission import Admission
 from gossip.convergence import Convergence
@@ -27,6 +28,7 @@ from gossip.survivors import SurvivorSearch
 from gossip.validation import Validator
 
 CLOSE_DELAY_S = 1.0  # the message that a member is gone may still be queued for it
+_NUMBER = attrgetter("number")
 
 
 class Roster:
@@ -95,7 +97,7 @@ class Roster:
         if not state.table.bury(tombstone):
             return
         self._spread(state.table.tombstones.get(node, tombstone), origin)
-        self._buried_at[node] = now
+        self._note_burial(node, now)
         if not tombstone.cause.is_proof:
             self._survivors.member_removed(now)
         if was_member is None:
@@ -205,21 +207,30 @@ class Roster:
             del self._closing[node]
             self._state.out.append(CloseLinks(node))
 
+    def _note_burial(self, node: NodeId, now: float) -> None:
+        """Any member may raise the floor, so the times of pruned tombstones are dropped here."""
+        stones = self._state.table.tombstones
+        self._buried_at[node] = now
+        if len(self._buried_at) > len(stones):
+            self._buried_at = {each: at for each, at in self._buried_at.items() if each in stones}
+
+    def _expires_at(self, stone: Tombstone) -> float:
+        return self._buried_at.get(stone.id, math.inf) + self._state.settings.tombstone_ttl_s
+
     @property
     def prune_at(self) -> float:
-        """When the oldest tombstone expires."""
-        return next(iter(self._buried_at.values()), math.inf) + self._state.settings.tombstone_ttl_s
+        """When the lowest tombstone expires, which may have arrived after higher ones."""
+        lowest = min(self._state.table.tombstones.values(), key=_NUMBER, default=None)
+        return math.inf if lowest is None else self._expires_at(lowest)
 
     def prune(self, now: float) -> bool:
         """Raise the floor above old or excess tombstones; return True if it has risen."""
         state, table = self._state, self._state.table
-        stones = sorted(table.tombstones.values(), key=lambda stone: stone.number)
+        stones = sorted(table.tombstones.values(), key=_NUMBER)
         excess = len(stones) - state.settings.tombstones_max
         floor = 0
         for index, stone in enumerate(stones):
-            age_s = now - self._buried_at.get(stone.id, now)
-            if index >= excess and age_s < state.settings.tombstone_ttl_s:
+            if index >= excess and now < self._expires_at(stone):
                 break
             floor = stone.number
-            self._buried_at.pop(stone.id, None)
         return table.raise_floor(floor)

@@ -37,6 +37,18 @@ class Patient(Cluster):
         self.run_for(3)
 
 
+def test_new_leader_does_not_spin_on_a_tombstone_that_its_predecessor_pruned() -> None:
+    cluster = Patient(tombstone_ttl_s=30.0)
+    cluster.form("a b c d")
+    gone = cluster.nodes["d"].id
+    cluster.feed("d", LeaveRequested())
+    cluster.run_for(40)
+    assert gone not in cluster.nodes["b"].view.gone
+    cluster.feed("a", LeaveRequested())
+    cluster.run_for(40)
+    assert cluster.nodes["b"].view.gone == {}
+
+
 def test_blocked_pruning_does_not_spin() -> None:
     """The tombstone of c has expired, but d is isolated and blocks the leader."""
     cluster = Patient(tombstone_ttl_s=30.0)
