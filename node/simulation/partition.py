@@ -4,6 +4,7 @@ A run starts the cluster, plays one fault scenario, restarts downed members and 
 checks the recorded steps and the published views for these properties:
 
 - Two instances never act at once, and none acts after its lease could have been taken.
+- A member that has been written off never has contact (`node.testkit.write_offs`).
 - A fully connected side that the strategy keeps loses no member.
 - A healthy majority gets replies during the faults (`node.simulation.liveness`).
 - Within a bounded time after the last fault, one instance acts and all views converge.
@@ -22,6 +23,7 @@ from downing.strategies import DownAll, KeepReferee, StaticQuorum
 from downing.verdict import EXITING
 from downing.view import counted
 from gossip.membership import MembershipView, Status
+from gossip.settings import GossipSettings
 from lease import Lease
 from node.actors.ref import ActorRef
 from node.errors import TenureError
@@ -75,6 +77,16 @@ ATTRITION_SIZES = (3, 5, 7, 7, 9, 10, 12)
 LARGE_SEED = 19
 """Likewise, the runs of any scenario with 8 to 12 members. Above nine, hubs carry the grants."""
 OPERATIONS_EVERY = 23  # seeds; coprime to the other periods, so that all combinations occur
+FORGETTING_KINDS = ("pause", "pause and split", "coordinator pause", "replaced", "order")
+"""With an odd seed, these scenarios prune tombstones before a long pause has ended."""
+TOMBSTONE_TTL_S = 6.0
+
+
+class _Forgetting(Settings):
+    """Settings under which tombstones last seconds instead of a day."""
+
+    def gossip(self) -> GossipSettings:
+        return dataclasses.replace(super().gossip(), tombstone_ttl_s=TOMBSTONE_TTL_S)
 
 
 def _is_exiting(node: SimNode) -> bool:
@@ -154,6 +166,10 @@ class PartitionWorld(ScenarioWorld):
         if kind == "promotion cut" and settings.downing == "keep-majority":
             settings = dataclasses.replace(settings, downing=f"{settings.downing}:role={ROLE}")
             self._role_holders = (self.core[0], self.core[-1])
+        if kind in FORGETTING_KINDS and seed % 2:
+            self.told.covered.add("early pruning")
+            fields = dataclasses.fields(settings)
+            settings = _Forgetting(**{each.name: getattr(settings, each.name) for each in fields})
         within_s = RUNS_AGAIN_WITHIN_S * self._slower + self._ttl_s
         self.liveness = Liveness(self, settings.strategy(), within_s)  # with the role, if any
         super().__init__(

@@ -52,6 +52,10 @@ class ScenarioWorld(World, ABC):
     def expect_survivors(self, side: Sequence[str]) -> None:
         """Expect no member to be downed on the side that survives this partition."""
 
+    def _report_violation(self, violation: str) -> None:
+        """Let the run continue, so that it also shows the consequences."""
+        self.told.violations.append(f"{violation} (at {self.now:.3f} s)")
+
     def lose_frames(self, share: float) -> None:
         """Make every link lossy. No member counts as connected after that."""
         self.shape(loss=share)

@@ -14,6 +14,7 @@ from datetime import UTC, datetime, timedelta
 from types import TracebackType
 from typing import TYPE_CHECKING, Any
 
+from downing.settings import DowningSettings
 from gossip.membership import MembershipView
 from lease import LeaseStore, MemoryStore, from_url
 from node.actors.actor import Actor
@@ -32,7 +33,7 @@ from node.system.actor_system import ActorSystem, Terminated
 from node.system.setup import Application, Lifespan
 from node.system.setup import Setup as Setup
 from node.system.supervised import inform_supervisor
-from node.testkit.checkers import view_differences
+from node.testkit.checkers import CheckFailedError, view_differences
 from node.testkit.interruptions import Interruptions
 from node.testkit.network import IntoCut
 from node.testkit.probe import Probe
@@ -42,6 +43,7 @@ from node.testkit.stage import WITHIN_S, Stage, Where
 from node.testkit.stores import SimStore
 from node.testkit.supervisor import SimSupervisor
 from node.testkit.timeline import WorldError
+from node.testkit.write_offs import WriteOffs
 
 if TYPE_CHECKING:
     import sqlite3
@@ -64,7 +66,8 @@ class World(Stage):
 
     `World(seed=1)` is one node without a cluster; `nodes=5` or `nodes="a b c"` makes a cluster.
     Time advances only inside calls such as `run_for`, which also raise the nodes' errors. Actor
-    failures go to supervision as usual; `failures` and `dead_letters` collect those events.
+    failures go to supervision as usual; `failures` and `dead_letters` collect those events. Under a
+    downing strategy, those calls raise `CheckFailedError` if a downed member has contact.
 
     - settings: shared by all nodes; each gets its own name, host, port and seeds.
     - seeds: the names of the seed nodes; by default the first three that are not absent.
@@ -130,6 +133,8 @@ class World(Stage):
             self.wall_start_s = wall_time.timestamp()
         self.dead_letters: list[DeadLetter] = []
         self.failures: list[ActorFailed] = []
+        self._write_offs = WriteOffs(self)
+        self.timeline.watchers.append(self._check_write_offs)
         present = [node for node in self.nodes if node.is_due]
         self.seeds = present[:SEEDS_MAX] if seeds is None else [self[n] for n in seeds.split()]
 
@@ -179,6 +184,7 @@ class World(Stage):
                 cluster = system.cluster
                 node.read_view = lambda: cluster.view
                 system.events.subscribe(MembershipView, self._view_changed)
+                self._write_offs.follow(node)
                 if self.supervised:
                     supervisor = self.supervisors[node.name] = SimSupervisor(self, node)
                     inform_supervisor(system, supervisor.write)
@@ -198,6 +204,28 @@ class World(Stage):
 
     def _view_changed(self, _view: MembershipView) -> None:
         self._changed_at = self.now
+
+    def _check_write_offs(self) -> None:
+        if violation := self._write_offs.violation():
+            self._report_violation(violation)
+
+    def _report_violation(self, violation: str) -> None:
+        raise CheckFailedError(self.timeline.report(violation))
+
+    def jump_clock(self, where: Where | Iterable[Where], *, s: float) -> None:
+        """Move the hosts' clocks forward, like `Stage.jump_clock`."""
+        super().jump_clock(where, s=s)
+        if {node.host for node in self.running} - {node.host for node in self._group(where)}:
+            # The other hosts still hold grants and leases that these hosts consider expired.
+            contact_s = self.settings.downing_settings().contact_s
+            self._write_offs.excuse(max(contact_s, self.settings.lease_ttl_s))
+
+    def drift_clock(self, where: Where | Iterable[Where], *, rate: float) -> None:
+        """Change the rate of the hosts' clocks, like `Stage.drift_clock`."""
+        super().drift_clock(where, rate=rate)
+        rates = [node.host.clock.rate for node in self.nodes]
+        if round(max(rates) - min(rates), 9) > DowningSettings().clock_margin:
+            self._write_offs.excuse(math.inf)
 
     def skip(self, s: float | timedelta) -> None:
         """Advance time like `run_for`, but leave out the cluster's housekeeping while it is idle.
