@@ -54,6 +54,7 @@ CORE_SIMULATIONS = (
     "tests/scenarios/sharding/",
     "tests/scenarios/singletons/",
 )
+NOT_CORE = ("tests/scenarios/downing/test_aligned_faults.py",)  # it takes minutes
 
 _LOOP_NAME = os.environ.get("TENURE_TEST_LOOP", "uvloop")
 _running: list[pytest.Item] = []
@@ -148,7 +149,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             item.add_marker(pytest.mark.real_loop)
         elif item.nodeid.startswith(VIRTUAL_TIME) and markers.isdisjoint(("alone", *SERVERS)):
             item.add_marker(pytest.mark.virtual_time)
-            if item.nodeid.startswith(CORE_SIMULATIONS):
+            if item.nodeid.startswith(CORE_SIMULATIONS) and not item.nodeid.startswith(NOT_CORE):
                 item.add_marker(pytest.mark.core)
     if left_out:
         config.hook.pytest_deselected(items=left_out)
