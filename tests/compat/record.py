@@ -24,7 +24,6 @@ from lease import LeaseRecord, from_url
 from node import ActorSystem, cli
 from node.discovery import record as discovery
 from node.entity_stores.urls import entity_store_of
-from node.persistence import last_journal
 from node.transport.cluster_key import ClusterKey, fingerprints
 from tests.compat import billing_app, record_journal, record_work, release
 from tests.support.servers.fake_apiserver import FakeApiServer
@@ -118,6 +117,8 @@ def write_member_files(scratch):
 
 
 async def write_last_journal(scratch):
+    from node.persistence import last_journal  # its path in the release, on which this runs
+
     """What a state directory and a lease store remember of a journal that no longer exists."""
     lease = f"sqlite://{DATA}/last-journal.sqlite"
     settings = {"journal": f"sqlite://{scratch}/lost.db", "state_dir": str(scratch / "last")}
