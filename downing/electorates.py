@@ -19,19 +19,22 @@ Electorate = tuple[Member, ...]
 class Electorates:
     """Iterates from the base, or from the first view if there is none, to the current view."""
 
-    def __init__(self) -> None:
+    def __init__(self, role: str = "") -> None:
         self.base: Electorate | None = None
+        self._role = role
         self._held: dict[object, Electorate] = {}
 
     def __iter__(self) -> Iterator[Electorate]:
         return iter(self._held.values())
 
-    def hold(self, members: Sequence[Member]) -> None:
-        """Add the electorate of a view. A large cluster changes its records far more often."""
+    def hold(self, members: Sequence[Member]) -> bool:
+        """Add the electorate of a view, and return whether it is new. Most changes keep it."""
         electorate = counted(members)
         # A strategy counts by these, and by what never changes in a record.
-        key = tuple((m.id, m.up_number) for m in electorate), _ids(voting(electorate))
+        key = tuple((m.id, m.up_number) for m in electorate), _ids(voting(electorate, self._role))
+        is_new = key not in self._held
         self._held.setdefault(key, electorate)
+        return is_new
 
     def rebase(self, members: Sequence[Member]) -> None:
         """Start again from a view that all up members have held."""

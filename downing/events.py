@@ -1,7 +1,7 @@
 """Events and effects of the downing machine.
 
 It also receives `MembershipView`, `PeerMessage`, `Paused`, `LinkChanged` and `PortRefused`, and
-emits `Send`, `Publish`, `MemberTooSlow` and `Exit`, all from `gossip`.
+emits `Send`, `Publish`, `MemberTooSlow`, `MembersAgreed` and `Exit`, all from `gossip`.
 """
 
 from __future__ import annotations

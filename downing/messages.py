@@ -90,11 +90,13 @@ class PromiseDown:
 
     This replies to the `ProposeDown` of `round`. Round 0 is a reminder to the current decider.
     `without_grace` lists the subjects to which the sender never granted the grace period.
+    `is_leaving` says that the sender has announced its leave, perhaps to the subjects alone.
     """
 
     round: int
     promises: tuple[tuple[NodeId, float], ...]
     without_grace: tuple[NodeId, ...] = ()
+    is_leaving: bool = False
 
 
 @frozen

@@ -170,6 +170,13 @@ class MembersDoomed:
 
 
 @frozen
+class MembersAgreed:
+    """These members are up in a list that all counted members have held."""
+
+    members: frozenset[NodeId]
+
+
+@frozen
 class TypesHosted:
     """The singleton and sharding types started on this node."""
 

@@ -122,7 +122,6 @@ class Leadership:
             return
         if self._is_converged():
             self.agreed_digest = digest
-            state.note_known_up()
             for peer in state.reachable_peers():
                 state.send(peer, Agreed(digest))
 
@@ -132,4 +131,3 @@ class Leadership:
             self._state.counters["agreed-by-one-that-does-not-lead"] += 1
         elif message.members_digest == self._state.table.members_digest:
             self.agreed_digest = message.members_digest
-            self._state.note_known_up()

@@ -41,6 +41,7 @@ class Leaving:
         self._vote_by = math.inf  # a requested leave waits for downing until then
         self._verdicts: dict[NodeId, float] = {}  # peers that report us as gone, and since when
         self._verdict_asked_at = -math.inf
+        self._promised: frozenset[NodeId] = frozenset()  # to be downed, and not removed yet
 
     @property
     def deadline(self) -> float:
@@ -54,6 +55,16 @@ class Leaving:
         elif not self._must_stay_to_vote(now):
             self._announce_leave(now)
 
+    def promised(self, members: frozenset[NodeId]) -> None:
+        """Note the members that we have promised to down."""
+        self._promised = frozenset(self._state.table.members.keys() & (self._promised | members))
+
+    @property
+    def _has_open_promise(self) -> bool:
+        """The decider may count on this member to stay. If a subject heard of our leave, it would
+        drop us without a vote, and both sides would continue. No member relays to a removed one."""
+        return not self._promised.isdisjoint(self._state.table.members)
+
     def resume(self, now: float) -> None:
         """Announce a postponed leave once our vote is no longer needed."""
         waits = self._vote_by < math.inf and self._leave_by == math.inf
@@ -63,7 +74,8 @@ class Leaving:
 
     def _must_stay_to_vote(self, now: float) -> bool:
         """Return True while a pending downing decision may need our vote, up to a timeout."""
-        if not self._state.settings.downing or not self._convergence.undecided:
+        is_deciding = self._convergence.undecided or self._has_open_promise
+        if not self._state.settings.downing or not is_deciding:
             return False
         if self._vote_by == math.inf:
             self._vote_by = now + self._state.settings.vote_timeout_s
@@ -80,6 +92,9 @@ class Leaving:
         state = self._state
         if not state.reachable_peers():
             state.out.append(Exit(0, "left; no other reachable member"))
+            return
+        if self._has_open_promise:
+            state.out.append(Exit(0, "stopped without a leave; a downing decision is unfinished"))
             return
         self._announced_at = now
         self._leave_by = now + state.settings.leave_timeout_s

@@ -120,6 +120,7 @@ class GossipMachine:
             events.LeaveRequested: self._leaving.requested,
             events.MembersDowned: self._roster.members_downed,
             events.MembersDoomed: self._merger.members_doomed,
+            events.MembersAgreed: self._merger.members_agreed,
             events.MemberTooSlow: self._prober.too_slow,
             events.TypesHosted: self._roster.types_hosted,
         }

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from gossip.corroboration import Corroborator, Departure, Promotion
 from gossip.dissemination import RumourQueue
-from gossip.events import MembersDoomed
+from gossip.events import MembersAgreed, MembersDoomed
 from gossip.evidence import LinkEvidence
 from gossip.leadership import Leadership
 from gossip.leaving import Leaving
@@ -45,6 +45,11 @@ class UpdateMerger:
     def members_doomed(self, event: MembersDoomed, now: float) -> None:
         """Accept any report that these members are down."""
         self._doomed = event.members
+        self._leaving.promised(event.members)
+
+    def members_agreed(self, event: MembersAgreed, now: float) -> None:
+        """Note that all counted members know these as up."""
+        self._state.known_up = event.members
 
     def welcomed(self, sender: NodeId, view: Gossip, now: float) -> None:
         """Adopt the view of the member that admitted us. None of it is relayed."""
@@ -68,7 +73,8 @@ class UpdateMerger:
                 self._roster.take_tombstone(stone, now)
         for record in view.records:
             self._merge_record(sender, record, now)
-        state.note_known_up()
+        # Our promotion will need each of these members to hold a later list.
+        state.known_up = frozenset(node for node, m in state.table.members.items() if m.counts)
         state.rumours = RumourQueue(state.settings.rumours_max)
         state.has_new_verdict = False
 

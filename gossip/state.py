@@ -61,14 +61,6 @@ class GossipState:
         self.table.put_member(me)
         self._peers = (-1, [])
 
-    def note_known_up(self) -> None:
-        """Call this if the table is an agreed list, or the one with which this node was admitted.
-
-        In the second case its promotion needs every counted member to hold a later list.
-        """
-        members = self.table.members
-        self.known_up = frozenset(node for node, member in members.items() if member.counts)
-
     def send(self, to: NodeId, message: object) -> None:
         """Send a control message."""
         self.out.append(Send(to, message))

@@ -42,6 +42,7 @@ from gossip.events import (
     LeaveRequested,
     LinkChanged,
     LinkLost,
+    MembersAgreed,
     MembersDoomed,
     MembersDowned,
     MemberTooSlow,
@@ -141,6 +142,7 @@ READERS: dict[type, tuple[str, ...]] = {
     TypesHosted: (GOSSIP,),
     MembersDowned: (GOSSIP,),
     MembersDoomed: (GOSSIP,),
+    MembersAgreed: (GOSSIP,),
     MemberTooSlow: (GOSSIP,),
     Paused: (GOSSIP, DOWNING, EVERY_SINGLETON),
     MembershipView: (DOWNING, EVERY_SINGLETON, EVERY_REGION),
@@ -329,6 +331,9 @@ class NodeCore:
             case PeerFrame():
                 self._split(event, now)
                 return
+            case PeerMessage() if isinstance(event.message, DOWNING_MESSAGES):
+                self._collect(self.downing.handle(event, now))
+                return
             case LeaveStarted():
                 self._released = set()
                 self._leaves = True
@@ -416,15 +421,9 @@ class NodeCore:
             if isinstance(message, Relay):
                 self._relay(frame.sender, message)
             elif isinstance(message, Relayed):
-                self._unwrap(frame.sender, message, now)
+                self._unwrap(frame.sender, message)
             else:
-                self._receive(PeerMessage(frame.sender, message), now)
-
-    def _receive(self, event: PeerMessage, now: float) -> None:
-        if isinstance(event.message, DOWNING_MESSAGES):
-            self._collect(self.downing.handle(event, now))
-        else:
-            self._inbox.append(event)
+                self._inbox.append(PeerMessage(frame.sender, message))
 
     def _relay(self, sender: NodeId, relay: Relay) -> None:
         """Relay a message between two members, stamped with its authenticated sender."""
@@ -435,7 +434,7 @@ class NodeCore:
         self.counters["relayed"] += 1
         self._out.append(Send(relay.target, Relayed(sender, relay.payload)))
 
-    def _unwrap(self, sender: NodeId, relayed: Relayed, now: float) -> None:
+    def _unwrap(self, sender: NodeId, relayed: Relayed) -> None:
         """Handle a message that another member relayed."""
         view = self.gossip.view
         try:
@@ -446,7 +445,7 @@ class NodeCore:
         if not known or relayed.origin == self.gossip.self_id or not isinstance(message, RELAYABLE):
             self.counters["relay-refused"] += 1
             return
-        self._receive(PeerMessage(relayed.origin, message, via=sender), now)
+        self._inbox.append(PeerMessage(relayed.origin, message, via=sender))
 
     # Sharding. A type's coordinator is a singleton whose instance is a state machine.
 
@@ -576,7 +575,7 @@ class NodeCore:
                     self._inbox.append(MembersDoomed(effect.members))
                 case ShowVote():
                     self._inbox.append(LabelChanged(VOTE_KEY, effect.label))
-                case MemberTooSlow():
+                case MemberTooSlow() | MembersAgreed():
                     self._inbox.append(effect)
                 case MarkDown():
                     self._inbox.append(MembersDowned(effect.members, effect.cause))

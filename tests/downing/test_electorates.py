@@ -8,7 +8,9 @@ import pytest
 from downing import strategies
 from downing.events import ArbiterGranted, AskArbiter, UpdateDownedList
 from downing.machine import DowningMachine
+from downing.messages import ContactPing, PromiseDown, ProposeDown
 from downing.view import MAYBE_UP, counted
+from gossip.events import MembersAgreed
 from gossip.membership import Cause, Status
 from tests.downing.cases import node_of
 from tests.downing.driven import Driven
@@ -139,3 +141,56 @@ def test_custom_strategy_decides(monkeypatch, picture, marked):
     side.see(picture)
     side.go(5.1)
     assert (side.marked, side.has_ended) == (marked, not marked)
+
+
+def test_promise_says_that_its_sender_is_leaving():
+    side = Driven("a b- c", me="b")
+    side.hear("a", ProposeDown(1, (node_of("c"),)))
+    assert [promise.is_leaving for promise in side.sent(PromiseDown)] == [True]
+
+
+@pytest.mark.parametrize(("is_leaving", "marked"), [(False, "c"), (True, "")])
+def test_promiser_that_is_leaving_unknown_to_the_decider_does_not_stay(is_leaving, marked):
+    side = Driven("a- b c")
+    side.see("a- b | c")
+    side.go(4.9)
+    side.late = {"b"}
+    side.go(0.2)
+    for event in side.kept:
+        if isinstance(event.message, PromiseDown):
+            side.hear("b", replace(event.message, is_leaving=is_leaving))
+    assert side.marked == marked
+
+
+def test_new_electorate_ends_contact_without_waiting_for_a_timer():
+    """A process that is paused now would otherwise resume with unlimited contact."""
+    side = Driven("b", me="b", wanted=True)
+    side.go(0.01)
+    assert side.contact_s > 100
+    side.silent = {"a"}
+    side.see("a b")
+    assert side.contact_s <= 0
+
+
+def test_first_established_member_of_a_role_changes_the_electorate():
+    side = Driven("a x*+ y*' z*'", me="y", strategy="keep-majority:role=core", wanted=True)
+    side.see("a x* y*' z*'", digest=1)
+    side.see("a x* y*+ z*+", digest=2)
+    side.see("y*+ z*+ | a x*", digest=2)
+    side.go(2.6)
+    assert side.contact_s <= 0
+
+
+@pytest.mark.parametrize(("own", "exits"), [("c?", True), ("c", False)])
+def test_joiner_does_not_take_over_from_a_leaver_that_has_not_promoted_it(own, exits):
+    side = Driven("a c?", me="c", agreed=False)
+    side.see(f"a- {own}")
+    gone = {node_of("a"): Cause.LEFT}
+    side.handle(replace(side.view, members=side.view.members[1:], gone=gone, members_digest=1))
+    assert side.has_ended is exits
+
+
+def test_gossip_is_told_of_a_base_that_came_with_a_ping():
+    side = Driven("a b", me="b", agreed=False)
+    side.hear("a", ContactPing(1, side.view.members_digest))
+    assert side.of(MembersAgreed) == [MembersAgreed(frozenset(side.view.by_id))]

@@ -12,7 +12,7 @@ from downing import events
 from downing.messages import ProposeDown
 from downing.settings import DowningSettings
 from gossip.effects import PeerMessage, Send
-from gossip.events import Exit
+from gossip.events import Exit, MembersAgreed
 from gossip.membership import Cause, MembershipView, Status
 from tests.explorer import lists
 from tests.explorer.histories import AGREED, UNHEARD
@@ -50,7 +50,6 @@ class Process:
 
     def agree(self):
         self.agreed = self.entries
-        self.known_up = lists.counted(self.entries)
 
 
 class Cluster:
@@ -137,6 +136,8 @@ class Cluster:
         for name in self.running.keys() & names:
             self._end(name)
         for process in self.running.values():
+            leavers = lists.counted(process.entries) - lists.up(process.entries)
+            process.hold(lists.downed(process.entries, names & leavers, Cause.LEFT))
             process.hold(lists.downed(process.entries, names, Cause.CRASHED))
 
     # processes and their machines
@@ -227,6 +228,8 @@ class Cluster:
                     names = [each.host for each in effect.members]
                     process.hold(lists.downed(process.entries, names, effect.cause))
                     self._show(process)
+                case MembersAgreed():
+                    process.known_up = frozenset(each.host for each in effect.members)
                 case Exit():
                     process.ends_at = min(process.ends_at, self.now + STOP_S)
                 case events.AskArbiter() | events.ReleaseArbiter() | events.UpdateDownedList():

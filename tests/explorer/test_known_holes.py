@@ -75,7 +75,7 @@ RULES = {
         (MAJORITY, Bounds(3, 0), faults.crashes),
     ),
     "no takeover by a joiner": (
-        ("crashes.py", "not self._knows_earlier_member(view)", "False"),
+        ("crashes.py", "if is_abrupt and", "if False and"),
         (MAJORITY, Bounds(3, 2), faults.crashes),
     ),
 }

@@ -2,8 +2,8 @@
 
 import pytest
 
-from gossip.events import LeaveRequested
-from gossip.membership import Status
+from gossip.events import LeaveRequested, MembersAgreed, MembersDoomed, MembersDowned
+from gossip.membership import Cause, Status
 from gossip.settings import GossipSettings
 from tests.gossip.cluster import Cluster
 
@@ -17,6 +17,8 @@ def formed(names):
         net.start(name, "a")
     net.wait(net.all_up(names), 10)
     net.wait(lambda: all(node.view.agreed for node in net.nodes.values()), 5)
+    for name, node in net.nodes.items():  # as the downing machine does
+        net.feed(name, MembersAgreed(frozenset(node.view.by_id)))
     return net
 
 
@@ -50,3 +52,20 @@ def test_leaving_leader_keeps_a_silent_joiner_without_spinning():
     net.feed("a", LeaveRequested())
     net.run_until(lambda: False, within_s=30)
     assert net.nodes["a"].statuses()[B] < Status.UP
+
+
+@pytest.mark.parametrize("is_finished", [True, False])
+def test_member_announces_no_leave_until_the_subject_of_its_promise_is_removed(is_finished):
+    net = formed("a b c")
+    b, c = net.nodes["b"], net.nodes["c"]
+    net.feed("b", MembersDoomed(frozenset([c.id])))
+    net.feed("b", LeaveRequested())
+    net.run_until(lambda: False, within_s=5)
+    assert b.statuses()[B] is Status.UP
+    if is_finished:
+        net.feed("a", MembersDowned((c.id,), Cause.DOWNED))
+    net.wait(lambda: b.exit is not None, 15)
+    assert b.exit.code == 0
+    assert b.exit.reason.startswith("left" if is_finished else "stopped without a leave")
+    seen = [m for view in c.facts for m in getattr(view, "members", ()) if m.id == b.id]
+    assert max(member.status for member in seen) is Status.UP

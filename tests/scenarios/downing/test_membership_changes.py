@@ -135,6 +135,38 @@ def test_joiner_that_has_missed_an_agreed_list_leaves_one_cluster(seed):
         assert world.log.overlaps() == []
 
 
+@pytest.mark.parametrize("seed", SEEDS)
+def test_member_that_has_promised_does_not_tell_the_subject_of_its_leave(seed):
+    """c would drop the leavers a and b without a vote, while a promotes j."""
+    with Changing(seed, "a b c j", absent="j", into_cut="lost") as world:
+        world.seeds_of = {"j": "b"}
+        world.settle()
+
+        def silence_c():
+            world.cut("c", to="a b j", severed=True)
+            world.cut("j", to="c", severed=True)
+
+        world.before_leave_is_announced("a", silence_c)
+        world.begin_leave("a")
+        world.run_until(lambda: world.status("c", "a") is Status.LEAVING)
+        world.cut("a b j", to="c", severed=True, rejects=True)
+        world.start("j")
+        world.run_until(lambda: world["b"].view.unreachable and world.status("a", "j") is not None)
+        world.begin_leave("b")
+        world.run_until(lambda: world["b"].system.cluster.state()["downing"]["doomed"])
+        world.run_for(s=0.002)
+        world.cut("a j", to="b", severed=True)
+        world.run_until(lambda: world.status("a", "c") is None)
+        world.heal("b", from_="c")
+        ends_at = world.now + 5
+        world.run_until(lambda: world.status("c", "b") is not Status.UP or world.now > ends_at)
+        world.cut("b", from_="c", severed=True, rejects=True)
+        world.cut("c", to="a", severed=True, rejects=True)
+        world.heal("a j", to="b")
+        world.run_for(s=20)
+        assert world.log.overlaps() == []
+
+
 @pytest.mark.parametrize(
     ("settings", "lost", "stopped", "delay_s"),
     slow_after_first_row(
