@@ -28,8 +28,8 @@ def _environment(request, monkeypatch):
         for limit in (
             "postgresql.POLL_TIMEOUT_S",
             "postgresql.REQUEST_TIMEOUT_S",
-            "postgresql_batch.REQUEST_TIMEOUT_S",
-            "postgresql_client.CLOSE_TIMEOUT_S",
+            "connections.postgresql_batch.REQUEST_TIMEOUT_S",
+            "connections.postgresql_client.CLOSE_TIMEOUT_S",
         ):
             monkeypatch.setattr(f"lease.{limit}", PATIENCE_S)
         # Clients take turns to create the tables, and readers to number events. A server process
