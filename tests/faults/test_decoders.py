@@ -30,7 +30,8 @@ from node.transport.interning import NAMES_MAX
 from singleton import messages as s
 from tests.conftest import HowMany
 from tests.faults.garbage import damaged, nested
-from tests.support.runtimes import A, Add, B, Greet, Pair
+from tests.node.remote.test_envelopes import CONVERSATIONS, packed
+from tests.support.runtimes import A, Add, B, Greet, Pair, definitions_of
 
 pytestmark = pytest.mark.slow
 
@@ -149,10 +150,11 @@ class Watcher(Actor):
 
 
 def data_frames() -> list[bytes]:
-    """Return real frames of versions 1 and 2: tell, ask, reply, failure, watch and termination."""
+    """Return real frames in both forms: those of this module's actors, and the golden ones."""
     found = []
-    for version in (1, 2):
-        pair = Pair(version)
+    for is_short in (False, True):
+        pair = Pair()
+        pair.link(A, B).takes_short = pair.link(B, A).takes_short = is_short
         depot = pair.runtime.spawn(Depot, name="depot", supervision=Resume())
         pair.settle()
         far = pair.far.ref_at(A, depot.path, 0)
@@ -169,9 +171,10 @@ def data_frames() -> list[bytes]:
         pair.runtime.stop(depot)
         pair.run_for(5.0)
         found += [frame for sender, _, frame in pair.sent]
-    definitions = [[19, 1, "/user/depot", 0], [20, 2, "test.add"], [20, 3, "test.faults.parcel"]]
-    calls = [[16, 1, 2, [1]], [17, 1, 2, [1], 5], [17, 1, 3, [b"", {}, None, None], 6], [18, 1, 1]]
-    return [*found, b"".join(map(msgpack.packb, [*definitions, *calls]))]
+    definitions = [[19, 1, "/user/depot", 0], *definitions_of(Add, 2), *definitions_of(Parcel, 3)]
+    calls = [[16, 1, 2, [1]], [17, 1, 2, [1], 5, 5.0], [17, 1, 3, [b"", {}, None, None], 6, 5.0]]
+    golden = [frame for frames in CONVERSATIONS.values() for _, *frame in frames]
+    return found + [packed(frame) for frame in (*golden, [*definitions, *calls])]
 
 
 def test_data_frames(how_many: HowMany) -> None:
@@ -192,8 +195,9 @@ def _send_damaged_frames(rng: random.Random, whole: list[bytes], count: int) -> 
     runtime = pair.runtime
     depot = runtime.spawn(Depot, name="depot", supervision=Resume())
     pair.settle()
-    memory = LinkMemory(1 << 20)
     for number in range(count):
+        if number % 500 == 0:  # a connection cannot redefine a damaged shape
+            memory = LinkMemory(1 << 20)
         runtime.remote.inbound.frame(B, damaged(rng, whole), memory)
         if number % 50 == 0:
             pair.run_for(0.01)

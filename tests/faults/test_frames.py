@@ -16,6 +16,7 @@ import zmq
 from gossip import messages as g
 from gossip.membership import NodeId
 from node import ActorSystem, DeadLetter
+from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport import wire as w
 from node.transport.handshake import Hello, pack_hello
 from node.transport.interface import Lane
@@ -23,7 +24,7 @@ from tests.api.snippets import Add, Counter
 from tests.support.waiting import PATIENCE_S, until
 
 PEER = NodeId("127.0.0.1", 1, 4711)
-VERSION = 2
+VERSION = w.DATA_VERSION_MAX
 
 
 @contextmanager
@@ -91,7 +92,7 @@ def envelope(
     body: object, tag: object = "counter.add", path: object = "/user/counter"
 ) -> list[object]:
     """Return a tell envelope in the full form."""
-    return [0, path, 0, None, 0, tag, body, 0]
+    return [0, path, 0, None, 0, tag, body, 0, MESSAGE_SHAPES[Add]]
 
 
 DATA: dict[str, tuple[Callable[[int], bytes], str]] = {

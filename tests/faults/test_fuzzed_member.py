@@ -17,10 +17,12 @@ from gossip import messages as g
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from node import ActorSystem
 from node.control.driver import Driver
+from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport import wire as w
 from node.transport.handshake import Hello, pack_hello
 from node.transport.interface import Lane
 from tests.api.snippets import Add, Counter
+from tests.support.runtimes import definitions_of
 from tests.support.waiting import PATIENCE_S, until
 
 FRAMES = 20_000
@@ -67,23 +69,30 @@ def data_frames(system: ActorSystem) -> list[bytes]:
     """Return valid envelopes of every kind, to existing and missing actors."""
     view = system.cluster.view
     assert view is not None
-    head = w.encode_data_head(view.cluster_id, 2)
+    head = w.encode_data_head(view.cluster_id, w.DATA_VERSION_MAX)
     envelopes = [
-        [kind, path, 0, None, 7, "counter.add", [1], 0]
+        [kind, path, 0, None, 7, "counter.add", [1], 0, MESSAGE_SHAPES[Add], {0: 5.0, 2: 1}]
         for kind in range(8)
         for path in ("/user/counter", "/user/nobody", "/singleton/x", "/temp")
     ]
     envelopes += [
         [19, 1, "/user/counter", 0],
         [19, 2, "/user/nobody", 7],
-        [20, 3, "counter.add"],
-        [20, 4, "nobody.knows"],
+        *definitions_of(Add, 3),
+        [20, 4, "nobody.knows", 3],
         [21, 5, None],
         [16, 1, 3, [1]],
         [16, 2, 4, [1]],
         [16, 1, 3, [1], 5],
-        [17, 1, 3, [1], 7],
+        [17, 1, 3, [1], 7, 5.0, b"trace", bytes(16), 1],
         [18, 7, 1],
+        [23, 1, 3, [1], 1],
+        [24, [1], 0],
+        [25, [1], None],
+        [26, 7, 1, "/user/counter", 0],
+        [27, {"/singleton/x": [0]}, None],
+        [28, bytes(16), None],
+        [29, 1.0, False],
         [99, 1, 2, 3],
     ]
     return [head + msgpack.packb(envelope) for envelope in envelopes]
@@ -127,7 +136,7 @@ async def test_noise_on_a_lane(
         monkeypatch.setattr(Driver, reader, counted)
         with zmq.Context() as context:
             known, unknown = dealer(context, port), dealer(context, port)
-            known.send(pack_hello(Hello(PEER, lane, 2, 0, 1, 1, 2)))
+            known.send(pack_hello(Hello(PEER, lane, 2, 0, 1, 1, w.DATA_VERSION_MAX)))
             for number in range(FRAMES):
                 (known if number % 2 else unknown).send(noise(rng, whole))
                 if number % 500 == 0:

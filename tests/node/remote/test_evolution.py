@@ -207,7 +207,7 @@ def test_messages_handed_back_by_a_leaving_host_keep_all_fields(cluster, kind):
 
 
 def receive(*values, skipped=()):
-    pair, got, memory = Pair(3), [], LinkMemory(1 << 20)
+    pair, got, memory = Pair(), [], LinkMemory(1 << 20)
     pair.far.spawn(Collector, got, name="x")
     pair.far.remote.inbound.skip(A, b"".join(map(msgpack.packb, skipped)), memory)
     for value in values:

@@ -6,13 +6,13 @@ import pytest
 from node.actors.flow.credits import MESSAGE_BYTES, cost_of
 from node.remote import codec
 from node.transport.interface import LinkMemory
-from tests.support.runtimes import A, Collector, Greet, Pair
+from tests.support.runtimes import A, Collector, Greet, Pair, definitions_of
 
-DEFINITIONS = [codec.DEFINE_TARGET, 1, "/user/x", 0], [codec.DEFINE_TAG, 2, "test.greet"]
+DEFINITIONS = [codec.DEFINE_TARGET, 1, "/user/x", 0], *definitions_of(Greet, 2)
 
 
 def feed(*values):
-    pair, got = Pair(4), []
+    pair, got = Pair(), []
     pair.far.spawn(Collector, got, name="x")
     frame = b"".join(
         map(msgpack.packb, (*DEFINITIONS, *values, [codec.SHORT_TELL, 1, 2, ["last"]]))

@@ -19,7 +19,7 @@ from node import (
 )
 from node.actors.calls.ask import LocalAsk
 from node.actors.mailbox import Delivery
-from node.remote.codec import ITEMS_MAX, V2_ENVELOPE_BYTES_MAX
+from node.remote.codec import ITEMS_MAX
 from node.serialization.schema import answer_schema
 from node.testkit import World
 from tests.node.remote.releases import releases
@@ -152,7 +152,7 @@ def test_long_collection_is_found_wherever_its_type_allows_one(monkeypatch, anno
             value = {value}
             """
         )
-    pair = Pair(3)
+    pair = Pair()
     pair.runtime.remote._short_bytes_max = pair.runtime.remote._replies._short_bytes_max = 100
     with pytest.raises(MessageError, match="101 items"):
         pair.to_far("/user/x").tell(app.Typed(app.value))
@@ -221,12 +221,6 @@ def test_raised_frame_limit_is_the_only_limit_on_size(make):
         sent = Carry(make())
         world["a"].call(remote(world).tell, sent)
         probe.expect(sent, within_s=30)
-
-
-def test_limit_of_an_older_receiver_is_checked_at_the_sender():
-    pair = Pair(2, envelope_bytes_max=40 * MIB)
-    with pytest.raises(MessageError, match=f"reads at most {V2_ENVELOPE_BYTES_MAX}"):
-        pair.to_far("/user/x").tell(Carry("x" * 33 * MIB))
 
 
 Huge = enum.Enum("Huge", [f"MEMBER_WITH_A_LONG_NAME_{n}" for n in range(4000)])

@@ -25,6 +25,7 @@ from node.errors import (
     UnhandledMessageError,
 )
 from node.serialization.messages import Ask, message
+from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport.interface import LinkMemory
 from tests.support.runtimes import A, Add, B, Collector, Greet, Intercept, Pair, Unheard, Wire
 
@@ -146,7 +147,7 @@ def test_ask_fails_at_once_when_the_node_is_gone(how: str) -> None:
     pair, ref = shop()
     if how == "removed by address":
         ref = pair.runtime.ref_at(B._replace(uid=0), "/user/shop")
-        pair.runtime.remote._data_link = lambda _to: Wire(lambda _payload, _item: None)
+        pair.runtime.remote._links._data_link = lambda _to: Wire(lambda _payload, _item: None)
     pair.cut = how == "dropped"
     asking = pair.loop.create_task(ref.ask(Buy(7)))
     pair.run_for(0.1)
@@ -186,11 +187,11 @@ def test_invalid_message_raises_at_the_sender() -> None:
 def test_unreadable_message_is_a_dead_letter_and_the_link_stays_open() -> None:
     """I-132."""
     pair, ref = shop()
-    known = msgpack.packb([1, "/user/shop", 0, None, 77, "nobody.knows", [1], 0], use_bin_type=True)
-    pair.far.remote.inbound.frame(A, known, LinkMemory(1 << 20))
-    pair.far.remote.inbound.frame(
-        A, msgpack.packb([0, "/user/shop", 0, None, 0, "test.add", ["x"], 0]), LinkMemory(1 << 20)
-    )
+    for envelope in (
+        [1, "/user/shop", 0, None, 77, "nobody.knows", [1], 0, MESSAGE_SHAPES[Add]],
+        [0, "/user/shop", 0, None, 0, "test.add", ["x"], 0, MESSAGE_SHAPES[Add]],
+    ):
+        pair.far.remote.inbound.frame(A, msgpack.packb(envelope), LinkMemory(1 << 20))
     pair.run_for(0.01)
     assert [reason for reason, _ in pair.refused] == ["unreadable message"] * 2
     assert "unknown message type 'nobody.knows'" in pair.refused[0][1]

@@ -21,7 +21,7 @@ from node.serialization.messages import Ask, message
 from node.transport.chunking import only_piece
 from node.transport.interface import LinkMemory
 from node.transport.interning import NAMES_MAX
-from tests.support.runtimes import A, B, Collector, Greet, Pair
+from tests.support.runtimes import A, B, Collector, Greet, Pair, definitions_of
 
 
 @message("short.blob")
@@ -34,16 +34,18 @@ def frame(*values: object) -> bytes:
 
 
 def connected() -> tuple[Pair, list[Any], LinkMemory]:
-    """Return a pair whose node b has an actor "x", its messages, and a new connection's state."""
+    """Return a pair whose node b has an actor "x", its messages, and a connection with `SHAPE`."""
     pair = Pair()
     got: list[Any] = []
     pair.far.spawn(Collector, got, name="x")
     pair.settle()
-    return pair, got, LinkMemory(1 << 20)
+    memory = LinkMemory(1 << 20)
+    pair.far.remote.inbound.frame(A, frame(SHAPE), memory)
+    return pair, got, memory
 
 
 TARGET = [DEFINE_TARGET, 1, "/user/x", 0]
-TAG = [DEFINE_TAG, 2, "test.greet"]
+SHAPE, TAG = definitions_of(Greet, 2)
 TELL = [SHORT_TELL, 1, 2, ["ann"]]
 
 
@@ -142,8 +144,8 @@ def test_interned_path_reaches_a_new_actor_with_the_same_name() -> None:
         [[DEFINE_TARGET, 1, "/user/x", -1]],
         [[DEFINE_TARGET, 1, "/user/x"]],
         [[DEFINE_TARGET, 1, "/" + "x" * 2000, 0]],
-        [[DEFINE_TAG, 1, "x" * 200]],
-        [[DEFINE_TAG, 1, b"test.greet"]],
+        [[DEFINE_TAG, 1, "x" * 200, 2]],
+        [[DEFINE_TAG, 1, b"test.greet", 2]],
         [[DEFINE_SENDER, 1, "/user/me"]],
         [[22, 1, 2]],
         [[99, 1, 2]],
@@ -179,10 +181,11 @@ def test_unexpected_reply_is_counted() -> None:
 @pytest.mark.parametrize("size", [32 * 1024 - 1, 32 * 1024, 256 * 1024, 256 * 1024 + 1])
 def test_bytes_of_any_size_round_trip(size: int) -> None:
     """Inline, as one chunk, and as several chunks."""
-    pair, got, memory = connected()
+    pair, got, _ = connected()
     data = bytes(range(256)) * (size // 256 + 1)
     pair.to_far("/user/x").tell(Blob(data[:size]))
-    link = pair.links[A, B]
+    link, memory = pair.links[A, B], LinkMemory(1 << 20)
+    pair.far.remote.inbound.frame(A, link.shapes, memory)
     for header, parts in link.large:
         if size <= 256 * 1024:
             pair.far.remote.inbound.piece(A, header, memoryview(parts[0]), memory)

@@ -89,6 +89,7 @@ class Trio(Stage):
         delay_s = self.delay_s.get((me, to), 0.001)
         if (me, to) in self.cut:
             self.links.pop((me, to)).end()
+            del self.memories[me, to]
             self.loop.call_soon(self.nodes[me].remote.dropped, to, item)
         elif (me, to) in self.lossy:
             self.loop.call_later(delay_s, self.nodes[to].remote.inbound.skip, me, data, memory)
@@ -160,11 +161,11 @@ def test_reply_to_a_forwarded_ask_goes_directly_to_the_caller(trio: Trio) -> Non
 
 
 def test_late_reply_is_dropped_at_the_caller(trio: Trio) -> None:
-    trio.route(B, A)
+    trio.start(B)
+    trio.route(B)
+    trio.delay_s[B, A] = 0.55
     with pytest.raises(AskTimeoutError):
         trio.run(trio.ref(A).ask(Add(1), timeout_s=0.5))
-    trio.start(B)
-    trio.route(B, B)
     trio.run_for(0.1)
     assert trio.log == ["+1"]
     assert trio.nodes[A].counters["late answers"] == 1

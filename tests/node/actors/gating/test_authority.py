@@ -432,9 +432,10 @@ def test_loss_fails_the_current_ask_and_later_messages_wait() -> None:
     assert stage.run(_result(second)) == 2
 
 
-@pytest.mark.parametrize("version", [1, 2])
-def test_authority_lost_error_reaches_a_remote_asker(version: int) -> None:
-    pair = Pair(version)
+@pytest.mark.parametrize("is_short", [False, True])
+def test_authority_lost_error_reaches_a_remote_asker(is_short: bool) -> None:
+    pair = Pair()
+    pair.link(pair.runtime.here, pair.far.here).takes_short = is_short
     log: list[str] = []
     pair.far.spawn_at("/singleton/one", Doer, (log,), gated=True)
     asking = pair.loop.create_task(pair.to_far("/singleton/one").ask(Add(1), timeout_s=60.0))
