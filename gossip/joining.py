@@ -47,6 +47,7 @@ from gossip.messages import (
     Welcome,
     WhoAreYou,
 )
+from gossip.skew import reason_of
 from gossip.state import GossipState
 
 REFUSED_EXIT = 3
@@ -308,7 +309,8 @@ class Joiner:
             if adopted is not None:
                 state.publish(SettingAdopted(*adopted))
                 return  # the next join request carries the adopted value
-        state.out.append(Exit(REFUSED_EXIT, f"join refused by {sender.address}: {message.reason}"))
+        reason = reason_of(sender, message)
+        state.out.append(Exit(REFUSED_EXIT, f"join refused by {sender.address}: {reason}"))
 
     def _advance(self, now: float) -> None:
         if self._bootstrap.obstacle(now) is None:

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from gossip.frozen import frozen
 from gossip.membership import Member, MembershipView, NodeId, Status
-from singleton.election import elected, eligible, hosted, in_reach, preferred_terms, referee
+from singleton.election import elected, eligible, hosted, in_reach, referee
 from singleton.events import TermsDiffer
 from singleton.settings import differing, without_ttl
 from singleton.state import Context
@@ -184,11 +184,6 @@ class Candidates:
         ours = without_ttl(self._context.settings.terms)
         records = (hosted(m, self._context.type_name) for m in self._members if m.id in healthy)
         return any(r and r.reaches_store and without_ttl(r.terms) == ours for r in records)
-
-    def shows_preference(self, peer: NodeId) -> bool:
-        """True if the record of `peer` has a preference, and so that it elects from the view."""
-        assert self.view is not None
-        return preferred_terms(self.view.by_id[peer], self._context.type_name) is not None
 
     def compare_terms(self, *, is_waiting: bool) -> None:
         """Publish whether the configuration of this member, if it waits to host, excludes it."""

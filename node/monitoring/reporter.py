@@ -37,7 +37,7 @@ class ReportRequest:
 
 @message("tenure.inquiry")
 class Inquiry:
-    """Asks a member whose report has revision 2 about its actors. `arguments` is a JSON object."""
+    """Asks a member about its actors. `arguments` is a JSON object."""
 
     number: int
     what: str

@@ -4,8 +4,6 @@ A credit is sent with its message as its origin and a number. The member that en
 its message, reports that to the origin, in one batch per loop iteration. Reports can be lost with a
 connection or a member, so the origin polls the holders of its older credits, and takes back those
 that they do not have. A paused holder does not reply, so its senders keep waiting.
-
-A member of release 0.1 returns no credits. One that would be sent to it is released instead.
 """
 
 from __future__ import annotations

@@ -72,5 +72,10 @@ class ReceivedShapes:
             return self._shapes.get(reference, _UNDEFINED)
         return Shape(reference) if type(reference) is bytes else None
 
+    def require(self, reference: object) -> Shape:
+        """Like `get`, for a message. One without a shape is never read by position."""
+        shape = self.get(reference)
+        return _UNDEFINED if shape is None else shape
+
 
 _UNDEFINED = Shape(b"")

@@ -46,6 +46,14 @@ class HelloRefusal(NamedTuple):
     detail: str
 
 
+def versions_on(lane: Lane, versions: tuple[int, int]) -> tuple[int, int]:
+    """Return the versions that a node accepts on a lane.
+
+    The control lane accepts every earlier one, so that `gossip.skew` can explain a refusal.
+    """
+    return (1, versions[1]) if lane is Lane.CONTROL else versions
+
+
 def pack_hello(hello: Hello) -> bytes:
     """Encode a Hello."""
     packed: bytes = msgpack.packb(

@@ -34,6 +34,7 @@ def extract(directory: Path, version: str = "0.1") -> Path:
             f"cannot read release commit {COMMITS[version]} ({reason}): use a Git clone with the "
             "full history, for example after `git fetch --unshallow`"
         ) from error
+    directory.mkdir(exist_ok=True)
     subprocess.run(["tar", "-x", "-C", directory], input=archive.stdout, check=True, timeout=60)
     return directory
 

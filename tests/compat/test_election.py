@@ -1,4 +1,4 @@
-"""The election of release 0.4 runs beside this one, in the simulator, while settings differ."""
+"""The latest release's election runs beside this one, in the simulator, while settings differ."""
 
 import dataclasses
 import importlib.util
@@ -12,14 +12,15 @@ from tests.compat import release
 from tests.scenarios.singletons.rollout import PRODUCTION, Rollout
 
 pytestmark = pytest.mark.slow
+MODULES = ("election", "candidates", "preference", "hand_over", "lease_tracker", "machine")
 
 
 @pytest.fixture(scope="module")
 def released_machine(tmp_path_factory):
     """The release's own manager, with this tree's events, effects and messages."""
-    source = release.extract(tmp_path_factory.mktemp("release"), "0.4") / "singleton"
+    source = release.extract(tmp_path_factory.mktemp("release"), release.LATEST) / "singleton"
     with pytest.MonkeyPatch.context() as patch:
-        for name in ("election", "candidates", "hand_over", "lease_tracker", "machine"):
+        for name in MODULES:
             spec = importlib.util.spec_from_file_location(
                 f"singleton.{name}", source / f"{name}.py"
             )
@@ -31,7 +32,7 @@ def released_machine(tmp_path_factory):
 
 @pytest.fixture
 def mixed(released_machine, monkeypatch):
-    """Build a `Rollout` whose processes start with release 0.4 if `is_old(world, name)`."""
+    """Build a `Rollout` whose processes start with that release if `is_old(world, name)`."""
 
     def build(is_old, *arguments, **options):
         world = Rollout(*arguments, **options)

@@ -1,4 +1,4 @@
-"""A feed moves between a host of release 0.3 and one of this release, under either's subscriber."""
+"""A feed moves between hosts of the latest release and of this one, under a subscriber."""
 
 import contextlib
 import os
@@ -11,11 +11,13 @@ from tests.compat import release
 
 
 @pytest.mark.parametrize(
-    ("first", "second", "subscriber"), [("old", "new", "old"), ("new", "old", "new")]
+    ("first", "second", "subscriber"), [("old", "new", "0.3"), ("new", "old", "new")]
 )
 @pytest.mark.slow
 def test_items_and_presence_continue_on_the_other_release(tmp_path, first, second, subscriber):
-    sources = {"old": release.extract(tmp_path, "0.3"), "new": release.ROOT}
+    sources = {"new": release.ROOT}
+    for name, version in (("old", release.LATEST), ("0.3", "0.3")):
+        sources[name] = release.extract(tmp_path / name, version)
     journal = f"sqlite:///{tmp_path}/journal.db"
     with contextlib.ExitStack() as stack:
 

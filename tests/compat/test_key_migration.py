@@ -1,4 +1,4 @@
-"""Members of release 0.1 with per-node keys move to a cluster key and rotate it, under ask load."""
+"""Members with per-node keys move to a cluster key and rotate it, under ask load."""
 
 from __future__ import annotations
 

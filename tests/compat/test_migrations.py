@@ -1,4 +1,4 @@
-"""A migration is deployed over members of release 0.4, which never read its states."""
+"""A migration is deployed over members of the latest release. Release 0.4 never reads it."""
 
 import asyncio
 import json
@@ -29,14 +29,14 @@ def readiness(member):
 
 
 @pytest.mark.slow
-async def test_rolling_deploy_from_0_4(tmp_path, monkeypatch):
-    async def start(name, app, seeds=(), *flags, until="up"):
+async def test_rolling_deploy_from_the_latest_release(tmp_path, monkeypatch):
+    async def start(name, app, seeds=(), *flags):
         with monkeypatch.context() as patch:
             for variable in release.environment(old if app == "euros" else release.ROOT).items():
                 patch.setenv(*variable)
             options = {"app": f"bench.persistence.migration.{app}", "arguments": [*journal, *flags]}
             member = group.start(name, port=free_port(), seeds=seeds, http=True, **options)
-        await asyncio.to_thread(group.wait, until, lambda: readiness(member).endswith(until))
+        await asyncio.to_thread(group.wait, "up", lambda: readiness(member).endswith("up"))
         return member
 
     async def stop(member):
@@ -64,7 +64,10 @@ async def test_rolling_deploy_from_0_4(tmp_path, monkeypatch):
                 return
             await asyncio.sleep(0.05)
 
-    old, journal = release.extract(tmp_path, "0.4"), ["--journal", f"sqlite://{tmp_path}/j.db"]
+    old, journal = (
+        release.extract(tmp_path, release.LATEST),
+        ["--journal", f"sqlite://{tmp_path}/j.db"],
+    )
     is_over = False
     with Members(tmp_path) as group:
         a = await start("a", "euros")
@@ -77,9 +80,8 @@ async def test_rolling_deploy_from_0_4(tmp_path, monkeypatch):
             await stop(a)
             is_over = True
         assert await dry_run() == {"2": 8}
-        c = await start("c", "euros", [b.port], until="with such data fail")
-        assert "Changed[Account].version is unknown here" in readiness(c)
-        await asyncio.gather(stop(b), stop(c))
+        await stop(b)
+        old = release.extract(tmp_path / "0.4", "0.4")
         forced = await start("d", "euros", (), "--allow-unreadable-events")
         async with Client(seeds=[forced.address]) as client:
             with pytest.raises(ActorFailedError, match="version is unknown here"):

@@ -74,10 +74,10 @@ async def test_call_waits_for_a_host_that_knows_its_argument(members):
         assert await tills[0].balance() == -22
 
 
-@pytest.mark.parametrize("is_gateway_0_4", [False, True])
-def test_member_that_lacks_a_parameter_forwards_it(members, source, is_gateway_0_4):
+@pytest.mark.parametrize("is_gateway_old", [False, True])
+def test_member_that_lacks_a_parameter_forwards_it(members, tmp_path, is_gateway_old):
     host = start(members, "host", "old")
-    code = source if is_gateway_0_4 else release.ROOT
+    code = release.extract(tmp_path / "old", release.LATEST) if is_gateway_old else release.ROOT
     gateway = start(members, "gateway", "old", source=code, role="web")
     with BlockingClient(seeds=[gateway.address]) as client:
         till = client.singleton(Till)

@@ -1,7 +1,6 @@
-"""Real members of each release are upgraded and rolled back one at a time, under ask load.
+"""Real members of the latest release are upgraded and rolled back one at a time, under ask load.
 
-Each release has one scenario, whose variations are marked `long`. That of the latest release runs
-on every submission.
+The scenario with PostgreSQL runs on every submission, and some variations are marked `long`.
 """
 
 from __future__ import annotations
@@ -30,15 +29,12 @@ ANSWERS = ("answered", "deposited", "relayed")
 ANSWERS_PER_STEP = 3
 TIMEOUT_S = 120.0
 LONG, POSTGRESQL = pytest.mark.long, pytest.mark.postgresql
-# No member fails here, so a stall on a busy machine must not cancel a handler or down a member.
-TIMINGS = ["--contact-s=10", "--down-after-s=15"]
-# From release 0.4 on, a stall must not make a member unreachable or cut its shutdown short either.
-PATIENT_TIMINGS = [
+# A stall on a busy machine must not cancel a handler, down a member or cut its shutdown short.
+TIMINGS = [
     "--probe-interval-s=4", "--ack-timeout-s=2", "--contact-s=30", "--down-after-s=45",
     "--lease-ttl-s=60", "--hand-over-timeout-s=60", "--stop-timeout-s=30", "--leave-timeout-s=30",
     "--shutdown-timeout-s=100",
 ]  # fmt: skip
-APPLICATIONS = {"0.2": persistent_app, "0.3": durable_app, "0.4": methods_app, "0.5": methods_app}
 
 # Each step restarts one member. The oldest member hosts the singleton and the coordinators, so the
 # steps hand them over from old to old, old to new, new to old and old to new code, in that order.
@@ -48,9 +44,10 @@ STEPS = [("a", "new"), ("b", "new"), ("a", "old"), ("c", "new"), ("b", "new"), (
 
 @pytest.fixture(scope="module")
 def old_source(request, tmp_path_factory):
-    """The source of release 0.1, or of the version that a test passes as an indirect parameter."""
+    """The source of the latest release, or of the one that a test passes indirectly."""
+    version = getattr(request, "param", release.LATEST)
     try:
-        return release.extract(tmp_path_factory.mktemp("release"), getattr(request, "param", "0.1"))
+        return release.extract(tmp_path_factory.mktemp("release"), version)
     except release.ReleaseMissingError as error:
         if os.environ.get("CI") == "true":
             raise
@@ -65,7 +62,6 @@ class Deployment:
         members.poll_s = 0.05
         self.sources = {"old": old_source, "new": release.ROOT}
         self.flags = flags
-        self.own_flags = {"old": [], "new": []}
         self.ports = dict(zip(slots, free_ports(len(slots)), strict=True))
         self.application = application
         self.seeds = [self.ports["a"]] if has_seeds else None
@@ -102,30 +98,36 @@ class Deployment:
         self.members.wait(what, check, TIMEOUT_S)
 
     def start(self, slot, version):
+        self._wait_until_up(self._spawn(slot, version))
+
+    def start_together(self, version):
+        """After a full stop, each member waits for those that it remembers."""
+        for member in [self._spawn(slot, version) for slot in self.ports]:
+            self._wait_until_up(member)
+
+    def _spawn(self, slot, version):
         with mock.patch.dict(os.environ, release.environment(self.sources[version])):
-            self.running[slot] = member = self.members.start(
+            self.running[slot] = self.members.start(
                 f"{slot}-{version}-{len(self.members.members)}",
                 port=self.ports[slot],
                 seeds=self.seeds,
                 app=f"{self.application.__name__}:setup",
                 arguments=[
-                    *(
-                        PATIENT_TIMINGS
-                        if self.application in (methods_app, killed_app)
-                        else TIMINGS
-                    ),
+                    *TIMINGS,
                     *self.flags,
-                    *self.own_flags[version],
                     "--state-dir",
                     str(self.members.directory / slot),
                 ],
             )
+        return self.running[slot]
+
+    def _wait_until_up(self, member):
         addresses = {each.address for each in self.running.values()}
         self.wait(f"{member.name} sees every member up", lambda: addresses <= member.up_members())
 
-    def start_client(self, version, settings):
-        name = f"client-{version}"
-        command = [sys.executable, "-m", self.application.__name__, json.dumps(settings)]
+    def start_client(self, version, settings, application=None):
+        name, application = f"client-{version}", application or self.application
+        command = [sys.executable, "-m", application.__name__, json.dumps(settings)]
         variables = {"MEMBER": name, "DIRECTORY": str(self.members.directory)}
         variables |= release.environment(self.sources[version])
         self.clients.append(self.members.spawn(name, command, **variables))
@@ -220,7 +222,6 @@ def test_rolling_upgrade_and_rollback_under_load(level, old_source, tmp_path):
 
 @pytest.mark.slow
 @pytest.mark.long
-@pytest.mark.parametrize("old_source", APPLICATIONS, indirect=True)
 def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, tmp_path):
     slots = "abcdefghijkl"
     with Members(tmp_path) as members:
@@ -236,29 +237,17 @@ def test_rolling_upgrade_of_a_cluster_that_is_large_enough_for_hubs(old_source, 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("old_source", "level", "store"),
+    ("level", "store"),
     [
-        pytest.param("0.2", "none", None, marks=LONG),
-        pytest.param("0.2", "downing", "sqlite"),
-        pytest.param("0.2", "downing+lease", "postgresql", marks=[LONG, POSTGRESQL]),
-        pytest.param("0.3", "none", None, marks=LONG),
-        pytest.param("0.3", "downing", "sqlite", marks=LONG),
-        pytest.param("0.3", "downing+lease", "postgresql", marks=POSTGRESQL),
-        pytest.param("0.4", "none", None, marks=LONG),
-        pytest.param("0.4", "downing", "sqlite", marks=LONG),
-        pytest.param("0.4", "downing+lease", "postgresql", marks=POSTGRESQL),
-        pytest.param("0.5", "none", None, marks=LONG),
-        pytest.param("0.5", "downing", "sqlite", marks=LONG),
-        pytest.param("0.5", "downing+lease", "postgresql", marks=[POSTGRESQL, pytest.mark.core]),
+        pytest.param("none", None, marks=LONG),
+        pytest.param("downing", "sqlite"),
+        pytest.param("downing+lease", "postgresql", marks=[POSTGRESQL, pytest.mark.core]),
     ],
-    indirect=["old_source"],
 )
 def test_rolling_upgrade_with_persistence_and_clients(
     level, store, old_source, tmp_path, request, monkeypatch
 ):
     """A client of each version stays connected, so both meet members of both versions."""
-    application = APPLICATIONS[request.node.callspec.params["old_source"]]
-    has_work = application is not persistent_app
     journal = f"sqlite://{tmp_path}/journal.db"
     shared = {}
     if store == "sqlite":
@@ -269,49 +258,35 @@ def test_rolling_upgrade_with_persistence_and_clients(
         monkeypatch.setenv("ENTITY_STORE", journal)
     settings = shared | {"protection": level, "journal": journal}
     flags = [f"--{name.replace('_', '-')}={value}" for name, value in settings.items()]
+    if store == "postgresql":
+        flags.append("--downing=witness-majority")  # the chart's default
     with Members(tmp_path) as members:
         cluster = Deployment(
-            members, old_source, flags, application=application, has_seeds=not store
+            members, old_source, flags, application=methods_app, has_seeds=not store
         )
-        if store == "postgresql":  # the chart's default in each version
-            cluster.own_flags["old"] = [f"--downing={'witness' if has_work else 'lease'}-majority"]
-            cluster.own_flags["new"] = ["--downing=witness-majority"]
         for slot in "abc":
             cluster.start(slot, "old")
         seeds = [each.address for each in cluster.running.values()]
         cluster.wait_for_answers()
         for version in ("old", "new"):
             cluster.start_client(version, shared or {"seeds": seeds})
-        if has_work:
-            cluster.wait_for_work("old")
+        cluster.wait_for_work("old")
         cluster.roll()
-        if has_work:
-            cluster.wait_for_work("new")
+        cluster.wait_for_work("new")
         cluster.stop_clients()
         for member in cluster.running.values():
             cluster.drain(member)
-        streams = wait_until_settled(cluster, journal)
-        if has_work:
-            check_stored_work(cluster, journal)
+        check_deposits(cluster, journal)
+        check_stored_work(cluster, journal)
         for slot in "abc":
             cluster.stop(slot)
     check_roll(cluster, level)
-
-    replies = {(e["subject"], e["key"], e["number"]) for e in cluster.named("deposited")}
-    assert replies == {
-        (subject, key, number)
-        for subject, (deposited, _) in streams.items()
-        for number, key in enumerate(deposited, 1)
-    }
-    for deposited, settled in streams.values():
-        assert sorted(deposited) == sorted(settled) == sorted(set(deposited))
     served = {(each["member"], version_of(each["host"])) for each in cluster.named("answered")}
     assert {("client-old", "new"), ("client-new", "old")} <= served
 
 
 @pytest.mark.slow
 @pytest.mark.linux("the kernel reports the exit of a killed member")
-@pytest.mark.parametrize("old_source", ["0.4", "0.5"], indirect=True)
 def test_each_call_counts_once_in_an_upgrade_that_kills_members(old_source, tmp_path):
     flags = ["--protection=downing", f"--journal=sqlite://{tmp_path}/journal.db"]
     with Members(tmp_path) as members:
@@ -362,6 +337,19 @@ def wait_until_settled(cluster, journal):
         return all(set(made) <= set(settled) for made, settled in streams.values()) and streams
 
     return cluster.members.wait("every reminder fires", lambda: asyncio.run(read()), TIMEOUT_S)
+
+
+def check_deposits(cluster, journal):
+    """Every deposit counted once, and was settled once."""
+    streams = wait_until_settled(cluster, journal)
+    replies = {(e["subject"], e["key"], e["number"]) for e in cluster.named("deposited")}
+    assert replies == {
+        (subject, key, number)
+        for subject, (deposited, _) in streams.items()
+        for number, key in enumerate(deposited, 1)
+    }
+    for deposited, settled in streams.values():
+        assert sorted(deposited) == sorted(settled) == sorted(set(deposited))
 
 
 def check_stored_work(cluster, journal):

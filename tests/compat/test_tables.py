@@ -1,4 +1,4 @@
-"""Erasing commands and tables beside a member of release 0.4, and across a rollback to it."""
+"""Erasing commands and tables beside the latest release, and across a rollback to it."""
 
 import asyncio
 import contextlib
@@ -58,7 +58,7 @@ async def old_member(source, url, code):
 
 
 async def test_a_table_follows_both_releases_and_an_erasure_outlasts_a_rollback(url, tmp_path):
-    source = release.extract(tmp_path, "0.4")
+    source = release.extract(tmp_path, release.LATEST)
     async with (
         old_member(source, url, "self.invoices['k'] = 'old'") as seed,
         ActorSystem(port=0, seeds=[seed], journal=url) as system,

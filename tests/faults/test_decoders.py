@@ -23,6 +23,7 @@ from node.actors.actor import Actor, on
 from node.actors.ref import ActorRef
 from node.actors.supervision import Resume
 from node.serialization.messages import Ask, message
+from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport import wire
 from node.transport.chunking import OPEN_MAX, pieces
 from node.transport.interface import LinkMemory
@@ -149,8 +150,8 @@ class Watcher(Actor):
         self.context.watch(ref)
 
 
-def data_frames() -> list[bytes]:
-    """Return real frames in both forms: those of this module's actors, and the golden ones."""
+def data_connections() -> list[list[bytes]]:
+    """Return the frames of connections: of this module's actors in both forms, and golden ones."""
     found = []
     for is_short in (False, True):
         pair = Pair()
@@ -170,34 +171,35 @@ def data_frames() -> list[bytes]:
         pair.far.stop(watcher)
         pair.runtime.stop(depot)
         pair.run_for(5.0)
-        found += [frame for sender, _, frame in pair.sent]
+        found += [[frame for sender, _, frame in pair.sent if sender == each] for each in (A, B)]
     definitions = [[19, 1, "/user/depot", 0], *definitions_of(Add, 2), *definitions_of(Parcel, 3)]
     calls = [[16, 1, 2, [1]], [17, 1, 2, [1], 5, 5.0], [17, 1, 3, [b"", {}, None, None], 6, 5.0]]
-    golden = [frame for frames in CONVERSATIONS.values() for _, *frame in frames]
-    return found + [packed(frame) for frame in (*golden, [*definitions, *calls])]
+    golden = [[packed(frame) for _, *frame in frames] for frames in CONVERSATIONS.values()]
+    return [*found, *golden, [packed([*definitions, *calls])]]
 
 
 def test_data_frames(how_many: HowMany) -> None:
     """Damaged frames raise nothing, and the sender's removal frees all their memory."""
     rng = random.Random("data frames")
-    whole = data_frames()
+    connections = data_connections()
 
     def work(count: int) -> None:
         for start in range(0, count, 5_000):
-            _send_damaged_frames(rng, whole, min(5_000, count - start))
+            _send_damaged_frames(rng, connections, min(5_000, count - start))
 
     without_growth(work, how_many(short=20_000, long=1_000_000))
 
 
-def _send_damaged_frames(rng: random.Random, whole: list[bytes], count: int) -> None:
+def _send_damaged_frames(rng: random.Random, connections: list[list[bytes]], count: int) -> None:
     """Feed `count` damaged frames from a member, then remove it."""
     pair = Pair()
     runtime = pair.runtime
     depot = runtime.spawn(Depot, name="depot", supervision=Resume())
     pair.settle()
     for number in range(count):
-        if number % 500 == 0:  # a connection cannot redefine a damaged shape
-            memory = LinkMemory(1 << 20)
+        if number % 25 == 0:  # without its shapes, no message would get as far as an actor
+            whole, memory = rng.choice(connections), LinkMemory(1 << 20)
+            runtime.remote.inbound.skip(B, b"".join(whole), memory)
         runtime.remote.inbound.frame(B, damaged(rng, whole), memory)
         if number % 50 == 0:
             pair.run_for(0.01)
@@ -217,7 +219,7 @@ def _send_damaged_frames(rng: random.Random, whole: list[bytes], count: int) -> 
 def test_chunks_of_large_messages(how_many: HowMany) -> None:
     """A damaged chunk aborts only its own message, and unfinished messages are bounded."""
     rng = random.Random("pieces")
-    whole = data_frames()
+    whole = [frame for frames in data_connections() for frame in frames]
     large = [
         list(pieces(number, rng.choice(whole), [rng.randbytes(40_000), b"y" * 300_000]))
         for number in range(8)
@@ -269,7 +271,7 @@ def test_too_deeply_nested_field_is_refused_in_a_valid_frame() -> None:
     pair.runtime.spawn(Depot, name="depot")
     pair.settle()
     body: list[Any] = [b"", {}, None, nested(40)]
-    envelope = [0, "/user/depot", 0, None, 0, "test.faults.parcel", body, 0]
+    envelope = [0, "/user/depot", 0, None, 0, "test.faults.parcel", body, 0, MESSAGE_SHAPES[Parcel]]
     pair.runtime.remote.inbound.frame(B, msgpack.packb(envelope), LinkMemory(1 << 20))
     assert pair.refused == [("unreadable message", "Parcel.anything: nested deeper than 32 levels")]
     assert pair.whys() == ["UNREADABLE"]

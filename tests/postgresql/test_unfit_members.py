@@ -1,4 +1,4 @@
-"""A real server refuses the role of one member, beside a member of release 0.4."""
+"""A real server refuses the role of one member, beside a member of the latest release."""
 
 import contextlib
 import os
@@ -35,7 +35,7 @@ def test_a_singleton_moves_to_an_older_member(server, schema, tmp_path, change):
             return process, process.stdout.readline().strip()
 
         host, seed = start(release.ROOT, schema)
-        old, _ = start(release.extract(tmp_path, "0.4"), "app", seed)
+        old, _ = start(release.extract(tmp_path, release.LATEST), "app", seed)
         start(release.ROOT, "app", seed)
         server.ask(f"ALTER ROLE {schema} {change}")
         sessions = f"pg_stat_activity WHERE usename = '{schema}'"

@@ -109,10 +109,10 @@ def test_fifty_killed_or_paused_clients_do_not_affect_the_cluster(members):
         assert "Traceback" not in member.log()
 
 
-def test_a_client_reaches_actors_on_release_0_1_through_a_newer_member(members, old_source):  # noqa: F811
-    old_port, new_port = free_ports(2)
+@pytest.mark.parametrize("old_source", ["0.1"], indirect=True)
+def test_a_client_explains_that_release_0_1_does_not_serve_it(members, old_source):  # noqa: F811
     with mock.patch.dict(os.environ, release.environment(old_source)):
-        old = members.start("old", port=old_port, app=APP)
+        old = members.start("old", port=free_ports(1)[0], app=APP)
     members.wait("old is up", old.up_members, LONG_S)
     client = BlockingClient(seeds=[old.address])
     members.wait("the explanation", lambda: "release 0.1" in client.ready()[1], LONG_S)
@@ -120,15 +120,4 @@ def test_a_client_reaches_actors_on_release_0_1_through_a_newer_member(members, 
     with pytest.raises(node.AskTimeoutError, match="not sent"):
         client.singleton("counter").ask(Where(), 0.1)
     client.close()
-
-    new = members.start("new", port=new_port, seeds=[old_port], app=APP)
-    with BlockingClient(seeds=[old.address, new.address], connect_timeout_s=LONG_S) as client:
-        assert client.singleton("counter").ask(Where(), LONG_S) == old.address
-        assert client.entities("till")["1"].ask(Where(), LONG_S) in (old.address, new.address)
-        members.wait("new is up", lambda: new.address in new.up_members(), LONG_S)
-        old.signal(signal.SIGTERM)
-        for _ in range(100_000):
-            if client.singleton("counter").ask(Where(), LONG_S) == new.address:
-                break
-    assert members.wait_end(old, LONG_S) == 0
     assert old.log().count("no-hello") == 1

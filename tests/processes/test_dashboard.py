@@ -193,58 +193,15 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         assert [e for e in page.seen("Log.entryAdded") if e["entry"]["source"] != "network"] == []
 
 
-def test_member_of_release_0_2_reports_but_is_not_inspected(tmp_path, capsys):
+def test_a_command_that_release_0_2_lacks_says_so(tmp_path, capsys):
     (tmp_path / "release").mkdir()
     try:
         source = release.extract(tmp_path / "release", "0.2")
     except release.ReleaseMissingError as error:
         pytest.skip(str(error))
     with Members(tmp_path) as members:
-        members.poll_s, ports = 0.2, free_ports(2)
         with mock.patch.dict(os.environ, release.environment(source)):
-            old = members.start("old", port=ports[0], http=True)
+            old = members.start("old", port=free_ports(1)[0], http=True)
         members.wait("the counter starts", lambda: old.seen("started"), WAIT_S)
-        new = members.start("new", port=ports[1], seeds=ports[:1], http=True)
-
-        def reports(member):
-            reply = get(member, "/dashboard/state")
-            rows = json.loads(reply[1])["members"] if reply else []
-            return [row["report"] for row in rows] == ["fresh"] * 2 and rows
-
-        def says(member, words):
-            code = main(["inspect", "counter", "--http", member.http, "--timeout-s", str(WAIT_S)])
-            return code == 1 and words in capsys.readouterr().err
-
-        members.wait("the old member reads the new report", lambda: reports(old), WAIT_S)
-        rows = members.wait("the new member reads the old one", lambda: reports(new), WAIT_S)
-        assert {row["name"]: row["failures"] for row in rows} == {"old": None, "new": 0}
-        incomplete = f"{old.address}: it runs an older release"
-        members.wait("the old member is named", lambda: says(new, incomplete), WAIT_S)
-        assert says(old, "older release")
-        assert not re.search(rb"(?m)^[^#].*unreadable.* [1-9]", get(old, "/metrics")[1])
-
-
-def test_member_of_release_0_1_is_shown_but_never_asked(tmp_path):
-    (tmp_path / "release").mkdir()
-    try:
-        source = release.extract(tmp_path / "release")
-    except release.ReleaseMissingError as error:
-        pytest.skip(str(error))
-    with Members(tmp_path) as members:
-        members.poll_s, ports = 0.2, free_ports(2)
-        with mock.patch.dict(os.environ, release.environment(source)):
-            old = members.start("old", port=ports[0], http=True)
-        members.wait("the counter starts", lambda: old.seen("started"), WAIT_S)
-        new = members.start("new", port=ports[1], seeds=ports[:1], http=True)
-
-        def overview():
-            reply = get(new, "/dashboard/state")
-            state = reply and json.loads(reply[1])
-            return state if state and [row for row in state["singletons"] if row["host"]] else None
-
-        state = members.wait("the dashboard knows the host", overview, WAIT_S)
-        (counter,) = state["singletons"]
-        assert (counter["state"], counter["host"]) == ("unknown", old.address)
-        assert "sends no reports" in counter["explain"]
-        assert {row["name"]: row["report"] for row in state["members"]}["old"] == "unsupported"
-        assert b"unreadable" not in get(old, "/metrics")[1]
+        assert main(["inspect", "counter", "--http", old.http, "--timeout-s", str(WAIT_S)]) == 1
+        assert "older release" in capsys.readouterr().err

@@ -1,8 +1,7 @@
 """`Post`: the envelope in which a message is sent from an outbox to any kind of actor.
 
 A persistent actor opens it in its executor, and replies True. Any other actor opens it here, and
-replies None, so its sender keeps to one post at a time. A member of release 0.2 does not know the
-envelope and handles nothing, so its messages wait for its upgrade.
+replies None, so its sender keeps to one post at a time.
 
 A sender repeats a post whose reply is late. So that a slow handler does not run again for that
 reason alone, its member remembers the post.

@@ -1,8 +1,7 @@
 """What callers and hosts exchange about admission.
 
 A copy of a call has a *ticket* until a host admits it, and only such a copy can be refused. So a
-refusal proves that no handler has seen that copy. Releases up to 0.4 neither send tickets nor pass
-them on.
+refusal proves that no handler has seen that copy.
 
 A ticket names the calling process, and a *series* of its copies to one recipient. After one
 refusal the host refuses the rest of the series, so that none overtakes the refused call.

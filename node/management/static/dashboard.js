@@ -44,7 +44,6 @@ function drawHeader(state) {
 
 function drawNotices(state) {
   const silent = state.members.filter((row) => row.report !== "fresh").length;
-  const older = state.members.filter((row) => row.report === "fresh" && row.failures == null);
   const broken = (row, at) => [at > 0 && ", ", member(row.observer), " → ", member(row.subject)];
   const listed = (addresses) => addresses.map((address, at) => [at > 0 && ", ", member(address)]);
   const outage = ({ store, members, problem }) => {
@@ -64,7 +63,6 @@ function drawNotices(state) {
     ...state.downing.warnings.map((text) => ["warn", text]),
     state.links.length > 0 && ["warn", ["Failing connections: ", state.links.map(broken)]],
     silent > 0 && ["warn", `The figures omit ${plural(silent, "member")} without a current report.`],
-    older.length > 0 && ["warn", ["An older release reports no failures and cannot be inspected: ", listed(older.map((row) => row.address))]],
     state.truncated && ["warn", "There are too many singletons or sharded types to list them all."],
   ];
   show("notices", notices.filter(Boolean).map(([tone, text]) => notice(tone, text)));
@@ -116,7 +114,6 @@ function reachability(row) {
 function reportOf(row) {
   if (row.report === "stale") return badge(`stale: ${age(row.age_s)} old`, "bad");
   if (row.report === "missing") return badge("no report", "warn");
-  if (row.report === "unsupported") return badge("older release: no report");
   if (row.reason === "up") return muted("ready");
   const reason = titled(element("span", "clipped", row.reason), row.reason);
   return [!row.ready && badge("not ready", "warn"), " ", reason];
@@ -292,7 +289,7 @@ function drawWork({ work, failing_work: reported, work_list: list }) {
   totals.push(muted("of running actors"));
   // It stays once it has appeared, so that short jobs do not make the page jump.
   if (list?.count > 0 || Object.values(work).some((each) => each.pending > 0)) byId("work-panel").hidden = false;
-  // A member of an older release is missing from the list, but its report has its failing work.
+  // A member that did not reply is missing from the list, but its last report has its failing work.
   const rows = reported.filter((row) => !list || list.incomplete.some((each) => each.member === row.member));
   const all = list?.count > 0 && link({ work: "" }, list.count > list.items.length ? `list all ${count(list.count)}` : "details");
   show("work", element("div", "legend", totals, all), list && workTable(list), rows.length > 0 && table(columns, rows));

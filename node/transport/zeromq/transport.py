@@ -24,7 +24,7 @@ from gossip.membership import NodeId
 from node.errors import SettingsError
 from node.transport.chunking import PIECE_BYTES_MAX
 from node.transport.client_links import AcceptClient
-from node.transport.handshake import Hello, pack_hello
+from node.transport.handshake import Hello, pack_hello, versions_on
 from node.transport.interface import DataLink, Inbox, Lane, LinkRecord
 from node.transport.outbox import FRAME_BYTES_TARGET, ControlOutbox, DataOutbox
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
@@ -175,7 +175,7 @@ class ZmqTransport:
             lane,
             context,
             self._loop,
-            versions=self.versions,
+            versions=versions_on(lane, self.versions),
             limits=limits,
             message_bytes_max=self._frame_bytes_max,
             turn_begin=self._turn_begin,
@@ -310,7 +310,8 @@ class ZmqTransport:
         self._link_number += 1
         self._refusals.end(peer.address)
         number, security = self._link_number, self._security
-        hello = Hello(self._self_id, lane, self.data_port, peer.uid, number, *self.versions)
+        versions = versions_on(lane, self.versions)
+        hello = Hello(self._self_id, lane, self.data_port, peer.uid, number, *versions)
         if security is None:
             return partial(pack_hello, hello)
         security.reached(lane, peer, server_key)

@@ -13,7 +13,6 @@ from node import Actor, ActorFailedError, Ask, PersistentActor, Settings, messag
 from node.cli import admin
 from node.management.messages import Request
 from node.management.routes import Routes
-from node.monitoring import report
 from node.monitoring.inspection import census
 from node.monitoring.inspection.preview import preview
 from node.testkit import World
@@ -316,18 +315,6 @@ def test_missing_members_and_a_missing_journal_are_reported(start, monkeypatch):
     world.pause("b", s=60)
     assert operator.inspect(f"account/{on_b}", code=1)["status"] == "unknown"
     assert f"incomplete: {world['b'].address}" in operator.run("entities", "account", code=1)
-
-
-def test_member_with_an_older_report_gets_no_inquiry(start, monkeypatch):
-    operator = start()
-    old = operator.world.system("b").reporter
-    values = {
-        name: getattr(operator.world["b"].call(old.report), name)
-        for name in report.Report.__annotations__
-    }
-    monkeypatch.setattr(old, "report", lambda: report.Report(**values | {"revision": 1}))
-    assert "older release" in operator.run("entities", "account", code=1)
-    assert old._responder is None
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,6 @@ from node.cli import admin
 from node.client.permissions import forbidden_in
 from node.errors import MessageError
 from node.management.messages import Request
-from node.monitoring import report
 from node.monitoring.inspection import troubles
 from node.monitoring.reporter import Inquiry
 from node.persistence.work.job.entry import JobEntry
@@ -442,22 +441,6 @@ def test_command_that_timed_out_is_not_applied_later(operator):
     faults.lost_requests = 0
     operator.world.run_for(s=10)
     assert len(operator.items()) == 1
-
-
-@pytest.mark.slow
-def test_host_of_an_older_release_is_read_from_the_journal_and_gets_no_command(
-    operator, monkeypatch
-):
-    operator.do("hook", "call", then_s=10)
-    (row,), host = operator.items(), operator.host_of("shop/hook")
-    old = operator.world.system(host).reporter
-    latest = operator.world[host].call(old.report)
-    values = {name: getattr(latest, name) for name in report.Report.__annotations__}
-    monkeypatch.setattr(old, "report", lambda: report.Report(**values | {"revision": 2}))
-    operator.routes._views = None
-    assert [each["item"] for each in operator.items(code=1)] == [row["item"]]
-    assert "older release; upgrade" in operator.act("discard", row, code=1)
-    assert len(operator.items(code=1)) == 1
 
 
 @pytest.mark.slow

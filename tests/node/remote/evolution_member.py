@@ -1,4 +1,4 @@
-"""A member that runs on this tree or on release 0.1: `python -m ... old|new PORT SEED`.
+"""A member that runs on this tree or on the latest release: `python -m ... old|new PORT SEED`.
 
 Both members ask each other in every wire form, and print the replies as one line of JSON.
 """

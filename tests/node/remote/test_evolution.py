@@ -1,7 +1,6 @@
 """Members whose message classes differ exchange messages and replies by field name."""
 
 import asyncio
-import logging
 
 import msgpack
 import pytest
@@ -226,8 +225,16 @@ def test_shape_in_a_refused_frame_is_kept_for_later_frames():
     assert got == ([Greet("ann")], [])
 
 
-def test_undefined_shape_is_never_read_by_position():
-    got, (error,) = receive(TARGET, TAG, [SHORT_TELL, 1, 2, ["ann"]])
+@pytest.mark.parametrize(
+    "values",
+    [
+        [TARGET, TAG, [SHORT_TELL, 1, 2, ["ann"]]],
+        [TARGET, TAG[:3], [SHORT_TELL, 1, 2, ["ann"]]],
+        [[0, "/user/x", 0, None, 0, "test.greet", ["ann"], 0]],
+    ],
+)
+def test_message_with_an_undefined_or_missing_shape_is_never_read_by_position(values):
+    got, (error,) = receive(*values)
     assert got == []
     assert "shape is unreadable" in error
 
@@ -245,12 +252,3 @@ def test_undefined_shape_is_never_read_by_position():
 def test_receiver_bounds_the_shapes_that_it_stores(values, error):
     _, (detail,) = receive(*values)
     assert error in detail
-
-
-def test_peer_without_shapes_is_read_by_position_with_one_warning(caplog):
-    with caplog.at_level(logging.WARNING):
-        got = receive(TARGET, TAG[:3], *[[SHORT_TELL, 1, 2, ["ann", 7]]] * 2)
-    assert got == ([Greet("ann")] * 2, [])
-    assert [(r.path, r.fields_sent, r.fields_here) for r in caplog.records] == [
-        ("test.greet", 2, 1)
-    ]

@@ -1,4 +1,4 @@
-"""A real member of release 0.1 and one of this tree exchange messages with an appended field."""
+"""Real members of the latest release and of this tree exchange messages with an appended field."""
 
 import contextlib
 import json
@@ -9,6 +9,7 @@ import sys
 import pytest
 
 from bench.harness.ports import free_ports
+from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
 from tests.compat import release
 from tests.compat.test_rolling_upgrade import old_source  # noqa: F401 - a fixture
 
@@ -36,5 +37,5 @@ def test_messages_and_replies_pass_in_both_directions(old_source):  # noqa: F811
             members.append(stack.enter_context(process))
             stack.callback(process.kill)
         old, new = (json.loads(member.stdout.readline()) for member in members)
-    assert old == [2, [True] * 21, []]
-    assert new == [6, [True] * 21, []]
+    assert old == [DATA_VERSION_MIN, [True] * 21, []]
+    assert new == [DATA_VERSION_MAX, [True] * 21, []]

@@ -52,14 +52,19 @@ def test_head_is_never_mistaken_for_a_hello() -> None:
     """One cluster id in 256 begins with the first byte of a Hello."""
     for cluster_id in (MAGIC[0] << 56, 1, (1 << 64) - 1):
         for head in (
-            wire.encode_data_head(cluster_id, 2),
+            wire.encode_data_head(cluster_id, wire.DATA_VERSION_MAX),
             wire.encode_head(g.Head(cluster_id=cluster_id)),
         ):
             assert head[:1] != MAGIC[:1]
-        assert wire.decode_data_head(wire.encode_data_head(cluster_id, 2) + b"x") == cluster_id
+        assert (
+            wire.decode_data_head(wire.encode_data_head(cluster_id, wire.DATA_VERSION_MAX) + b"x")
+            == cluster_id
+        )
 
 
-@pytest.mark.parametrize("frame", [b"", b"TD\x01", b"TC" + bytes(10), b"TD\x7f" + bytes(9)])
+@pytest.mark.parametrize(
+    "frame", [b"", b"TD\x06", b"TC" + bytes(10), b"TD\x05" + bytes(9), b"TD\x7f" + bytes(9)]
+)
 def test_data_frame_with_an_invalid_head_is_refused(frame: bytes) -> None:
     with pytest.raises(wire.WireError):
         wire.decode_data_head(frame)

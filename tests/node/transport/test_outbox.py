@@ -10,6 +10,7 @@ import pytest
 
 from node.transport.chunking import PIECE_BYTES_MAX, Streams
 from node.transport.outbox import FRAME_BYTES_TARGET, ITEM_BYTES, ControlOutbox, DataOutbox, Frame
+from node.transport.wire import DATA_VERSION_MAX
 from tests.conftest import HowMany
 
 KIB = 1024
@@ -39,11 +40,11 @@ class Peer:
         self.count += 1
 
 
-def outbox(*, version: int = 2, pending_bytes_max: int = 1 << 30) -> DataOutbox:
+def outbox(*, pending_bytes_max: int = 1 << 30) -> DataOutbox:
     return DataOutbox(
         lambda _version, is_piece: b"P" if is_piece else b"H",
         lambda: None,
-        version=version,
+        version=DATA_VERSION_MAX,
         pending_bytes_max=pending_bytes_max,
     )
 
@@ -84,7 +85,7 @@ def test_link_is_woken_once_per_frame() -> None:
         nonlocal woken
         woken += 1
 
-    box = DataOutbox(lambda *_: b"H", wake, version=2, pending_bytes_max=1 << 30)
+    box = DataOutbox(lambda *_: b"H", wake, version=DATA_VERSION_MAX, pending_bytes_max=1 << 30)
     for number in range(12):
         send(box, "a", number, 10 * KIB)
     assert woken == 2, "the first message, and the first full frame"
@@ -138,15 +139,6 @@ def test_short_forms_are_disabled_while_streaming() -> None:
     frames(box)
     states.append((box.is_streaming, box.takes_short))
     assert states == [(False, True), (True, False), (False, True)]
-
-
-def test_version_1_has_no_interning() -> None:
-    box = outbox(version=1)
-    assert box.names is None
-    assert not box.takes_short
-    send(box, "a", 0)
-    frames(box)
-    assert not box.takes_short
 
 
 @pytest.mark.parametrize("seed", range(20))

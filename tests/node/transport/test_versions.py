@@ -11,10 +11,12 @@ import pytest
 from node import Actor, ActorSystem, Ask, Settings, message, on
 from node.environment.real import real_environment
 from node.transport.interface import LinkMemory
-from node.transport.wire import DATA_HEAD, DATA_VERSION_MAX
+from node.transport.wire import DATA_HEAD, DATA_VERSION_MAX, DATA_VERSION_MIN
 from node.transport.zeromq.transport import ZmqTransport
 
-OLD, NOW, NEXT = (1, 1), (1, DATA_VERSION_MAX), (DATA_VERSION_MAX, DATA_VERSION_MAX + 1)
+PREVIOUS = (1, DATA_VERSION_MIN)
+NOW = (DATA_VERSION_MIN, DATA_VERSION_MAX)
+NEXT = (DATA_VERSION_MAX, DATA_VERSION_MAX + 1)
 
 
 @message("versions.echo")
@@ -65,12 +67,8 @@ async def node(versions: tuple[int, int], seed: str | None = None) -> AsyncItera
     ("one", "other", "spoken"),
     [
         (NOW, NOW, DATA_VERSION_MAX),
-        (OLD, NOW, 1),
-        (NOW, OLD, 1),
-        ((1, 2), NOW, 2),
-        (NOW, (1, 2), 2),
-        (NOW, (1, 3), 3),
-        (NOW, (1, 4), 4),
+        (PREVIOUS, NOW, DATA_VERSION_MIN),
+        (NOW, PREVIOUS, DATA_VERSION_MIN),
         (NEXT, NOW, DATA_VERSION_MAX),
         (NOW, NEXT, DATA_VERSION_MAX),
     ],

@@ -186,25 +186,6 @@ def test_report_is_ignored_without_crash_evidence():
         assert world.cause_of(victim, world.others[0]) is Cause.DOWNED
 
 
-class Mixed(Hosts):
-    """The last member speaks the protocol of release 0.1."""
-
-    def settings_of(self, where):
-        if self[where].name == "c":
-            self[where].transport.versions = (1, 2)
-        return super().settings_of(where)
-
-
-@pytest.mark.parametrize(("settings", "cause"), [(NONE, Cause.CRASHED), (DOWNING, Cause.DOWNED)])
-def test_with_a_strategy_reports_wait_for_the_upgrade_of_all_members(settings, cause):
-    with Mixed(settings, supervised=True) as world:
-        victim = world[world.victim].view.self_id
-        assert len(world.supervisors[world.victim].report.peers) == 1
-        world.crash(world.victim)
-        world.gaps_s()
-        assert [world.cause_of(victim, name) for name in world.others] == [cause, cause]
-
-
 def test_reports_of_members_that_downed_this_one_do_not_let_it_run():
     with Hosts(DOWNING, supervised=True, into_cut="lost") as world:
         last = world.others[-1]

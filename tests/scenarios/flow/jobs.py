@@ -32,22 +32,18 @@ class Worker(Actor):
 
 
 class Jobs(World):
-    """Each member hosts the singleton "one" and the type "many". `old` ones speak protocol 2."""
+    """Each member hosts the singleton "one" and the type "many"."""
 
-    def __init__(self, nodes="a b c", *, seed=1, actor=Worker, old="", settings=None, **options):
+    def __init__(self, nodes="a b c", *, seed=1, actor=Worker, settings=None, **options):
         settings = Settings(**{"protection": "downing", **(settings or {})})
         absent = options.pop("absent", "")
         super().__init__(seed, nodes, settings=settings, setup=self._offer, absent=absent)
-        self.actor, self.old, self.options = actor, old, options
+        self.actor = actor
+        self.options = options
         self.done = defaultdict(list)
         self.one, self.many = {}, {}
         self.until_all_up()
         self.run_for(s=2)
-
-    def settings_of(self, where):
-        if self[where].name in self.old:
-            self[where].environment.transport.versions = (1, 2)
-        return super().settings_of(where)
 
     def _offer(self, system):
         name, cluster, options = system.settings.name, system.cluster, self.options

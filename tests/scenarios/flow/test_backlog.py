@@ -104,17 +104,6 @@ def test_shard_starts_although_its_old_home_crashes_during_the_transfer():
         assert world.run(ref_on("c").ask(Job(), 60), node="c") in "bc"
 
 
-@pytest.mark.parametrize("kind", KINDS)
-def test_backlog_reaches_an_old_member(kind):
-    with Jobs("a b", old="b", settings=SHORT) as world:
-        name, ref_on = world.target(kind)
-        keep_telling(world, "b", ref_on("b"), backlog=300, later=0)
-        world.run_for(s=0.1)
-        assert world.leave("a").exit_code == 0
-        world.run_for(s=5)
-        assert sorted(world.done[name, "b"]) == list(range(300))
-
-
 def test_unfinished_backlog_of_a_child_is_reported_with_its_count(caplog):
     class Parent(Worker):
         def pre_start(self):

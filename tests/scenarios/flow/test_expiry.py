@@ -135,9 +135,8 @@ def test_asks_expire_in_the_send_queue_without_harming_other_messages(size, monk
         assert (world.done[name, "late"], world.done[name, ""]) == ([], [7])
 
 
-@pytest.mark.parametrize("how", [{"settings": {"keep_expired_asks": True}}, {"old": "a"}])
-def test_expired_asks_are_handled_with_the_opt_out_or_by_an_old_member(how):
-    with Jobs("a b", **how) as world:
+def test_expired_asks_are_handled_with_the_opt_out():
+    with Jobs("a b", settings={"keep_expired_asks": True}) as world:
         name, ref_on = world.target("entity")
         ask_all(world, "b", ref_on("b"), 5, 1.0, wait_s=0.6)
         world.run_for(s=3)

@@ -247,22 +247,6 @@ def test_paused_host_keeps_its_senders_waiting_until_it_is_unreachable():
         assert world.done[name, "b"] == list(range(producer.sent))
 
 
-@pytest.mark.parametrize("old", slow_after_first("ab"))
-@pytest.mark.parametrize("kind", [*KINDS, "plain"])
-def test_send_across_an_old_link_waits_only_for_the_connection(kind, old):
-    with Jobs("a b", old=old, settings=SMALL) as world:
-        name, ref_on = world.target(kind)
-        world.run(ref_on("b").ask(Job()), node="b")
-        producer = Producer(world, "b", ref_on("b"), 200, wait_s=0.01)
-        world.run_for(s=0.1)
-        assert producer.task.done()
-        world.run_for(s=3)
-        assert world.done[name, "b"] == list(range(200))
-        assert not [
-            key for node in "ab" for key in world.system(node).counters() if "refused" in key
-        ]
-
-
 async def directly(sends):
     for each in sends:
         await each

@@ -235,7 +235,7 @@ def test_a_cancelled_query_is_dropped_and_a_cancelled_command_runs(caller):
         assert not world.dead_letters
 
 
-def test_a_withdrawal_follows_a_forwarded_query_and_is_not_sent_to_an_older_member():
+def test_a_withdrawal_follows_a_forwarded_query():
     class Relay(Actor):
         def __init__(self, target):
             self.target = target
@@ -246,22 +246,19 @@ def test_a_withdrawal_follows_a_forwarded_query_and_is_not_sent_to_an_older_memb
     def remote(world, here, there, path):
         return world.system(here).runtime.ref_at(world.system(there).runtime.here, path)
 
-    for version, expected in ((5, []), (4, ["look"])):
-        log = []
-        with World(seed=1, nodes="a b c") as world:
-            world.until_all_up()
-            world.spawn(Plain, "", log, name="plain", node="c")
-            world.spawn(Relay, remote(world, "b", "c", "/user/plain"), name="relay", node="b")
-            ref = remote(world, "a", "b", "/user/relay")
-            start(world, ref, Slow(1), node="a")
-            world.run_for(s=0.1)
-            for link in world.system("b").runtime.remote._links.cached.values():
-                link.version = version
-            query = start(world, ref, Look(), node="a")
-            world.run_for(s=0.5)
-            world["a"].call(query.cancel)
-            world.run_for(s=1)
-            assert log == expected
+    log = []
+    with World(seed=1, nodes="a b c") as world:
+        world.until_all_up()
+        world.spawn(Plain, "", log, name="plain", node="c")
+        world.spawn(Relay, remote(world, "b", "c", "/user/plain"), name="relay", node="b")
+        ref = remote(world, "a", "b", "/user/relay")
+        start(world, ref, Slow(1), node="a")
+        world.run_for(s=0.1)
+        query = start(world, ref, Look(), node="a")
+        world.run_for(s=0.5)
+        world["a"].call(query.cancel)
+        world.run_for(s=1)
+        assert log == []
 
 
 @pytest.mark.parametrize("caller", ["b", "client"])

@@ -21,14 +21,16 @@ import zmq
 from bench.harness.ports import free_port, free_ports
 from gossip.membership import NodeId
 from node.transport.chunking import Whole
-from node.transport.handshake import Hello, pack_hello
+from node.transport.handshake import Hello, pack_hello, versions_on
 from node.transport.interface import Inbox, Lane, LinkMemory
+from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
 from node.transport.zeromq.links import LinkTiming
 from node.transport.zeromq.transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
 from tests.conftest import LOOPS
 from tests.support.patience import NEVER_S, PATIENT_LIMITS
 from tests.support.waiting import PATIENCE_S
 
+VERSIONS = (DATA_VERSION_MIN, DATA_VERSION_MAX)
 HOST = "127.0.0.1"
 HEAD = b"[head]"
 DATA_HEAD = b"<head>"
@@ -187,7 +189,7 @@ class Stage:
         host: str = HOST,
         port: int = 0,
         data_port: int = 0,
-        versions: tuple[int, int] = (1, 2),
+        versions: tuple[int, int] = VERSIONS,
         frame_bytes_max: int = FRAME_BYTES_MAX,
         limits: TransportLimits = PATIENT_LIMITS,
         inbox: Inbox | None = None,
@@ -227,8 +229,8 @@ class Stage:
 
 def meet(a: Node, b: Node) -> None:
     """Both know the other's data port, as from member records."""
-    a.transport.learn(b.id, b.transport.data_port, 2)
-    b.transport.learn(a.id, a.transport.data_port, 2)
+    a.transport.learn(b.id, b.transport.data_port, DATA_VERSION_MAX)
+    b.transport.learn(a.id, a.transport.data_port, DATA_VERSION_MAX)
 
 
 def hello(
@@ -240,7 +242,9 @@ def hello(
     link_number: int = 1,
 ) -> bytes:
     """An encoded Hello."""
-    return pack_hello(Hello(sender, lane, data_port, meant_uid, link_number, 1, 2))
+    return pack_hello(
+        Hello(sender, lane, data_port, meant_uid, link_number, *versions_on(lane, VERSIONS))
+    )
 
 
 def limits(

@@ -557,13 +557,16 @@ async def test_newer_connection_supersedes_the_older_in_either_read_order() -> N
 
 @on_both_loops
 async def test_incompatible_wire_version_is_refused() -> None:
-    """I-140."""
+    """I-140. The control lane stays open, so that a member can explain its refusal of a join."""
     async with Stage() as stage:
         a, b = await stage.node(1, versions=(3, 4)), await stage.node(2)
-        a.transport.send_control(b.id, b"in words of version 4")
-        await b.inbox.until_refused(2, "wire-version")
-        assert not b.inbox.control
-        assert set(b.inbox.refused) == {(Lane.CONTROL, "wire-version")}
+        meet(a, b)
+        a.transport.send_control(b.id, b"a join request")
+        a.transport.data_link(b.id).send(b"in words of version 4", None, "")
+        await b.inbox.until_refused(2, "wire-version", Lane.DATA)
+        await b.inbox.until(lambda: b.inbox.control)
+        assert not b.inbox.data
+        assert set(b.inbox.refused) == {(Lane.DATA, "wire-version")}
         assert "versions 3 to 4" in b.inbox.details[0]
 
 
