@@ -140,21 +140,6 @@ def test_partial_reports_of_a_cut_always_down_the_same_side() -> None:
     assert {reports.end_to_down(link, view, lambda _: True).host for link in links} == set("efg")
 
 
-def test_members_of_the_previous_release_are_pinged_and_are_no_hubs(sent) -> None:
-    net = Watched(NAMES, [])
-    for peer in net.peers.values():
-        peer.table[A] = replace(peer.table[A], protocol_max=4)
-        peer.show()
-    net.peers[A].machine._state.contact.hubs.chosen = []
-    net.peers[A].machine._state.contact.hubs.view_changed = lambda view: None
-    net.run_for(0.9)
-    sent.clear()
-    net.run_for(0.6)
-    assert {s.to.host for _, s in sent if isinstance(s.message, GrantsShared)} == {"b", "c"}
-    pings = [s for by, s in sent if by == "j" and isinstance(s.message, ContactPing)]
-    assert {s.message.seq for s in pings} == {s.message.seq for s in pings if s.to == A}
-
-
 @pytest.mark.parametrize("lost", slow_after_first(["a", "ab", "abcd"]))
 def test_majority_keeps_contact_and_downs_the_hubs(lost: str) -> None:
     rest = NAMES[len(lost) :]

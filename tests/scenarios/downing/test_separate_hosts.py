@@ -160,6 +160,7 @@ def test_repeated_report_does_not_affect_the_restarted_process(settings):
         supervisor = world.supervisors[world.victim]
         world.restart(world.victim, after_s=0.5)
         world.until_all_up()
+        world.run_for(s=1.0)  # the new process takes its vote
         before = world[world.others[0]].view.members
         supervisor.send_report()
         world.run_for(s=3.0)
