@@ -159,9 +159,18 @@ class Sleep(Ask[float]):
     refuses: bool = False
 
 
+@message("batches.record", idempotency_key="key")
+class Record(Ask[None]):
+    key: str
+
+
 class Sleeper(Actor):
     def __init__(self, handled):
         self.handled = handled
+
+    @on(Record)
+    def record(self, request):
+        self.handled.append(request.key)
 
     @on(Sleep)
     async def sleep(self, sleep):
@@ -247,3 +256,18 @@ def test_a_leaving_member_waits_for_the_reply_to_its_call(site):
     site.world.leave("b")
     site.world.run_until(asking.done)
     assert asking.result() == 3.0
+
+
+def test_a_command_that_is_cancelled_before_it_was_sent_never_runs(site):
+    ref, world = site.ref("client"), site.world
+    world.run(ref.ask(Record("first")), node="client")
+    world.leave("b")
+    world.leave("a")
+    world.run_for(s=1)
+    asking = site.start(ref.ask(Record("cancelled"), 60))
+    world.run_for(s=0.1)
+    world["client"].call(asking.cancel)
+    world.restart(["a", "b"])
+    world.until_all_up()
+    world.run(ref.ask(Record("last"), 60), node="client")
+    assert site.handled == ["first", "last"]

@@ -76,6 +76,19 @@ def test_a_gather_keeps_its_order_through(event, entities):
     assert {str(n): list(range(n, 1200, entities)) for n in range(entities)} == HANDLED
 
 
+@pytest.mark.parametrize(("entities", "leaves_after_s"), [(1, 0.3), (3, 0.6)])
+def test_refusals_that_arrive_during_a_hand_off_keep_the_order(entities, leaves_after_s):
+    """The slow link lets later calls reach the caller's buffer before an earlier one returns."""
+    with cluster(3) as world:
+        tabs = world.system("c").entities(Tab)
+        world.run(tabs["0"].add(0.0), node="c")
+        assert world.system("a").journal_state()["actors"] == 2  # the till and this tab
+        world.shape("a", to="c", delay_s=(0.1, 0.1))
+        world.after(leaves_after_s, FAULTS["leave"], world)
+        play(world, c=bulk(lambda n: tabs[str(n % entities)].note(n, 0.01), 300))
+    assert {str(n): list(range(n, 300, entities)) for n in range(entities)} == HANDLED
+
+
 def test_the_backlog_of_a_short_outage_fails_no_hurried_call():
     with cluster() as world:
         tabs = world.client("web").entities(Tab)

@@ -111,6 +111,8 @@ class Customer(Entity[int], name="customers.customer", shard_count=2):
 
     @on(Undeliverable)
     def returned(self, refused):
+        if "returns fail" in self.log:
+            raise RuntimeError("not now")
         self.log.append(f"returned, exists={self.exists}")
 
     @query

@@ -198,6 +198,17 @@ def test_a_refused_message_returns_to_an_entity_that_does_not_exist():
         assert (shop.log, shop.stored()) == (["returned, exists=False"], NOTHING)
 
 
+def test_a_refusal_that_is_not_handled_yet_outlives_the_erasure():
+    with Shop() as shop:
+        shop.log.append("returns fail")
+        shop.do(shop.ann.run("self.report('refuse')"))
+        shop.run_until(lambda: shop.failures)
+        shop.do(shop.ann.delete())
+        shop.log.clear()
+        shop.run_for(s=20)
+        assert (shop.log, shop.stored()) == (["returned, exists=False"], NOTHING)
+
+
 def test_a_remembered_entity_is_forgotten():
     store = MemoryEntityStore()
     with Shop(Eager, remember=store) as shop:

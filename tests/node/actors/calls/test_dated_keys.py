@@ -7,8 +7,6 @@ import pytest
 from node import AskTimeoutError, DomainError, Entity, Settings, command, query
 from node.testkit import World
 
-pytestmark = pytest.mark.slow
-
 
 class EmptyTillError(DomainError):
     pass
@@ -75,6 +73,7 @@ def test_only_the_receipts_of_callers_keys_last_for_a_day(world, where):
     assert world.run(till.add.options(key="mine")(1), node=where) == 2
 
 
+@pytest.mark.slow
 def test_a_call_with_a_long_timeout_is_recognized_for_all_of_it(world):
     task = commit_without_reply(world, till_of(world).add.options(timeout_s=2000)(1))
     world.pause("web", s=1300)
@@ -92,6 +91,7 @@ def test_a_call_is_dated_when_it_is_awaited(world):
     assert not stored_keys(world)
 
 
+@pytest.mark.slow
 def test_a_copy_that_outlives_its_receipt_is_refused(world):
     task = commit_without_reply(world, till_of(world).add(1))
     world.run_for(s=15)  # which ends the connection that has the reply
@@ -114,6 +114,7 @@ def test_a_new_call_succeeds_although_its_callers_clock_has_stopped(world):
     assert world.run(client.entities(Till)["x"].add(1), node="web") == 1
 
 
+@pytest.mark.slow
 def test_a_jump_of_the_journals_clock_deletes_no_receipt_of_a_pending_call(world):
     world.skip(s=3600)
     task = commit_without_reply(world, till_of(world).add.options(timeout_s=300)(1))
@@ -126,6 +127,7 @@ def test_a_jump_of_the_journals_clock_deletes_no_receipt_of_a_pending_call(world
     assert not stored_keys(world)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("s", [-7200, 7200])
 def test_the_callers_wall_clock_does_not_matter(world, s):
     till = till_of(world)
@@ -158,6 +160,7 @@ class CoveredTill(Till, name="dated-covered-till"):
     stand_in = True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cls", [Till, CoveredTill])
 @pytest.mark.parametrize("s", [590, 7200])
 def test_a_clients_calls_survive_a_failover_just_after_a_skip(cls, s):

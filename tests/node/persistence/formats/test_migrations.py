@@ -12,6 +12,7 @@ from node import ActorFailedError, Ask, DurableActor, DurableMap, Settings, mess
 from node.persistence.formats.state_forms import form_of
 from node.testkit import World, WorldError
 from tests.node.persistence.tenants import CENTS, EUROS, IN_CENTS, Releases
+from tests.support.marks import slow_after_first
 
 LIST = "[from_v1, DurableMap.upgrade(to_cents)]"
 
@@ -44,6 +45,14 @@ def test_a_later_migration_of_the_same_type_meets_every_earlier_version(releases
     releases.deploy(double + CENTS.replace(LIST, f"{LIST} + [DurableMap.upgrade(double)]"))
     for name in ("ann", "dormant"):
         assert releases.call(name, "show")[2] == {"d0": 100, "jan": 500}
+
+
+def test_moved_entries_skip_the_conversions_that_precede_their_move(releases):
+    """The map's entries are converted first, and `from_v1` then adds entries in cents."""
+    source = CENTS.replace(LIST, "[DurableMap.upgrade(to_cents), from_v1]")
+    source = source.replace("dict[str, float]]:", "dict[str, int]]:")
+    releases.deploy(source.replace(", old.drafts", ", {'fee': 250}"))
+    assert releases.call("ann", "show")[2] == {"fee": 250, "jan": 250}
 
 
 def test_a_reader_gets_the_migrated_state_of_a_dormant_entity(releases):
@@ -193,8 +202,7 @@ def replace(world, name, actor, end=World.leave):
     world.until_all_up(within_s=90).run_for(s=3)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("protection", ["none", "downing"])
+@pytest.mark.parametrize("protection", slow_after_first(["downing", "none"]))
 @pytest.mark.parametrize("course", ["deploy", "rollback", "crash"])
 def test_no_call_fails_during_a_rolling_deploy(protection, course, caplog):
     async def pay(ref):
@@ -243,3 +251,17 @@ def test_old_code_that_joins_later_hosts_nothing_and_becomes_unready(caplog):
         assert world.system("b").journal_state()["actors"] == 0
         world.run_for(s=12)
         assert "it has version 2" in world.system("b").ready()[1]
+
+
+def test_new_code_waits_for_an_unreachable_member_that_may_still_host_the_old(caplog):
+    caplog.set_level(logging.CRITICAL)
+    settings = Settings(protection="downing")
+    with World(seed=1, nodes="a b c", setup=hosting(Euros), settings=settings) as world:
+        for name in "ca":
+            replace(world.until_all_up(), name, Cents)
+        world.partition("a c | b")
+        world.run_until(lambda: world.views()["a"].unreachable)
+        world.run_for(s=0.5)
+        assert world.views()["a"].unreachable, "b is not downed yet"
+        assert set(world.system("a").journal_state()["waiting"]) == {"purse", "till"}
+        world.run_until(lambda: not world.system("a").journal_state()["waiting"])

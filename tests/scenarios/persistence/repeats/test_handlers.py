@@ -243,3 +243,13 @@ def test_a_declared_rename_keeps_the_key_of_an_inner_call():
         rig.restart()
         rig.world.run_until(using.done, within_s=30)
         assert using.result() == 5
+
+
+def test_entities_that_get_the_same_key_make_different_inner_calls():
+    async def body(self):
+        await self.context.entities(Wallet)["shared"].add(1)
+
+    with handling(body) as rig:
+        for name in "xy":
+            rig.call(rig.of(Handler, name).handle.options(key="checkout")())
+        assert rig.entries("shared") == [1, 1]
