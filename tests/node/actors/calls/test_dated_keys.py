@@ -74,6 +74,7 @@ def test_only_the_receipts_of_callers_keys_last_for_a_day(world, where):
 
 
 @pytest.mark.slow
+@pytest.mark.core
 def test_a_call_with_a_long_timeout_is_recognized_for_all_of_it(world):
     task = commit_without_reply(world, till_of(world).add.options(timeout_s=2000)(1))
     world.pause("web", s=1300)
@@ -92,6 +93,7 @@ def test_a_call_is_dated_when_it_is_awaited(world):
 
 
 @pytest.mark.slow
+@pytest.mark.core
 def test_a_copy_that_outlives_its_receipt_is_refused(world):
     task = commit_without_reply(world, till_of(world).add(1))
     world.run_for(s=15)  # which ends the connection that has the reply
@@ -115,6 +117,7 @@ def test_a_new_call_succeeds_although_its_callers_clock_has_stopped(world):
 
 
 @pytest.mark.slow
+@pytest.mark.core
 def test_a_jump_of_the_journals_clock_deletes_no_receipt_of_a_pending_call(world):
     world.skip(s=3600)
     task = commit_without_reply(world, till_of(world).add.options(timeout_s=300)(1))
