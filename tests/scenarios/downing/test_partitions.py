@@ -22,6 +22,7 @@ from node.testkit.stage import Where
 from node.testkit.timeline import WorldError
 from node.testkit.world import World
 from tests.conftest import HowMany
+from tests.scenarios.downing import test_membership_changes
 from tests.scenarios.subject import LedgerWorld
 from tests.support.marks import slow, slow_after_first, slow_after_first_row
 
@@ -1003,10 +1004,7 @@ def test_member_confirmed_after_its_pause_survives_the_proven_crash_of_all_other
 INJECTED = [
     ("no-contact", lambda: test_isolated_host_is_suspended_before_it_is_replaced(5)),
     ("no-gate", lambda: test_paused_host_runs_no_step_after_it_was_replaced(15.0)),
-    (
-        "no-joint",
-        lambda: [test_partition_during_a_promotion_never_yields_two_instances(n) for n in range(8)],
-    ),
+    ("no-joint", lambda: test_membership_changes.test_missed_agreement_leaves_one_singleton(0)),
     ("no-quiet", test_operator_downs_a_host_that_receives_nothing),
     ("found-by-seeds-only", test_seeds_on_the_losing_side_do_not_bootstrap_a_second_cluster),
 ]

@@ -18,14 +18,14 @@ WARNING = "a singleton cannot start"
 @pytest.fixture
 def muted(monkeypatch):
     """The ids of the members whose singleton messages are lost."""
-    nodes, receive = set(), NodeCore._receive
+    nodes, receive = set(), NodeCore._to_singleton
 
     def receive_unless_muted(core, event, now):
-        is_muted = not nodes.isdisjoint((event.sender, core.gossip.self_id))
-        if not (is_muted and isinstance(event.message, SINGLETON_MESSAGES)):
+        is_message = isinstance(getattr(event, "message", None), SINGLETON_MESSAGES)
+        if not is_message or nodes.isdisjoint((event.sender, core.gossip.self_id)):
             receive(core, event, now)
 
-    monkeypatch.setattr(NodeCore, "_receive", receive_unless_muted)
+    monkeypatch.setattr(NodeCore, "_to_singleton", receive_unless_muted)
     return nodes
 
 
