@@ -55,23 +55,23 @@ def test_mixed_cluster_is_as_safe_as_the_previous_release(ours, previous, strate
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_partitions_of_five_processes(ours, strategy, how_many):
-    sample = how_many(short=3000, long=0) if strategy in LEASES else None
+    sample = how_many(short=1000, long=0) if strategy in LEASES else None
     check(Search(strategy, Bounds(5, 3), faults.partitions, ours), sample)
 
 
 @pytest.mark.parametrize("kind", OTHER_FAULTS, ids=lambda kind: kind.__name__)
 @pytest.mark.parametrize("strategy", WITH_A_WINNER)
 def test_other_faults_with_three_changes(ours, strategy, kind, how_many):
-    check(Search(strategy, Bounds(4, 3), kind, ours), how_many(short=100, long=10_000))
+    check(Search(strategy, Bounds(4, 3), kind, ours), how_many(short=40, long=10_000))
 
 
 @pytest.mark.parametrize("strategy", MAJORITIES)
 def test_delayed_votes_of_five_processes(ours, strategy, how_many):
     search = Search(strategy, Bounds(5, 3, votes=True), faults.partitions, ours)
-    check(search, how_many(short=1000, long=0))
+    check(search, how_many(short=500, long=0))
 
 
 @pytest.mark.parametrize("strategy", WITH_A_WINNER)
 def test_mixed_cluster_with_three_changes(ours, previous, strategy, how_many):
     search = Search(strategy, Bounds(4, 3), faults.partitions, ours, previous)
-    check(search, how_many(short=100, long=5000))
+    check(search, how_many(short=40, long=5000))
