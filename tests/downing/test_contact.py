@@ -208,6 +208,13 @@ def test_nothing_is_relayed_when_no_member_replies() -> None:
     assert node.sent == []
 
 
+@pytest.fixture
+def _without_hubs(monkeypatch) -> None:
+    """As for a member of a large cluster that reaches no other up member."""
+    monkeypatch.setattr("downing.hubs.HUBS", 0)
+
+
+@pytest.mark.usefixtures("_without_hubs")
 def test_relayed_pings_are_bounded() -> None:
     members = tuple(Member(NodeId(f"n{i:03}", 1, 1), status=Status.UP, up_number=i + 2)
                     for i in range(100))  # fmt: skip
@@ -221,6 +228,7 @@ def test_relayed_pings_are_bounded() -> None:
     assert len(node.sent) == 10
 
 
+@pytest.mark.usefixtures("_without_hubs")
 def test_large_cluster_pings_a_rotating_quorum() -> None:
     """51 of 101 plus three, or all while a member is unreachable."""
     members = (

@@ -194,3 +194,17 @@ def test_gossip_is_told_of_a_base_that_came_with_a_ping():
     side = Driven("a b", me="b", agreed=False)
     side.hear("a", ContactPing(1, side.view.members_digest))
     assert side.of(MembersAgreed) == [MembersAgreed(frozenset(side.view.by_id))]
+
+
+@pytest.mark.parametrize(("leavers", "marked"), [("b", "d"), ("c", "d"), ("b c", "")])
+def test_decider_remembers_every_promiser_that_is_leaving(leavers, marked):
+    side = Driven("a- b c d")
+    side.see("a- b c | d")
+    side.go(4.9)
+    side.late = {"b", "c"}
+    side.go(0.2)
+    for event in list(side.kept):
+        if isinstance(event.message, PromiseDown):
+            name = event.sender.host
+            side.hear(name, replace(event.message, is_leaving=name in leavers))
+    assert side.marked == marked

@@ -76,3 +76,14 @@ def test_only_the_majority_strategies_delay_votes(strategy, label):
 def test_members_are_shown_as_waiting_only_while_they_are_not_counted(picture, waiting):
     (members,) = parts_of(picture)
     assert names_of(sorted(awaiting_vote(parse("keep-majority"), members))) == waiting
+
+
+@pytest.mark.parametrize(
+    ("picture", "survives"),
+    [("a f' g' | b c", False), ("a | b f' g'", True)],  # b c need no lease; a tie of the voters
+)
+def test_lease_needs_half_of_the_voters_whatever_the_members_without_a_vote(picture, survives):
+    ours, theirs = parts_of(picture)
+    members = [replace(m, types=(*m.types, "witness-majority")) for m in (*ours, *theirs)]
+    side = {member.id for member in ours}
+    assert parse("witness-majority").survives_with_lease(members, side) is survives

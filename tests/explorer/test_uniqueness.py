@@ -9,27 +9,28 @@ from tests.explorer.search import STRATEGIES, Search
 pytestmark = [pytest.mark.slow, pytest.mark.virtual_time]
 
 MAJORITIES, LEASES = STRATEGIES[:2], STRATEGIES[1:3]
-WITH_A_WINNER = [each for each in STRATEGIES if each != "down-all"]
+# Under the last two, no side can win in a situation in which the other might run too.
+CONTESTED, UNCONTESTED = STRATEGIES[:-2], STRATEGIES[-2:]
 OTHER_FAULTS = [kind for kind in faults.KINDS.values() if kind is not faults.partitions]
 NEW_MEMBERS = [Bounds(4, 2, votes=True), Bounds(4, 2, unheard=True)]
 
 
-def check(search, sample=None):
+def check(search, sample=None, *, has_winner=True):
     assert [str(violation) for violation in search.violations(sample)] == []
-    assert search.counts["takeovers"] > 0, "no side has won, so the search shows nothing"
+    assert search.counts["takeovers" if has_winner else "runs"] > 0, "the search shows nothing"
 
 
 @pytest.mark.core
-@pytest.mark.parametrize("strategy", WITH_A_WINNER)
+@pytest.mark.parametrize("strategy", CONTESTED)
 def test_partitions_of_four_processes(ours, strategy):
     """Covers I-942."""
     check(Search(strategy, Bounds(4, 2), faults.partitions, ours), sample=60)
 
 
 @pytest.mark.core
-def test_no_side_wins_under_down_all_while_the_other_runs(ours):
-    search = Search("down-all", Bounds(3, 2), faults.crashes, ours)
-    check(search, sample=40)
+@pytest.mark.parametrize("strategy", UNCONTESTED)
+def test_crashes_under_the_uncontested_strategies(ours, strategy):
+    check(Search(strategy, Bounds(3, 2), faults.crashes, ours), sample=40)
 
 
 @pytest.mark.core
@@ -56,11 +57,12 @@ def test_mixed_cluster_is_as_safe_as_the_previous_release(ours, previous, strate
 @pytest.mark.parametrize("strategy", STRATEGIES)
 def test_partitions_of_five_processes(ours, strategy, how_many):
     sample = how_many(short=1000, long=0) if strategy in LEASES else None
-    check(Search(strategy, Bounds(5, 3), faults.partitions, ours), sample)
+    search = Search(strategy, Bounds(5, 3), faults.partitions, ours)
+    check(search, sample, has_winner=strategy in CONTESTED)
 
 
 @pytest.mark.parametrize("kind", OTHER_FAULTS, ids=lambda kind: kind.__name__)
-@pytest.mark.parametrize("strategy", WITH_A_WINNER)
+@pytest.mark.parametrize("strategy", CONTESTED)
 def test_other_faults_with_three_changes(ours, strategy, kind, how_many):
     check(Search(strategy, Bounds(4, 3), kind, ours), how_many(short=40, long=10_000))
 
@@ -71,7 +73,7 @@ def test_delayed_votes_of_five_processes(ours, strategy, how_many):
     check(search, how_many(short=500, long=0))
 
 
-@pytest.mark.parametrize("strategy", WITH_A_WINNER)
+@pytest.mark.parametrize("strategy", CONTESTED)
 def test_mixed_cluster_with_three_changes(ours, previous, strategy, how_many):
     search = Search(strategy, Bounds(4, 3), faults.partitions, ours, previous)
     check(search, how_many(short=40, long=5000))

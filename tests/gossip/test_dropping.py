@@ -69,3 +69,15 @@ def test_member_announces_no_leave_until_the_subject_of_its_promise_is_removed(i
     assert b.exit.reason.startswith("left" if is_finished else "stopped without a leave")
     seen = [m for view in c.facts for m in getattr(view, "members", ()) if m.id == b.id]
     assert max(member.status for member in seen) is Status.UP
+
+
+def test_promise_stays_open_while_its_subject_is_down_but_not_removed():
+    net = formed("a b c d")
+    b, c = net.nodes["b"], net.nodes["c"]
+    net.feed("b", MembersDoomed(frozenset([c.id])))
+    net.cut("a b c", "d")  # nothing converges, so c is not removed
+    net.feed("b", MembersDowned((c.id,), Cause.DOWNED))
+    net.feed("b", MembersDoomed(frozenset()))  # the downing machine forgets a member that is down
+    net.feed("b", LeaveRequested())
+    assert b.statuses()[c.id.address] is Status.DOWN
+    assert b.statuses()[B] is Status.UP
