@@ -46,7 +46,6 @@ def _elect_from_memory() -> Patches:
         (SingletonMachine, "_elected", from_memory),
         (election, "preferred_terms", lambda *_: remembered),
         (Preference, "_is_confirmed", lambda self, node: node in self._candidates.claims),
-        (Preference, "_may_be_unaware", lambda *_: False),
     ]
 
 
