@@ -247,7 +247,7 @@ class ActorSystem:
         """The driver of the state machines. Raises `SettingsError` for a local system."""
         if self._node is None:
             raise SettingsError("a local system has no daemon: pass port= and seeds=")
-        return self._node.daemon
+        return self._node.driver
 
     @property
     def events(self) -> EventStream:

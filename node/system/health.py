@@ -14,7 +14,7 @@ from node.system.assembly import ClusterNode
 def counters(node: ClusterNode) -> Counter[str]:
     """Return the counters of the driver, the state machines and the transport."""
     core, downing = node.core, node.core.downing
-    counts = Counter(node.daemon.counters)
+    counts = Counter(node.driver.counters)
     counts.update(core.counters)
     counts.update(core.gossip.counters)
     for name, count in (*downing.counters.items(), *downing.ignored.items()):

@@ -139,7 +139,7 @@ class CoordinatedShutdown:
                     self._fail_held_soon(node, end)
                 # A handler and the `post_stop` after it each get the stop timeout.
                 in_time = await runtime.stop_actors(2 * self._settings.stop_timeout_s)
-                if node is not None and not node.daemon.closed and self._awaits_host(node):
+                if node is not None and not node.driver.closed and self._awaits_host(node):
                     await self._forward_buffered(node, begun + SENDING_PART * timeout_s)
                 if not released and not (in_time and self._released.done()):
                     self._leases.releases_at_close = False
@@ -190,7 +190,7 @@ class CoordinatedShutdown:
 
     async def _stop_hosting(self, node: ClusterNode, until: float, limit: asyncio.Timeout) -> bool:
         """Return whether all singletons and shards stopped by `until` (loop time)."""
-        if node.daemon.closed:
+        if node.driver.closed:
             return True  # a machine failed; the next phase stops all actors
         had_shards = bool(node.regions.by_type)
         node.feed(LeaveStarted())
@@ -321,7 +321,7 @@ async def close_resources(
     if node is not None:
         await node.gateway.close()
         await node.transport.flush(FLUSH_TIMEOUT_S)
-        node.daemon.close()
+        node.driver.close()
         if node.discovery is not None:
             await node.discovery.close(has_stopped_actors=leases.releases_at_close)
         await node.arbiter.close()

@@ -38,9 +38,9 @@ async def main(seed):
         record = system._node.core.record
         while not system.ready()[0]:
             await asyncio.sleep(0.01)
-        daemon = system._node.daemon
-        stopped_at = daemon._clock()
-        print(max(stopped_at, daemon._due) + daemon._pause_s, flush=True)
+        driver = system._node.driver
+        stopped_at = driver._clock()
+        print(max(stopped_at, driver._due) + driver._pause_s, flush=True)
         os.kill(os.getpid(), signal.SIGSTOP)
         # A busy machine adds pauses of its own, before and after ours.
         steps = []
@@ -80,30 +80,30 @@ def test_simulated_pause_reads_frames_before_timers(
         caplog.clear()
         world.pause("c", s=pause_s)
         world.run_for(s=pause_s + 2.0)
-        core, daemon = world.system("c")._node.core, world.system("c")._node.daemon
+        core, driver = world.system("c")._node.core, world.system("c")._node.driver
         assert core is not None
-        assert daemon is not None
+        assert driver is not None
         record = list(core.record)
         started = next(i for i, (_, event, _) in enumerate(record) if isinstance(event, Paused))
         check([(at, type(event).__name__) for at, event, _ in record[started:]])
         assert [entry.message for entry in caplog.records].count(PAUSE_LOG) == 1
-        assert daemon.counters["pauses"] == 1
+        assert driver.counters["pauses"] == 1
 
 
 def test_a_pause_that_begins_within_a_step_is_noticed(monkeypatch: pytest.MonkeyPatch) -> None:
     with World(seed=5, nodes=2) as world:
         world.until_all_up()
-        core, daemon = world.system("a")._node.core, world.system("a")._node.daemon
-        clock, tick = daemon._clock, core.tick
+        core, driver = world.system("a")._node.core, world.system("a")._node.driver
+        clock, tick = driver._clock, core.tick
 
         def interrupted_tick(now: float) -> list[object]:
             monkeypatch.setattr(core, "tick", tick)
-            monkeypatch.setattr(daemon, "_clock", lambda: clock() + 2.0)
+            monkeypatch.setattr(driver, "_clock", lambda: clock() + 2.0)
             return tick(now)
 
         monkeypatch.setattr(core, "tick", interrupted_tick)
         world.run_for(s=2.0)
-        assert daemon.counters["pauses"] == 1
+        assert driver.counters["pauses"] == 1
 
 
 @pytest.mark.slow

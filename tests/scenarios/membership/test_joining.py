@@ -204,9 +204,9 @@ def inject(world: LedgerWorld, sender: NodeId, to: str, *messages: object) -> No
     """Feed node `to` a frame that appears to come from `sender`."""
     node, view = world[to], world[to].view
     assert view is not None
-    daemon = node.system._node.daemon
-    assert daemon is not None
-    node.call(daemon.feed, PeerFrame(sender, Head(cluster_id=view.cluster_id), messages))
+    driver = node.system._node.driver
+    assert driver is not None
+    node.call(driver.feed, PeerFrame(sender, Head(cluster_id=view.cluster_id), messages))
 
 
 @pytest.mark.parametrize("is_member", [False, True])

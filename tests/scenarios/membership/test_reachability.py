@@ -226,9 +226,9 @@ def test_one_pause_is_counted_once(pause_s: float) -> None:
         world.ready()
         world.pause("d", s=pause_s)
         world.run_for(s=pause_s + 5)
-        daemon = world.system("d")._node.daemon
-        assert daemon is not None
-        assert daemon.counters["pauses"] == 1
+        driver = world.system("d")._node.driver
+        assert driver is not None
+        assert driver.counters["pauses"] == 1
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(2)))
@@ -250,10 +250,10 @@ def test_member_removed_while_paused_exits_and_admits_no_joiners(seed: int, slee
         ids = {id_of(world, name) for name in sleepers}
         world.pause(" ".join(sleepers), s=60)
         world.run_for(s=30)
-        daemon = world.system("d")._node.daemon
-        assert daemon is not None
+        driver = world.system("d")._node.driver
+        assert driver is not None
         for sleeper in ids:
-            world["d"].call(daemon.feed, ProcessEnded(sleeper))  # like a manual down
+            world["d"].call(driver.feed, ProcessEnded(sleeper))  # like a manual down
         world.run_for(s=29.9)
         world.start("f")
         admitted_by: list[set[NodeId]] = []
@@ -284,10 +284,10 @@ def test_side_removed_during_a_partition_exits(sides: tuple[str, str]) -> None:
         ids = [id_of(world, name) for name in removed]
         world.partition(" | ".join(" ".join(side) for side in sides))
         world.run_for(s=20)
-        daemon = world.system(living[0])._node.daemon
-        assert daemon is not None
+        driver = world.system(living[0])._node.driver
+        assert driver is not None
         for gone in ids:
-            world[living[0]].call(daemon.feed, ProcessEnded(gone))
+            world[living[0]].call(driver.feed, ProcessEnded(gone))
         world.run_for(s=20)
         world.heal_all()
         world.run_for(s=20)
@@ -446,7 +446,7 @@ def test_address_is_reused_by_a_member_of_another_cluster(
             assert theirs is not None
             assert [member.id for member in theirs.members] == [theirs.self_id]
             assert world.system("d").counters()["control-refused-wrong-uid"] > 0
-            counted = world.system("d")._node.daemon
+            counted = world.system("d")._node.driver
             assert counted is not None
             assert (counted._core.gossip.counters.get("other-cluster-name", 0) > 0) or not knows_us
 
@@ -472,10 +472,10 @@ def test_one_of_two_sides_that_removed_each_other_survives(
         world.run_for(s=20)
         for side, other in (sides, sides[::-1]):
             for name in side:
-                daemon = world.system(name)._node.daemon
-                assert daemon is not None
+                driver = world.system(name)._node.driver
+                assert driver is not None
                 for gone in other:
-                    world[name].call(daemon.feed, ProcessEnded(ids[gone]))
+                    world[name].call(driver.feed, ProcessEnded(ids[gone]))
         world.run_for(s=20)
         for side in sides:
             view = world[side[0]].view
