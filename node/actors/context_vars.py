@@ -1,8 +1,8 @@
 """Run an actor's code in the actor's own `contextvars.Context`.
 
-Each instance has one context, in which its constructor and hooks run. Its handlers run in a copy,
-created for each turn, so one request's values do not stay with the actor. Python refuses to
-enter a context twice, and one hook can be reached from inside another; this module handles that.
+Each instance has one context, in which its constructor and hooks run. Each message runs in a
+copy, so one request's values never reach another. Python refuses to enter a context twice, and one
+hook can be reached from inside another; this module handles that.
 """
 
 from __future__ import annotations

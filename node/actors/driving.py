@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import operator
 import types
 from collections.abc import Callable, Coroutine, Generator
+from contextvars import Context
 from dataclasses import dataclass
 from typing import Any, Protocol
 
@@ -30,18 +32,24 @@ class Owner(Protocol):
 
 @types.coroutine
 def drive(
-    owner: Owner, coroutine: Driven, on_resume: Callable[[], None], on_yield: Callable[[], object]
+    owner: Owner,
+    coroutine: Driven,
+    on_resume: Callable[[], None],
+    on_yield: Callable[[], object],
+    variables: Context | None = None,
 ) -> Generator[Any, Any, object]:
     """Await a user coroutine, and return its result or a `Failed`.
 
     Raises `Abandoned` instead of resuming a coroutine that is no longer `owner.driven`.
     `on_resume` is called before each resumption, and `on_yield` when the coroutine awaits or ends.
+    The coroutine runs in `variables`, or else in those of the task.
     """
+    run: Callable[..., Any] = operator.call if variables is None else variables.run
     resume: Callable[[Any], Any] = coroutine.send
     value: object = None
     while True:
         try:
-            awaited = resume(value)
+            awaited = run(resume, value)
         except StopIteration as done:
             on_yield()
             return done.value
@@ -53,7 +61,7 @@ def drive(
             value = yield awaited
             resume = coroutine.send
         except GeneratorExit:  # the task is being destroyed with its loop
-            coroutine.close()
+            run(coroutine.close)
             raise
         except BaseException as thrown:  # noqa: BLE001 - mostly a cancellation
             resume, value = coroutine.throw, thrown

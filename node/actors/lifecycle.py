@@ -360,6 +360,11 @@ class Lifecycle:
         elif not (is_ending and self._is_loss(error)):
             cell.runtime.actor_failed(cell, error, during, "resume")
 
+    def cancel_handler(self, error: BaseException) -> None:
+        """End the running handler even if it ignores cancellation, and then restart."""
+        self._restart_soon(error, 0.0, StopReason(StopCause.RESTARTED, describe(error)))
+        self.runner.cancel_now()
+
     def handler_cancelled(self) -> None:
         """End a message whose handler was cancelled for a stop or restart."""
         self._interrupt(Why.STOPPED_EARLY)

@@ -52,12 +52,9 @@ class Executions:
         """Store a new generation, before the projection starts from its first entry."""
         transaction = Transaction(self.executor.cell)
         generation = transaction.runtime.rng.randbytes(16)
-        stored: asyncio.Future[bool] = transaction.runtime.loop.create_future()
         transaction.extend(len(generation)).values[_GENERATION] = generation
-        transaction.emit(lambda: stored.set_result(True), lambda: stored.set_result(False))
         self.generation = None
-        self.executor.writer.submit(transaction)
-        if not await asyncio.shield(stored):
+        if not await asyncio.shield(self.executor.writer.confirm(transaction)):
             raise ProjectionError("another instance has claimed its stream")
         self.generation = generation
 
@@ -69,8 +66,8 @@ class Executions:
         page._visit = execution.visit
         try:
             yield
-        except Exception:
-            execution.raised()
+        except Exception as error:
+            execution.raised(error)
             raise
         finally:
             page._visit = None
@@ -131,9 +128,9 @@ class _PageExecution(Execution):
             self._entries[identity] = _EntryExecution(owner, self, origin)
         return self._entries[identity]
 
-    def raised(self) -> None:
+    def raised(self, error: Exception) -> None:
         """Only the entry that has raised may have undone its calls."""
-        if self._unfinished is not None:
+        if self._unfinished is not None and not self._unfinished.is_left_in_doubt(error):
             self._unfinished.end_round(is_retried=True)
 
     def end(self) -> None:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+import threading
 from collections.abc import Awaitable, Callable
 from contextvars import ContextVar
 from hashlib import blake2b
@@ -36,13 +37,14 @@ class Interrupter(Protocol):
 class Execution:
     """`name` is that of the running method, for warnings."""
 
-    __slots__ = ("_diagnostics", "_equal_calls", "name", "pending_calls")
+    __slots__ = ("_callers", "_diagnostics", "_equal_calls", "name", "pending_calls")
 
     def __init__(self, diagnostics: Diagnostics, name: str) -> None:
         self.name = name
         self.pending_calls = 0
         self._diagnostics = diagnostics
         self._equal_calls: dict[bytes, int] | None = None
+        self._callers: dict[bytes, object] | None = None  # the task or thread of each first call
 
     @property
     def key(self) -> str:
@@ -66,13 +68,22 @@ class Execution:
         """Make a keyed ask or a query."""
         return await send(message, b"")
 
-    def number(self, call: bytes) -> bytes:
+    def number(self, call: bytes, kind: type) -> bytes:
         """Return an id for a call, from its digest and the number of equal calls before it.
 
-        Equal calls are interchangeable, so the order within a `gather` does not matter.
+        Only equal calls depend on their order, which one task keeps and several tasks do not.
         """
         counts = self._equal_calls = self._equal_calls or {}
         counts[call] = counts.get(call, 0) + 1
+        callers = self._callers = self._callers or {}
+        if counts[call] == 1:
+            callers[call] = _current_caller()
+        elif callers[call] is not _current_caller() and self.promises_once(is_awaited=True):
+            self.warn(
+                f"calls {kind.__name__} with equal arguments from several tasks, which may get "
+                f"each other's replies if it runs again; add an argument that tells the calls "
+                f'apart, or pass each a key=f"{{current_key()}}/ITEM"'
+            )
         return hash_of(call, b"%d" % counts[call])
 
     def warn(self, text: str) -> None:
@@ -131,6 +142,13 @@ def is_dropped(message: object, *, is_awaited: bool = False) -> bool:
             f"made from current_key(), or call a method"
         )
     return execution.drops(message, is_keyed=False)
+
+
+def _current_caller() -> object:
+    try:
+        return asyncio.current_task()
+    except RuntimeError:  # no event loop runs
+        return threading.current_thread()
 
 
 async def cancel_caller() -> NoReturn:

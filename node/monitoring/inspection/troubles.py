@@ -18,6 +18,7 @@ from node.journal.store import Name
 from node.monitoring.inspection.target import Target
 from node.monitoring.inspection.work import LISTS, awaited_at
 from node.monitoring.texts import PATH_MAX, error_class, short
+from node.persistence.work.begun import BegunEntry
 from node.persistence.work.commands import item_id
 from node.persistence.work.due import wait_markers
 from node.persistence.work.job.entry import EndedEntry, JobEntry
@@ -40,6 +41,7 @@ READERS = 8  # streams that are read at a time
 DUE_PAGE = 1000
 SLICE = 500  # items that are judged between two awaits
 _PREFIXES = [p for group in LISTS.values() for p in group if p != OutboxEntry.PREFIX]
+_PREFIXES.append(BegunEntry.PREFIX)
 
 Json = dict[str, Any]
 
@@ -280,7 +282,7 @@ class Search:
         if isinstance(item, JobEntry) and item.attempt is not None:
             return work.now() - item.started_at, item.pipe and item.pipe.driven
         handler = self._persistence.executors[work.name].transaction
-        if handler is not None and handler.stored is item:
+        if handler is not None and (handler.stored is item or isinstance(item, BegunEntry)):
             return work.now() - item.next_at, handler.coroutine
         return None
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import functools
 import logging
+import math
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from dataclasses import dataclass, field
@@ -97,6 +98,7 @@ class JournalClient:
         self._context = runtime.context.copy()
         self._idle: asyncio.Future[None] | None = None
         self._is_writing = self._is_closed = False
+        self.commit_failed_at = -math.inf  # the last time
 
     @property
     def problem(self) -> str:
@@ -155,6 +157,8 @@ class JournalClient:
 
     def _failed(self, operation: str, error: Exception) -> None:
         self._is_in_doubt = True
+        if operation in ("append", "verify"):
+            self.commit_failed_at = self.runtime.clock()
         is_known = isinstance(error, JournalError)
         why, location = str(error) if is_known else describe(error), self.journal.location
         text = why if location in why else f"{location}: {why}"

@@ -129,6 +129,13 @@ class StreamWriter:
         check.emit(then)
         self.submit(check)
 
+    def confirm(self, transaction: Transaction) -> asyncio.Future[bool]:
+        """Submit a transaction. The future, which must be shielded, says whether it is durable."""
+        is_durable: asyncio.Future[bool] = self._client.runtime.loop.create_future()
+        transaction.emit(lambda: is_durable.set_result(True), lambda: is_durable.set_result(False))
+        self.submit(transaction)
+        return is_durable
+
     def end_soon(self) -> None:
         """Have the instance replaced after its current message, without losing a commit."""
         if self.claim is not None:

@@ -1,7 +1,8 @@
 """Decide when the next message of a persistent actor may start.
 
-It waits in the mailbox for backpressure, for its receipt, or because an async handler must not act
-on events that are not durable yet. A fenced instance is replaced at its next message.
+It waits in the mailbox for a begun command, for backpressure, for its receipt, or because an async
+handler must not act on events that are not durable yet. A fenced instance is replaced at its next
+message.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, StopReason
 from node.persistence.instance.queries import QueryLane
 from node.persistence.receipts.keys import Receipts, valid_key_of
+from node.persistence.work.begun import BegunEntry
 from node.persistence.work.inbox import Inbox, keyed_content
 from node.persistence.work.job.progress import Progress
 from node.persistence.work.job.state_watch import WatchedPipe
@@ -45,6 +47,7 @@ class Admission:
 
     _executor: PersistentExecutor
     receipts: Receipts | None = None  # of this instance, from its first keyed message
+    begun: BegunEntry | None = None  # while the actor has that row
     _queries: QueryLane | None = None
     _is_held: bool = False
 
@@ -62,6 +65,11 @@ class Admission:
         if writer.must_end:
             self.end_instance("its jobs need contact, which is about to end", lambda: 0.0)
             return False
+        if self.begun is not None:
+            if not self._choose(self.begun):
+                return False
+            item = executor.cell.ensure_mailbox()[0]
+            kind = type(item)
         if executor.reads is not None and executor.reads.serves(item):
             return True
         message = item.message if kind is Delivery or kind is TimerTick else item
@@ -92,6 +100,18 @@ class Admission:
             writer.pause()
             self.wake_queries()
         return not is_waiting
+
+    def _choose(self, begun: BegunEntry) -> bool:
+        """Let only a begun command or a query start, and bring it to the head of the mailbox."""
+        lifecycle, reason = self._executor.lifecycle, self._executor.lifecycle.stop_reason
+        # Only an actor without a successor drains, and the stop timeout must be able to end that.
+        if reason is not None and (lifecycle.hand_over is not None or begun.was_interrupted):
+            begun.withdraw()
+            lifecycle.begin_stop(reason)
+            return False
+        if not (may_start := begun.choose()):
+            self._executor.writer.pause()  # each step of its row is a commit, which ends the pause
+        return may_start
 
     def pause_for(self, delay_s: float) -> None:
         """Admit no message for a while."""
@@ -137,9 +157,13 @@ class Admission:
         if type(delivery.message) in READ_ONLY:
             queries = self._queries = self._queries or QueryLane(self._executor)
             queries.add(type(delivery.message))
+            if self.begun is not None:
+                self._executor.writer.resume()
 
     def rest(self) -> None:
         """Free the receipts that were looked up."""
+        if self.begun is not None:
+            self.begun.end_if_passed()
         self._queries = self._executor.writer.returned = None
         if self.receipts is not None:
             self.receipts.trim()
@@ -156,6 +180,7 @@ class Admission:
 
     def instance_ends(self) -> None:
         """Withdraw the lookups of an instance."""
+        self.begun = None
         if self.receipts is not None:
             self.receipts.cancel()
             self.receipts = None

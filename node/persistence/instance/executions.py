@@ -3,6 +3,9 @@
 Its *origin* is what makes it run again: an idempotency key, a post, or one run of stored work. A
 handler that has raised may have undone its calls, so it ends its *round*, and the keys of the next
 round differ. The round is a receipt, which is read only by a handler that makes such a call.
+
+Equal keys need equal arguments, and so the same state. A handler is therefore stored as begun
+(`node.persistence.work.begun`) before its first command leaves.
 """
 
 from __future__ import annotations
@@ -10,16 +13,24 @@ from __future__ import annotations
 import asyncio
 import dataclasses
 import functools
-from typing import TYPE_CHECKING, Any
+from collections.abc import Coroutine
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from node.actors.calls.digests import call_digest
 from node.actors.calls.execution import Execution, Send, cancel_caller, hash_of
+from node.actors.mailbox import message_of
+from node.errors import AskTimeoutError, MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
 from node.persistence.commits.transaction import Transaction
 from node.persistence.receipts.inline_calls import InlineCalls
 from node.persistence.receipts.keys import Found
 from node.persistence.receipts.run_keys import DERIVED, handler_key
+from node.persistence.work.begun import BegunEntry
+from node.persistence.work.inbox import Arrival
+from node.persistence.work.job.progress import Progress
+from node.persistence.work.pending import WorkItem
+from node.serialization.freezing import frozen
 from node.serialization.messages import KEYED, wire_name
 
 if TYPE_CHECKING:
@@ -27,12 +38,27 @@ if TYPE_CHECKING:
 
 _ROUND = b"\xffN"
 _NONCE_BYTES = 16
+_UNKEYED_COMMIT = (
+    'it came from run.commit without a key; write run.step("NAME", run.commit, '
+    "self.METHOD.message(…)), or make the call in a step"
+)
+
+T = TypeVar("T")
 
 
 class Repeatable(Execution):
     """Code of a persistent actor whose calls have derived keys. Without `origin`, it is random."""
 
-    __slots__ = ("_erased", "_executor", "_key", "_round", "called", "has_ended", "origin")
+    __slots__ = (
+        "_erased",
+        "_executor",
+        "_is_in_doubt",
+        "_key",
+        "_round",
+        "called",
+        "has_ended",
+        "origin",
+    )
 
     def __init__(self, executor: PersistentExecutor, name: str, origin: bytes) -> None:
         Execution.__init__(self, executor.persistence.client.runtime.diagnostics, name)
@@ -42,6 +68,7 @@ class Repeatable(Execution):
         self._executor = executor
         self._erased = 0 if claim is None else claim.head.erased
         self._key = ""
+        self._is_in_doubt = False  # it has stopped waiting for a command, and sent none since
         self.called: tuple[str, ...] = ()  # the methods that it has called with derived keys
         self._round: asyncio.Future[list[Found]] | None = None
 
@@ -68,26 +95,59 @@ class Repeatable(Execution):
     def automatic_key(self, path: str, message: object) -> str | None:
         if self.has_ended:  # a task has outlived it, and may make any number of calls
             return None
-        return f"{self.key}{DERIVED}{self.number(call_digest(path, message)).hex()}"
+        number = self.number(call_digest(path, message), type(message))
+        return f"{self.key}{DERIVED}{number.hex()}"
 
     async def ask(self, path: str, message: Any, send: Send) -> Any:
-        field = KEYED.get(type(message), "")
+        kind, request = type(message), b""
+        field = KEYED.get(kind, "")
+        is_command = bool(field) and self.may_change(kind)
         key = getattr(message, field, None)
-        if not (self._key and type(key) is str and key.startswith(self._key + DERIVED)):
-            if self._round is not None and self._is_on_loop():
-                await asyncio.shield(self._round)  # so that it overtakes no earlier call
-            return await send(message, b"")
-        if type(message).__name__ not in self.called:
-            self.called += (type(message).__name__,)
-        if self._is_on_loop():
-            suffix = await self._read_round()
-        else:  # a thread calls through a `BlockingClient`
-            loop = self._executor.persistence.client.runtime.loop
-            reading = asyncio.run_coroutine_threadsafe(self._read_round(), loop)
-            suffix = await asyncio.wrap_future(reading)
-        if suffix:
-            message = dataclasses.replace(message, **{field: key + suffix})
-        return await send(message, self._request_for(key + suffix))
+        is_derived = bool(self._key) and type(key) is str and key.startswith(self._key + DERIVED)
+        if is_command:
+            self._is_in_doubt = False  # this call may undo something
+            await self._on_loop(self._prepare(path, kind, is_derived=is_derived))
+        elif self._is_on_loop():
+            await self._follow_earlier_calls()
+        if is_derived:
+            key = f"{key}{self._suffix()}"
+            message = dataclasses.replace(message, **{field: key})
+            request = self._request_for(key)
+        return await (self._insist(message, request, send) if is_command else send(message, b""))
+
+    async def _insist(self, message: object, request: bytes, send: Send) -> Any:
+        """Send a command again after an outage, in which the handler could not end either."""
+        runtime = self._executor.persistence.client.runtime
+        request = request or self._request_for(self._nonce().hex())  # its copies share a refusal
+        try:
+            while True:
+                sent_at = runtime.clock()
+                try:
+                    return await send(message, request)
+                except AskTimeoutError:
+                    if not await self._on_loop(self._outlasts_outage(sent_at)):
+                        raise
+        except (AskTimeoutError, asyncio.CancelledError):
+            self._is_in_doubt = True
+            raise
+
+    async def _outlasts_outage(self, since: float) -> bool:
+        """Wait until a commit works. Return whether one has failed since then."""
+        executor = self._executor
+        if self.has_ended or self.is_superseded:
+            return False
+        has_claim = await asyncio.shield(executor.writer.confirm(Transaction(executor.cell)))
+        has_failed = executor.persistence.client.commit_failed_at >= since
+        return has_failed and has_claim and not (self.has_ended or self.is_superseded)
+
+    def is_left_in_doubt(self, error: BaseException) -> bool:
+        """Return whether it has failed only by a command's timeout, and has undone nothing since.
+
+        That command may have taken effect, so the round must go on.
+        """
+        if isinstance(error, BaseExceptionGroup):
+            return all(map(self.is_left_in_doubt, error.exceptions))
+        return self._is_in_doubt and isinstance(error, TimeoutError)
 
     def _request_for(self, key: str) -> bytes:
         """The same request id gives a repeated call the same refusal or failure."""
@@ -96,13 +156,30 @@ class Repeatable(Execution):
     def _is_on_loop(self) -> bool:
         return asyncio.get_running_loop() is self._executor.persistence.client.runtime.loop
 
-    async def _read_round(self) -> str:
-        if self._round is None:
-            if not self.origin or self.has_ended:
-                return ""
+    async def _on_loop(self, coroutine: Coroutine[Any, Any, T]) -> T:
+        if self._is_on_loop():
+            return await coroutine
+        loop = self._executor.persistence.client.runtime.loop  # a `BlockingClient` has another
+        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(coroutine, loop))
+
+    async def _prepare(self, path: str, kind: type, *, is_derived: bool) -> None:
+        """Read the round, if a command's key depends on it."""
+        if is_derived and kind.__name__ not in self.called:
+            self.called += (kind.__name__,)
+        if is_derived and self._round is None and self.origin and not self.has_ended:
             receipts = self._executor.admission.ensure_receipts()
             self._round = receipts.find([_ROUND + self.key.encode()])
-        (found,) = await asyncio.shield(self._round)
+        await self._follow_earlier_calls()
+
+    async def _follow_earlier_calls(self) -> None:
+        """Wait for all that they wait for, so that no call overtakes another."""
+        if self._round is not None:
+            await asyncio.shield(self._round)
+
+    def _suffix(self) -> str:
+        if self._round is None or not self._round.done():
+            return ""
+        (found,) = self._round.result()
         if isinstance(found, JournalDamagedError):
             raise found
         return "" if found is None else found.answer.hex()
@@ -136,7 +213,9 @@ class HandlerExecution(Repeatable):
     __slots__ = (
         "_began_at",
         "_is_interrupted",
+        "_is_stored",
         "_may_repeat",
+        "_message",
         "_transaction",
         "inline",
         "item",
@@ -158,6 +237,51 @@ class HandlerExecution(Repeatable):
         self._may_repeat = bool(origin) or transaction.to_repeat is not None
         self._is_interrupted = False
         self._began_at = transaction.runtime.looked_at
+        self._message: object = None  # what runs it again, until it is stored as begun
+        self._is_stored: asyncio.Future[bool] | None = None  # the last commit of that row
+
+    def keep(self, message: object) -> None:
+        """Copy the message of an async handler, which may change its arguments before it calls."""
+        assert self._transaction is not None
+        stored, key = self._transaction.stored, self._transaction.key
+        if isinstance(stored, WorkItem):
+            self._message = stored
+        elif isinstance(stored, Arrival):
+            self._message = message_of(self.item)
+        elif key is not None:  # the receipt of a second run answers a job's commit too
+            self._message = frozen(message)
+
+    async def _prepare(self, path: str, kind: type, *, is_derived: bool) -> None:
+        """Store it as begun. The round is read meanwhile."""
+        if not self.has_ended and (entry := self._begun()) is not None:
+            self._is_stored = entry.note_call(f"{kind.__name__} on {path}") or self._is_stored
+        await super()._prepare(path, kind, is_derived=is_derived)
+
+    def _begun(self) -> BegunEntry | None:
+        executor, transaction = self._executor, self._transaction
+        assert transaction is not None
+        message, self._message = self._message, None
+        if executor.admission.begun is not None:
+            return executor.admission.begun
+        try:
+            if message is not None:
+                return BegunEntry.of(executor.work, transaction, self.name, message)
+            if type(transaction.stored) is Progress and transaction.key is None:
+                raise MessageError(_UNKEYED_COMMIT)
+        except MessageError as error:
+            self.warn(
+                f"calls a command, and may call it again with other arguments after an "
+                f"interruption, because its own message cannot be stored: {error}"
+            )
+        return None
+
+    async def _follow_earlier_calls(self) -> None:
+        if self._is_stored is not None and not await asyncio.shield(self._is_stored):
+            if not self.has_ended:  # the stream is fenced, so the next instance runs it
+                self.must_repeat = True
+                self._executor.cell.runtime.loop.call_soon(self._cancel)
+            await cancel_caller()
+        await super()._follow_earlier_calls()
 
     def follow(self, returned: list[tuple[object, Any]], message: object) -> None:
         """Continue the execution that this message had before it returned to the mailbox."""
@@ -206,4 +330,5 @@ class HandlerExecution(Repeatable):
         if not self.has_ended:
             self.has_ended = True
             self._is_interrupted = is_interrupted
-            self._transaction = self.item = self._equal_calls = None
+            self._transaction = self.item = self._message = None
+            self._equal_calls = self._callers = None

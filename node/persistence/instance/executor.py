@@ -6,6 +6,7 @@ An instance ends only after its commits have finished.
 
 from __future__ import annotations
 
+import contextvars
 import functools
 import weakref
 from collections.abc import Awaitable, Callable, Sequence
@@ -122,6 +123,8 @@ class PersistentExecutor:
     @property
     def silence(self) -> str:
         cell, location = self.cell, self.persistence.client.journal.location
+        if (begun := self.admission.begun) is not None and self.writer.is_settled:
+            return f"it has begun {begun.label}, which must end before any other command"
         if self.writer.is_blocked:
             return f"it is waiting for the journal {location}"
         if cell.state is State.STARTING and self.writer.claim is None and cell.actor is not None:
@@ -271,9 +274,14 @@ class PersistentExecutor:
         self.admission.ask_waits(delivery)
 
     def drive(
-        self, owner: Owner, coroutine: Driven, begin: Callable[[], None], end: Callable[[], object]
+        self,
+        owner: Owner,
+        coroutine: Driven,
+        begin: Callable[[], None],
+        end: Callable[[], object],
+        variables: contextvars.Context | None,
     ) -> Awaitable[object]:
-        return self.running.drive(owner, coroutine, begin, end)
+        return self.running.drive(owner, coroutine, begin, end, variables)
 
     def fail(self, error: BaseException, message: object, during: str) -> bool:
         return self.running.fail(error, message, during)

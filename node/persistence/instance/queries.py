@@ -84,7 +84,7 @@ class QueryLane:
                 self._is_retrying = True
                 cell.runtime.loop.call_later(FULL_S, self._retry)
             return
-        cell.variables.copy().run(self._overtake, outer, queries)
+        self._overtake(outer, queries)
         if cell.limits is not None and cell.limits.blocked:
             cell.limits.admit()
         self.wake()
@@ -100,7 +100,7 @@ class QueryLane:
         executor.transaction = None
         try:
             while queries and cell.state is State.RUNNING:
-                executor.run(queries.pop())
+                cell.variables.copy().run(executor.run, queries.pop())
                 is_same = getattr(cell.actor, "state", None) is state and executor.is_reliable
                 if outer is not None and not is_same:
                     outer.error = PersistError(CHANGED_ELSEWHERE)  # it may hold the old object

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextvars
 from collections.abc import Callable
 from dataclasses import dataclass
 from types import CoroutineType
@@ -134,6 +135,8 @@ class Running:
         if type(result) is CoroutineType:
             if not is_query:
                 transaction.coroutine = result
+                if transaction.execution is not None:
+                    transaction.execution.keep(message)
                 claim = executor.writer.claim
                 is_early = executor.writer.holds_messages or (claim is not None and claim.size > 0)
                 return self._after_commits(result) if is_early else result
@@ -220,13 +223,18 @@ class Running:
             coroutine.close()
 
     async def drive(
-        self, owner: Owner, coroutine: Driven, begin: Callable[[], None], end: Callable[[], object]
+        self,
+        owner: Owner,
+        coroutine: Driven,
+        begin: Callable[[], None],
+        end: Callable[[], object],
+        variables: contextvars.Context | None,
     ) -> object:
         """Hold the output of an async handler or hook while it runs, and commit a handler."""
         executor = self._executor
         cell, runtime, transaction = executor.cell, executor.cell.runtime, executor.transaction
         if transaction is None:
-            return await drive(owner, coroutine, begin, end)
+            return await drive(owner, coroutine, begin, end, variables)
         thread = runtime.hold_output(transaction)
 
         def on_resume() -> None:
@@ -250,9 +258,9 @@ class Running:
                 transaction.run_now(CHILDREN)  # the handler may be waiting for one
             executor.admission.wake_queries()
 
-        EXECUTION.set(transaction.execution)
-        result = await drive(owner, coroutine, on_resume, on_yield)
-        EXECUTION.set(None)  # this task goes on with the next message
+        if variables is not None:
+            variables.run(EXECUTION.set, transaction.execution)
+        result = await drive(owner, coroutine, on_resume, on_yield, variables)
         is_open = cell.state is _RUNNING and executor.transaction is transaction
         is_cancelled = type(result) is Failed and not isinstance(result.error, Exception)
         if is_open and not is_cancelled and _has_doubts(transaction):
@@ -293,6 +301,8 @@ class Running:
     def _end_execution(self, transaction: Transaction) -> None:
         """For a handler that has returned. A message that it has stashed or refused comes again."""
         execution = transaction.execution
+        if (begun := self._executor.admission.begun) is not None:
+            begun.delete(transaction)
         if execution.called and not _is_used_up(transaction):
             execution.end_round(is_retried=False)
         if execution.inline is not None:
@@ -377,7 +387,11 @@ class Running:
         if execution is not None:
             is_refusal = isinstance(error, DomainError) and transaction.asker is not None
             is_work = stored is not None or is_from_job(transaction.asker)
-            execution.end_round(is_retried=is_work and not is_refusal)
+            # The row goes first: with a new round, its command would make all its calls again.
+            if (begun := executor.admission.begun) is not None:
+                begun.delete(None)
+            if not execution.is_left_in_doubt(error):
+                execution.end_round(is_retried=is_work and not is_refusal)
             execution.end(is_interrupted=False)
         if transaction.asker is None:
             transaction.put_back(describe(error))
@@ -441,6 +455,8 @@ class Running:
         executor.is_unreliable |= is_dirty
         if transaction.execution is not None:
             transaction.execution.end(is_interrupted=True)
+            if (begun := executor.admission.begun) is not None:
+                begun.interrupted()
         transaction.put_back("its handler was interrupted")
         transaction.roll_back()
         return is_dirty

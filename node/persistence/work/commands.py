@@ -15,6 +15,7 @@ from hashlib import blake2b
 from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.work import payloads
+from node.persistence.work.begun import BegunEntry
 from node.persistence.work.job.entry import EndedEntry, JobEntry, queue_key
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase, Status
@@ -36,8 +37,10 @@ class _RefusalError(Exception):
 
 
 def item_id(item: WorkItem) -> str:
-    """Return what operators call an item. Only a reminder's key can be used again."""
+    """Return what operators call an item. Two kinds of row use their keys again."""
     content = payloads.join(item.kind.name, item.data) if isinstance(item, ReminderEntry) else b""
+    if isinstance(item, BegunEntry) and item.begun is not None:
+        content = item.begun.run_id
     return blake2b(payloads.join(item.key, content), digest_size=ID_BYTES).hexdigest()
 
 
@@ -156,6 +159,9 @@ def _discard(item: WorkItem, _status: Status, is_forced: bool) -> str:
     if isinstance(item, OutboxEntry):
         _drop(item, None)
         return "it is not sent again, but a copy that is on its way may still be handled"
+    if isinstance(item, BegunEntry):
+        item.discard()
+        return "it is abandoned, and the log lists the calls that it had made"
     successor = item.successor if isinstance(item, ReminderEntry) else None
     item.work.write({item.key: successor})
     return "it is removed, and the application is not told"

@@ -9,6 +9,7 @@ from typing import Any, cast
 from node.errors import MessageError
 from node.journal.store import Reminder
 from node.persistence.work import payloads
+from node.persistence.work.begun import BegunEntry
 from node.persistence.work.job.entry import EndedEntry, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
 from node.persistence.work.life_cycle import Status
@@ -25,6 +26,7 @@ _CLASSES: dict[bytes, tuple[Any, str]] = {
     QueueEntry.PREFIX: (QueueEntry, "job"),
     OutboxEntry.PREFIX: (OutboxEntry, "outbox"),
     RefusedEntry.PREFIX: (RefusedEntry, "outbox"),
+    BegunEntry.PREFIX: (BegunEntry, "command"),
 }
 
 
@@ -45,7 +47,7 @@ class UnknownItem(WorkItem):
 
 
 def kind_of(key: bytes) -> str:
-    """Return which of `KINDS` a row is, or "unknown"."""
+    """Return which of `KINDS` a row is, or else "command" or "unknown"."""
     return _CLASSES.get(prefix_of(key), (None, "unknown"))[1]
 
 
@@ -70,8 +72,8 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     """Describe one stored row without an actor.
 
     `kind` is one of `KINDS`, `key` the user's key or the recipient's path, and `state` "pending",
-    a job's outcome, "refused" or "queue". `message` is None if `error` says why it cannot be read.
-    A queue has no message, and `waiting` counts its jobs.
+    a job's outcome, "refused", "begun" or "queue". `message` is None if `error` says why it cannot
+    be read. A queue has no message, and `waiting` counts its jobs.
     """
     entry = read_row(cast(PendingWork, None), key, row, 0.0)
     found: dict[str, Any] = {"kind": kind_of(key), "key": entry.label, "state": "pending"}
@@ -79,6 +81,10 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     try:
         if isinstance(entry, EndedEntry | RefusedEntry):
             found["state"] = entry.outcome if isinstance(entry, EndedEntry) else "refused"
+        if isinstance(entry, BegunEntry):
+            found["state"] = "begun"
+            if entry.begun is not None and entry.begun.own_key:
+                return found  # that row has its message
         if isinstance(entry, ReminderEntry | QueueEntry | UnknownItem):
             entry.check()
         if isinstance(entry, ReminderEntry):
@@ -105,6 +111,8 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
         outbox, now = queues_of(work), work.now()
         queues = {} if outbox is None else outbox.by_path
         for prefix, (_, kind) in _CLASSES.items():
+            if kind not in totals:
+                continue
             rows = (
                 work.rows(prefix).values()
                 if prefix

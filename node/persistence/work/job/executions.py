@@ -349,7 +349,8 @@ class Step(Execution):
     def automatic_key(self, path: str, message: object) -> str:
         if self.call_key is not None:
             return self.call_key
-        return f"{self.key}{DERIVED}{self.number(call_digest(path, message)).hex()}"
+        number = self.number(call_digest(path, message), type(message))
+        return f"{self.key}{DERIVED}{number.hex()}"
 
     def promises_once(self, *, is_awaited: bool) -> bool:
         return True
