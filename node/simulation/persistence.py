@@ -33,7 +33,7 @@ from node.simulation import persistence_checker as checker
 from node.simulation import persistence_deploys as deploys
 from node.simulation.outcome import Run
 from node.simulation.persistence_queues import COURIER, check_queues, start_queues
-from node.simulation.persistence_repeats import SHOP, check_repeats, start_shops
+from node.simulation.persistence_repeats import SHOP, Counters, check_repeats, start_shops
 from node.simulation.persistence_streams import stored_streams
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_transfers import (
@@ -136,6 +136,7 @@ class PersistentWorld(ShardedWorld):
         self._is_drained = False
         self._numbers = itertools.count()
         self._hold_dice = random.Random(f"holds {seed}")
+        self._counters: list[Counters] = []
         self._witness = Witness(self.journal, settings.cluster_name, self._on_effect)
         self._holds = Counter[str]()  # by purse
         self._awaited: Effect | None = None  # the next one of these has its purse held for a crash
@@ -182,9 +183,10 @@ class PersistentWorld(ShardedWorld):
             system, payer, lambda: self.history.is_closed, is_new=is_new, idle_s=self.idle_s
         )
         pause_s = SHOPPER_PAUSE_S * len(self.core)
-        start_shops(
+        counters = start_shops(
             system, payer, lambda: self.history.is_closed, pause_s=pause_s, idle_s=self.idle_s
         )
+        self._counters.append(counters)
         for number in range(CALLERS):
             name = f"{node.name}{node.starts}-{number}-{self.seed}"
             system.spawn(Caller, name, refs, self.history, self._pace)
@@ -423,7 +425,7 @@ class PersistentWorld(ShardedWorld):
         )
         check_transfers(self.verdict, steps, is_drained=self._is_drained)
         check_queues(self.verdict, parcels, is_drained=self._is_drained)
-        check_repeats(self.verdict, orders, is_drained=self._is_drained)
+        check_repeats(self.verdict, orders, is_drained=self._is_drained, counters=self._counters)
         self._witness.check(self.verdict, steps, self._projected(), is_drained=self._is_drained)
         if self._deploys is not None:
             self._deploys.check(self.verdict, is_drained=self._is_drained)

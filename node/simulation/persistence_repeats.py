@@ -2,6 +2,7 @@
 
 A shop fills an order by booking entries at a supplier, without keys. It then stores the entries
 that it believes it has made. Those must be what was booked, however often its code has run.
+The first entry depends on the shop's state, which the orders of other callers change.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ import contextlib
 import itertools
 import random
 from collections import Counter, defaultdict
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Mapping
 from typing import Literal
 
 from node.actors.actor import Actor, on
@@ -33,6 +34,7 @@ TAKES_S = (0.0, 0.3, 1.5)
 REFUSED_EVERY, UNDONE_EVERY, FAILED_EVERY = 3, 5, 4  # events of the supplier
 NEVER_S = 3600.0  # a handler that times out has raised, so its retry would make new calls
 
+Counters = Mapping[str, int]
 Way = Literal["call", "reminder", "outbox", "job"]
 WAYS: tuple[Way, ...] = ("call", "reminder", "outbox", "job", "job")
 
@@ -96,13 +98,14 @@ class Shop(PersistentEntity[int], name=SHOP, shard_count=SHARDS):
         Otherwise a crash between the undo and the commit of the failure would lose the hold.
         """
         book = self.context.entities(Shop)[SUPPLIER].book.options(timeout_s=NEVER_S)
-        held = await book(order, "hold")
+        hold = f"hold {self.state}"
+        held = await book(order, hold)
         if held % UNDONE_EVERY == 0:
-            await book(order, f"undo hold@{held}")
+            await book(order, f"undo {hold}@{held}")
             raise OSError("the mail server is down")
         entries = await self._buy(order)
         await asyncio.sleep(self._dice.choice(TAKES_S))
-        self.persist(Booked(order, "filled", (f"hold@{held}", *entries)))
+        self.persist(Booked(order, "filled", (f"{hold}@{held}", *entries)))
 
     async def _buy(self, order: str) -> list[str]:
         """Make concurrent calls, in another order each time. Two of them are equal."""
@@ -183,16 +186,20 @@ def start_shops(
     pause_s: float,
     idle_s: float | None,
     actor: type[Shop] = Shop,
-) -> None:
-    """Host the shops, and send them orders that are at most `pause_s` apart."""
+) -> Counters:
+    """Host the shops, and order at most `pause_s` apart. Return the member's counters."""
     shops = system.host(actor, random.Random(f"shops {name}"), idle_s=idle_s, supervision=Resume())
     system.spawn(Shopper, name, shops, is_closed, pause_s)
+    return system.runtime.diagnostics.counters
 
 
-def check_repeats(verdict: Verdict, stored: Stored, *, is_drained: bool) -> None:
+def check_repeats(
+    verdict: Verdict, stored: Stored, *, is_drained: bool, counters: Iterable[Counters] = ()
+) -> None:
     """Add the anomalies. Pass `is_drained=False` if stored work had no chance to finish.
 
-    An order that is only a call may stay unfilled, because its caller can be lost.
+    `counters` are those of all members, past and present. Each begun command that one has reported
+    as abandoned excuses one order with entries that nothing accounts for.
     """
     booked, placed, filled = defaultdict[str, list[str]](list), list[str](), list[Booked]()
     for events in stored.events.values():
@@ -212,16 +219,24 @@ def check_repeats(verdict: Verdict, stored: Stored, *, is_drained: bool) -> None
                 verdict.add("cleaned_up_early", event)
             if event.what == "release":
                 released.add(event.order)
+    unaccounted: list[tuple[str, str]] = []
     for event in filled:
         entries = booked.pop(event.order, [])
         example = f"order {event.order}, which has booked {entries} and reports {event.entries}"
         if len(entries) > len(event.entries):
-            verdict.add("calls_repeated", example)
+            unaccounted.append(("calls_repeated", example))
         elif Counter(entries) != Counter(event.entries):
             verdict.add("calls_diverged", example)
     verdict.filled += len(filled)
     if is_drained:
-        for order in filter(booked.__contains__, placed):
-            verdict.add("orders_unfilled", f"order {order}, which has booked {booked[order]}")
+        for order, entries in booked.items():
+            example = f"order {order}, which has booked {entries}"
+            if order in placed:
+                verdict.add("orders_unfilled", example)
+            elif entries:  # a call has begun, so it must end even if its caller is lost
+                unaccounted.append(("orders_unfilled", example))
         if stored.pending:
             verdict.add("orders_unfilled", f"{stored.pending} rows that are left")
+    abandoned = sum(each.get("begun commands: abandoned", 0) for each in counters)
+    for anomaly, example in unaccounted[abandoned:]:
+        verdict.add(anomaly, example)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from node.persistence.instance.executions import Repeatable
+from node.persistence.instance.executions import HandlerExecution, Repeatable
 from node.persistence.work.job.step_log import Label, Logged, StepLog
 from node.simulation.persistence_sabotage import Patches
 
@@ -17,6 +17,10 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "random-inner-keys": (
         "with persistence: a handler that runs again gives its calls new keys",
         lambda: [(Repeatable, "automatic_key", lambda _self, _path, _message: None)],
+    ),
+    "commands-not-begun": (
+        "with persistence: another command may precede the second run of an interrupted one",
+        lambda: [(HandlerExecution, "keep", lambda _self, _message: None)],
     ),
     "undone-calls-replayed": (
         "with persistence: the retry of a handler that raised gets the replies of its undone calls",

@@ -33,7 +33,7 @@ from node.simulation import persistence_workload as workload
 from node.simulation.feeds import committed_items
 from node.simulation.outcome import Run
 from node.simulation.partition import ERROR_CHARS_MAX, RESTARTED, RUNS_AGAIN_WITHIN_S
-from node.simulation.persistence_repeats import SHOP, Shop, check_repeats, start_shops
+from node.simulation.persistence_repeats import SHOP, Counters, Shop, check_repeats, start_shops
 from node.simulation.persistence_streams import stored_streams
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_witness import read_now
@@ -133,6 +133,7 @@ class StandInWorld(World):
         kinds = [each for each in KINDS if self._tolerates_restarts or each not in operations.KINDS]
         self.told = Run(seed, dice.choice(kinds), count)
         self.has_lost_member = False
+        self._counters: list[Counters] = []
         self._idle_s = dice.choice([None, None, 1.0])
         if leased:
             store = settings.lease or "sqlite:///simulated.db"
@@ -337,7 +338,8 @@ class PersistentStandInWorld(StandInWorld):
             return self.history.is_closed
 
         system.spawn(transfers.Payer, name, purses, PURSES, is_closed, 2.0, (0.0, 0.3), 2)
-        start_shops(system, name, is_closed, pause_s=3.0, idle_s=self._idle_s, actor=_Shop)
+        shops = start_shops(system, name, is_closed, pause_s=3.0, idle_s=self._idle_s, actor=_Shop)
+        self._counters.append(shops)
 
     async def write(self, stream: str, ref: ActorRef[Any]) -> object:
         """Write to a ledger."""
@@ -379,7 +381,8 @@ class PersistentStandInWorld(StandInWorld):
         verdict = persistence_checker.check(self.history.calls, stored, is_drained=is_drained)
         steps = read_now(transfers.stored_steps(self._store))
         check_transfers(verdict, steps, is_drained=is_drained)
-        check_repeats(verdict, read_now(stored_streams(self._store, SHOP)), is_drained=is_drained)
+        orders = read_now(stored_streams(self._store, SHOP))
+        check_repeats(verdict, orders, is_drained=is_drained, counters=self._counters)
         found = verdict.describe()
         if is_drained and steps.pending:
             found.append(f"{steps.pending} rows of work are unfinished")

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from node.actors.calls.digests import call_digest
 from node.actors.calls.execution import Execution, Send, cancel_caller, hash_of
 from node.actors.mailbox import message_of
-from node.errors import AskTimeoutError, MessageError
+from node.errors import AskTimeoutError, HostLostError, MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
 from node.persistence.commits.transaction import Transaction
@@ -127,7 +127,7 @@ class Repeatable(Execution):
                 except AskTimeoutError:
                     if not await self._on_loop(self._outlasts_outage(sent_at)):
                         raise
-        except (AskTimeoutError, asyncio.CancelledError):
+        except (AskTimeoutError, HostLostError, asyncio.CancelledError):
             self._is_in_doubt = True
             raise
 
@@ -141,13 +141,13 @@ class Repeatable(Execution):
         return has_failed and has_claim and not (self.has_ended or self.is_superseded)
 
     def is_left_in_doubt(self, error: BaseException) -> bool:
-        """Return whether it has failed only by a command's timeout, and has undone nothing since.
+        """Return whether it has only failed to get a command's outcome, and has sent none since.
 
         That command may have taken effect, so the round must go on.
         """
         if isinstance(error, BaseExceptionGroup):
             return all(map(self.is_left_in_doubt, error.exceptions))
-        return self._is_in_doubt and isinstance(error, TimeoutError)
+        return self._is_in_doubt and isinstance(error, TimeoutError | HostLostError)
 
     def _request_for(self, key: str) -> bytes:
         """The same request id gives a repeated call the same refusal or failure."""

@@ -12,6 +12,7 @@ from node.simulation.sabotage import sabotage
 
 ANOMALY_OF = {
     "random-inner-keys": "calls_repeated",
+    "commands-not-begun": "calls_repeated",
     "undone-calls-replayed": "orders_unfilled",
     "steps-not-replayed": "calls_diverged",
 }
@@ -42,6 +43,16 @@ def test_an_order_must_report_exactly_what_it_has_booked(booked, reports, rows, 
     verdict = Verdict()
     check_repeats(verdict, Stored(events, rows), is_drained=True)
     assert verdict.anomalies.keys() == anomalies
+
+
+@pytest.mark.parametrize(
+    ("abandoned", "anomalies"), [(0, {"orders_unfilled": 2}), (1, {"orders_unfilled": 1}), (2, {})]
+)
+def test_a_call_that_has_begun_must_end_or_be_reported(abandoned, anomalies):
+    events = {"supplier": [Booked("o", "hold"), Booked("p", "hold")]}
+    verdict, counters = Verdict(), [{"begun commands: abandoned": abandoned}]
+    check_repeats(verdict, Stored(events, 0), is_drained=True, counters=counters)
+    assert verdict.anomalies == anomalies
 
 
 @pytest.mark.slow
