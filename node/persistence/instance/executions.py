@@ -16,6 +16,7 @@ import functools
 from collections.abc import Coroutine
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from node.actors.calls.addressed import Addressed
 from node.actors.calls.digests import call_digest
 from node.actors.calls.execution import Execution, Send, cancel_caller, hash_of
 from node.actors.mailbox import message_of
@@ -241,7 +242,7 @@ class HandlerExecution(Repeatable):
         self._is_stored: asyncio.Future[bool] | None = None  # the last commit of that row
 
     def keep(self, message: object) -> None:
-        """Copy the message of an async handler, which may change its arguments before it calls."""
+        """Keep the message of an async handler as it is before the handler can change it."""
         assert self._transaction is not None
         stored, key = self._transaction.stored, self._transaction.key
         if isinstance(stored, WorkItem):
@@ -249,7 +250,8 @@ class HandlerExecution(Repeatable):
         elif isinstance(stored, Arrival):
             self._message = message_of(self.item)
         elif key is not None:  # the receipt of a second run answers a job's commit too
-            self._message = frozen(message)
+            is_method = isinstance(message, Addressed)  # which gets copies of its arguments
+            self._message = message if is_method else frozen(message)
 
     async def _prepare(self, path: str, kind: type, *, is_derived: bool) -> None:
         """Store it as begun. The round is read meanwhile."""

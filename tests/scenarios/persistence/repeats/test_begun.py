@@ -5,7 +5,19 @@ import contextlib
 
 import pytest
 
-from node import AskTimeoutError, DomainError, JobEnded, Run, Undeliverable, command, job, on
+from node import (
+    Ask,
+    AskTimeoutError,
+    DomainError,
+    JobEnded,
+    Run,
+    Undeliverable,
+    command,
+    job,
+    message,
+    on,
+    ref_of,
+)
 from node.journal.memory import MemoryJournal
 from node.persistence.work import begun
 from node.persistence.work.due import turns
@@ -28,6 +40,12 @@ async def two_calls_and_no_end(actor):
 
 
 CALLS = "Wallet.add on /sharding/repeats-wallet/x; Wallet.charge on /sharding/repeats-wallet/other"
+
+
+@message("repeats.take", idempotency_key="key")
+class Take(Ask[None]):
+    key: str
+    amounts: list[int]
 
 
 class Other(Handler, name="repeats-other", shard_count=6):
@@ -62,6 +80,11 @@ class Other(Handler, name="repeats-other", shard_count=6):
     @command
     async def take(self, amounts: list[int], blob: bytes = b"") -> None:
         await self.wallet.add(amounts.pop())
+        await asyncio.sleep(8)
+
+    @on(Take)
+    async def taken(self, take):
+        await self.wallet.add(take.amounts.pop())
         await asyncio.sleep(8)
 
 
@@ -150,9 +173,12 @@ def test_it_ends_without_its_caller(away_s):
         assert rig.call(rig.of(Other).entries.options(timeout_s=1)()) == [0]
 
 
-def test_its_second_run_gets_the_arguments_as_they_came():
+@pytest.mark.parametrize("is_method", [True, False])
+def test_its_second_run_gets_the_arguments_as_they_came(is_method):
     with other(None) as rig:
-        taking = rig.start(rig.of(Other).take([1, 2, 3]))
+        proxy, amounts = rig.of(Other), [1, 2, 3]
+        call = proxy.take(amounts) if is_method else ref_of(proxy).ask(Take("k", amounts), 60)
+        taking = rig.start(call)
         overtake_and_restart(rig, "crash", Other)
         assert (taking.result(), rig.entries()) == (None, [3])
 
