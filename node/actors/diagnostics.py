@@ -61,14 +61,16 @@ class Diagnostics:
         """Log a rate-limited line about the actor at `path`."""
         self.limiter.log(level, text, path, exc_info=exc_info, **fields)
 
-    def warn(self, subject: str, text: str) -> None:
+    def warn(self, subject: str, text: str, example: str = "") -> None:
         """Report once that a method or class may give wrong results. `text` names the remedy.
 
         Both come from the application's code and never from its data, so their number is bounded.
+        `example` may be data, so only the log has it.
         """
         if (subject, text) not in self.warnings:
             self.warnings[subject, text] = None
             self.count("code warnings")
+            text += example and f" ({example})"
             _log.warning("%s %s", subject, text)  # the rate limit could drop its only line
 
     def refused(self, reason: str, detail: str) -> None:

@@ -26,15 +26,15 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare the arguments of all actions."""
     add = parser.add_argument
     text = (
-        "retry makes the next attempt now; cancel ends the item and lets the application react; "
-        "discard removes it without running a handler or hook"
+        "retry makes the next attempt now, or resumes a failed job; cancel ends the item and lets "
+        "the application react; discard removes it without running a handler or hook"
     )
     add("action", metavar="|".join(ACTIONS), choices=ACTIONS, help=text)
     text = "TYPE/ID of an entity, TYPE of a singleton, or a /path; for list, TYPE or TYPE/ID (all)"
     add("name", metavar="NAME", nargs="?", help=text)
     add("item", metavar="ITEM", nargs="?", help="the item, as list shows it with the token")
     add("--kind", help="for list: job, reminder or outbox (all)")
-    add("--status", help="for list: failing, parked, postponed, running or overdue (all)")
+    add("--status", help="for list: failing, parked, postponed, running, overdue or failed (all)")
     add("--long-s", metavar="S", help="for list: running or overdue for this many seconds (30)")
     add("--limit", metavar="N", help="for list: print the oldest N items, at most 1000 (100)")
     text = "cancel an outbox message that may still be handled, or discard a whole job queue"
@@ -93,7 +93,9 @@ def _lines(row: Json) -> Iterator[str]:
     start = f"{row['name']:<28} {row['item'] or '-':<12} {row['status']:<9}"
     yield f"{start} {span(row['for_s']):>7}  {what}"
     facts = [f"failed {times(row['failures'])}"] if row["failures"] else []
-    if row["next_in_s"] is not None and row["status"] != "parked":
+    if row["status"] == "failed":
+        facts.append(f"can be retried for {span(row['next_in_s'] or 0)}")
+    elif row["next_in_s"] is not None and row["status"] != "parked":
         facts.append(f"next attempt in {span(row['next_in_s'])}")
     if row["error"]:
         yield f"    {'; '.join([*facts, row['error']])}"

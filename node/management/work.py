@@ -15,7 +15,7 @@ logger = logging.getLogger(__name__)
 
 LIMIT_DEFAULT, LIMIT_MAX = 100, 1_000
 KINDS = ("job", "reminder", "outbox", "unknown")
-STATUSES = ("failing", "parked", "postponed", "running", "overdue")
+STATUSES = ("failing", "parked", "postponed", "running", "overdue", "failed")
 _USAGE = '{"name": "TYPE/ID", "item": "ITEM", "force": false, "timeout_s": 30}'
 _CHECK = "`tenure work list` shows the current items"
 _FAILURES = {

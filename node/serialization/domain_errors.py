@@ -162,6 +162,14 @@ def decode_error(form: list[Any]) -> TenureError:
     return error
 
 
+def is_misread(error: DomainError, *, was_known: bool = False) -> bool:
+    """Return whether a received error lacks a class that this code has, or once had."""
+    if "_received" not in vars(error):
+        return False
+    known = (_by_name.get(name) for name in vars(error)["_received"][2] if type(name) is str)
+    return was_known or next(filter(None, known), DomainError) is not type(error)
+
+
 def for_asker(error: DomainError) -> TenureError:
     """Return a copy for the asker, which is the same wherever the actor runs."""
     try:

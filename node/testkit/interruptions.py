@@ -1,4 +1,4 @@
-"""Choose where `World(interrupt=True)` interrupts handlers and jobs.
+"""Choose where `World(interrupt=True)` interrupts handlers and jobs, and account for that time.
 
 Each is interrupted a bounded number of times, so correct code still finishes.
 """
@@ -6,41 +6,77 @@ Each is interrupted a bounded number of times, so correct code still finishes.
 from __future__ import annotations
 
 import random
-from itertools import accumulate
+from collections.abc import Callable
+from itertools import accumulate, takewhile
+
+from node.actors.calls.execution import EXECUTION
 
 # The effects between two interruptions of a job. Its first ones are all tried.
 GAPS_MAX = (1, 1, 4, 16)
-EARLY_S = 5.0  # later, code is stopped only at its end, so that callers do not time out
+EARLY_S = 5.0  # later, code is stopped only at its end, which keeps tests short
+PAUSE_S, CLOCK_PAUSE_S = 0.002, 1.0
+STRETCH_MAX = 10  # of a timeout, which must still end a hang beside code that keeps repeating
 
 
 class Interruptions:
     """Implements `node.actors.calls.execution.Interrupter` for all members of a world."""
 
-    pause_s = 0.002
-
-    def __init__(self, seed: int) -> None:
+    def __init__(self, seed: int, clock: Callable[[], float]) -> None:
         self._rng = random.Random(f"interruptions {seed}")
-        self._passed: set[tuple[str, bool]] = set()
+        self._clock = clock
+        self._passed: set[tuple[str, str]] = set()
         self._points: dict[str, list[int]] = {}  # by job, the numbers of effects still to stop at
+        self._readers: set[str] = set()  # the executions that have read the clock
+        self._pauses_s: dict[str, float] = {}  # by execution, after its last interruption
+        self._wasted: list[tuple[float, float]] = []  # disjoint periods, in order
 
     def stops_handler(self, key: str, ran_s: float, *, is_end: bool) -> bool:
-        """Stop it after one of its calls at most, and before its commit."""
+        """Stop it after one of its calls at most, and before its commit or refusal."""
         is_chosen = is_end or (ran_s < EARLY_S and self._rng.random() < 0.5)
-        return is_chosen and self._is_first(key, is_end=is_end)
+        return is_chosen and self._stops_once(key, ran_s, "end" if is_end else "call")
 
-    def stops_job(self, key: str, ran_s: float, effects: int, *, is_end: bool) -> bool:
-        """Let each attempt get further than the last, and stop the first one that returns."""
-        if is_end:
-            return self._is_first(key, is_end=True)
+    def stops_job(self, key: str, ran_s: float, effects: int, once: str) -> bool:
+        """Let each attempt get further than the last, and stop the first at the point `once`."""
+        if once:
+            return self._stops_once(key, ran_s, once)
         if key not in self._points:
             self._points[key] = list(accumulate(self._rng.randint(1, gap) for gap in GAPS_MAX))
         points = self._points[key]
         if not points or effects < points[0] or (ran_s > EARLY_S and effects > 1):
             return False
         del points[0]
+        self.repeats(key, ran_s, is_end=False)
         return True
 
-    def _is_first(self, key: str, *, is_end: bool) -> bool:
-        is_first = (key, is_end) not in self._passed
-        self._passed.add((key, is_end))
-        return is_first
+    def _stops_once(self, key: str, ran_s: float, point: str) -> bool:
+        if (key, point) in self._passed:
+            return False
+        self._passed.add((key, point))
+        self.repeats(key, ran_s, is_end=point == "end")
+        return True
+
+    def clock_was_read(self) -> None:
+        """Note that the application has asked for the time."""
+        if (execution := EXECUTION.get()) is not None:
+            self._readers.add(execution.key)
+
+    def pause_s(self, key: str) -> float:
+        """Return the time before code runs again."""
+        return self._pauses_s.get(key, PAUSE_S)
+
+    def repeats(self, key: str, ran_s: float, *, is_end: bool) -> None:
+        """Note that code has run in vain. If it reads the clock, its last run is a second later."""
+        self._pauses_s[key] = CLOCK_PAUSE_S if is_end and key in self._readers else PAUSE_S
+        start, end = self._clock() - ran_s, self._clock() + self.pause_s(key)
+        while self._wasted and self._wasted[-1][1] >= start:
+            earlier = self._wasted.pop()
+            start, end = min(start, earlier[0]), max(end, earlier[1])
+        self._wasted.append((start, end))
+
+    def left_s(self, waited_s: float, timeout_s: float) -> float:
+        """Return what is left of a timeout, not counting the time in which any code ran in vain."""
+        began_at = self._clock() - waited_s
+        periods = takewhile(lambda each: each[1] > began_at, reversed(self._wasted))
+        wasted_s = sum(end - max(start, began_at) for start, end in periods)
+        left_s = min(timeout_s + wasted_s, STRETCH_MAX * timeout_s) - waited_s
+        return left_s if left_s >= PAUSE_S / 2 else 0.0

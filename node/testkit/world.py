@@ -119,7 +119,7 @@ class World(Stage):
         self.seeds_by_name = seeds_by_name
         self.setup = setup
         self.supervised = supervised
-        self._interruptions = Interruptions(seed) if interrupt else None
+        self._interruptions = Interruptions(seed, lambda: self.now) if interrupt else None
         self.supervisors: dict[str, SimSupervisor] = {}  # of each node's latest process
         self._lifespans: dict[str, Lifespan] = {}  # likewise
         self._lease_stores: dict[str, SimStore] = {}  # by identity
@@ -273,6 +273,8 @@ class World(Stage):
         seeds = () if "store" in settings else self.addresses
         client = Client(**{"seeds": seeds, "cluster_name": self.settings.cluster_name} | settings)
         self.run(client.open(), node=name)
+        assert client._runtime is not None
+        client._runtime.interrupter = self._interruptions
         return client
 
     # -- leases

@@ -320,6 +320,11 @@ class Retries:
         now, copy, execution = self.runtime.clock(), self.latest, self.call.execution
         if self._gives_up():
             return
+        if now >= self.deadline and (interrupter := self.runtime.interrupter):
+            self.deadline = now + interrupter.left_s(now - self.call.sent_at, self.call.timeout_s)
+            if now < self.deadline and copy is not None:  # which has expired in its mailbox
+                self.back_off(copy.timeout_error())
+                return
         if now >= self.deadline:
             self._time_out()
         elif copy is not None and (moved_from := self._moved_from(copy)):

@@ -14,7 +14,8 @@ function what(row) {
 }
 
 function why(row) {
-  const next = row.next_in_s != null && row.status !== "parked" && muted(` next attempt in ${age(row.next_in_s)}`);
+  const when = row.status === "failed" ? "can be retried for" : "next attempt in";
+  const next = row.next_in_s != null && row.status !== "parked" && muted(` ${when} ${age(row.next_in_s)}`);
   const failures = row.failures > 0 && [" ", badge(plural(row.failures, "failure"), "bad")];
   return [row.error && element("div", "", code(row.error), failures, next), awaits(row)];
 }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+from typing import TYPE_CHECKING, cast
 
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
@@ -11,9 +12,13 @@ from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, short
 from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES
-from node.persistence.work import payloads
-from node.persistence.work.job import results
+from node.persistence.work.job import exceptions, results
+from node.persistence.work.job.entry import JobEntry
+from node.persistence.work.job.failures import Kept
 from node.persistence.work.job.step_log import Logged, range_of, read_value
+
+if TYPE_CHECKING:
+    from node.persistence.work.pending import PendingWork
 
 RESULT_BYTES_MAX = 16 << 10  # a larger one is not decoded
 _JOBS = JOB_PREFIX, JOB_PREFIX + b"\xff" * (RUN_ID_BYTES + 1)
@@ -23,7 +28,7 @@ async def stored_steps(journal: Journal, head: Head, rows_max: int, *, is_privat
     """Return the `steps` of the first jobs or a `problem`. Names are the application's data too."""
     if journal.revision < 2:
         return {}
-    count, rows = 0, []
+    count, rows = 0, list[Json]()
     try:
         ((_, jobs),) = await journal.first_reminders(head, [_JOBS], rows_max)
         for key, job in jobs.items():
@@ -32,21 +37,29 @@ async def stored_steps(journal: Journal, head: Head, rows_max: int, *, is_privat
                 raise page
             entries = [read_value(data) for _, data in reversed(page)]
             count += entries[-1].steps if entries else 0
-            name = payloads.first_part(job.data, b"").decode(errors="replace")
-            rows += [_row(name, each) for each in entries if is_private and type(each.label) is str]
+            name = JobEntry.read(cast("PendingWork", None), key, job, 0.0).label
+            rows += filter(None, (_row(name, each) for each in entries if is_private))
     except (JournalDamagedError, MessageError) as error:
         return {"problem": f"its jobs cannot be read: {error}"}
     return {"steps": {"count": count, "rows": rows}} if count else {}
 
 
-def _row(job: str, step: Logged) -> Json:
+def _row(job: str, step: Logged) -> Json | None:
+    """Return None for a call, and for a failure that was dropped."""
+    row = {
+        "key": short(job, PATH_MAX),
+        "name": short(step.failed_step or str(step.label), PATH_MAX),
+    }
+    if step.failed_step and (errors := Kept.read(step.outcome).errors):
+        name = exceptions.class_name(errors[-1])
+        return row | {"status": "failed", "data": preview(name, MESSAGE_BYTES)}
+    if type(step.label) is not str:
+        return None
     value, error = f"<{len(step.outcome)} bytes>", None
     with contextlib.suppress(MessageError):  # only the step's function may know the type
         if len(step.outcome) <= RESULT_BYTES_MAX:
             value, error = results.decode(step.outcome, None)
-    return {
-        "key": short(job, PATH_MAX),
-        "name": short(str(step.label), PATH_MAX),
+    return row | {
         "status": "done" if error is None else "refused",
         "data": preview(value if error is None else type(error).__name__, MESSAGE_BYTES),
     }

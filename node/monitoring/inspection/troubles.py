@@ -20,7 +20,7 @@ from node.monitoring.inspection.work import LISTS, awaited_at
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work.commands import item_id
 from node.persistence.work.due import wait_markers
-from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
@@ -56,8 +56,12 @@ class Query(NamedTuple):
 
 
 def oldest(rows: Iterable[Json], limit: int) -> list[Json]:
-    """Return the rows that have been in trouble the longest."""
-    return sorted(rows, key=lambda row: (-row["for_s"], row["name"], row["key"]))[:limit]
+    """Return the rows that have been in trouble the longest. Failed jobs follow all others."""
+
+    def order(row: Json) -> tuple[object, ...]:
+        return row["status"] == "failed", -row["for_s"], row["name"], row["key"]
+
+    return sorted(rows, key=order)[:limit]
 
 
 def leading_items(work: PendingWork) -> list[WorkItem]:
@@ -173,7 +177,7 @@ class Search:
         self, scopes: Mapping[str, tuple[list[int], int] | None]
     ) -> AsyncIterator[Name]:
         """Yield the streams that may have more to show than their actor has in memory."""
-        entity_id = self._query.entity_id
+        entity_id, sharded = self._query.entity_id, []
         for type_name, scope in scopes.items():
             first = Name(self._persistence.cluster, type_name, entity_id.encode())
             if scope is None or entity_id:
@@ -181,12 +185,16 @@ class Search:
                     await self._in_memory(first)
                     yield first
                 continue
-            async for stream in self._marked(first, set(scope[0]), scope[1]):
+            sharded.append((first, *scope))
+            if self._query.status != "failed":
+                async for stream in self._due(type_name, *scope):
+                    if not await self._in_memory(stream):
+                        yield stream
+        # These come last, because the failed jobs of a week could use up `STREAMS_MAX`.
+        for first, shards, count in sharded:
+            async for stream in self._marked(first, set(shards), count):
                 await self._in_memory(stream)
                 yield stream
-            async for stream in self._due(type_name, *scope):
-                if not await self._in_memory(stream):
-                    yield stream
 
     async def _marked(self, after: Name, shards: set[int], count: int) -> AsyncIterator[Name]:
         while markers := await wait_markers.marked_after(self._persistence.client.journal, after):
@@ -241,6 +249,7 @@ class Search:
         elif status.error:
             word = "postponed" if status.is_postponed else "failing"
             word = "parked" if status.phase is Phase.PARKED else word
+            word = "failed" if isinstance(item, FailedJob) else word
             for_s = self._runtime.wall_clock() - status.since
         elif error:
             word = "failing"

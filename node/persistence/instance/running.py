@@ -283,7 +283,7 @@ class Running:
         executor.writer.note_return(message_of(transaction.item), execution)
         transaction.stored = None  # it has not failed
         interrupter = executor.persistence.client.runtime.interrupter
-        pause_s = 0.0 if interrupter is None else interrupter.pause_s
+        pause_s = 0.0 if interrupter is None else interrupter.pause_s(execution.key)
         # A test gets a new instance, as in a failover, unless that could keep a job from ending.
         if self.roll_back(transaction) or (pause_s and not has_running_job(executor.loaded_work)):
             executor.lifecycle.replace("its handler runs again", pause_s)
@@ -451,7 +451,7 @@ def _may_interrupt(transaction: Transaction) -> bool:
     has_job_events = type(transaction.stored) is Progress and isinstance(
         transaction.policy, EventState
     )
-    return transaction.error is None and not has_job_events
+    return isinstance(transaction.error, DomainError | None) and not has_job_events
 
 
 def _is_used_up(transaction: Transaction) -> bool:

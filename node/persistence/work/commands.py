@@ -15,7 +15,7 @@ from hashlib import blake2b
 from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.work import payloads
-from node.persistence.work.job.entry import EndedEntry, JobEntry, queue_key
+from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry, is_taken, queue_key
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, queues_of
@@ -36,7 +36,10 @@ class _RefusalError(Exception):
 
 
 def item_id(item: WorkItem) -> str:
-    """Return what operators call an item. Only a reminder's key can be used again."""
+    """Return what operators call an item. A reminder's key can be used again, and a job that has
+    failed is another item than the running one."""
+    if isinstance(item, FailedJob):
+        return blake2b(payloads.join(item.key, item.name), digest_size=ID_BYTES).hexdigest()
     content = payloads.join(item.kind.name, item.data) if isinstance(item, ReminderEntry) else b""
     return blake2b(payloads.join(item.key, content), digest_size=ID_BYTES).hexdigest()
 
@@ -98,12 +101,17 @@ async def apply_at_start(commands: list[Command], work: PendingWork) -> bool:
 def _is_being_changed(item: WorkItem, handler: Transaction | None) -> bool:
     """A handler that has added to a job's queue relies on that job to unblock the queue."""
     changes = (handler and handler.work_changes) or {}
+    if isinstance(item, FailedJob):  # the handler may have taken its key
+        names = (each.name for each in changes.values() if isinstance(each, JobEntry | QueueEntry))
+        return item.key in changes or item.user_key in names
     is_head = isinstance(item, JobEntry | EndedEntry) and queue_key(item.name) in changes
     return is_head or item.key in changes
 
 
 def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
     work = item.work
+    if isinstance(item, FailedJob):
+        return _resume(item)
     if status.phase is Phase.PARKED:
         work.persistence.held_jobs.pop(item.key, None)
         try:
@@ -125,7 +133,21 @@ def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
     return "its next attempt begins now"
 
 
+def _resume(item: FailedJob) -> str:
+    if is_taken(item.work, None, item.user_key):
+        raise _RefusalError("its key has another job, or a JobEnded that is not handled yet")
+    try:
+        job = item.resumed()
+        job.check()
+    except MessageError as error:
+        raise _RefusalError(f"this code cannot run it: {error}") from None
+    item.work.write({job.key: job})
+    return "it is resumed after its stored steps"
+
+
 def _cancel(item: WorkItem, status: Status, is_forced: bool) -> str:
+    if isinstance(item, FailedJob):
+        raise _RefusalError("it has ended, so it can only be retried or discarded")
     if status.phase is Phase.PARKED:
         raise _RefusalError("the application cannot read it, so it can only be discarded")
     if isinstance(item, JobEntry):

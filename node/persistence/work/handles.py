@@ -84,10 +84,21 @@ class Jobs:
     def cancel(self, key: str) -> bool:
         """End the job under `key` as "cancelled", and return whether there was one.
 
-        A queue goes on with its next job.
+        A queue goes on with its next job. If there is none to end, the failed jobs under `key` can
+        no longer be resumed.
         """
         transaction = self._executor.writable("cancel a job")
         return job_keys.cancel_job(self._executor.work, transaction, key)
+
+    def resume(self, key: str) -> bool:
+        """Continue the last job under `key` that has used its attempts, and return whether there
+        was one in the last seven days.
+
+        It keeps its steps and its `run.key`, gets all its attempts again, and ends with another
+        `JobEnded`. Raises `PersistError` while another job runs under `key`.
+        """
+        transaction = self._executor.writable("resume a job")
+        return job_keys.resume_job(self._executor.work, transaction, key)
 
     def is_active(self, key: str) -> bool:
         """Return whether a job has been started under `key`, and the actor has neither cancelled it

@@ -166,6 +166,10 @@ class Status(NamedTuple):
         status = self._with_error(why, now)
         return status._replace(phase=Phase.PARKED, is_postponed=False, wait_s=PARKED_S)
 
+    def ended(self, error: str, now: float) -> Status:
+        """It has no attempts left, and only remains for operators to see."""
+        return Status(Phase.ENDED, failures=self.failures + self.lost, error=error, since=now)
+
     def _judged(self) -> Status:
         status = self._replace(committed=Committed.NO, net_change=0)
         if not (self.committed and self.net_change):

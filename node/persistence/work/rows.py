@@ -9,7 +9,7 @@ from typing import Any, cast
 from node.errors import MessageError
 from node.journal.store import Reminder
 from node.persistence.work import payloads
-from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
@@ -70,8 +70,8 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     """Describe one stored row without an actor.
 
     `kind` is one of `KINDS`, `key` the user's key or the recipient's path, and `state` "pending",
-    a job's outcome, "refused" or "queue". `message` is None if `error` says why it cannot be read.
-    A queue has no message, and `waiting` counts its jobs.
+    a job's outcome, "resumable", "refused" or "queue". `message` is None if `error` says why it
+    cannot be read. A queue has no message, and `waiting` counts its jobs.
     """
     entry = read_row(cast(PendingWork, None), key, row, 0.0)
     found: dict[str, Any] = {"kind": kind_of(key), "key": entry.label, "state": "pending"}
@@ -79,6 +79,8 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     try:
         if isinstance(entry, EndedEntry | RefusedEntry):
             found["state"] = entry.outcome if isinstance(entry, EndedEntry) else "refused"
+        if isinstance(entry, FailedJob):
+            found["state"] = "resumable"
         if isinstance(entry, ReminderEntry | QueueEntry | UnknownItem):
             entry.check()
         if isinstance(entry, ReminderEntry):
@@ -96,12 +98,12 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
     """Return the totals of a member's running actors by kind, and some of the failing rows.
 
     A reminder counts as pending only while it fails. Parked work counts as failing. `oldest_s` is
-    the time since a row was due, or began to fail.
+    the time since a row was due, or began to fail. A job that has ended does not count.
     """
     totals = {kind: {"pending": 0, "failing": 0, "oldest_s": 0.0} for kind in KINDS}
     failing: list[dict[str, Any]] = []
     for work in works:
-        failed = list(work.failing.values())
+        failed = [each for each in work.failing.values() if not isinstance(each, FailedJob)]
         outbox, now = queues_of(work), work.now()
         queues = {} if outbox is None else outbox.by_path
         for prefix, (_, kind) in _CLASSES.items():
@@ -110,6 +112,8 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
                 if prefix
                 else [e for e in failed if not prefix_of(e.key)]
             )
+            if prefix == JobEntry.PREFIX:
+                rows = [each for each in rows if not isinstance(each, FailedJob)]
             total = totals[kind]
             if prefix == QueueEntry.PREFIX:
                 total["pending"] += sum(cast(QueueEntry, each).count for each in rows)

@@ -46,7 +46,10 @@ from node.serialization.messages import message_class
 
 JOBS_MAX = 1000
 QUEUE_PREFIX = b"\xffQ"
-_WITH_STEPS = "steps"
+RESUMABLE_S = 7 * 86_400.0
+RESUMABLE_MAX = 100  # per actor
+_WITH_STEPS, _FAILED = "steps", "failed"
+_HIDDEN = b"\xff"  # no UTF-8 string starts with it
 _COUNTERS = {"done": "jobs: done", "cancelled": "jobs: cancelled", "failed": "jobs: failed"}
 
 
@@ -77,6 +80,8 @@ class JobEntry(WorkItem):
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
         """Build the entry of a stored row."""
         name, log = payloads.first_part(row.data, b""), StepLog(key, is_loaded=False)
+        if name.startswith(_HIDDEN):
+            return FailedJob(work, key, row.kind, row.data, due, name, log=log)
         entry = cls(work, key, row.kind, row.data, due, name, log=log)
         with contextlib.suppress(MessageError):  # `check` reports it
             entry.has_steps = _WITH_STEPS in _row_parts(row.data)[1:-1]
@@ -199,6 +204,8 @@ class JobEntry(WorkItem):
             transaction.emit(self.pipe.end, self.attempt.supersede)
         self._forget_attempt()
         self.work.persistence.held_jobs.pop(self.key, None)
+        if successor is not None:  # a `FailedJob` takes over its steps
+            return
         if self.work.persistence.client.journal.revision >= 2:
             self.log.delete(transaction)
         if self._notice_key not in (transaction.work_changes or ()):  # an operator discards it
@@ -253,14 +260,14 @@ class JobEntry(WorkItem):
             text = "a job has failed, because it has no attempts left"
             cell.runtime.log(text, cell.path, level=logging.ERROR, key=self.label, error=why)
             # Its `JobEnded` may be what has ended the members, so it needs a record of its own.
-            self._end("failed", payloads.encode_error(error), is_urgent=False)
+            self._end_resumably(error, is_urgent=False)
 
     def give_up(self, cause: BaseException | None) -> None:
         """End the job as failed."""
         if cause is None:
             self.work.cell.push(self)
         else:
-            self._end("failed", payloads.encode_error(failure_for_asker(cause)))
+            self._end_resumably(failure_for_asker(cause), is_urgent=True)
 
     def _start(self, declared: Declared, request: object) -> None:
         cell, returned = self.work.cell, self.work.returned
@@ -304,14 +311,19 @@ class JobEntry(WorkItem):
                 await self.log.load(self.work)
                 if self.has_steps:  # a later instance may have ended the job, and deleted them
                     await attempt.store(lambda _: None)
-            if needs_thread:
-                result = await persistence.threads.run(call, begin, end, self.work.cell.path)
-            else:
-                begin()
-                result = call()
-            if inspect.isawaitable(result):
-                result = await result
-            await attempt.checkpoint(is_end=True)
+            try:
+                if needs_thread:
+                    result = await persistence.threads.run(call, begin, end, self.work.cell.path)
+                else:
+                    begin()
+                    result = call()
+                if inspect.isawaitable(result):
+                    result = await result
+            except Exception as error:
+                if isinstance(sole_refusal(error), DomainError):
+                    await attempt.checkpoint(once="end")
+                raise
+            await attempt.checkpoint(once="end")
             self._returned(attempt, result)
         except (asyncio.CancelledError, KeyboardInterrupt):
             raise
@@ -343,8 +355,18 @@ class JobEntry(WorkItem):
     def _limit_time(self, attempt: Attempt) -> None:
         timeout_s = self.declared and self.declared.timeout_s
         if timeout_s is not None:
+            interrupter = self.work.cell.runtime.interrupter
+            began_at = self.work.now()
+
+            def check() -> None:
+                left_s = interrupter and interrupter.left_s(self.work.now() - began_at, timeout_s)
+                if left_s:
+                    self.deadline = loop.call_later(left_s, check)
+                else:
+                    self._time_out(attempt, timeout_s)
+
             loop = self.work.cell.runtime.loop
-            self.deadline = loop.call_later(timeout_s, self._time_out, attempt, timeout_s)
+            self.deadline = loop.call_later(timeout_s, check)
 
     def _time_out(self, attempt: Attempt, timeout_s: float) -> None:
         """Give the attempt its outcome now, because it may ignore its cancellation."""
@@ -370,10 +392,15 @@ class JobEntry(WorkItem):
             f"can store a change; make it in a @command, and call that with "
             f"await run.commit(self.METHOD.message(...))"
         )
-        attempt.outcome = None, PersistError(text)
-        attempt.is_aborted = True
-        attempt.decide(Fate.CANCELLED)
         self.has_bug = True
+        self.abort(attempt, PersistError(text), Fate.CANCELLED)
+
+    def abort(self, attempt: Attempt, error: TenureError, fate: Fate) -> None:
+        """End the current attempt from within its own code, which cannot catch that."""
+        assert self.pipe is not None
+        attempt.outcome = None, error
+        attempt.is_aborted = True
+        attempt.decide(fate)
         self.work.cell.runtime.loop.call_soon(self.pipe.end)  # its task is still running
         self.work.cell.push(self)
 
@@ -405,7 +432,12 @@ class JobEntry(WorkItem):
         if attempt.unreadable:
             self.work.park(self, attempt.unreadable)
             return
+        if attempt.drop_failures(error):  # it has not tried that step, so this uses no attempt
+            self.work.interrupted(self)
+            self.work.arm(self)
+            return
         self._report(error)
+        attempt.warn_of_steps(error)
         self.work.failed(self, describe(error), cause=error)
         if self.is_current:
             attempt.warn_of_undo(error)
@@ -426,10 +458,21 @@ class JobEntry(WorkItem):
         cell = self.work.cell
         cell.runtime.actor_failed(cell, error, f"job {self.label}", "resume")
 
-    def _end(self, outcome: JobOutcome, answer: bytes, *, is_urgent: bool = True) -> None:
+    def _end(self, outcome: JobOutcome, answer: bytes) -> None:
         notice = self.notice(outcome, answer)
-        notice.is_urgent = is_urgent
         self.work.write({self.key: None, notice.key: notice})
+
+    def _end_resumably(self, error: TenureError, *, is_urgent: bool) -> None:
+        work, notice = self.work, self.notice("failed", payloads.encode_error(error))
+        notice.is_urgent = is_urgent
+        # The handler of its next `JobEnded` needs another `current_key`.
+        notice.key += work.cell.runtime.rng.randbytes(RUN_ID_BYTES)
+        surplus = failed_jobs(work, None)[: 1 - RESUMABLE_MAX]
+        for each in surplus:
+            text = "a failed job can no longer be resumed, because its actor has too many"
+            work.cell.runtime.log(text, work.cell.path, key=each.label, limit=RESUMABLE_MAX)
+        changes = dict[bytes, WorkItem | None].fromkeys(each.key for each in surplus)
+        work.write(changes | {self.key: FailedJob.of(self, error), notice.key: notice})
 
     @property
     def _notice_key(self) -> bytes:
@@ -462,6 +505,77 @@ class JobEntry(WorkItem):
         else:
             self._forget_attempt()
             self.work.interrupted(self)
+
+
+@dataclass(slots=True, eq=False)
+class FailedJob(JobEntry):
+    """A job that has used its attempts, until it is resumed or its row is due.
+
+    It keeps the job's row, which holds the receipts of its calls. The data is
+    `[0xff and the name, "failed", has steps, request]`, so the user's key is free. An earlier
+    release parks the row, and finds the key free too.
+    """
+
+    @classmethod
+    def of(cls, job: JobEntry, error: TenureError) -> FailedJob:
+        """Return the row that replaces a job."""
+        work, name = job.work, _HIDDEN + job.name
+        data = payloads.join(name, _FAILED, job.has_steps, job.payload)
+        status = job.status.ended(str(error), work.cell.runtime.wall_clock())
+        log, due = StepLog(job.key, is_loaded=False), work.now() + RESUMABLE_S
+        return cls(work, job.key, job.kind, data, due, name, log=log, status=status)
+
+    def resumed(self) -> JobEntry:
+        """Return the row that replaces this one, with all its attempts. Raises `MessageError`."""
+        _, _, has_steps, payload = payloads.split(self.data, bytes, str, bool, bytes)
+        work = self.work
+        job = JobEntry(work, self.key, self.kind, b"", work.now(), self.user_key, log=self.log)
+        job.has_steps = has_steps
+        job.set_request(self.kind, payload)
+        job.status = job.status.due()  # unlike a new one, it is checked and may be parked
+        return job
+
+    @property
+    def user_key(self) -> bytes:
+        """The key that it was started with."""
+        return self.name.removeprefix(_HIDDEN)
+
+    @property
+    def label(self) -> str:
+        return self.user_key.decode(errors="replace")
+
+    @property
+    def is_exclusive(self) -> bool:
+        return False
+
+    def check(self) -> None:
+        """It needs no code to expire."""
+
+    def added(self, transaction: Transaction | None) -> None:
+        """Let operators find it while its entity is passivated."""
+        work = self.work
+        if transaction is not None:
+            work.record(transaction, self)
+            transaction.emit(functools.partial(work.persistence.mark_failing, work.name))
+        work.arm(self)
+
+    def may_begin(self) -> bool:
+        """Expire between two messages, because a handler may be resuming it."""
+        self.work.cell.push(self)
+        return False
+
+    def open(self) -> None:
+        """Expire."""
+        if self.is_current and not self.work.cell.closed:
+            self.work.write({self.key: None})
+
+    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
+        """Delete its steps, unless it is resumed."""
+        if successor is not None:
+            self.work.record(transaction, successor)
+            self.work.cell.runtime.count("jobs: resumed")
+        elif self.work.persistence.client.journal.revision >= 2:
+            self.log.delete(transaction)
 
 
 @dataclass(slots=True, eq=False)
@@ -568,7 +682,8 @@ def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
 
 def check_count(work: PendingWork, transaction: Transaction) -> None:
     """Raise `PersistError` if the actor cannot have another job or queue."""
-    count = len(work.after(JOB_PREFIX, transaction)) + len(work.after(QUEUE_PREFIX, transaction))
+    count = sum(not isinstance(each, FailedJob) for each in work.after(JOB_PREFIX, transaction))
+    count += len(work.after(QUEUE_PREFIX, transaction))
     if count + len(work.rows(EndedEntry.PREFIX)) >= JOBS_MAX:
         raise PersistError(
             f"this actor has {JOBS_MAX} jobs, which is the limit; let them wait under fewer keys "
@@ -589,6 +704,14 @@ def find_job(work: PendingWork, transaction: Transaction | None, name: bytes) ->
     """Return the job under a user's key, as it will be after the transaction."""
     jobs = cast("list[JobEntry]", work.after(JOB_PREFIX, transaction))
     return next((each for each in jobs if each.name == name), None)
+
+
+def failed_jobs(
+    work: PendingWork, transaction: Transaction | None, name: bytes | None = None
+) -> list[FailedJob]:
+    """Return the failed jobs after the transaction, oldest first: all, or those of a user's key."""
+    jobs = [each for each in work.after(JOB_PREFIX, transaction) if isinstance(each, FailedJob)]
+    return sorted((each for each in jobs if name in (None, each.user_key)), key=lambda j: j.due)
 
 
 def queue_key(name: bytes) -> bytes:

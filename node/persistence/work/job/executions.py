@@ -10,7 +10,7 @@ import inspect
 import sys
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, NoReturn, cast
 
 from node.actors.calls.addressed import Addressed
 from node.actors.calls.digests import call_digest
@@ -19,21 +19,25 @@ from node.actors.calls.retrying import job_request, step_request
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
+from node.persistence.formats import records
 from node.persistence.receipts.keys import KEY_MAX, valid_key_of
 from node.persistence.receipts.run_keys import DERIVED, JOB_PREFIX, hold_of, run_key
 from node.persistence.work import payloads
 from node.persistence.work.job import results
+from node.persistence.work.job.failures import Failures, Scope
 from node.persistence.work.job.progress import Progress
+from node.persistence.work.job.step_log import WITHIN
+from node.persistence.work.job.step_warnings import StepWarnings
 from node.persistence.work.pending import encode_key
 from node.serialization.calls import KEY_FIELD
-from node.serialization.domain_errors import DomainError
+from node.serialization.domain_errors import DomainError, is_misread
 from node.serialization.messages import KEYED, READ_ONLY
 from node.serialization.schema import ANSWERS, ValueSchema
 
 if TYPE_CHECKING:
     from node.persistence.work.job.entry import JobEntry
 
-_WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
+_KNOWN = "known"  # ends a step's refusal whose class the job had; part of the journal's format
 RECALLED_AFTER_S = 3600.0  # until then a call is sent again, for a recipient without receipts
 
 
@@ -66,7 +70,10 @@ class Attempt(Execution):
         self.earlier_commits = entry.status.commits
         self.request = job_request(run_id)
         self._key = run_key(work.writer.claim.head.id, run_id)
-        self._step_names: set[str] = set()
+        self._module = work.cell.cls.__module__
+        self._scope = Scope()
+        self._warnings = StepWarnings(self._diagnostics, name)
+        self._failures = Failures(entry.log, self._module, self._warnings.incomplete_copy)
         self._running_steps = 0
         self._effects = 0
         self._undo: tuple[BaseException, str] | None = None  # a call while an error propagated
@@ -117,10 +124,14 @@ class Attempt(Execution):
             return await send(message, b"")
         self._note_undo(type(message).__name__)
         label = self._label_of(path, message)
-        if label is None:
-            reply = await send(message, self.request)
-        else:
-            reply = await self._ask_and_log(label, message, send)
+        try:
+            if label is None:
+                reply = await send(message, self.request)
+            else:
+                reply = await self._ask_and_log(label, message, send)
+        except DomainError as refusal:
+            await self._check_refusal(refusal, type(message).__name__)
+            raise
         await self.checkpoint()
         return reply
 
@@ -188,12 +199,44 @@ class Attempt(Execution):
             if isinstance(step, Step) and progress.is_in_step:
                 step.failed("", message)
             raise
+        except DomainError as refusal:
+            await self._check_refusal(refusal, type(message).__name__)
+            raise
         await self.checkpoint()
         return reply
+
+    async def _check_refusal(self, refusal: DomainError, of: str, was_known: bool = False) -> None:
+        """With only a base class, it would pass the `except` that undoes the earlier steps."""
+        if is_misread(refusal, was_known=was_known):
+            await self._park(
+                f"the stored refusal of {of} cannot be read: {refusal}; keep the name of its "
+                f"class, and give new fields a default"
+            )
+
+    async def _park(self, why: str) -> NoReturn:
+        """End the attempt at once, because a job that caught this would take another path."""
+        self.unreadable = why
+        if asyncio.get_running_loop() is self._runtime.loop and self._is_running():
+            self.entry.abort(self, MessageError(why), Fate.SUPERSEDED)
+            await cancel_caller()
+        raise MessageError(why) from None
 
     def _note_undo(self, name: str) -> None:
         if (error := sys.exception()) is not None:
             self._undo = error, name
+
+    def warn_of_steps(self, error: BaseException) -> None:
+        """Report the steps that a failed attempt has not repeated as its author may expect."""
+        self._warnings.check_skipped(self.entry.log)
+        replayed = [each.step for each in self._scope.failed.values() if each.is_replayed]
+        if replayed and not self._scope.behind(error):
+            self._runtime.log(
+                "a job has failed after it went on from a failed step, which is not tried again; "
+                "if it should be, raise that step's exception, or another one `from` it",
+                self.entry.work.cell.path,
+                key=self.entry.label,
+                step=replayed[-1],
+            )
 
     def warn_of_undo(self, error: BaseException) -> None:
         """Report a clean-up for the error after which the job is retried."""
@@ -211,15 +254,15 @@ class Attempt(Execution):
         """See `Run.step`. `asked` is the class of the message, if the step is just that call."""
         self._runtime.check_thread()
         name = encode_key(name, "step", "name").decode(errors="backslashreplace")
-        name = name.replace(_WITHIN, 2 * _WITHIN)  # so that no two labels are equal
-        names = self._step_names
+        name = name.replace(WITHIN, 2 * WITHIN)  # so that no two labels are equal
+        scope = self._scope
         # A later attempt skips a stored outer step, and would not see that its names were used.
         if isinstance(outer := EXECUTION.get(), Step) and outer.attempt is self:
-            name = f"{outer.label} {_WITHIN} {name}"
-            names = outer.inner_names
+            name = f"{outer.label} {WITHIN} {name}"
+            scope = outer.inner
         if not self.counts(is_keyed=True):
             await cancel_caller()
-        if name in names:
+        if name in scope.names:
             self.entry.has_bug = True  # an attempt that resumes a loop would skip an item
             raise PersistError(
                 f"the step {name!r} is used twice in one attempt, and would get the first result; "
@@ -227,50 +270,106 @@ class Attempt(Execution):
             )
         if name in self.unstorable:
             raise self.unstorable[name]
-        names.add(name)
+        scope.names.add(name)
         schema = results.schema_of_result(call) if asked is None else ANSWERS[asked]
         if (logged := self.entry.log.get(name)) is None:
             step = Step(self, name, is_one_call=asked is not None)
-            outcome = await self._run_step(step, names, call, schema)
+            outcome = await self._run_step(step, scope, call, schema)
         else:
             outcome = logged.outcome
             self._runtime.count("jobs: steps replayed")
             if self._runtime.should_yield():
                 await asyncio.sleep(0)
-        module = self.entry.work.cell.cls.__module__
+        self._warnings.used.add(name)
         try:
-            return results.replay(outcome, schema, module)  # all attempts see the same value
+            return results.replay(outcome, schema, self._module)  # all attempts see the same value
         except MessageError as error:
-            self.unreadable = f"the stored step {name!r} cannot be read: {error}"
-            raise MessageError(self.unreadable) from None
+            await self._park(f"the stored step {name!r} cannot be read: {error}")
+        except DomainError as refusal:
+            was_known = records.unpack(outcome)[-1] == _KNOWN
+            await self._check_refusal(refusal, f"the step {name!r}", was_known)
+            raise
 
     async def _run_step(
-        self, step: Step, names: set[str], call: Callable[[], Any], schema: ValueSchema | None
+        self, step: Step, scope: Scope, call: Callable[[], Any], schema: ValueSchema | None
     ) -> bytes:
-        entry, interrupter = self.entry, self._runtime.interrupter
+        entry, failures = self.entry, self._failures
         entry.log.check_room(self._running_steps)
+        earlier_failures = failures.count
         self._running_steps += 1
         try:
-            if not entry.has_steps:
-                entry.work.persistence.client.journal.require("a step of a job")
-                await self.store(entry.require_steps)
-            outcome = await step.outcome_of(call, schema)
-            if interrupter is not None and self._is_running():  # as if it had not been stored
-                await asyncio.sleep(interrupter.pause_s)
-                outcome = await step.outcome_of(call, schema)
+            await self._begin_step(step, scope)
+            outcome = await self._try_step(step, scope, call, schema)
+            if isinstance(outcome, Exception):
+                failures.raised(scope, step.label)
+                raise outcome
 
             def add(transaction: Transaction) -> None:
+                self._warnings.used.add(step.label)  # also if it is cancelled now
+                failures.succeeded(transaction, earlier_failures)
                 entry.log.add(transaction, step.label, outcome)
                 entry.progressed(transaction, 1)
                 self._runtime.count("jobs: steps")
 
             await self.store(add)
-        except BaseException:
-            names.discard(step.label)  # it may be tried again, with the same keys
+        except BaseException as error:
+            scope.names.discard(step.label)  # it may be tried again, with the same keys
+            if isinstance(error, asyncio.CancelledError):
+                scope.cancelled = step.label
             raise
         finally:
             self._running_steps -= 1
         return outcome
+
+    async def _begin_step(self, step: Step, scope: Scope) -> None:
+        """Store what must be durable before the step has an effect."""
+        entry = self.entry
+        cancelled, scope.cancelled = scope.cancelled, ""
+        if cancelled not in ("", step.label) and self._is_running():
+            self._warnings.cancelled(cancelled)
+        follows_failure = self._failures.begins(step.label)
+        if not entry.has_steps:
+            entry.work.persistence.client.journal.require("a step of a job")
+            await self.store(entry.require_steps)
+        if self._failures.has_changes:
+            await self.store(self._failures.store)
+        if follows_failure:
+            await self.checkpoint(once="after a failure")
+
+    async def _try_step(
+        self, step: Step, scope: Scope, call: Callable[[], Any], schema: ValueSchema | None
+    ) -> bytes | Exception:
+        """Return the outcome to store, or a failure that is kept."""
+        failures, interrupter = self._failures, self._runtime.interrupter
+        if (kept := failures.replayed(scope, step.label)) is not None:
+            await asyncio.sleep(0)  # the steps beside it had begun when it failed
+            return kept
+        self._warnings.tried.add(step.label)
+        began_at = self.entry.work.now()
+        try:
+            outcome = await step.outcome_of(call, schema)
+            if interrupter is not None and self._is_running():  # as if it had not been stored
+                interrupter.repeats(step.key, self.entry.work.now() - began_at, is_end=True)
+                await asyncio.sleep(interrupter.pause_s(step.key))
+                outcome = await step.outcome_of(call, schema)
+        except Exception as error:
+            is_own = not (self.unstorable or self.unreadable or self.entry.has_bug)
+            if not is_own or self.is_superseded or not self._is_running():
+                raise
+            failures.failed(scope, step.label, error, step.inner)
+            if failures.has_changes:
+                await self.store(failures.store)
+            return error
+        return outcome
+
+    def drop_failures(self, error: BaseException) -> bool:
+        """Store that this attempt has failed. See `Failures.attempt_failed`."""
+        is_untried = self._failures.attempt_failed(self._scope, error)
+        if self._failures.has_changes:
+            transaction = Transaction(self.entry.work.cell)
+            self._failures.store(transaction)
+            self.entry.work.writer.submit(transaction)
+        return is_untried
 
     async def store(self, fill: Callable[[Transaction], None]) -> None:
         """Commit beside the mailbox, and wait until that is durable. If the stream is fenced, the
@@ -297,20 +396,20 @@ class Attempt(Execution):
 
     # For `World(interrupt=True)`
 
-    async def checkpoint(self, *, is_end: bool = False) -> None:
-        """Let a test interrupt the attempt after an effect, or at its end."""
+    async def checkpoint(self, *, once: str = "") -> None:
+        """Let a test interrupt the attempt after an effect, or the job `once` at a named point."""
         interrupter, entry = self._runtime.interrupter, self.entry
         if interrupter is None or not self._is_running():
             return
 
         def restart() -> None:
             if entry.attempt is self:
-                entry.retry_at = entry.work.now() + interrupter.pause_s
+                entry.retry_at = entry.work.now() + interrupter.pause_s(self.key)
                 entry.restart()
 
-        self._effects += 1
+        self._effects += not once
         ran_s = entry.work.now() - entry.started_at
-        if interrupter.stops_job(self.key, ran_s, self._effects, is_end=is_end):
+        if interrupter.stops_job(self.key, ran_s, self._effects, once):
             self.supersede()
             self._runtime.loop.call_soon(restart)
             await cancel_caller()
@@ -322,13 +421,13 @@ class Attempt(Execution):
 class Step(Execution):
     """One run of a step's function. It counts while its attempt does."""
 
-    __slots__ = ("attempt", "call_key", "inner_names", "label")
+    __slots__ = ("attempt", "call_key", "inner", "label")
 
     def __init__(self, attempt: Attempt, label: str, *, is_one_call: bool) -> None:
         super().__init__(attempt._diagnostics, attempt.name)
         self.attempt = attempt
         self.label = label
-        self.inner_names: set[str] = set()
+        self.inner = Scope()
         self.call_key: str | None = None  # of the one call that it consists of
         if is_one_call:
             # The key that a job without steps would write, so that running jobs can be rewritten.
@@ -355,7 +454,7 @@ class Step(Execution):
         return True
 
     def failed(self, path: str, message: object) -> None:
-        """Give a retry the key of a call that has failed. No failure is stored for a job, so the
+        """Give a retry the key of a call that has failed. That failure is not stored, so the
         next attempt's first try would otherwise take effect beside this attempt's second."""
         if self._equal_calls and self._equal_calls.get(call := call_digest(path, message)) == 1:
             del self._equal_calls[call]
@@ -375,7 +474,7 @@ class Step(Execution):
     async def outcome_of(self, call: Callable[[], Any], schema: ValueSchema | None) -> bytes:
         """Run the step's function, and return its result or refusal in stored form."""
         self._equal_calls = None
-        self.inner_names = set()
+        self.inner = Scope()
         token = EXECUTION.set(self)
         try:
             value = call()
@@ -384,7 +483,7 @@ class Step(Execution):
         except Exception as error:
             if not isinstance(refusal := sole_refusal(error), DomainError):
                 raise
-            return self._encoded(functools.partial(payloads.encode_error, refusal))
+            return self._encoded(functools.partial(_encode_refusal, refusal))
         finally:
             with contextlib.suppress(ValueError):  # an abandoned coroutine is closed from outside
                 EXECUTION.reset(token)
@@ -406,6 +505,12 @@ class Step(Execution):
             )
             self.attempt.unstorable[self.label] = error
             raise error from None
+
+
+def _encode_refusal(refusal: DomainError) -> bytes:
+    data = payloads.encode_error(refusal)
+    is_foreign = is_misread(refusal, was_known=True)
+    return data if is_foreign else payloads.join(*records.unpack(data), _KNOWN)
 
 
 def sole_refusal(error: BaseException) -> BaseException:

@@ -18,7 +18,9 @@ from node.persistence.work.job.entry import (
     JobEntry,
     check_count,
     encode_request,
+    failed_jobs,
     find_job,
+    is_taken,
     new_job,
     queue_key,
 )
@@ -51,6 +53,7 @@ def _start(
         check_count(work, transaction)
     job = new_job(work, name, kind, payload)
     work.stage(transaction, job.key, job)
+    _discard_failed(work, transaction, name)
     if old is not None:
         outcome = old.attempt.outcome if old.attempt else None
         _end(old, transaction, *(_CANCELLED if outcome is None else old.ending(*outcome)))
@@ -91,10 +94,37 @@ def _continues(
 
 def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
     """Add the end of a job to the transaction, and return whether there was one."""
-    entry = find_job(work, transaction, encode_key(key, "job"))
-    if entry is not None:
+    name = encode_key(key, "job")
+    entry = find_job(work, transaction, name)
+    if entry is None:
+        _discard_failed(work, transaction, name)
+    else:
         _end(entry, transaction, *_CANCELLED)
     return entry is not None
+
+
+def resume_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
+    """Add the next attempt of a failed job to the transaction, and return whether there was one."""
+    name = encode_key(key, "job")
+    if not (failed := failed_jobs(work, transaction, name)):
+        return False
+    if is_taken(work, transaction, name):
+        raise PersistError(
+            f"the key {key!r} has another job, or a JobEnded that is not handled yet; resume its "
+            f"failed job in the handler of JobEnded, or once jobs.is_active is false"
+        )
+    check_count(work, transaction)
+    job = failed[-1].resumed()
+    work.stage(transaction, job.key, None)
+    assert transaction.work_changes is not None
+    # Not counted towards the limit, so that a job with a large request can be resumed.
+    transaction.work_changes[job.key] = job
+    return True
+
+
+def _discard_failed(work: PendingWork, transaction: Transaction, name: bytes) -> None:
+    for each in failed_jobs(work, transaction, name):
+        work.stage(transaction, each.key, None)
 
 
 def _end(entry: JobEntry, transaction: Transaction, outcome: JobOutcome, answer: bytes) -> None:

@@ -3,6 +3,7 @@
 They are values of the actor's stream, and part of the journal's format. A key is `S`, the job's run
 id and a descending position, so the newest comes first. A value is `[label, outcome, Unix time,
 number of steps so far]`. The label of a step is its name, and that of a call is a digest in bytes.
+A step's failures have the label `FAILURE` and its name in bytes. Only that value is overwritten.
 """
 
 from __future__ import annotations
@@ -21,6 +22,8 @@ from node.persistence.work.pending import PendingWork
 
 ENTRIES_MAX = 100_000
 BYTES_MAX = 64 << 20
+WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
+FAILURE = b"failure of "
 _POSITION_MAX = 2**32 - 2
 
 Label = str | bytes
@@ -33,6 +36,13 @@ class Logged(NamedTuple):
     outcome: bytes
     at: int
     steps: int
+
+    @property
+    def failed_step(self) -> str:
+        """The name of the step whose failures it has; empty for any other value."""
+        if isinstance(self.label, bytes) and self.label.startswith(FAILURE):
+            return self.label.removeprefix(FAILURE).decode(errors="replace")
+        return ""
 
 
 def range_of(head: Head, row_key: bytes, limit: int = PAGE_EVENTS) -> Range:
@@ -54,11 +64,12 @@ def read_value(data: bytes) -> Logged:
 class StepLog:
     """The values of one job, including those that are not confirmed yet."""
 
-    __slots__ = ("_entries", "_row_key", "_size", "is_loaded", "steps")
+    __slots__ = ("_entries", "_row_key", "_size", "failed_steps", "is_loaded", "steps")
 
     def __init__(self, row_key: bytes, *, is_loaded: bool) -> None:
         self.is_loaded = is_loaded
         self.steps = 0
+        self.failed_steps: dict[str, int] = {}  # with the positions of their values
         self._row_key = row_key
         self._entries: dict[Label, Logged] = {}  # oldest first
         self._size = 0
@@ -76,6 +87,8 @@ class StepLog:
             size += sum(len(data) for _, data in page)
             rest = rest._replace(start=page[-1][0] + b"\0")
         self._entries = {each.label: each for each in reversed(found)}
+        values = enumerate(self._entries.values())
+        self.failed_steps = {step: at for at, each in values if (step := each.failed_step)}
         self._size = size
         self.steps = found[0].steps if found else 0
         self.is_loaded = True
@@ -83,6 +96,14 @@ class StepLog:
     def get(self, label: Label) -> Logged | None:
         """Return the entry of a step or a call."""
         return self._entries.get(label)
+
+    def failure_of(self, step: str) -> bytes | None:
+        """Return the outcome that `set_failure` has stored."""
+        return self._entries[FAILURE + step.encode()].outcome if step in self.failed_steps else None
+
+    def step_names(self) -> list[str]:
+        """Return the labels of the stored steps, oldest first."""
+        return [label for label in self._entries if isinstance(label, str)]
 
     def newest(self, limit: int) -> Iterable[Logged]:
         """Return the last entries, newest first."""
@@ -108,10 +129,23 @@ class StepLog:
             return
         self.steps += type(label) is str
         entry = Logged(label, outcome, int(transaction.runtime.wall_clock()), self.steps)
-        key = _bounds(self._row_key)[0] + (_POSITION_MAX - len(self._entries)).to_bytes(4)
+        self._put(transaction, len(self._entries), entry)
+
+    def set_failure(self, transaction: Transaction, step: str, outcome: bytes) -> None:
+        """Like `add`, but replace the step's earlier failures, so that retries need no room."""
+        label = FAILURE + step.encode()
+        if (old := self._entries.get(label)) is None:
+            self.failed_steps[step] = len(self._entries)
+            self.add(transaction, label, outcome)
+        else:
+            self._size -= len(payloads.join(*old))
+            self._put(transaction, self.failed_steps[step], old._replace(outcome=outcome))
+
+    def _put(self, transaction: Transaction, position: int, entry: Logged) -> None:
+        key = _bounds(self._row_key)[0] + (_POSITION_MAX - position).to_bytes(4)
         data = transaction.ensure_extras().values[key] = payloads.join(*entry)
         transaction.size += len(data)  # a message's limit does not include it
-        self._entries[label] = entry
+        self._entries[entry.label] = entry
         self._size += len(data)
 
     def delete(self, transaction: Transaction) -> None:

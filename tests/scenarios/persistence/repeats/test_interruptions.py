@@ -1,12 +1,13 @@
 """`World(interrupt=True)` exposes code that is unsafe to repeat, and nothing else."""
 
 import asyncio
+import contextlib
 
 import pytest
 
 from examples.shop import actors as shop
-from node import Entity, command
-from tests.scenarios.persistence.repeats.rig import Scripted, Wallet, cluster
+from node import AskTimeoutError, Entity, command
+from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, handling, send
 from tests.support.marks import slow_after_first
 
@@ -74,6 +75,97 @@ def test_a_plain_handler_runs_in_two_instances_and_commits_once():
 
     with cluster(Greeter, interrupt=True) as rig:
         assert (rig.call(rig.of(Greeter).greet()), len(set(mails))) == (1, 2)
+
+
+@pytest.mark.parametrize("where", ["handler", "job", "step"])
+def test_code_that_reads_the_clock_runs_again_in_another_second(where):
+    seconds = set()
+
+    async def read(actor):
+        seconds.add(f"{actor.context.wall_time():%H:%M:%S}")
+
+    async def script(actor, run):
+        await (run.step("read", read, actor) if where == "step" else read(actor))
+
+    with handling(read, interrupt=True) as rig:
+        if where == "handler":
+            rig.call(rig.of(Handler).handle())
+        else:
+            rig.script = script
+            rig.begin()
+            rig.end()
+    assert len(seconds) == 2
+
+
+@pytest.mark.parametrize("where", ["handler", "job"])
+def test_code_is_stopped_before_its_refusal(where):
+    mails = []
+
+    async def refuse(*_):
+        mails.append("sold out")
+        raise ClosedError
+
+    with handling(refuse, interrupt=True) as rig:
+        if where == "handler":
+            with pytest.raises(ClosedError):
+                rig.call(rig.of(Handler).handle())
+        else:
+            rig.script = refuse
+            rig.begin()
+            assert type(rig.end().error) is ClosedError
+        assert (len(mails), rig.world.failures) == (2, [])
+
+
+def test_a_job_is_stopped_when_it_goes_on_from_a_failure():
+    caught = []
+
+    async def script(actor, run):
+        try:
+            await run.step("first", [].pop)
+        except IndexError as error:
+            caught.append(error)
+        await run.step("wait", asyncio.Event().wait)
+
+    with cluster(script=script, interrupt=True) as rig:
+        rig.begin()
+        rig.world.run_for(s=1)
+        assert (len(set(map(id, caught))), rig.world.failures) == (2, [])
+
+
+@pytest.mark.parametrize(
+    ("steps_s", "outcome"), [([4], "done"), ([1] * 4, "done"), ([6], "failed"), ([2] * 9, "done")]
+)
+def test_repeats_do_not_count_towards_the_timeout_of_a_job(steps_s, outcome):
+    async def script(actor, run):
+        for number, step_s in enumerate(steps_s):
+            await run.step(str(number), asyncio.sleep, step_s)
+
+    failures = []
+    for interrupt in (False, True):
+        with cluster(script=script, interrupt=interrupt) as rig:
+            rig.begin("limited")
+            assert rig.end().outcome == outcome
+            failures.append(len(rig.world.failures))
+    assert failures[0] == failures[1]
+
+
+@pytest.mark.parametrize("takes_s", [4, 6])
+def test_repeats_do_not_count_towards_the_timeout_of_a_call(takes_s):
+    expected = pytest.raises(AskTimeoutError) if takes_s > 5 else contextlib.nullcontext()
+    with handling(lambda _: asyncio.sleep(takes_s), interrupt=True) as rig, expected:
+        rig.call(rig.of(Handler).handle.options(timeout_s=5)())
+
+
+def test_a_backlog_of_calls_that_read_the_clock_does_not_time_out():
+    async def stamp(actor):
+        actor.context.wall_time()
+
+    async def many():
+        await asyncio.gather(*(rig.of(Handler).handle.options(timeout_s=5)() for _ in range(20)))
+
+    with handling(stamp, interrupt=True) as rig:
+        rig.call(many())
+        assert len(rig.entries(cls=Handler)) == 20
 
 
 def test_the_shop_charges_an_order_once(monkeypatch, tmp_path):

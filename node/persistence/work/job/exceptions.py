@@ -1,0 +1,149 @@
+"""The stored form of a step's exception. It is part of the journal's format.
+
+It is `[classes, text, args, fields, is whole]`. The classes are `[module, qualified name]`, from
+its own class upwards, and the fields are `[name, value]`. A value is a step's result in bytes,
+another exception, or a list `[nil, *exceptions]`. An exception is whole if no value is missing.
+
+Rebuilding imports nothing and calls no constructor, whose arguments are unknown.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import inspect
+import sys
+from typing import Any, NamedTuple
+
+from node.persistence.formats import records
+from node.persistence.work import payloads
+from node.persistence.work.job import results
+from node.serialization.definitions import current_module
+
+VALUE_BYTES_MAX = 4096
+NESTED_MAX = 20  # exceptions within one
+
+
+class Rebuilt(NamedTuple):
+    """A copy of an exception. Unless it `is_whole`, it lacks a value or has only a base class."""
+
+    error: Exception
+    is_whole: bool
+
+
+def encode(error: Exception) -> bytes:
+    """Serialize as much of an exception as possible."""
+    return payloads.join(*_Describer().describe(error))
+
+
+def rebuild(data: bytes, module: str) -> Rebuilt:
+    """Reverse `encode`, for the code in `module`."""
+    builder = _Builder(module)
+    error = builder.build(records.unpack(data))
+    return Rebuilt(error, builder.is_whole)
+
+
+def class_name(data: bytes) -> str:
+    """Return the name of a stored exception's class."""
+    return str(records.unpack(data)[0][0][1])
+
+
+class _Describer:
+    def __init__(self) -> None:
+        self._nested = 0
+
+    def describe(self, error: Exception) -> list[Any]:
+        bases = [each for each in type(error).__mro__ if issubclass(each, Exception)]
+        classes = [[each.__module__, each.__qualname__] for each in bases]
+        args = [self._value(each) for each in error.args]
+        fields = [[name, self._value(value)] for name, value in _fields_of(error).items()]
+        stored = [each for each in fields if each[1] is not None]
+        is_whole = None not in args and len(stored) == len(fields)
+        if cause := self._value(error.__cause__) if error.__cause__ else None:
+            stored.append(["__cause__", cause])
+        return [classes, _text_of(error), args, stored, is_whole]
+
+    def _value(self, value: Any) -> object:
+        """Return None for one that cannot be stored."""
+        if isinstance(value, Exception):
+            self._nested += 1
+            return self.describe(value) if self._nested <= NESTED_MAX else None
+        if type(value) in (list, tuple) and value and isinstance(value[0], Exception):
+            return [None, *map(self._value, value[: NESTED_MAX + 1])]
+        try:
+            data = results.encode(value, None)
+        except Exception:  # noqa: BLE001 - a field's own code may raise anything
+            return None
+        return data if len(data) <= VALUE_BYTES_MAX else None
+
+
+def _fields_of(error: Exception) -> dict[str, object]:
+    """Return its attributes, including slots such as `OSError.errno`. A group's are its args."""
+    slots = [
+        name
+        for cls in type(error).__mro__
+        if cls not in (BaseException, BaseExceptionGroup)
+        for name, member in vars(cls).items()
+        if inspect.ismemberdescriptor(member) and getattr(error, name, None) is not None
+    ]
+    return {name: getattr(error, name) for name in slots} | vars(error)
+
+
+def _text_of(error: Exception) -> str:
+    try:
+        return str(error)[:VALUE_BYTES_MAX].encode(errors="replace").decode()
+    except Exception:  # noqa: BLE001 - its own code
+        return ""
+
+
+class _Builder:
+    def __init__(self, module: str) -> None:
+        self.is_whole = True
+        self._module = module
+
+    def build(self, described: list[Any]) -> Exception:
+        classes, text, args, fields, is_whole = described
+        self.is_whole &= is_whole
+        values = tuple(map(self._value, args))
+        attributes = {name: self._value(value) for name, value in fields}
+        for module, name in classes:
+            with contextlib.suppress(Exception):  # the class is unknown, or cannot be made so
+                cls = self._class_named(module, name)
+                error = _instance(cls, values, attributes)
+                if _text_of(error) == text or inspect.ismethod(cls.__init_subclass__):
+                    return error
+                # Its own `__str__` needs what is missing, and most handlers log the text. A
+                # class with a hook gets no subclass, because that might register it.
+                namespace = {"__str__": lambda _: text, "__module__": module}
+                return _instance(type(cls.__name__, (cls,), namespace), values, attributes)
+            self.is_whole = False
+        return Exception(text)
+
+    def _class_named(self, module: str, name: str) -> type[Exception]:
+        found: Any = sys.modules[current_module(module, self._module)]
+        for part in name.split("."):
+            found = getattr(found, part)
+        if not issubclass(found, Exception):
+            raise TypeError(name)
+        return found  # type: ignore[no-any-return]
+
+    def _value(self, stored: Any) -> object:
+        with contextlib.suppress(Exception):  # a deploy has changed its class
+            match stored:
+                case bytes():
+                    return results.replay(stored, None, self._module)
+                case [None, *errors]:
+                    self.is_whole &= None not in errors
+                    return [self._value(each) for each in errors if each is not None]
+                case list():
+                    return self.build(stored)
+        self.is_whole = False
+        return None
+
+
+def _instance(cls: type[Exception], args: tuple[Any, ...], fields: dict[str, object]) -> Exception:
+    native = next(each for each in cls.__mro__ if each.__module__ == "builtins")
+    error: Exception = native.__new__(cls, *args if native is ExceptionGroup else ())
+    error.args = args
+    for name, value in fields.items():
+        object.__setattr__(error, name, value)
+    return error

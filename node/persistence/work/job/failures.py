@@ -1,0 +1,201 @@
+"""Keep the failures of steps that a job has caught, so that it takes the same path again.
+
+A failure is stored before the job gets it, and a run after an interruption gets it again. It
+becomes *lasting* in the commit of a step that began after it. An attempt that fails drops all that
+are not lasting, and those that it has raised.
+
+A step has one value in the `StepLog`, whose outcome is `[tries, is lasting, exceptions]`. That many
+tries of the step fail. This is part of the journal's format.
+"""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from node.persistence.commits.transaction import Transaction
+from node.persistence.work import payloads
+from node.persistence.work.job import exceptions
+from node.persistence.work.job.step_log import StepLog
+
+# A replay repeats the job's pauses between the tries. So a longer loop counts as polling, and
+# starts afresh after an interruption unless another step has begun.
+TRIES_MAX = 10
+_DEPTH_MAX = 20  # of causes and groups
+
+
+class Kept(NamedTuple):
+    """What is stored for one step. The last exception stands for all further tries."""
+
+    tries: int = 0
+    is_lasting: bool = False
+    errors: tuple[bytes, ...] = ()
+
+    @classmethod
+    def read(cls, outcome: bytes | None) -> Kept:
+        """Decode a value's outcome. Raises `MessageError`."""
+        if outcome is None:
+            return cls()
+        tries, is_lasting, errors = payloads.split(outcome, int, bool, list)
+        return cls(tries, is_lasting, tuple(errors))
+
+
+@dataclass(slots=True, eq=False)
+class Tries:
+    """The failed tries of one step, in one run of the job or of the step around it."""
+
+    step: str
+    count: int = 0
+    stored: list[bytes] = field(default_factory=list)  # as in `Kept.errors`
+    raised: list[Exception] = field(default_factory=list)  # the same ones
+    is_replayed: bool = False  # the last one
+    is_whole: bool = True  # whether the last one can be rebuilt
+    number: int = 0  # of the last one, among those that the attempt has got
+
+    def add(self, data: bytes, error: Exception) -> None:
+        """Count a failure."""
+        self.count += 1
+        self.stored[TRIES_MAX - 1 :] = [data]
+        self.raised[TRIES_MAX - 1 :] = [error]
+
+    def kept(self, *, is_lasting: bool) -> Kept:
+        """Return its stored form."""
+        return Kept(self.count, is_lasting, tuple(self.stored))
+
+
+class Scope:
+    """What one run of a job or of a step's function knows of the steps directly within it."""
+
+    __slots__ = ("cancelled", "failed", "names")
+
+    def __init__(self) -> None:
+        self.names: set[str] = set()  # that are running or stored
+        self.failed: dict[str, Tries] = {}  # the latest failure is last
+        self.cancelled = ""  # until another step begins
+
+    def behind(self, error: BaseException) -> list[Tries]:
+        """Return the steps whose failures `error` passes on."""
+        # Several steps may raise one instance, and the latest has passed it on.
+        steps = {id(each): tries for tries in self.failed.values() for each in tries.raised}
+        return [steps[each] for each in _passed_on(error, steps, _DEPTH_MAX)]
+
+
+def _passed_on(error: BaseException | None, known: dict[int, Tries], depth: int) -> Iterator[int]:
+    """An implicit context does not count: any error of a fallback within `except` has that."""
+    if id(error) in known:
+        yield id(error)
+    elif error is not None and depth:
+        cause = error.__cause__ or (error.__context__ if error.__suppress_context__ else None)
+        for each in error.exceptions if isinstance(error, BaseExceptionGroup) else [cause]:
+            yield from _passed_on(each, known, depth - 1)
+
+
+class Failures:
+    """The kept failures of a job, as one attempt uses and changes them.
+
+    `module` is that of the job's code. `warn` gets each failure that cannot be rebuilt.
+    """
+
+    def __init__(self, log: StepLog, module: str, warn: Callable[[str, Exception], None]) -> None:
+        self.count = 0  # of the failures that the job has got
+        self._log = log
+        self._module = module
+        self._warn = warn
+        self._open: OrderedDict[str, Tries] = OrderedDict()  # got and not lasting, oldest first
+        self._unannounced: dict[str, Tries] = {}  # no step has begun since these
+        self._changes: dict[str, Kept] = {}
+
+    @property
+    def has_changes(self) -> bool:
+        """Whether `store` has to precede what the job does next."""
+        return bool(self._changes)
+
+    def store(self, transaction: Transaction) -> None:
+        """Add the changes to a transaction that is certain to be submitted."""
+        changes, self._changes = self._changes, {}
+        for step, kept in changes.items():
+            outcome = payloads.join(kept.tries, kept.is_lasting, list(kept.errors))
+            self._log.set_failure(transaction, step, outcome)
+
+    def _kept(self, step: str) -> Kept:
+        return self._changes.get(step) or Kept.read(self._log.failure_of(step))
+
+    def _drop(self, step: str) -> None:
+        self._open.pop(step, None)
+        self._unannounced.pop(step, None)
+        if self._kept(step).tries:
+            self._changes[step] = Kept()
+
+    def begins(self, step: str) -> bool:
+        """Note that a step is tried. Return whether the job has gone on from another's failure."""
+        self._open.pop(step, None)
+        self._unannounced.pop(step, None)
+        passed, self._unannounced = self._unannounced, {}
+        for tries in passed.values():
+            if not tries.is_whole:
+                self._warn(tries.step, tries.raised[-1])
+            if not self._kept(tries.step).tries:
+                self._changes[tries.step] = tries.kept(is_lasting=False)
+        return bool(passed)
+
+    def replayed(self, scope: Scope, step: str) -> Exception | None:
+        """Return the exception of a step's next try, if that is kept."""
+        kept, tries = self._kept(step), scope.failed.get(step) or Tries(step)
+        if tries.count >= kept.tries:
+            return None
+        data = kept.errors[min(tries.count, len(kept.errors) - 1)]
+        error, tries.is_whole = exceptions.rebuild(data, self._module)
+        tries.add(data, error)
+        tries.is_replayed = True
+        scope.failed[step] = tries
+        if not tries.is_whole:
+            self._warn(step, error)
+        return error
+
+    def failed(self, scope: Scope, step: str, error: Exception, inner: Scope) -> None:
+        """Note that a step's function has raised, which ends the run of its `inner` steps."""
+        for each in inner.behind(error):
+            self._drop(each.step)
+        for name in inner.failed:
+            if name in self._open:
+                self._drop(name)
+        tries, data = scope.failed.setdefault(step, Tries(step)), exceptions.encode(error)
+        tries.add(data, error)
+        tries.is_replayed = False
+        tries.is_whole = exceptions.rebuild(data, self._module).is_whole
+        if tries.count <= TRIES_MAX:
+            self._changes[step] = tries.kept(is_lasting=False)
+        else:
+            self._drop(step)
+
+    def raised(self, scope: Scope, step: str) -> None:
+        """Note that the job gets the last failure of a step."""
+        tries = scope.failed[step] = scope.failed.pop(step)
+        self.count += 1
+        tries.number = self.count
+        self._unannounced[step] = tries
+        if not self._kept(step).is_lasting:
+            self._open[step] = tries
+
+    def succeeded(self, transaction: Transaction, count: int) -> None:
+        """Add to the commit of a step, which began when the job had got `count` failures."""
+        while self._open and next(iter(self._open.values())).number <= count:
+            step, _ = self._open.popitem(last=False)
+            self._changes[step] = self._kept(step)._replace(is_lasting=True)
+        self.store(transaction)
+
+    def attempt_failed(self, scope: Scope, error: BaseException) -> bool:
+        """Drop what the next attempt must not get. Return whether only kept failures have ended
+        this one, so that their steps have yet to be tried."""
+        behind = scope.behind(error)
+        if not behind and isinstance(error, AttributeError | TypeError):
+            # The handler has probably read what the copy lacks, and would do so in every attempt.
+            behind = [t for t in scope.failed.values() if t.is_replayed and not t.is_whole]
+        for tries in behind:
+            self._drop(tries.step)
+        for step in [*self._log.failed_steps, *self._changes]:
+            if not self._kept(step).is_lasting:
+                self._drop(step)
+        return bool(behind) and all(tries.is_replayed for tries in behind)

@@ -1,0 +1,51 @@
+"""Warn of steps that the next run of their job will not repeat as its author may expect."""
+
+from __future__ import annotations
+
+from node.actors.diagnostics import Diagnostics
+from node.persistence.work.job.step_log import WITHIN, StepLog
+
+
+class StepWarnings:
+    """Watches one attempt. `method` is the name of its job."""
+
+    def __init__(self, diagnostics: Diagnostics, method: str) -> None:
+        self.used: set[str] = set()  # the stored steps that it has got, from any attempt
+        self.tried: set[str] = set()  # the steps whose functions it has called
+        self._diagnostics = diagnostics
+        self._method = method
+
+    def check_skipped(self, log: StepLog) -> None:
+        """For a failed attempt. One that has stored nothing may just have failed earlier."""
+        if self.used.isdisjoint(self.tried):
+            return
+        for step in reversed(log.step_names()):
+            outer = step.rpartition(f" {WITHIN} ")[0]
+            if step not in self.used and (not outer or outer in self.tried):
+                self._warn(
+                    step,
+                    "has skipped a step of an earlier attempt and stored another, which gives it "
+                    "its attempts back; unless it continues from a cursor, give the step a name "
+                    "that is the same in every attempt",
+                )
+                return
+
+    def incomplete_copy(self, step: str, error: Exception) -> None:
+        """For a caught exception that cannot be rebuilt."""
+        self._warn(
+            step,
+            f"has caught a step's {type(error).__name__}, which cannot be rebuilt in full, so it "
+            f"may take another path when it runs again; catch that inside the step, and raise a "
+            f"DomainError with what the job needs",
+        )
+
+    def cancelled(self, step: str) -> None:
+        """For a step that the job's own code has cancelled before it began another."""
+        self._warn(
+            step,
+            "has cancelled a step and gone on, which is not stored, so that step runs again when "
+            "the job does; put the timeout or the race inside a step",
+        )
+
+    def _warn(self, step: str, text: str) -> None:
+        self._diagnostics.warn(self._method, text, f"the step was {step!r}")

@@ -1,0 +1,50 @@
+"""Failed jobs and kept failures through a rollback to release 0.5, a copy and the next upgrade."""
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+from node.cli import main
+from tests.compat import release
+from tests.support.checklist import check
+
+WITHOUT_THE_JOB = """
+from node import Entity
+
+class Order(Entity[None], name="compat-order", shard_count=1):
+    pass
+"""
+
+
+def run(source, journal, stage):
+    command = [sys.executable, "-m", "tests.compat.failed_jobs_app", journal, stage]
+    environment = os.environ | release.environment(source)
+    return json.loads(subprocess.check_output(command, env=environment, timeout=200))
+
+
+@pytest.mark.slow
+@pytest.mark.core
+def test_release_0_5_is_blocked_by_neither_and_loses_neither(tmp_path):
+    journal, copy = f"sqlite:///{tmp_path}/journal.db", f"sqlite:///{tmp_path}/copy.db"
+    assert sum("second" in each for each in run(release.ROOT, journal, "before")) == 3
+    assert run(release.extract(tmp_path, "0.5"), journal, "rollback") == [
+        "failed and restarted: first",
+        "waiting: first is down",  # release 0.5 tries a failed step again
+        "waits in rollback",
+    ]
+    assert main(["journal", "copy", journal, copy]) == 0
+    assert run(release.ROOT, copy, "upgrade") == []
+
+
+@pytest.mark.slow
+def test_tenure_check_needs_code_only_for_the_job_that_has_not_ended(tmp_path, monkeypatch, capsys):
+    journal = f"sqlite:///{tmp_path}/journal.db"
+    run(release.ROOT, journal, "before")
+    (tmp_path / "without_the_job.py").write_text(WITHOUT_THE_JOB)
+    monkeypatch.chdir(tmp_path)
+    text = json.dumps(check(capsys, "--app=without_the_job", f"--journal={journal}"))
+    print(text)
+    assert ("compat-order/waiting" in text, "compat-order/failed" in text) == (True, False)
