@@ -242,7 +242,8 @@ def job(
 
     Args:
         attempts: The job fails after this many exceptions and crashes of its host without
-            progress between them. None repeats it until it returns or raises a `DomainError`.
+            progress between them, and `jobs.resume` can then continue it. None repeats it until
+            it returns or raises a `DomainError`.
         drain_s: How long a leaving member waits for the job before it moves it.
         backoff_s: The delay after the first failure, which doubles up to 60 times its value, or a
             list of delays whose last one repeats. Jitter shortens each by up to a quarter.

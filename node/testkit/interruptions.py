@@ -6,6 +6,8 @@ Each is interrupted a bounded number of times, so correct code still finishes.
 from __future__ import annotations
 
 import random
+import sys
+from collections import Counter
 from collections.abc import Callable
 from itertools import accumulate, takewhile
 
@@ -15,6 +17,7 @@ from node.actors.calls.execution import EXECUTION
 GAPS_MAX = (1, 1, 4, 16)
 EARLY_S = 5.0  # later, code is stopped only at its end, which keeps tests short
 PAUSE_S, CLOCK_PAUSE_S = 0.002, 1.0
+READERS_MAX = 3  # for each line that reads the clock, so that the pauses add up to little
 STRETCH_MAX = 10  # of a timeout, which must still end a hang beside code that keeps repeating
 
 
@@ -26,7 +29,8 @@ class Interruptions:
         self._clock = clock
         self._passed: set[tuple[str, str]] = set()
         self._points: dict[str, list[int]] = {}  # by job, the numbers of effects still to stop at
-        self._readers: set[str] = set()  # the executions that have read the clock
+        self._readers: set[str] = set()  # the executions that must read another time
+        self._reads: Counter[tuple[str, str, int]] = Counter()  # those by method and line
         self._pauses_s: dict[str, float] = {}  # by execution, after its last interruption
         self._wasted: list[tuple[float, float]] = []  # disjoint periods, in order
 
@@ -56,8 +60,13 @@ class Interruptions:
         return True
 
     def clock_was_read(self) -> None:
-        """Note that the application has asked for the time."""
-        if (execution := EXECUTION.get()) is not None:
+        """Note that the caller of a `Context` has asked for the time."""
+        execution, caller = EXECUTION.get(), sys._getframe(2)
+        if execution is None or execution.key in self._readers:
+            return
+        place = execution.name, caller.f_code.co_filename, caller.f_lineno
+        if self._reads[place] < READERS_MAX:
+            self._reads[place] += 1
             self._readers.add(execution.key)
 
     def pause_s(self, key: str) -> float:

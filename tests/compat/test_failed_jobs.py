@@ -1,5 +1,6 @@
 """Failed jobs and kept failures through a rollback to release 0.5, a copy and the next upgrade."""
 
+import asyncio
 import json
 import os
 import subprocess
@@ -8,7 +9,9 @@ import sys
 import pytest
 
 from node.cli import main
+from node.persistence.work.due.wait_markers import TYPE_PREFIX
 from tests.compat import release
+from tests.node.journal.copies import opened
 from tests.support.checklist import check
 
 WITHOUT_THE_JOB = """
@@ -25,6 +28,13 @@ def run(source, journal, stage):
     return json.loads(subprocess.check_output(command, env=environment, timeout=200))
 
 
+async def marked_entities(url):
+    """Return those in which `tenure work list` looks for failed jobs."""
+    async with opened(url) as journal:
+        markers = await journal.streams("tenure", f"{TYPE_PREFIX}compat-order")
+    return [each.name.entity_id for each in markers]
+
+
 @pytest.mark.slow
 @pytest.mark.core
 def test_release_0_5_is_blocked_by_neither_and_loses_neither(tmp_path):
@@ -36,6 +46,7 @@ def test_release_0_5_is_blocked_by_neither_and_loses_neither(tmp_path):
         "waits in rollback",
     ]
     assert main(["journal", "copy", journal, copy]) == 0
+    assert asyncio.run(marked_entities(copy)) == [b"failed", b"failed and restarted"]
     assert run(release.ROOT, copy, "upgrade") == []
 
 
@@ -45,6 +56,5 @@ def test_tenure_check_needs_code_only_for_the_job_that_has_not_ended(tmp_path, m
     run(release.ROOT, journal, "before")
     (tmp_path / "without_the_job.py").write_text(WITHOUT_THE_JOB)
     monkeypatch.chdir(tmp_path)
-    text = json.dumps(check(capsys, "--app=without_the_job", f"--journal={journal}"))
-    print(text)
+    text = json.dumps(check(capsys, "--found", "--app=without_the_job", f"--journal={journal}"))
     assert ("compat-order/waiting" in text, "compat-order/failed" in text) == (True, False)

@@ -82,11 +82,27 @@ def test_an_approval_waits_for_days_without_memory(page, capsys, steps, builds):
     assert capsys.readouterr().out == "building 7\n" * builds
 
 
+def test_the_order_of_the_guide_survives_an_outage_of_ten_minutes(expect_warning):
+    expect_warning("ConnectionError")
+    guide = load("docs/jobs.md", "order")
+
+    async def charge(cents, key):
+        if world.now < 600:
+            raise ConnectionError
+
+    with World(1, "a", setup=lambda system: system.host(guide.Order, charge)) as world:
+        order = world.until_all_up().system("a").entities(guide.Order)["7"]
+        world.run(order.pay(500))
+        world.skip(s=700)
+        assert world.run(order.status()) == "paid"
+
+
 def test_the_limits_and_the_reference_are_those_of_the_code():
     limits, reference = section(PAGE, "Limits"), section(PAGE, "Reference")
     for value in (
         f"{jobs.JOBS_MAX:,}",
         f"{job_queues.WAITING_MAX:,} and {job_queues.WAITING_BYTES_MAX >> 30} GiB",
+        f"{jobs.RESUMABLE_MAX}, each for {jobs.RESUMABLE_S / 86_400:g} days",
         f"{work.KEY_MAX} characters",
         threads.THREADS_MAX,
         f"{outbox.QUEUE_MESSAGES_MAX:,} and {outbox.QUEUE_BYTES_MAX >> 20} MiB",

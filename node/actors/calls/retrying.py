@@ -320,13 +320,11 @@ class Retries:
         now, copy, execution = self.runtime.clock(), self.latest, self.call.execution
         if self._gives_up():
             return
-        if now >= self.deadline and (interrupter := self.runtime.interrupter):
-            self.deadline = now + interrupter.left_s(now - self.call.sent_at, self.call.timeout_s)
-            if now < self.deadline and copy is not None:  # which has expired in its mailbox
-                self.back_off(copy.timeout_error())
-                return
+        self._stretch(now)
         if now >= self.deadline:
             self._time_out()
+        elif self.runtime.interrupter and copy and now >= copy.sent_at + copy.life_s:
+            self.back_off(copy.timeout_error())  # it may have expired in its mailbox
         elif copy is not None and (moved_from := self._moved_from(copy)):
             self.back_off(AuthorityLostError(f"the route to {moved_from.address} changed"))
         elif now < self.send_at or self._is_queued(copy, now) or self._must_hold():
@@ -339,6 +337,12 @@ class Retries:
         else:
             self.silence_s = SILENCE_S if copy is None else 2 * self.silence_s
             self._send(now)
+
+    def _stretch(self, now: float) -> None:
+        """Move the deadline by the time that `World(interrupt=True)` has spent on repeats."""
+        call, interrupter = self.call, self.runtime.interrupter
+        if interrupter and (left_s := interrupter.left_s(now - call.sent_at, call.timeout_s)):
+            self.deadline = max(self.deadline, now + left_s)
 
     def _send(self, now: float) -> None:
         call, runtime = self.call, self.runtime
@@ -447,6 +451,7 @@ class Retries:
 
     def has_time(self, latest_deadline: float, now: float) -> bool:
         """Return whether a waiting call is worth sending, beside one with `latest_deadline`."""
+        self._stretch(now)
         needed_s = min(SPARE_S, self.call.timeout_s / 2)
         if latest_deadline < self.deadline + needed_s / 2:
             needed_s = min(NEEDED_S, needed_s)

@@ -556,7 +556,9 @@ class FailedJob(JobEntry):
         work = self.work
         if transaction is not None:
             work.record(transaction, self)
-            transaction.emit(functools.partial(work.persistence.mark_failing, work.name))
+            mark = functools.partial(work.persistence.mark_failing, work.name)
+            mark()  # a crash could follow the commit, and nothing would start the entity again
+            transaction.emit(mark)  # a sweep could have preceded the commit
         work.arm(self)
 
     def may_begin(self) -> bool:

@@ -208,8 +208,9 @@ class Attempt(Execution):
     async def _check_refusal(self, refusal: DomainError, of: str, was_known: bool = False) -> None:
         """With only a base class, it would pass the `except` that undoes the earlier steps."""
         if is_misread(refusal, was_known=was_known):
+            name = records.unpack(payloads.encode_error(refusal))[1]
             await self._park(
-                f"the stored refusal of {of} cannot be read: {refusal}; keep the name of its "
+                f"the stored {name} of {of} cannot be read; keep the name of its "
                 f"class, and give new fields a default"
             )
 

@@ -178,8 +178,9 @@ class Run:
     def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> Any:
         """Call `function`, and store its result or `DomainError` under `name` before returning it.
 
-        Later attempts get that outcome without a call. Any other exception stores nothing. Inside
-        the function, commands and `commit` need no key, and `current_key()` is that of the step.
+        Later attempts get that outcome without a call. They also get any other exception that the
+        job has caught and got past. Inside the function, commands and `commit` need no key, and
+        `current_key()` is that of the step.
 
         Raises:
             PersistError: This attempt has used `name` before, or a limit is exceeded.

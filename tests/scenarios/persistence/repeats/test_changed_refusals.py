@@ -69,7 +69,7 @@ def test_a_saga_that_cannot_read_its_refusal_waits_for_a_rollback(case, tmp_path
         world.run_for(s=1)
         releases.deploy(SAGA.format(give=give, name=name, field=field))
         if "=" not in field:
-            with pytest.raises(AskTimeoutError, match=r"parked: .*refusal .* FullError"):
+            with pytest.raises(AskTimeoutError, match=r"parked: the stored FullError"):
                 result()
             releases.deploy(old)
         result()

@@ -156,9 +156,11 @@ def test_repeats_do_not_count_towards_the_timeout_of_a_call(takes_s):
         rig.call(rig.of(Handler).handle.options(timeout_s=5)())
 
 
-def test_a_backlog_of_calls_that_read_the_clock_does_not_time_out():
+@pytest.mark.parametrize("takes_s", [0, 0.1])
+def test_a_backlog_of_calls_that_read_the_clock_does_not_time_out(takes_s):
     async def stamp(actor):
         actor.context.wall_time()
+        await asyncio.sleep(takes_s)
 
     async def many():
         await asyncio.gather(*(rig.of(Handler).handle.options(timeout_s=5)() for _ in range(20)))

@@ -1,6 +1,7 @@
 """A job that has used its attempts can be resumed, by its actor or by an operator."""
 
 import asyncio
+import itertools
 from types import SimpleNamespace
 
 import pytest
@@ -16,12 +17,11 @@ WEEK_S = 7 * 86_400
 app = SimpleNamespace()
 
 
-class Parcel(Entity[int], name="repeats-parcel", shard_count=6):
+class Parcel(Entity[None], name="repeats-parcel", shard_count=6):
     @command
-    def do(self, action: str, key: str = "book", name: str = "book") -> bool | None:
+    def do(self, action: str, key: str = "book", name: str = "book") -> bool | int | None:
         if action in ("start", "enqueue"):
-            self.state += 1
-            return getattr(getattr(self, name), action)(key, self.state)
+            return getattr(getattr(self, name), action)(key, next(app.numbers))
         return self.erase() if action == "erase" else getattr(self.jobs, action)(key)
 
     @command
@@ -60,7 +60,7 @@ class Parcel(Entity[int], name="repeats-parcel", shard_count=6):
 
 @pytest.fixture
 def rig():
-    vars(app).update(runs=[], charges=[], ends=[], resumes=0, label_s=0)
+    vars(app).update(runs=[], charges=[], ends=[], resumes=0, label_s=0, numbers=itertools.count(1))
     vars(app).update(error=ConnectionError, last_failing=1000)
     with cluster(lambda system: system.host(Parcel, idle_s=5)) as rig:
         rig.parcel = rig.of(Parcel)
@@ -143,14 +143,16 @@ def test_a_new_start_a_cancellation_and_an_erasure_discard_it(rig, action):
     assert outcomes() == ["failed", "done"][: 1 + (action == "start")]
 
 
-def test_it_expires_after_seven_days_without_a_call(rig):
-    do(rig, "start", ends=1)
+@pytest.mark.parametrize("name", ["book", "keyed"])
+def test_it_expires_after_seven_days_without_a_call(rig, name):
+    do(rig, "start", "book", name, ends=1)
+    runs = len(app.runs)
     recoveries = rig.world.system("a").counters()["journal: recoveries"]
     rig.world.skip(s=WEEK_S - 60)
     assert rig.world.system("a").counters()["journal: recoveries"] == recoveries
     assert stored_rows(rig) == 1
     rig.world.skip(s=120)
-    assert (rig.stored_steps(), stored_rows(rig), len(app.runs)) == (0, 0, 2)
+    assert (rig.stored_steps(), stored_rows(rig), len(app.runs)) == (0, 0, runs)
     assert (do(rig, "resume"), outcomes()) == (False, ["failed"])
 
 
@@ -214,8 +216,19 @@ def test_an_operator_finds_and_resumes_it(rig, operator, rests_s):
     app.error = None
     assert "only be retried or discarded" in tenure.act("cancel", row, code=1)
     assert "resumed" in tenure.act("retry", row)
-    assert "no such item" in tenure.act("retry", row, code=1)
+    assert "no such item" in tenure.act("retry", row, code=66)
     assert (outcomes(), app.charges, tenure.items()) == (["failed", "done"], [1], [])
+
+
+@pytest.mark.parametrize("crash_ms", slow_after_first([4, 0, 1, 2, 3, 5, 6, 7, 8]))
+def test_it_is_listed_wherever_its_host_dies(rig, operator, crash_ms):
+    app.label_s = 1
+    rig.call(rig.parcel.do("start", "book", "keyed"))
+    rig.world.run_until(lambda: rig.world.failures)
+    rig.world.run_for(s=crash_ms / 2000)
+    rig.restart("crash")
+    rig.world.skip(s=30)
+    assert [(row["status"], row["member"]) for row in operator().items()] == [("failed", None)]
 
 
 def test_an_operator_cannot_resume_it_beside_another_job_but_can_discard_it(rig, operator):
