@@ -164,9 +164,9 @@ def decode_error(form: list[Any]) -> TenureError:
 
 def is_misread(error: DomainError, *, was_known: bool = False) -> bool:
     """Return whether a received error lacks a class that this code has, or once had."""
-    if "_received" not in vars(error):
-        return False
-    known = (_by_name.get(name) for name in vars(error)["_received"][2] if type(name) is str)
+    if "_received" not in vars(error) or not (names := vars(error)["_received"][2]):
+        return False  # a plain `DomainError` has no names
+    known = (_by_name.get(name) for name in names if type(name) is str)
     return was_known or next(filter(None, known), DomainError) is not type(error)
 
 

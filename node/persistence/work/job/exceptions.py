@@ -1,8 +1,9 @@
 """The stored form of a step's exception. It is part of the journal's format.
 
-It is `[classes, text, args, fields, is whole]`. The classes are `[module, qualified name]`, from
-its own class upwards, and the fields are `[name, value]`. A value is a step's result in bytes,
-another exception, or a list `[nil, *exceptions]`. An exception is whole if no value is missing.
+It is `[classes, text, args, fields, cause, is whole]`. The classes are `[module, qualified name]`,
+from its own class upwards, and the fields are `[name, value]`. A value is a step's result in bytes,
+another exception, or a list `[nil, *exceptions]`. An exception is whole if it lacks no argument or
+field. Its cause need not be, because few handlers read that.
 
 Rebuilding imports nothing and calls no constructor, whose arguments are unknown.
 """
@@ -58,9 +59,8 @@ class _Describer:
         fields = [[name, self._value(value)] for name, value in _fields_of(error).items()]
         stored = [each for each in fields if each[1] is not None]
         is_whole = None not in args and len(stored) == len(fields)
-        if cause := self._value(error.__cause__) if error.__cause__ else None:
-            stored.append(["__cause__", cause])
-        return [classes, _text_of(error), args, stored, is_whole]
+        cause = self._value(error.__cause__) if isinstance(error.__cause__, Exception) else None
+        return [classes, _text_of(error), args, stored, cause, is_whole]
 
     def _value(self, value: Any) -> object:
         """Return None for one that cannot be stored."""
@@ -101,10 +101,11 @@ class _Builder:
         self._module = module
 
     def build(self, described: list[Any]) -> Exception:
-        classes, text, args, fields, is_whole = described
+        classes, text, args, fields, cause, is_whole = described
         self.is_whole &= is_whole
         values = tuple(map(self._value, args))
         attributes = {name: self._value(value) for name, value in fields}
+        attributes["__cause__"] = cause and _Builder(self._module).build(cause)
         for module, name in classes:
             with contextlib.suppress(Exception):  # the class is unknown, or cannot be made so
                 cls = self._class_named(module, name)

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from node.persistence.commits.transaction import Transaction
+from node.persistence.formats import records
 from node.persistence.work import payloads
 from node.persistence.work.job import exceptions
 from node.persistence.work.job.step_log import StepLog
@@ -38,7 +39,7 @@ class Kept(NamedTuple):
         """Decode a value's outcome. Raises `MessageError`."""
         if outcome is None:
             return cls()
-        tries, is_lasting, errors = payloads.split(outcome, int, bool, list)
+        tries, is_lasting, errors = records.unpack(outcome)[:3]  # a later release may add more
         return cls(tries, is_lasting, tuple(errors))
 
 

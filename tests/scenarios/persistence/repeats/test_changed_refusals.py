@@ -2,9 +2,11 @@
 
 import pytest
 
-from node import AskTimeoutError
+from node import AskTimeoutError, DomainError
+from node.serialization.domain_errors import decode_error, encode_error
 from node.testkit import World
 from tests.node.persistence.tenants import Releases
+from tests.scenarios.persistence.repeats.rig import ClosedError, cluster
 from tests.support.marks import slow_after_first
 
 SAGA = """
@@ -74,3 +76,17 @@ def test_a_saga_that_cannot_read_its_refusal_waits_for_a_rollback(case, tmp_path
             releases.deploy(old)
         result()
         assert (releases.call("ann", "add", 0), world.failures) == (0, [])
+
+
+@pytest.mark.parametrize("is_foreign", [False, True])
+def test_a_refusal_whose_class_the_job_never_had_parks_nothing(is_foreign):
+    form = encode_error(ClosedError())
+    form[2].insert(0, "changed.of-another-service")
+    error = decode_error(form) if is_foreign else DomainError("plain")
+
+    def refuse():
+        raise error
+
+    with cluster(script=lambda actor, run: run.step("refuse", refuse)) as rig:
+        rig.begin()
+        assert type(rig.end().error) is type(error)
