@@ -10,6 +10,7 @@ def test_steps_are_listed_with_the_token_and_counted_without(tmp_path, monkeypat
     async def script(actor, run):
         await run.step("add\x1b[2J", actor.wallet.add, 5)
         await asyncio.gather(run.step("take", actor.wallet.add, -9), return_exceptions=True)
+        await asyncio.gather(run.step("mail", [].pop), return_exceptions=True)
         await asyncio.sleep(100)
 
     with cluster(script=script) as rig:
@@ -18,5 +19,6 @@ def test_steps_are_listed_with_the_token_and_counted_without(tmp_path, monkeypat
         operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
         text = operator.run("inspect", "repeats-scripted/x")
         assert ("done, 5" in text, '"take" refused' in text, "\x1b" in text) == (True, True, False)
+        assert '"mail" failed' in text
         hidden = operator.inspect("repeats-scripted/x", token=False)
         assert hidden["steps"] == {"count": 2, "rows": []}

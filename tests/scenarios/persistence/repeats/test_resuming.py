@@ -244,3 +244,18 @@ def test_an_operator_cannot_resume_it_beside_another_job_but_can_discard_it(rig,
     tenure.act("discard", row)
     assert rig.call(rig.parcel.book.result("book")) == 2
     assert (do(rig, "resume"), rig.stored_steps(), stored_rows(rig)) == (False, 0, 0)
+
+
+def test_without_its_method_it_waits_for_a_rollback(rig, operator, monkeypatch):
+    do(rig, "start", ends=1)
+    app.error = None
+    with monkeypatch.context() as deploy:
+        deploy.setattr(Parcel, "_tenure_jobs", {})
+        rig.restart()
+        tenure = operator()
+        (row,) = tenure.items("--status", "failed")
+        assert "no @job method" in tenure.act("retry", row, code=1)
+        assert do(rig, "resume")
+        assert [each["status"] for each in tenure.items()] == ["parked"]
+    rig.restart()
+    assert (rig.call(rig.parcel.book.result("book")), app.charges) == (1, [1])
