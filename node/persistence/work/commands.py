@@ -37,9 +37,8 @@ class _RefusalError(Exception):
 
 
 def item_id(item: WorkItem) -> str:
-    """Return what operators call an item. The key of a reminder or a begun command is used again,
-    and a job that has failed is another item than the running one."""
-    if isinstance(item, FailedJob):
+    """Return what operators call an item. Two kinds of row use their keys again."""
+    if isinstance(item, FailedJob):  # a command for it must not hit the job once that is resumed
         return blake2b(payloads.join(item.key, item.name), digest_size=ID_BYTES).hexdigest()
     content = payloads.join(item.kind.name, item.data) if isinstance(item, ReminderEntry) else b""
     if isinstance(item, BegunEntry) and item.begun is not None:

@@ -81,12 +81,12 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     try:
         if isinstance(entry, EndedEntry | RefusedEntry):
             found["state"] = entry.outcome if isinstance(entry, EndedEntry) else "refused"
+        if isinstance(entry, FailedJob):
+            found["state"] = "resumable"
         if isinstance(entry, BegunEntry):
             found["state"] = "begun"
             if entry.begun is not None and entry.begun.own_key:
                 return found  # that row has its message
-        if isinstance(entry, FailedJob):
-            found["state"] = "resumable"
         if isinstance(entry, ReminderEntry | QueueEntry | UnknownItem):
             entry.check()
         if isinstance(entry, ReminderEntry):
