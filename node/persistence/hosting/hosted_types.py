@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from gossip.membership import MembershipView, Status
+from gossip.membership import MembershipView, NodeId, Status
 from node.journal.store import Commit, Journal, Name
 from node.persistence.commits.client import JournalClient
 from node.persistence.formats.class_versions import note_hosted
@@ -17,7 +17,7 @@ from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
 from node.persistence.hosting.catalog import Catalog
 from node.persistence.hosting.event_samples import Samples, Source
 from node.persistence.hosting.fitness import Fitness, is_failing
-from node.persistence.hosting.peer_versions import PeerVersions, label_of
+from node.persistence.hosting.peer_versions import PeerVersions, label_of, paused_label
 from node.persistence.state.declared import why_unstorable
 from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.stored_events import StoredEvents
@@ -51,13 +51,16 @@ class _HostedType:
     unreadable: str | None = None  # why its stored events cannot be read; None until checked
     is_hosted: bool = False
     is_given_up: bool = False  # because this member is unfit
+    is_paused: bool = False  # it has no other reason, and its record shows that
+    paused_peers: set[NodeId] = field(default_factory=set)
     version: int = 1
     waiting: str = ""  # why it leaves the type to members with another version
     has_newer_peer: asyncio.Event = field(default_factory=asyncio.Event)
 
     def follow(self, key: str, peers: PeerVersions) -> None:
         """Note the versions of the other members."""
-        waiting = peers.why_wait(key, self.version, is_hosting=self.is_hosted)
+        self.paused_peers = peers.paused(key, self.paused_peers) if self.version > 1 else set()
+        waiting = peers.why_wait(key, self.version, self.paused_peers, is_hosting=self.is_hosted)
         if waiting and not self.waiting:
             text = "forwarding a type's calls while members with another version host it"
             logger.info(text, extra={"type": self.name, "why": waiting})
@@ -137,6 +140,7 @@ class HostedTypes:
         """Undo `offer` without calling back."""
         if offered := self._types.pop(key, None):
             offered.has_newer_peer.set()  # ends its checks
+            self._show_paused(key, offered, is_paused=False)
 
     def wrote(self, name: Name, commit: Commit) -> None:
         """Note the values of a durable commit."""
@@ -155,14 +159,23 @@ class HostedTypes:
             each.follow(key, peers)
             each.is_given_up = view is not None and self._declines(key, view, peers)
         self.given_up = {each.name for each in self._types.values() if each.is_given_up}
-        for each in list(self._types.values()):
-            is_fit = each.unreadable == "" and not (each.waiting or each.is_given_up)
-            may_host = self._may_host and is_fit
+        for key, each in list(self._types.items()):
+            is_allowed = self._may_host and each.unreadable == "" and not each.waiting
+            may_host = is_allowed and not each.is_given_up
+            if is_allowed and each.is_given_up:  # first, so that no record shows neither label
+                self._show_paused(key, each, is_paused=True)
             if may_host != each.is_hosted:
                 each.is_hosted = may_host
                 self._client.runtime.isolate(each.start if may_host else each.stop)
+            if not (is_allowed and each.is_given_up):
+                self._show_paused(key, each, is_paused=False)
         types = self._types.values()
         self._has_hosted |= bool(types) and all(each.is_hosted for each in types)
+
+    def _show_paused(self, key: str, offered: _HostedType, *, is_paused: bool) -> None:
+        if is_paused != offered.is_paused and self._membership is not None:
+            offered.is_paused = is_paused
+            self._membership.advertise(paused_label(key) if is_paused else "", f"pause of {key}")
 
     def _declines(self, key: str, view: MembershipView, peers: PeerVersions) -> bool:
         offered = self._types[key]

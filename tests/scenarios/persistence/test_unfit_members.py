@@ -8,6 +8,8 @@ import pytest
 from node.entity_stores.store import MemoryEntityStore
 from node.journal.store import REQUEST_TIMEOUT_S, Name
 from node.management.metrics import _own
+from node.persistence.hosting.hosted_types import HostedTypes
+from node.persistence.hosting.peer_versions import PeerVersions
 from tests.node.persistence.accounts import Deposit
 from tests.scenarios.persistence.tallies import (
     IDS,
@@ -213,22 +215,79 @@ def test_a_deploy_at_the_same_time(unfit, replaced):
         assert world.longest_wait_s() < WAIT_MAX_S
 
 
-def test_the_last_host_of_an_old_version_gives_up_to_the_new_one():
-    def same(count: int) -> int:
-        return count
+def same(count: int) -> int:
+    return count
 
+
+def replace_by_newer(world, name):
     class Migrated(Tally, upgrades=[same]):
         pass
 
-    with Tallies() as world:
-        world.setup = Migrated, Total
+    world.setup = Migrated, Total
+    world.leave(name)
+    world.start(name)
+    world.until_all_up().run_for(s=2)
+
+
+def waits_for_older(world, name):
+    return "placed-tally" in world.system(name).journal_state()["waiting"]
+
+
+@pytest.mark.parametrize(
+    ("newer", "older"), [pytest.param("c", "ab", marks=pytest.mark.core), ("bc", "a")]
+)
+def test_a_member_that_cannot_commit_leaves_no_type_to_a_newer_version(newer, older):
+    """Covers I-980."""
+    with Tallies("downing") as world:
+        for name in newer:
+            replace_by_newer(world, name)
+        cut(world, older, leases=False)
+        world.run_for(s=12)
+        assert sum(len(world.shards(name)) for name in older) > 0
+        heal(world, older)
+        world.run_for(s=3)
+        assert waits_for_older(world, "c")
+        assert world.longest_wait_s() < 2 * WAIT_MAX_S
+
+
+def test_the_deploy_goes_on_when_the_last_old_host_is_stopped_in_its_outage():
+    with Tallies("downing") as world:
         for name in "bc":
-            world.leave(name)
-            world.start(name)
-            world.until_all_up().run_for(s=2)
-        cut(world, "a")
-        world.run_for(s=15)
-        assert world.longest_wait_s() < WAIT_MAX_S
+            replace_by_newer(world, name)
+        cut(world, "a", leases=False)
+        world.run_for(s=10)
+        world.leave("a", within_s=60)
+        world.run_until(lambda: not waits_for_older(world, "c"))
+        assert world.longest_wait_s() < 4 * WAIT_MAX_S
+
+
+@pytest.mark.core
+def test_a_newer_version_waits_for_a_member_that_has_left_the_type_to_its_peer():
+    """Covers I-980. The newer member joins after that, so it has never seen the other host."""
+    with Tallies("downing") as world:
+        cut(world, "a", leases=False)
+        world.run_until(lambda: not world.shards("a") and "a" not in world.ready())
+        for name in "cb":
+            replace_by_newer(world, name)
+        assert all(waits_for_older(world, name) and not world.shards(name) for name in "bc")
+        heal(world, "a")
+        world.run_until(lambda: world.shards("a"))
+        assert world.longest_wait_s() < 4 * WAIT_MAX_S
+
+
+def test_a_newer_version_waits_for_a_member_of_release_0_5_that_gives_up_to_it(monkeypatch):
+    """That release takes any peer for a successor, and shows no label while it pauses."""
+    monkeypatch.setattr(PeerVersions, "successors", lambda self, key, version: self._peers)
+    monkeypatch.setattr(HostedTypes, "_show_paused", lambda *_, is_paused: None)
+    with Tallies("downing") as world:
+        replace_by_newer(world, "c")
+        cut(world, "ab", leases=False)
+        world.run_until(lambda: world.ready() == "c")
+        heal(world, "ab")
+        world.run_for(s=5)
+        assert waits_for_older(world, "c")
+        world.run_until(lambda: world.ready() == "abc")
+        assert world.longest_wait_s() < 3 * WAIT_MAX_S
 
 
 def test_a_type_that_no_peer_hosts_stays():
