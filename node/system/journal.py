@@ -63,6 +63,10 @@ class LazyPersistence:
         """Why the journal belongs to another deployment; empty unless that is known."""
         return "" if self.opened is None else self.opened.refusal
 
+    def actor_of(self, type_name: str) -> type | None:
+        """See `Persistence.actor_of`."""
+        return None if self.opened is None else self.opened.actor_of(type_name)
+
     async def close(self) -> None:
         """Stop the background work, and close a journal that was opened from a URL."""
         if self.opened is not None:

@@ -42,8 +42,9 @@ class Stamp(NamedTuple):
 class History:
     """The classes of a type's state, or of its map's values, in each version."""
 
-    def __init__(self, owner: str, form: StateForm, oldest: int) -> None:
-        self.owner = owner
+    def __init__(self, part: str, type_name: str, form: StateForm, oldest: int) -> None:
+        self.owner = f"the {part} of {type_name}"
+        self.type_name = type_name
         self.form = form
         self.oldest = oldest
         kinds = {each: form.at(each).field_kind for each in range(oldest, form.version + 1)}
@@ -66,12 +67,15 @@ class Histories:
         self._actors = list(DURABLE_CLASSES)  # kept alive, so that only a new one alters the count
         self.by_owner: dict[str, History] = {}
         self.by_class: dict[Any, dict[str, History]] = {}
+        self.versions: dict[str, int] = {}  # the highest of each type that has migrations
         self._applied: dict[type, dict[Any, None]] = {}
         self._stamped: dict[tuple[Target, bytes], bytes] = {}
         migrated = [each for each in self._actors if getattr(each, "_tenure_upgrades", ())]
         for actor in (*migrated, *_running):
             for history in _histories_of(actor):
                 self.by_owner[history.owner] = history
+                if history.form.version > self.versions.get(history.type_name, 1):
+                    self.versions[history.type_name] = history.form.version
                 for cls in history.last:
                     self.by_class.setdefault(cls, {})[history.owner] = history
                     if origin := get_origin(cls):
@@ -91,6 +95,13 @@ class Histories:
             history.last[cls] == max(history.last.get(e, 0) for e in self._applied[get_origin(cls)])
             for history in self.by_class[cls].values()
         )
+
+    def versions_in(self, schema: ValueSchema) -> dict[str, int]:
+        """Return the versions above 1 of the types whose state or map a value may be from."""
+        if schema.takes_any:
+            return self.versions
+        found = (each for cls in classes_of(schema) for each in self.by_class.get(cls, {}).values())
+        return {each.type_name: each.form.version for each in found if each.form.version > 1}
 
     def stamps(self, target: Target) -> list[Stamp]:
         """Return the stamps of a value of this type that is written now."""
@@ -128,17 +139,22 @@ def _histories(_count: int) -> Histories:
     return Histories()
 
 
+def type_name_of(actor: type) -> str:
+    """Return the name under which a class has its histories."""
+    return getattr(getattr(actor, "_tenure_type", None), "name", None) or actor.__name__
+
+
 @functools.cache
 def _histories_of(actor: Any) -> list[History]:
     if state_annotation(actor) is Any:
         return []
-    name = getattr(getattr(actor, "_tenure_type", None), "name", None) or actor.__name__
+    name = type_name_of(actor)
     try:
         form = form_of(actor)
-        found = [History(f"the state of {name}", form, form.upgrades.oldest)]
+        found = [History("state", name, form, form.upgrades.oldest)]
         if actor._tenure_map is not None:
             values = actor._tenure_map._form(form.upgrades.of_values()).values
-            found.append(History(f"the map of {name}", values, form.upgrades.oldest))
+            found.append(History("map", name, values, form.upgrades.oldest))
     except TenureError:  # a member that hosts it reports that
         return []
     return found

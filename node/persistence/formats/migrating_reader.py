@@ -7,6 +7,7 @@ unless they are `lenient`: what another member would take on the wire is then re
 from __future__ import annotations
 
 import functools
+from collections.abc import Mapping
 from typing import Any, get_origin
 
 from node.errors import MessageError
@@ -21,7 +22,7 @@ from node.persistence.formats.class_versions import (
 from node.serialization import payloads
 from node.serialization.messages import message_class
 from node.serialization.schema import ValueSchema, schema_of
-from node.serialization.shape_reader import ShapeReader, corrupt
+from node.serialization.shape_reader import ShapeReader, concrete, corrupt, item_types
 from node.serialization.shapes import SHAPES, Shape
 
 _KEEP_OLD = "annotate it with the class that it was stored with, and convert it in your code"
@@ -52,6 +53,29 @@ def check_unmigrated(shape: bytes, name: str, cls: type) -> None:
         )
 
 
+def try_by_name(shape: bytes, packed: object) -> None:
+    """Read each stamped instance in a value as the current class with its name, if there is one."""
+    stamps, known = stamps_in(shape), histories().by_owner
+    named = {
+        (get_origin(cls) or cls).__name__: cls
+        for history in (known[each.owner] for each in stamps if each.owner in known)
+        for cls in history.classes[history.form.version]
+    }
+    reader, pending = _Reader(stamps, False), [(packed, _shape(shape, strict=False).root())]
+    while named and pending:
+        value, written, _ = concrete(*pending.pop(), "the result")
+        if written.form == "class" and written.name in named:
+            reader.read_class(value, written, named[written.name], 0)
+        elif written.form in ("class", "fixed"):
+            pending += zip(value, written.parts, strict=False)
+        elif written.form == "pairs":
+            pending += [(item, written.parts[1]) for _, item in value]
+        elif written.form in ("map", "keys"):
+            pending += [(item, item_types(written, key, "it")[1]) for key, item in value.items()]
+        elif type(value) is list:
+            pending += [(item, written.parts[0]) for item in value]
+
+
 def read_message(shape: bytes, packed: object, cls: type, *, strict: bool, lenient: bool) -> Any:
     """Like `Shape.read`."""
     root = _shape(shape, strict=strict).root()
@@ -66,6 +90,21 @@ def message_from(name: str, packed: object, shape: bytes, *, lenient: bool) -> o
     if cls is None or not has_versions(shape, cls):
         return payloads.message_from(name, packed, Shape(shape))
     return read_message(shape, packed, cls, strict=False, lenient=lenient)
+
+
+def read_reply(
+    schema: ValueSchema, tag: str, body: list[Any], shape: Shape, versions: Mapping[str, int]
+) -> object:
+    """Like `node.remote.replies.read_reply`, for a sender that has these versions of types."""
+    reader = _ReplyReader(versions)
+    if not tag:
+        return reader.read_value(body[0] if body else None, shape.root, schema, 0)
+    if (cls := message_class(tag)) is None or shape.root().form != "class":
+        return payloads.message_from(tag, body, shape)  # which says what is wrong
+    value = reader.read_class(body, shape.root(), cls, 0)
+    if not schema.takes_any:
+        schema.check(value)
+    return value
 
 
 @functools.lru_cache(maxsize=1024)
@@ -101,12 +140,15 @@ class _Reader(ShapeReader):
         self, values: list[Any], written: Any, cls: type, depth: int, history: History, version: int
     ) -> object:
         form, last = history.form, history.last[cls]
-        inner = _Reader(self._stamps, self._is_lenient, *self._within, _type_of(history.owner))
+        inner = self._inside(history)
         old = inner.read_as(values, written, form.at(version).field_kind, written.name, depth)
         new = form.migrate(old, version, last)[0]
         schema: Any = schema_of(cls)
         schema.check(_instance(new, cls))
         return new
+
+    def _inside(self, history: History) -> _Reader:
+        return _Reader(self._stamps, self._is_lenient, *self._within, _type_of(history.owner))
 
     def _stamps_of(self, name: str) -> list[Stamp]:
         found = (each for each in self._stamps if each.class_name == name)
@@ -174,6 +216,28 @@ class _Reader(ShapeReader):
         if cls in history.classes[version] or (version <= last and not steps):
             return ()
         raise UnknownVersionError(f"{stored}, and no migration leads from it alone; {_KEEP_OLD}")
+
+
+class _ReplyReader(_Reader):
+    """A reply has no stamps, because all of its classes have the versions of its sender."""
+
+    def __init__(self, versions: Mapping[str, int]) -> None:
+        super().__init__((), True)
+        self._versions = versions
+
+    def _inside(self, history: History) -> _Reader:
+        others = {name: each for name, each in self._versions.items() if name != history.type_name}
+        return _ReplyReader(others)
+
+    def plan(self, name: str, cls: type) -> tuple[History, int] | None:
+        """Only a whole state or value of a map has functions that lead to it."""
+        for history in self._known.by_class.get(cls, {}).values():
+            version, stamp = self._versions.get(history.type_name), history.stamp(cls)
+            if version is not None and version < stamp.version and stamp.is_whole:
+                steps = history.form.upgrades.steps_from(version)
+                if any(each.version < stamp.version for each in steps):
+                    return history, version
+        return None
 
 
 def _type_of(owner: str) -> str:
