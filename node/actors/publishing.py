@@ -10,7 +10,7 @@ from node.actors.mailbox import Delivery
 
 if TYPE_CHECKING:
     from node.journal.errors import JournalDamagedError
-    from node.journal.store import Head, Range
+    from node.journal.store import Head, Name, Range
 
     Rows = list[tuple[bytes, bytes]]
     ReadValues = Callable[[Sequence[Range]], Awaitable[list[Rows | JournalDamagedError]]]
@@ -40,6 +40,10 @@ class Publishing(Protocol[C_contra]):
     def is_followed(self, cell: C_contra) -> bool:
         """Return whether a durable feed of the actor has subscribers here."""
 
+    def close_feeds(self, name: Name, *, is_local: bool) -> None:
+        """Make the subscribers of an erased or repaired actor attach again. Unless its feeds are
+        known to be local, all members are told."""
+
     def non_durable_feeds(self, actor: type) -> list[str]:
         """Return the names of a class's feeds whose items are not stored."""
 
@@ -64,6 +68,9 @@ class NoFeeds:
     def is_followed(self, cell: object) -> bool:
         """Return False."""
         return False
+
+    def close_feeds(self, name: Name, *, is_local: bool) -> None:
+        """Do nothing."""
 
     def non_durable_feeds(self, actor: type) -> list[str]:
         """Return none."""

@@ -26,7 +26,11 @@ def add_migrate_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare the arguments."""
     add = parser.add_argument
     add("type", metavar="TYPE", help="the type of entities, or a singleton")
-    add("--dry-run", action="store_true", help="count, and try each migration; change nothing")
+    add(
+        "--dry-run",
+        action="store_true",
+        help="try each migration, and all work and feeds; change nothing",
+    )
     text = "for --dry-run before a deploy: import the type from here, and read the journal directly"
     add("--app", metavar="MODULE", help=text)
     add("--journal", metavar="URL", help="for --app; also TENURE_JOURNAL or --config")

@@ -13,6 +13,7 @@ from node.cli.migrate import Json, run_pages
 from node.errors import SettingsError
 from node.journal.urls import journal_from_url
 from node.methods.hosting import imported_classes
+from node.monitoring.inspection.trial import problems_of
 from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
 from node.persistence.state.declared import why_unstorable
 from node.persistence.state.stored_states import StoredStates
@@ -37,7 +38,7 @@ def _run(arguments: argparse.Namespace, environ: Mapping[str, str]) -> int:
     states, names = StoredStates(journal, actor, form), (settings.cluster_name, arguments.type)
 
     def page_after(after: str | None) -> Json:
-        page = runner.run(states.survey(*names, after, tries=True))
+        page = runner.run(states.survey(*names, after, tries=True, trial=problems_of))
         return page | {"version": states.form.version, "migrated": len(page["outdated"])}
 
     with asyncio.Runner() as runner:

@@ -8,9 +8,10 @@ class FeedError(TenureError):
 
 
 class FeedGapError(FeedError):
-    """The feed cannot continue from the subscriber's offset. Subscribe again from another one.
+    """The feed cannot continue from the subscriber's offset, or its actor was erased or repaired.
 
-    It keeps the items from `first` to `last` now; `first` is `last + 1` if it keeps none.
+    Subscribe again from another offset. The feed keeps the items from `first` to `last` now;
+    `first` is `last + 1` if it keeps none.
     """
 
     first = last = 0

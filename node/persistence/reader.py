@@ -9,9 +9,22 @@ from typing import Any, Generic, NamedTuple, TypeVar
 
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalUnavailableError
-from node.journal.store import PAGE_EVENTS, Entry, Journal, Kind, Name, Outcome, Page
+from node.journal.store import (
+    KEPT_PREFIX,
+    PAGE_EVENTS,
+    Commit,
+    Entry,
+    Head,
+    Journal,
+    Kind,
+    Name,
+    Outcome,
+    Page,
+    Range,
+)
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.formats import records
+from node.persistence.formats.cuts import cut_values
 from node.persistence.service import Persistence, split_id
 
 E = TypeVar("E")
@@ -164,6 +177,8 @@ class JournalReader:
         if existed and (running := self._persistence.executors.get(name)):
             running.writer.give_up("its stream was erased")
             running.wake()
+        if existed:
+            self._persistence.client.runtime.publishing.close_feeds(name, is_local=False)
         return existed
 
 
@@ -177,7 +192,7 @@ async def erase_stream(journal: Journal, name: Name) -> bool:
             await journal.discard([head])
             if await journal.head(name) is None:
                 return True
-        is_erased = head is not None and await journal.erase(head) is Outcome.DONE
+        is_erased = head is not None and await _erase_claimed(journal, head)
         # This drops the stream's bookkeeping, or completes an earlier erasure that keeps it busy.
         with contextlib.suppress(JournalUnavailableError):
             await journal.compact(ERASE_COMPACT_ROWS)
@@ -185,6 +200,17 @@ async def erase_stream(journal: Journal, name: Name) -> bool:
             return True
         await asyncio.sleep(ERASE_PAUSE_S)
     raise JournalUnavailableError(f"cannot erase {name}: another writer keeps it locked; try again")
+
+
+async def _erase_claimed(journal: Journal, head: Head) -> bool:
+    """Only its class knows whether a stream has feeds, so each that has had data gets a cut."""
+    kept = Range(head, KEPT_PREFIX, KEPT_PREFIX + b"\xff", 1)
+    if journal.revision >= 2 and (head.seq or any(await journal.values([kept]))):
+        cut = Commit(head.id, head.epoch, head.version, head.seq, values=cut_values(head))
+        if await journal.append([cut]) != [Outcome.DONE]:
+            return False
+        head = head._replace(version=head.version + 1)
+    return await journal.erase(head) is Outcome.DONE
 
 
 def _erasures(page: Page, end: int) -> list[ErasedStream]:

@@ -66,7 +66,7 @@ async def test_erasing_leaves_one_stream_row_and_one_notice_per_used_stream(conn
         for head in heads:
             await erase_stream(journal, head.name)
     tables = "streams erasures events batches receipts values marks"
-    assert count(tables) == [4, 4, 0, 0, 0, 0, 0]
+    assert count(tables) == [4, 4, 0, 0, 0, 4, 0]  # each value is a cut
 
 
 async def test_reader_needs_few_requests_for_sparse_events(connect):

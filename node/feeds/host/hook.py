@@ -6,19 +6,25 @@ from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.call import Call
 from node.actors.cell import Cell
+from node.actors.flow.credits import KEPT
 from node.actors.handlers import Handler
 from node.actors.mailbox import Delivery, message_of
 from node.actors.runtime import Runtime
+from node.entities.entity import PREFIX as SHARDED
+from node.entities.entity import escaped
+from node.feeds import protocol
 from node.feeds.declaration import feeds_of
+from node.feeds.events import Joined, Left
 from node.feeds.host.overtaking import Overtaking
 from node.feeds.host.publisher import Publisher
 from node.feeds.host.reporting import Waiting, executor_of
-from node.feeds.host.service import host_of
+from node.feeds.host.service import FeedHost, host_of
 from node.feeds.host.stored import ReadValues, stored_feed
 from node.feeds.protocol import Attach, Attached, Recount
 from node.journal.errors import JournalDamagedError, JournalUnsupportedError
-from node.journal.store import Head
+from node.journal.store import Head, Name
 from node.persistence.errors import RecoveryError
+from node.singletons.declaration import SingletonType
 
 if TYPE_CHECKING:
     from node.persistence.service import Persistence
@@ -53,6 +59,10 @@ class FeedHook:
             # Not every erasure leaves a mark, so any stream without events counts as erased.
             elif host and head.seq == head.erased and (hosted := host.feeds.get((cell.path, name))):
                 hosted.drop_items()
+        if host is not None and head.seq > head.erased:
+            host.release_presence(cell.path)
+        elif host is not None and head.erased and not self.has_items(cell):
+            _drop_reports(cell)
         has_names = host and any(each.presence.roster for each in host.durable_at(cell.path))
         if host and has_names and host.markers.lacks(cell.path):
             await host.markers.claim(cell.path, executor_of(cell).name)
@@ -65,6 +75,15 @@ class FeedHook:
     def is_followed(self, cell: Cell) -> bool:
         host = host_of(self._runtime, cell.path)
         return host is not None and any(each.subscriptions for each in host.durable_at(cell.path))
+
+    def close_feeds(self, name: Name, *, is_local: bool) -> None:
+        """They then find the cut, or get a `Reset`."""
+        host = self._runtime.router(protocol.PREFIX, 0)
+        path = SingletonType._tenure_prefix + name.type_name
+        if name.entity_id:
+            path = f"{SHARDED}{name.type_name}/{escaped(name.entity_id.decode())}"
+        if isinstance(host, FeedHost):
+            host.close_at(path, is_local=is_local)
 
     def non_durable_feeds(self, actor: type) -> list[str]:
         return [name for name, feed in feeds_of(actor).items() if not feed.durable]
@@ -83,6 +102,14 @@ class FeedHook:
 
 def _publisher(cell: Cell, name: str) -> Publisher[Any]:
     return cast(Publisher[Any], getattr(cell.actor, name))
+
+
+def _drop_reports(cell: Cell) -> None:
+    """Those of a non-durable feed are plain tells, which can wait behind an erasing command."""
+    mailbox = cell.ensure_mailbox()
+    for item in list(mailbox):
+        if type(item) is Delivery and item.credit is KEPT and type(item.message) in (Joined, Left):
+            mailbox.remove(item)
 
 
 def _subscribe(call: Call, request: Attach) -> Publisher[Any] | None:

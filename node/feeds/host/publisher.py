@@ -100,8 +100,10 @@ class Publisher(Generic[T]):
 
     @property
     def cursor(self) -> str:
-        """Like `offset`, but a subscription after it also notices a restore of the journal."""
-        return cursors.encode(self.offset, self._visible.stamp)
+        """Like `offset`, but a subscription after it also notices an erasure, a repair of the
+        state or a restore of the journal."""
+        cut = 0 if self._storage is None else self._storage.cut
+        return cursors.encode(self.offset, max(self._visible.stamp, cut))
 
     @property
     def _visible(self) -> Position:
@@ -186,9 +188,12 @@ class Publisher(Generic[T]):
     async def _recover(self, client: JournalClient, head: Head, read: ReadValues) -> None:
         """Read the position and the roster of a durable feed."""
         client.journal.require("durable feeds")
-        storage = Storage(stored_feed(self._feed.name), client, head, self._feed.keep)
-        found = await storage.feed.load(read, head)
-        self._storage = storage
+        feed = stored_feed(self._feed.name)
+        found = await feed.load(read, head)
+        storage = self._storage = Storage(feed, client, head, self._feed.keep, found.cut)
+        reporting.executor_of(self._cell).life.has_cut = found.cut > 0
+        if (hosted := self._hosted) is not None and hosted.cut != found.cut:
+            hosted.close()
         self._origin = found.position.first - 1
         self._position = found.position
         self._confirmed = storage.kept(found.position)
@@ -278,7 +283,9 @@ class Publisher(Generic[T]):
         host, hosted, cell = self._host, self._hosted, self._cell
         if host is None:
             return None
-        if not self._feed.durable:
+        if reporting.is_erased(cell) and (hosted is not None or not self._feed.durable):
+            host.hold_presence(hosted or self._open(host))
+        elif not self._feed.durable:
             reporting.report_kept(host, cell, hosted or self._open(host))
         elif hosted is not None and is_own_turn:
             return reporting.report_stored(host, cell, hosted)

@@ -2,6 +2,9 @@
 
 A durable feed stores each change in the commit of its handler. After a crash the next instance
 therefore gets exactly the reports that had no effect.
+
+An erased actor gets no report, whose handler could create it again. If a command does that, it gets
+`Joined` for the names that are present then.
 """
 
 from __future__ import annotations
@@ -37,6 +40,11 @@ def is_fenced(cell: Cell) -> bool:
     """Return whether a persistent actor has lost its claim."""
     claim = executor_of(cell).writer.claim
     return claim is None or claim.is_fenced
+
+
+def is_erased(cell: Cell) -> bool:
+    """Return whether an actor was erased, and has not been created again."""
+    return cell.executor is not None and executor_of(cell).life.is_erased
 
 
 def report_kept(host: FeedHost, cell: Cell, hosted: HostedFeed) -> None:

@@ -48,20 +48,21 @@ class RosterExchange:
                 size += len("    ".join([hosted.path, hosted.name, *names]).encode())
                 size += OVERHEAD_BYTES
             if size >= self._page_bytes:
-                self._broadcast(Rosters(feeds))
+                self.broadcast(Rosters(feeds))
                 feeds, size = [], 0
         if feeds:
-            self._broadcast(Rosters(feeds))
+            self.broadcast(Rosters(feeds))
 
-    def _broadcast(self, rosters: Rosters) -> None:
+    def broadcast(self, rosters: Rosters, *, spares_self: bool = False) -> None:
+        """Send a message to all members."""
         view = self._view()
         for member in () if view is None else view.members:
-            if member.status <= Status.UP:
+            if member.status <= Status.UP and not (spares_self and member.id == self._runtime.here):
                 self._runtime.ref_at(None, host_path(member.id.uid)).tell(rosters)
 
     def received(self, rosters: Rosters) -> None:
         """Keep the rosters of a message for `KEPT_S`."""
-        if len(self._rosters) < ROSTERS_MAX:
+        if rosters.feeds and len(self._rosters) < ROSTERS_MAX:
             self._rosters.update({(path, name): names for path, name, names in rosters.feeds})
             self._runtime.loop.call_later(KEPT_S, self._expire, rosters, context=self._context)
             self._runtime.loop.call_later(GRACE_S, self._remind, rosters, context=self._context)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 from gossip.membership import MembershipView, NodeId, Status
 from node.actors.calls.ask import Asker, LocalAsk
@@ -19,6 +19,7 @@ from node.actors.runtime import Runtime
 from node.entities.entity import PREFIX as SHARDED
 from node.errors import DeadActorError, MessageError
 from node.feeds import protocol
+from node.feeds.host import cuts
 from node.feeds.host.hosted_feed import HostedFeed
 from node.feeds.host.kept import KeptBudget
 from node.feeds.host.links import HostedSubscription, LinkBudget, SubscriberLink
@@ -27,6 +28,9 @@ from node.feeds.host.rosters import RosterExchange
 from node.feeds.host.split_watch import SplitWatch
 from node.feeds.items import page_bytes
 from node.feeds.protocol import Attach, Drop, Poll, Position, Read, Recount, Rosters
+
+if TYPE_CHECKING:
+    from node.persistence.instance.executor import PersistentExecutor
 
 SWEEP_S = 1.0
 # In sweeps, so that a pause of this member expires no subscriber.
@@ -60,6 +64,7 @@ class FeedHost(PathRouter):
         self._places: dict[object, dict[HostedFeed, None]] = {}  # by shard or singleton
         self._durable: dict[str, list[HostedFeed]] = {}  # by path
         self._recounts: dict[HostedFeed, None] = {}
+        self._held: dict[str, None] = {}  # the paths of erased actors with unreported names
         self._reads: dict[asyncio.Task[None], None] = {}
         self._read_slots = asyncio.Semaphore(READS_MAX)
         self._context = runtime.context.copy()
@@ -111,6 +116,8 @@ class FeedHost(PathRouter):
             link.drop(request.number, request.version)
         elif isinstance(request, Rosters):
             self._rosters.received(request)
+            for path in request.closed:
+                self.close_at(path, is_local=True)
         if asker is None:
             return
         if isinstance(request, Poll):
@@ -145,9 +152,9 @@ class FeedHost(PathRouter):
             assert stored is not None
             with contextlib.suppress(TimeoutError, MessageError):  # either has failed the ask
                 async with asyncio.timeout(min(asker.life_s, 60.0)), self._read_slots:
-                    asker.answer(
-                        await stored.feed.read(stored.values, stored.head, after, until, limit)
-                    )
+                    page = await stored.feed.read(stored.values, stored.head, after, until, limit)
+                    records = cuts.shown_records(page.records, stored.cut)
+                    asker.answer(page._replace(records=records))
 
         if hosted.is_closed:
             asker.fail(DeadActorError("the feed has moved"))
@@ -232,11 +239,39 @@ class FeedHost(PathRouter):
         """Send a message to a singleton or entity, regardless of the limits of its mailbox."""
         self.runtime.deliver(Delivery(message, None, None, path, credit=KEPT))
 
+    def close_at(self, path: str, *, is_local: bool) -> None:
+        """Close the feeds of one actor, here or on every member."""
+        for hosted in self.feeds_at(path):
+            hosted.close()
+        if not is_local:
+            self._rosters.broadcast(Rosters([], (path,)), spares_self=True)
+
+    def hold_presence(self, hosted: HostedFeed) -> None:
+        """Report nothing to an erased actor, until a sweep or a recovery finds that it exists."""
+        hosted.reports = None
+        if hosted.presence.roster:
+            hosted.presence.replace_roster(set())
+        self._held[hosted.path] = None
+        hosted.close_if_unused()
+
+    def release_presence(self, path: str) -> None:
+        """Undo `hold_presence` for all feeds of an actor."""
+        if path in self._held:
+            del self._held[path]
+            for hosted in self.feeds_at(path):
+                self.recount(hosted)
+
+    def _review_held(self) -> None:
+        for path in list(self._held):
+            cell = self.runtime.cell_at(path, 0)
+            if cell is not None and cast("PersistentExecutor", cell.executor).life.exists:
+                self.release_presence(path)
+
     # For the feeds
 
     def recount(self, hosted: HostedFeed) -> None:
         """Have a feed's actor report its changes of presence soon, if there are any."""
-        if not hosted.needs_recount:
+        if not hosted.needs_recount or hosted.path in self._held:
             return
         if not self._recounts:
             self.runtime.loop.call_soon(self._send_recounts, context=self._context)
@@ -262,6 +297,8 @@ class FeedHost(PathRouter):
         del self._places[place][hosted]
         if not self._places[place]:
             del self._places[place]
+        if hosted.path in self._held and not self.feeds_at(hosted.path):
+            del self._held[hosted.path]
         if hosted.stored is not None:
             self._durable[hosted.path].remove(hosted)
             if not self._durable[hosted.path]:
@@ -306,6 +343,7 @@ class FeedHost(PathRouter):
                 self._links.pop(process).close()
             elif link.silent_sweeps >= POLL_SWEEPS:
                 link.reply()
+        self._review_held()
         self._split_watch.tick(is_last=not self._links)
         if self._links:
             self._sweep_later()

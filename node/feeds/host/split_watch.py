@@ -15,11 +15,13 @@ from typing import Any
 from gossip.events import ReachabilityChanged
 from gossip.membership import MembershipView
 from node.actors.runtime import Runtime
+from node.feeds.host import cuts
 from node.feeds.host.hosted_feed import HostedFeed
 from node.feeds.host.stored import Storage
 from node.feeds.items import STAMPS
 from node.feeds.protocol import Position
 from node.journal.errors import JournalError
+from node.journal.store import Range
 
 EVERY_S = 3.0
 AFTER_SPLIT_S = 60.0  # the other instance stops at the latest when the shard map is sent again
@@ -71,8 +73,12 @@ class SplitWatch:
         for start in range(0, len(feeds), FEEDS_TOGETHER):
             part = feeds[start : start + FEEDS_TOGETHER]
             ends = await part[0][1].values([each.feed.counter(each.head) for _, each in part])
-            for (hosted, stored), rows in zip(part, ends, strict=True):
-                if isinstance(rows, list) and rows and hosted.stored is stored:
+            # After the counters, so that no item from behind a cut is shown without that cut.
+            marks = await part[0][1].values([Range(each.head, *cuts.RANGE) for _, each in part])
+            for (hosted, stored), rows, mark in zip(part, ends, marks, strict=True):
+                if isinstance(mark, list) and cuts.cut_in(mark) > hosted.cut:
+                    hosted.close()
+                elif isinstance(rows, list) and rows and hosted.stored is stored:
                     last, stamp = STAMPS.unpack(rows[0][1])
                     if last > hosted.position.last:
                         position = Position(hosted.position.first, last, stamp)

@@ -3,6 +3,8 @@
 - `F` NAME `\\0i` and an offset in 8 bytes: the record of an item (`node.feeds.items`).
 - `F` NAME `\\0n` and a subscriber's name: empty. The actor has got `Joined` for it, and no `Left`.
 - `#F` NAME: the last offset and its stamp. An erasure keeps it, so offsets are never reused.
+
+All feeds of a stream share its cut (`node.feeds.host.cuts`), which an erasure also keeps.
 """
 
 from __future__ import annotations
@@ -20,6 +22,7 @@ from collections.abc import (
 from typing import TYPE_CHECKING, NamedTuple
 
 from gossip.frozen import frozen
+from node.feeds.host import cuts
 from node.feeds.items import STAMPS, within
 from node.feeds.protocol import Position, Records
 from node.journal.errors import JournalDamagedError
@@ -41,6 +44,7 @@ class Found(NamedTuple):
 
     position: Position
     roster: set[str]
+    cut: int = 0
 
 
 class StoredFeed:
@@ -50,7 +54,8 @@ class StoredFeed:
         self._items = b"F%b\0i" % name.encode()
         self._names = b"F%b\0n" % name.encode()
         self._counter = _COUNTERS + name.encode()
-        self.first_ranges = (  # the counter, the oldest item and the names
+        self.first_ranges = (  # the cut, the counter, the oldest item and the names
+            cuts.RANGE,
             (self._counter, self._counter + b"\0", 1),
             (self._items, self._items[:-1] + b"j", 1),
             (self._names, self._names[:-1] + b"o", PAGE_EVENTS),
@@ -79,19 +84,19 @@ class StoredFeed:
         transaction.extend(len(key) + ROW_BYTES).values[key] = b"" if is_present else None
 
     async def load(self, read: ReadValues, head: Head) -> Found:
-        """Read the position and the roster. Raises `JournalDamagedError`."""
+        """Read the position, the roster and the cut. Raises `JournalDamagedError`."""
         if not head.version:
             return Found(Position(), set())
         ranges = [Range(head, *bounds) for bounds in self.first_ranges]
         names_end = ranges[-1].end
-        counter, oldest, names = _checked(await read(ranges))
+        cut, counter, oldest, names = _checked(await read(ranges))
         last, stamp = STAMPS.unpack(counter[0][1]) if counter else (0, 0)
         roster: set[str] = set()
         while names:
             roster.update(key[len(self._names) :].decode() for key, _ in names)
             (names,) = _checked(await read([Range(head, names[-1][0] + b"\0", names_end)]))
         first = _offset(oldest[0][0]) if oldest else last + 1
-        return Found(Position(first, last, stamp), roster)
+        return Found(Position(first, last, stamp), roster, cuts.cut_in(cut))
 
     async def read(
         self, read: ReadValues, head: Head, after: int, until: int, limit_bytes: int
@@ -141,6 +146,7 @@ class Storage:
     client: JournalClient
     head: Head
     keep: int
+    cut: int
 
     @property
     def values(self) -> ReadValues:

@@ -38,6 +38,7 @@ class StoredItems:
     """Implements `Source`. A number is an offset, and the data of an event is an item's body."""
 
     def __init__(self, journal: Journal, feed: Declaration[Any]) -> None:
+        self.name = feed.name
         self.key_prefix = f"feed/{feed.name}/"
         self._journal = journal
         self._feed = feed
@@ -68,7 +69,7 @@ class StoredItems:
     async def load(self, head: Head, number: int) -> list[tuple[int, Event]]:
         """Return that item, and one of each other kind: new items soon push a sample out."""
         found: dict[Kind, tuple[int, Event]] = {}
-        async for page in self._pages_of([head]):
+        async for page in self.pages_of([head]):
             for _, offset, event in page:
                 if offset == number or event[0] not in found:
                     found[event[0]] = offset, event
@@ -81,10 +82,11 @@ class StoredItems:
         after = None
         while heads := await self._journal.streams(cluster, type_name, after=after):
             after = heads[-1].name
-            async for page in self._pages_of(heads):
+            async for page in self.pages_of(heads):
                 yield page
 
-    async def _pages_of(self, heads: Sequence[Head]) -> AsyncIterator[Page]:
+    async def pages_of(self, heads: Sequence[Head]) -> AsyncIterator[Page]:
+        """Yield the items of some streams."""
         page: Page = []
         size = 0
         async for head, offset, record in self._stored.kept_items(

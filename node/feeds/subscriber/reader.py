@@ -25,7 +25,7 @@ T = TypeVar("T")
 _COUNT_MAX = 1 << 20  # more than a page has
 _NO_ITEMS: list[tuple[int, Any]] = []
 _NOT_OPEN = "a subscription is read inside its block: async with ref.subscribe(…) as items"
-_DIVERGED = "the journal has lost or erased items that this subscriber has received"
+_DIVERGED = "its actor was erased or repaired, or the journal has lost items that it had read"
 
 
 class Reader(Generic[T]):

@@ -24,6 +24,7 @@ from node.feeds.topics import TYPE_NAME as TOPICS
 from node.journal.errors import JournalDamagedError, JournalNotFoundError
 from node.journal.store import Event, Head, Journal, Loaded, Name, Range, Reminder, Span
 from node.management.checklist.rules import Finding
+from node.monitoring.inspection.trial import job_values
 from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
 from node.persistence.hosting.catalog import TYPE_NAME as CATALOG
 from node.persistence.hosting.catalog import Catalog
@@ -34,9 +35,7 @@ from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.maps.stored import ENTRIES, ENTRIES_END
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state.stored_states import StoredStates
-from node.persistence.work import payloads
 from node.persistence.work.job import entry as jobs
-from node.persistence.work.job import queues as job_queues
 from node.persistence.work.rows import describe_row
 from node.projections.api import PREFIX as PROJECTION_PREFIX
 from node.serialization.messages import READ_ONLY, message_class
@@ -370,9 +369,12 @@ class _Trial:
             for span, page in await self._load([Span(head, head.seq) for head in heads]):
                 for key, row in page.reminders.items():
                     self._read_work(span.head, key, row)
-                if any(key.startswith(jobs.QUEUE_PREFIX) for key in page.reminders):
-                    async for _ in self._queued_jobs(span.head):
-                        yield
+                values = job_values(self._journal, self._actor, span.head, page.reminders)
+                async for what, why in values:
+                    self._tally.tried[f"{what}s"] += 1
+                    if why:
+                        self._tally.fail(f"a {what} of {span.head.name}", why)
+                    yield
             yield
 
     def _read_work(self, head: Head, key: bytes, row: Reminder) -> None:
@@ -413,24 +415,6 @@ class _Trial:
                 f"{work} call {message.__name__}, which is a query, so they will keep failing if "
                 f"it changes anything: make it a command"
             )
-
-    async def _queued_jobs(self, head: Head) -> Steps:
-        start, end = job_queues.VALUES
-        while rows := (await self._journal.values([Range(head, start, end)]))[0]:
-            if isinstance(rows, JournalDamagedError):
-                self._tally.fail(f"the queued jobs of {head.name}", rows)
-                return
-            for _, value in rows:
-                self._tally.tried["queued jobs"] += 1
-                try:
-                    request = payloads.decode_message(*job_queues.read_value(value))
-                    why = jobs.why_no_method(self._actor, request)
-                except Exception as error:  # noqa: BLE001 - a class may run its own code
-                    why = _text(error)
-                if why:
-                    self._tally.fail(f"a queued job of {head.name}", why)
-            start = rows[-1][0] + b"\0"
-            yield
 
 
 def _text(error: Exception) -> str:

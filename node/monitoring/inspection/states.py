@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Name
+from node.monitoring.inspection.trial import problems_of
+from node.persistence.formats.cuts import cut_values
 from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form, version_of
 from node.persistence.state import rewriting
 from node.persistence.state.stored_states import (
@@ -71,8 +73,8 @@ class Keeper:
 
     async def survey(self, after: str | None, tries: bool) -> Json:
         """See `StoredStates.survey`."""
-        cluster = self._persistence.cluster
-        return await self._states.survey(cluster, self._type_name, after, tries=tries)
+        cluster, trial = self._persistence.cluster, problems_of if tries else None
+        return await self._states.survey(cluster, self._type_name, after, tries=tries, trial=trial)
 
     async def migrate(self, ids: list[str], version: int, only_home: bool) -> Json:
         """Return the `outcomes` by id: why it has failed, or an empty string."""
@@ -146,8 +148,12 @@ class Keeper:
             return {"status": 422, "explain": f"its map: {error}; nothing was changed"}
         except (*UNREADABLE, RecursionError) as error:
             return {"status": 400, "explain": f"invalid state: {error}; nothing was changed"}
+        feeds = self._client.runtime.publishing
+        if feeds.first_ranges(self._states.actor):
+            rewrite.extras.values |= cut_values(head)
         after = await rewriting.commit(self._client, head, rewrite)
         self._restart(name)
+        feeds.close_feeds(name, is_local=self._is_home(entity_id))
         extra = {
             "stream": str(name),
             "seq": seq,

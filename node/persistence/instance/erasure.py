@@ -5,7 +5,7 @@ receipts, the marks of the inbox, and the outbox. Its instance then ends.
 
 A new instance's `pre_start` could write to the stream again. So an erased entity is passivated if
 nothing waits for it, and is otherwise *dormant*: it sends its outbox and answers repeats, and runs
-its hooks only from the first new message on.
+its hooks only from the first new message on. A subscription to its feeds is not such a message.
 """
 
 from __future__ import annotations
@@ -28,10 +28,15 @@ from node.journal.store import KEPT_PREFIX, KEY_BYTES_MAX
 from node.persistence.commits.transaction import Transaction
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError
+from node.persistence.formats.cuts import cut_values
 from node.persistence.state.policies import DurableState
 from node.persistence.state.unused import watch_state
 from node.persistence.work.inbox import MARKS_RANGE, keyed_content
+from node.persistence.work.job.entry import JobEntry
+from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, Undeliverable
+from node.persistence.work.pending import WorkItem
+from node.persistence.work.reminders import ReminderEntry
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
@@ -51,6 +56,7 @@ class Life:
     _executor: PersistentExecutor
     _is_over: bool = False  # the instance has erased its stream, or is dormant
     has_erased: bool = False  # this instance or an earlier one
+    has_cut: bool = False  # its durable feeds have found one
     _erased_seq: int | None = None  # as the instance has recovered it
     _start: Callable[[], None] | None = None  # runs the `pre_start` of a dormant instance
 
@@ -58,7 +64,7 @@ class Life:
     def exists(self) -> bool:
         """See `StoredActor`."""
         executor, transaction = self._executor, self._executor.transaction
-        if self._erased_seq is None or self._is_over:
+        if self._erased_seq is None or (self._is_over and not self.is_dormant):
             return False
         seq = executor.visible_sequence_number
         if transaction is not None:
@@ -72,6 +78,11 @@ class Life:
         if transaction and is_command and isinstance(executor.policy, DurableState):
             watch_state(cell.actor, transaction.size)  # returning now must not create the entity
         return False
+
+    @property
+    def is_erased(self) -> bool:
+        """Whether it was erased, and has not been created again."""
+        return bool(self._erased_seq or self.has_erased or self.has_cut) and not self.exists
 
     def erase(self) -> None:
         """See `StoredActor`."""
@@ -94,7 +105,10 @@ class Life:
         assert transaction.extras is not None
         for start, end in _ERASED_VALUES:
             transaction.extras.clear(start, end)
+        self._end_subscriptions(transaction)
         changes = transaction.work_changes or {}
+        for entry in changes.values():
+            self._warn_if_new(transaction, entry)
         keys = [*changes, *(entry.key for entry in executor.loaded_work or ())]
         deleted = {key: None for key in keys if not key.startswith(_KEPT_ROWS)}
         transaction.work_changes = changes | deleted or None
@@ -102,6 +116,34 @@ class Life:
         self._set_over(True)
         executor.cell.runtime.count("journal: erasures")
         executor.cell.ensure_mailbox().appendleft(Signal())  # so that `admit` comes next
+
+    def _end_subscriptions(self, transaction: Transaction) -> None:
+        cell, claim = self._executor.cell, self._executor.writer.claim
+        feeds, values = cell.runtime.publishing, transaction.ensure_extras().values
+        has_items = feeds.has_items(cell) or any(key.startswith(KEPT_PREFIX) for key in values)
+        # A cut would keep the stream of an id that never existed from being removed.
+        if claim and feeds.first_ranges(cell.cls) and (self._executor.sequence_number or has_items):
+            values |= cut_values(claim.head)
+        close = functools.partial(feeds.close_feeds, self._executor.name, is_local=True)
+        transaction.emit(close, close)  # a commit that was given up may be durable
+
+    def _warn_if_new(self, transaction: Transaction, entry: WorkItem | None) -> None:
+        """Report work that the erasing handler itself has added."""
+        if not isinstance(entry, JobEntry | QueueEntry | ReminderEntry):
+            return
+        old = self._executor.work.get(entry.key, None)
+        if isinstance(entry, QueueEntry):
+            is_new = entry.count > (old.count if isinstance(old, QueueEntry) else 0)
+        elif isinstance(entry, ReminderEntry):  # the next run of the current one is the runtime's
+            is_new = old is None or old is not transaction.stored
+        else:
+            is_new = old is None
+        if is_new:
+            transaction.runtime.diagnostics.warn(
+                self._executor.cell.cls.__name__,
+                "has started a job or set a reminder in a command that calls self.erase(), which "
+                "deletes that too; erase in the handler of its JobEnded or in the reminder",
+            )
 
     def _set_over(self, is_over: bool) -> None:
         self._is_over = is_over
@@ -167,6 +209,8 @@ class Life:
             return False
         if type(message := message_of(item)) is Terminated:
             return message.ref in (cell.watching or ())
+        if type(message) in cell.runtime.publishing.handlers:
+            return not self.is_erased
         if type(message) is Post:
             if executor.work.inbox is not None and executor.work.inbox.has_handled(message):
                 return False

@@ -14,8 +14,9 @@ from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.formats import records
+from node.persistence.receipts.erased_keys import WEAK
 from node.persistence.receipts.fingerprints import hashes_of
-from node.persistence.receipts.keys import WEAK, Found, Receipts, key_of, matches, warn_of_key
+from node.persistence.receipts.keys import Found, Receipts, key_of, matches, warn_of_key
 from node.serialization.schema import CHECKS
 
 
@@ -52,6 +53,8 @@ class InlineCalls:
             raise found
         if found is not None:
             if matches(found, message):
+                if key not in self._new:
+                    receipts.note_repeat(key, found, message)
                 return records.decode_answer(type(message), found.answer)
             warn_of_key(transaction, message)
             return body()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections import Counter
+from collections.abc import Awaitable, Callable, Sequence
 from typing import Any
 
 import msgpack
@@ -24,12 +25,15 @@ from node.serialization.shapes import strict_shape
 
 PAGE_STREAMS = 512
 STATES_TOGETHER = 128  # each may have 1 MiB
+TRIALS_TOGETHER = 32  # each may have long feeds
 PAGE_S = 2.0  # a page ends early after this long
 READS_MAX = 20  # of a state that keeps changing
 UNREADABLE = (MessageError, JournalDamagedError)
 
 Json = dict[str, Any]
 Row = Event | JournalDamagedError
+Trial = Callable[[Journal, type, Sequence[Head]], Awaitable[dict[bytes, str]]]
+"""Tries an actor class on more than the states, and returns a problem by entity id."""
 
 
 def intact(row: Row) -> Event:
@@ -62,7 +66,15 @@ class StoredStates:
 
     # Migrations
 
-    async def survey(self, cluster: str, type_name: str, after: str | None, *, tries: bool) -> Json:
+    async def survey(
+        self,
+        cluster: str,
+        type_name: str,
+        after: str | None,
+        *,
+        tries: bool,
+        trial: Trial | None = None,
+    ) -> Json:
         """Count a page's `versions`, and list its `outdated` and `failed` ids. `next` continues.
 
         With `tries`, also read and migrate each entity in memory.
@@ -72,15 +84,22 @@ class StoredStates:
         found: Json = {"versions": Counter(), "outdated": [], "failed": {}, "next": None}
         loop = asyncio.get_running_loop()
         until = loop.time() + PAGE_S
-        for first in range(0, len(heads), STATES_TOGETHER):
-            part = [h for h in heads[first : first + STATES_TOGETHER] if h.seq > h.erased]
+        together = STATES_TOGETHER if trial is None else TRIALS_TOGETHER
+        for first in range(0, len(heads), together):
+            group = heads[first : first + together]
+            problems = {} if trial is None else await trial(self._journal, self.actor, group)
+            part = [head for head in group if head.seq > head.erased]
             pages = await self._journal.load([last_of(head) for head in part]) if part else []
-            for head, page in zip(part, pages, strict=True):
-                if isinstance(page, Loaded):
+            loaded = dict(zip(part, pages, strict=True))
+            for head in group:
+                if why := problems.get(head.name.entity_id):
+                    found["failed"][head.name.entity_id.decode()] = f"{why:.500}"
+                if isinstance(page := loaded.get(head), Loaded):
                     await self._note(found, head, page.events[0], tries=tries)
-                elif again := await self.read(head.name):
+                elif head in loaded and (again := await self.read(head.name)):
                     await self._note(found, *again, tries=tries)
-                if loop.time() > until:
+                # A slow trial must not be repeated for each stream of its group.
+                if loop.time() > until and (trial is None or head is group[-1]):
                     return found | {"next": head.name.entity_id.decode()}
         is_last = len(heads) < PAGE_STREAMS
         return found | {"next": None if is_last else heads[-1].name.entity_id.decode()}
@@ -95,7 +114,8 @@ class StoredStates:
         except UNREADABLE as error:
             found["failed"][entity_id] = f"{error!s:.500}"
         else:
-            found["outdated"] += [entity_id] if version != self.form.version else []
+            if version != self.form.version and entity_id not in found["failed"]:
+                found["outdated"].append(entity_id)
 
     async def migration_problem(self, head: Head, event: Event, *, reads_entries: bool) -> str:
         """Return why a recovery could not migrate a stream with this state; empty if it could."""

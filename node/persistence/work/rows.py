@@ -87,6 +87,8 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
             found |= {"state": "queue", "waiting": entry.count}
         else:
             found["message"] = payloads.decode_message(row.kind, payloads.last_part(row.data))
+        if isinstance(entry, EndedEntry):
+            entry.content()  # its result
     except MessageError as error:
         found["error"] = str(error)
     return found

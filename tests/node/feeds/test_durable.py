@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from node import FeedError, FeedGapError, FeedTimeoutError, Settings
+from node import FeedError, FeedGapError, FeedTimeoutError, Reset, Settings
 from node.journal.store import Name, Range
 from tests.node.feeds.rooms import Line, RefusedError, Room, Say, Type, chat
 from tests.support.marks import slow_after_first
@@ -127,8 +127,8 @@ def test_an_erasure_deletes_the_items_and_keeps_the_numbering() -> None:
         late = room.listen()  # its process has the items in its cache
         assert isinstance(room.listen(after=1).error, FeedGapError)
         room.say("3")
-        assert listener.until(3) == ["1", "2", "3"]
         assert late.until(1) == ["3"]
+        assert (listener.texts, type(listener.error)) == (["1", "2"], FeedGapError)
         assert late.got[0][0] == 3
 
 
@@ -143,8 +143,10 @@ def test_an_erasure_drops_the_items_of_a_non_durable_feed(is_local: bool, wait_s
         world.run(world.system(node).journal.erase("room", "r"), node=node)
         late = [room.listen(name, Room.marks) for name in ("web", "a")]
         room.ask(Type(["3"]))
-        assert [each.until(1) for each in late] == [["3"], ["3"]]
-        assert listener.until(3) == ["1", "2", "3"]
+        world.run_until(lambda: all("3" in each.texts for each in late))
+        # The news of another member's erasure may arrive after they have opened.
+        assert all(each.texts in (["3"], [Reset(), "3"]) for each in late)
+        assert listener.until(4) == ["1", "2", Reset(), "3"]
 
 
 @pytest.mark.slow

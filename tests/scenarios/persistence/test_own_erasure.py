@@ -7,6 +7,7 @@ import pytest
 from node import (
     ActorFailedError,
     Entity,
+    FeedGapError,
     JobNotFoundError,
     PersistentEntity,
     PersistError,
@@ -18,6 +19,7 @@ from node import (
 from node.entity_stores.store import MemoryEntityStore
 from node.journal.memory import MemoryJournal
 from node.testkit import World
+from tests.node.feeds.rooms import Listener
 from tests.scenarios.persistence.customers import Customer, Eager, Shop, UnknownError
 from tests.support.marks import slow_after_first
 
@@ -217,21 +219,57 @@ def test_a_remembered_entity_is_forgotten():
         assert not any(shop.do(store.load("customers.customer", shard)) for shard in range(2))
 
 
-def test_a_subscriber_gets_the_last_item_and_those_of_the_successor():
+@pytest.mark.parametrize("ending", ["", "; self.context.passivate()"])
+def test_a_subscriber_gets_the_last_item_and_then_a_gap(ending):
     with Shop() as shop:
-        items = []
+        listener = Listener(shop, "web", shop.ann.subscribe(Customer.news))
+        shop.do(shop.ann.run(f"self.news.publish('bye'); self.erase(){ending}"))
+        shop.run_until(lambda: listener.error)
+        assert (listener.got, type(listener.error)) == ([(1, "bye")], FeedGapError)
+        shop.do(shop.ann.run("self.news.publish('hello')"))
+        late = Listener(shop, "web", shop.ann.subscribe(Customer.news))
+        assert (late.until(1), late.got[0][0]) == (["hello"], 2)
 
-        async def follow():
-            async with shop.ann.subscribe(Customer.news) as news:
-                async for item in news:
-                    items.append(tuple(item))  # noqa: PERF401 - the feed never ends
 
-        shop.begin(follow())
-        for code in ("self.news.publish('bye'); self.erase()", "self.news.publish('hello')"):
-            shop.run_for(s=1)
+@pytest.mark.parametrize(
+    ("code", "is_dropped"),
+    [
+        ("self.erase(); self.collect.start('other')", True),
+        ("self.collect.enqueue('collect'); self.erase()", True),
+        ("self.reminders.once('interest', 9, self.add.message(1)); self.erase()", True),
+        ("self.erase(); self.jobs.cancel('collect'); self.report('bye')", False),
+        ("self.reminders.every('end', 1, self.delete.message())", False),
+        ("self.wind_up.start('end')", False),
+    ],
+)
+def test_work_that_the_erasing_command_adds_is_dropped_with_a_warning(code, is_dropped, caplog):
+    with Shop() as shop:
+        shop.do(shop.ann.fill())
+        shop.do(shop.ann.run(code))
+        shop.run_for(s=2)
+        assert shop.stored() == NOTHING
+        assert ("calls self.erase(), which deletes that too" in caplog.text) == is_dropped
+
+
+@pytest.mark.parametrize("has_successor", [False, True])
+def test_only_a_key_from_before_the_erasure_is_reported(has_successor, caplog):
+    with Shop() as shop:
+        assert shop.do(shop.ann.add.options(key="old")(1)) == 1
+        for _ in range(2):
+            shop.do(shop.ann.delete.options(key="delete")())
+        for _ in range(2 * has_successor):
+            assert shop.do(shop.ann.add.options(key="new")(5)) == 5
+        assert "before its entity was erased" not in caplog.text
+        assert shop.do(shop.ann.add.options(key="old")(1)) == 1
+        assert "add did not run, and got the reply from before its entity was erased" in caplog.text
+
+
+def test_the_key_of_an_inline_call_is_reported_too(caplog):
+    with Shop() as shop:
+        for code in ("self.once.inline('add', 1)", "self.erase()", "self.once.inline('add', 1)"):
+            assert "before its entity was erased" not in caplog.text
             shop.do(shop.ann.run(code))
-        shop.run_for(s=1)
-        assert items == [(1, "bye"), (2, "hello")]
+        assert "once did not run" in caplog.text
 
 
 @pytest.mark.parametrize(

@@ -21,6 +21,7 @@ from node.persistence.work.pending import PendingWork
 
 ENTRIES_MAX = 100_000
 BYTES_MAX = 64 << 20
+VALUES = b"S", b"T"  # the keys of all jobs of a stream
 _POSITION_MAX = 2**32 - 2
 
 Label = str | bytes

@@ -10,6 +10,7 @@ import pytest
 
 from node import ActorFailedError, AuthorityLostError, DurableMap, PersistError, Resume
 from node.journal.store import Commit, Name, Range
+from node.persistence.formats.cuts import CUT_KEY
 from node.persistence.reader import erase_stream
 from node.persistence.state.maps import contents, table
 from node.persistence.state.maps.declaration import map_form
@@ -234,7 +235,8 @@ def test_a_recovery_never_mixes_the_pages_of_two_versions(erases):
 def test_an_erasure_leaves_no_row_and_the_map_can_be_used_again(world, ref):
     assert world.run(world.system().journal.erase("account", "1"))
     head = world.run(world.journal.head(NAME))
-    assert world.run(world.journal.values([Range(head, b"", b"\xff")])) == [[]]
+    (rows,) = world.run(world.journal.values([Range(head, b"", b"\xff")]))
+    assert [key for key, _ in rows] == [CUT_KEY]
     ask(world, ref, Do("self.lines[3] = Line('c')"))
     check_everywhere(world, ref, [0, {3: "c"}])
 

@@ -1,0 +1,129 @@
+"""Try an actor class on what its streams hold besides a state: their work and their feeds.
+
+`tenure migrate --dry-run` and `tenure check` share this. It claims no stream, and writes nothing.
+"""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import AsyncIterator, Callable, Collection, Sequence
+from functools import lru_cache, partial
+
+from node.actors.supervision import describe
+from node.errors import MessageError
+from node.feeds.host.stored_items import StoredItems, stored_items
+from node.journal.errors import JournalDamagedError
+from node.journal.store import Head, Journal, Loaded, Range, Reminder, Span
+from node.persistence.formats import migrating_reader, records
+from node.persistence.formats.class_versions import classes_of, histories, type_name_of
+from node.persistence.formats.migrating_reader import UnknownVersionError
+from node.persistence.formats.state_forms import DURABLE_CLASSES
+from node.persistence.work import payloads
+from node.persistence.work.job import entry as jobs
+from node.persistence.work.job import queues, results, step_log
+from node.persistence.work.rows import describe_row
+from node.serialization.messages import message_class
+
+Problems = dict[bytes, str]  # the first of each entity, by its id
+
+
+async def problems_of(journal: Journal, actor: type, heads: Sequence[Head]) -> Problems:
+    """Try all work and feed items of some streams. Raises what the journal raises."""
+    found: Problems = {}
+    pages = await journal.load([Span(head, head.seq) for head in heads])
+    for head, page in zip(heads, pages, strict=True):
+        if isinstance(page, JournalDamagedError):
+            found[head.name.entity_id] = str(page)
+        elif isinstance(page, Loaded) and (why := await _work_problem(journal, actor, head, page)):
+            found[head.name.entity_id] = why
+    for feed in stored_items(journal, actor):
+        assert isinstance(feed, StoredItems)
+        async for items in feed.pages_of(heads):
+            for entity_id, offset, event in items:
+                if entity_id not in found and (why := _failure(partial(feed.read, event))):
+                    found[entity_id] = f"its item {offset} of the feed {feed.name}: {why}"
+    return found
+
+
+async def _work_problem(journal: Journal, actor: type, head: Head, page: Loaded) -> str:
+    for key, row in page.reminders.items():
+        if why := _failure(partial(_read_row, actor, key, row)):
+            return f"its stored {why}"
+    async for what, why in job_values(journal, actor, head, page.reminders):
+        if why:
+            return f"a {what}: {why}"
+    return ""
+
+
+def _read_row(actor: type, key: bytes, row: Reminder) -> str:
+    found = describe_row(key, row)
+    is_unknown = found["kind"] == "outbox" and message_class(row.kind.name) is None
+    if is_unknown and not _is_defined(found["key"]):
+        return ""  # only its recipient has to know the class
+    why = found["error"]
+    if not why and found["kind"] == "job" and found["state"] == "pending":
+        why = jobs.why_no_method(actor, found["message"])
+    return f"{found['kind']} {found['key']!r}: {why}" if why else ""
+
+
+def _is_defined(path: str) -> bool:
+    """Return whether this code has the class of the entity or singleton at a path."""
+    return not set(path.split("/")[2:3]).isdisjoint(map(type_name_of, DURABLE_CLASSES))
+
+
+async def job_values(
+    journal: Journal, actor: type, head: Head, rows: Collection[bytes]
+) -> AsyncIterator[tuple[str, str]]:
+    """Yield the kind of each value that a stream's jobs have, and why it is unreadable if so."""
+    parts: list[tuple[str, Range, Callable[[type, bytes], str]]] = []
+    if any(key.startswith(jobs.QUEUE_PREFIX) for key in rows):
+        parts.append(("queued job", Range(head, *queues.VALUES), _read_queued))
+    if journal.revision >= 2 and rows:
+        parts.append(("step", Range(head, *step_log.VALUES), _read_step))
+    for what, rest, read in parts:
+        while page := (await journal.values([rest]))[0]:
+            if isinstance(page, JournalDamagedError):
+                yield what, str(page)
+                break
+            for _, value in page:
+                yield what, _failure(partial(read, actor, value))
+            rest = rest._replace(start=page[-1][0] + b"\0")
+
+
+def _read_queued(actor: type, value: bytes) -> str:
+    return jobs.why_no_method(actor, payloads.decode_message(*queues.read_value(value)))
+
+
+def _read_step(actor: type, value: bytes) -> str:
+    """Only running a job shows the annotation of a step's function."""
+    label, outcome, _, _ = step_log.read_value(value)
+    try:
+        match records.unpack(outcome):
+            case [0 | 3, bytes(shape), packed]:
+                migrating_reader.try_by_name(shape, packed)
+            case [1 | 4, *_]:
+                results.decode(outcome, None, actor.__module__)
+    except MessageError as error:
+        if not (isinstance(error, UnknownVersionError) and _returns_old_class(actor)):
+            return f"{label!r}: {error}"
+    return ""
+
+
+@lru_cache(maxsize=64)
+def _returns_old_class(actor: type) -> bool:
+    """Return whether a function near an actor may read steps with a class of an earlier version."""
+    known = histories().by_owner.values()
+    old = {cls for each in known for cls, last in each.last.items() if last < each.form.version}
+    migrations = {step.function for each in known for step in each.form.upgrades.steps}
+    owners = *actor.__mro__, inspect.getmodule(actor) or actor
+    functions = {f for owner in owners for f in vars(owner).values() if inspect.isfunction(f)}
+    schemas = filter(None, map(results.schema_of_result, functions - migrations))
+    return any(not old.isdisjoint(classes_of(schema)) for schema in schemas)
+
+
+def _failure(read: Callable[[], str | None]) -> str:
+    """Return what `read` returns as a problem, or raises."""
+    try:
+        return read() or ""
+    except Exception as error:  # noqa: BLE001 - a class may run its own code
+        return str(error) if isinstance(error, MessageError) else describe(error)
