@@ -18,9 +18,10 @@ from node.journal.store import Name
 from node.monitoring.inspection.target import Target
 from node.monitoring.inspection.work import LISTS, awaited_at
 from node.monitoring.texts import PATH_MAX, error_class, short
+from node.persistence.work.begun import BegunEntry
 from node.persistence.work.commands import item_id
 from node.persistence.work.due import wait_markers
-from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
@@ -40,6 +41,7 @@ READERS = 8  # streams that are read at a time
 DUE_PAGE = 1000
 SLICE = 500  # items that are judged between two awaits
 _PREFIXES = [p for group in LISTS.values() for p in group if p != OutboxEntry.PREFIX]
+_PREFIXES.append(BegunEntry.PREFIX)
 
 Json = dict[str, Any]
 
@@ -56,8 +58,12 @@ class Query(NamedTuple):
 
 
 def oldest(rows: Iterable[Json], limit: int) -> list[Json]:
-    """Return the rows that have been in trouble the longest."""
-    return sorted(rows, key=lambda row: (-row["for_s"], row["name"], row["key"]))[:limit]
+    """Return the rows that have been in trouble the longest. Failed jobs follow all others."""
+
+    def order(row: Json) -> tuple[object, ...]:
+        return row["status"] == "failed", -row["for_s"], row["name"], row["key"]
+
+    return sorted(rows, key=order)[:limit]
 
 
 def leading_items(work: PendingWork) -> list[WorkItem]:
@@ -173,7 +179,7 @@ class Search:
         self, scopes: Mapping[str, tuple[list[int], int] | None]
     ) -> AsyncIterator[Name]:
         """Yield the streams that may have more to show than their actor has in memory."""
-        entity_id = self._query.entity_id
+        entity_id, sharded = self._query.entity_id, []
         for type_name, scope in scopes.items():
             first = Name(self._persistence.cluster, type_name, entity_id.encode())
             if scope is None or entity_id:
@@ -181,12 +187,16 @@ class Search:
                     await self._in_memory(first)
                     yield first
                 continue
-            async for stream in self._marked(first, set(scope[0]), scope[1]):
+            sharded.append((first, *scope))
+            if self._query.status != "failed":
+                async for stream in self._due(type_name, *scope):
+                    if not await self._in_memory(stream):
+                        yield stream
+        # These come last, because the failed jobs of a week could use up `STREAMS_MAX`.
+        for first, shards, count in sharded:
+            async for stream in self._marked(first, set(shards), count):
                 await self._in_memory(stream)
                 yield stream
-            async for stream in self._due(type_name, *scope):
-                if not await self._in_memory(stream):
-                    yield stream
 
     async def _marked(self, after: Name, shards: set[int], count: int) -> AsyncIterator[Name]:
         while markers := await wait_markers.marked_after(self._persistence.client.journal, after):
@@ -241,6 +251,7 @@ class Search:
         elif status.error:
             word = "postponed" if status.is_postponed else "failing"
             word = "parked" if status.phase is Phase.PARKED else word
+            word = "failed" if isinstance(item, FailedJob) else word
             for_s = self._runtime.wall_clock() - status.since
         elif error:
             word = "failing"
@@ -280,7 +291,7 @@ class Search:
         if isinstance(item, JobEntry) and item.attempt is not None:
             return work.now() - item.started_at, item.pipe and item.pipe.driven
         handler = self._persistence.executors[work.name].transaction
-        if handler is not None and handler.stored is item:
+        if handler is not None and (handler.stored is item or isinstance(item, BegunEntry)):
             return work.now() - item.next_at, handler.coroutine
         return None
 
