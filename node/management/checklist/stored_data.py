@@ -36,7 +36,7 @@ from node.persistence.state.maps.stored import ENTRIES, ENTRIES_END
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state.stored_states import StoredStates
 from node.persistence.work.job import entry as jobs
-from node.persistence.work.rows import describe_row
+from node.persistence.work.rows import describe_row, is_resumable
 from node.projections.api import PREFIX as PROJECTION_PREFIX
 from node.serialization.messages import READ_ONLY, message_class
 from node.singletons.declaration import SingletonType
@@ -369,8 +369,8 @@ class _Trial:
             for span, page in await self._load([Span(head, head.seq) for head in heads]):
                 for key, row in page.reminders.items():
                     self._read_work(span.head, key, row)
-                values = job_values(self._journal, self._actor, span.head, page.reminders)
-                async for what, why in values:
+                keys = [key for key, row in page.reminders.items() if not is_resumable(key, row)]
+                async for what, why in job_values(self._journal, self._actor, span.head, keys):
                     self._tally.tried[f"{what}s"] += 1
                     if why:
                         self._tally.fail(f"a {what} of {span.head.name}", why)

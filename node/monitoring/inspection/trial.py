@@ -78,8 +78,9 @@ async def job_values(
     parts: list[tuple[str, Range, Callable[[type, bytes], str]]] = []
     if any(key.startswith(jobs.QUEUE_PREFIX) for key in rows):
         parts.append(("queued job", Range(head, *queues.VALUES), _read_queued))
-    if journal.revision >= 2 and rows:
-        parts.append(("step", Range(head, *step_log.VALUES), _read_step))
+    if journal.revision >= 2:
+        started = (key for key in rows if key.startswith(jobs.JobEntry.PREFIX))
+        parts += [("step", step_log.range_of(head, key), _read_step) for key in started]
     for what, rest, read in parts:
         while page := (await journal.values([rest]))[0]:
             if isinstance(page, JournalDamagedError):
@@ -96,9 +97,9 @@ def _read_queued(actor: type, value: bytes) -> str:
 
 def _read_step(actor: type, value: bytes) -> str:
     """Only running a job shows the annotation of a step's function."""
-    label, outcome, _, _ = step_log.read_value(value)
+    label, outcome, _, _ = logged = step_log.read_value(value)
     try:
-        match records.unpack(outcome):
+        match None if logged.failed_step else records.unpack(outcome):
             case [0 | 3, bytes(shape), packed]:
                 migrating_reader.try_by_name(shape, packed)
             case [1 | 4, *_]:

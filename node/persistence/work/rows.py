@@ -68,6 +68,11 @@ def load_work(work: PendingWork, rows: Mapping[bytes, Reminder], loaded_at: floa
     work.load([read_row(work, key, row, loaded_at + row.delay_s) for key, row in rows.items()])
 
 
+def is_resumable(key: bytes, row: Reminder) -> bool:
+    """Return whether a stored row is that of a job that has failed."""
+    return isinstance(read_row(cast(PendingWork, None), key, row, 0.0), FailedJob)
+
+
 def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     """Describe one stored row without an actor.
 

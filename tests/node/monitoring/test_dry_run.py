@@ -75,6 +75,14 @@ class T(Entity[Basket], name="migrated", upgrades=UPGRADES):
     def free(self) -> Basket:
         return Basket([Line(0.0)])
 
+    @command
+    async def begin(self, line: Line) -> None:
+        await self.context.entities(T)["slow"].wait()
+
+    @command
+    async def wait(self) -> None:
+        await asyncio.sleep(3600)
+
     @job(drain_s=0)
     async def ship(self, run: Run, line: Line | None = None, step: str = "") -> None:
         if step:
@@ -153,3 +161,15 @@ def test_a_step_passes_once_a_function_returns_the_old_class(site):
     site.world.run_for(s=0.1)
     site.deploy(NEW + APP.replace("dict[str, list[Line]]", "dict[str, list[LineV1]]"))
     assert "0 failed" in site.run("migrate", "migrated", "--dry-run")
+
+
+def test_it_lists_a_begun_command(site):
+    call = site.world.system().entities(site.app.T)["begun"].begin
+    site.world["a"].loop.create_task(call(site.app.Line(1.0)))
+    site.world.run_for(s=0.1)
+    site.world.crash("a")
+    site.world.restart("a")
+    site.deploy(NEW + APP)
+    assert "migrated/begun: its stored command" in site.run(
+        "migrate", "migrated", "--dry-run", code=1
+    )

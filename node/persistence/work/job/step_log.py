@@ -22,7 +22,6 @@ from node.persistence.work.pending import PendingWork
 
 ENTRIES_MAX = 100_000
 BYTES_MAX = 64 << 20
-VALUES = b"S", b"T"  # the keys of all jobs of a stream
 WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
 FAILURE = b"failure of "
 _POSITION_MAX = 2**32 - 2
