@@ -239,9 +239,8 @@ def _projections(system: ActorSystem) -> Iterable[Metric]:
         text = "it has handled every commit that is older than this"
         yield _gauges("projection_lag_seconds", text, "projection", lags)
         failing = zeros | {row["name"]: bool(row["error"]) for row in rows}
-        yield _gauges(
-            "projection_failing", "1 while its last attempt failed", "projection", failing
-        )
+        text = "1 while its last attempt failed, or its table has errors"
+        yield _gauges("projection_failing", text, "projection", failing)
 
 
 def _leases(system: ActorSystem) -> Iterable[Metric]:

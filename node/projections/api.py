@@ -254,7 +254,8 @@ class Projections:
         from node.projections.positions import DatabasePositions, open_database
 
         assert plan.store is not None
-        database = open_database(plan.store, self._environment, plan.timeout_s)
+        table = plan.table.name if plan.table else ""
+        database = open_database(plan.store, self._environment, plan.timeout_s, table)
         return DatabasePositions(
             database, self._persistence.cluster, plan.name, has_marks=plan.maps
         )

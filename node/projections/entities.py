@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
+import itertools
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
@@ -29,6 +30,7 @@ from node.projections.source import Batch, Damaged, Item, identify
 
 PAGE_ENTRIES, PAGE_BYTES = 10_000, 8 << 20  # a page ends with the map that brings it to this size
 STATES_TOGETHER = 100  # each may have 1 MiB
+AUDIT_ENTRIES = 200_000  # as `PAGE_ENTRIES`, for a page whose rows are only counted
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -59,6 +61,10 @@ class _Reading:
         if (summary := self.scan.summary) is None:
             return NO_LOG
         return Place(summary.log, summary.changes if summary.log else self.scan.head.version)
+
+    @property
+    def entries(self) -> int:
+        return self.scan.summary.entries if self.scan.summary else 0
 
     def take_rows(self) -> stored.Rows:
         rows, self.rows = self.rows, []
@@ -105,6 +111,29 @@ class EntityReader:
                 error = RecoveryError(head.name, head.seq, str(found))
                 items.append(Damaged(position, head.name.entity_id, head.seq, error))
         return items, last.name
+
+    async def lost(
+        self, heads: list[Head], count: Callable[[list[str]], Awaitable[list[int]]]
+    ) -> tuple[list[bytes], Name]:
+        """Return the first entities that may have fewer rows than their marks stand for, and the
+        last stream that this covers. `count` is that of `RowWriter`."""
+        readings = await self._begin(heads)
+        totals = itertools.accumulate((each.entries for each in readings[:-1]), initial=0)
+        readings = readings[: sum(total < AUDIT_ENTRIES for total in totals)]
+        marked = [(each, each.old) for each in readings if each.old and each.old != SKIPPED]
+        counts = await count([each.scan.head.name.entity_id.decode() for each, _ in marked])
+        short = [
+            each
+            for (each, mark), rows in zip(marked, counts, strict=True)
+            if self._is_current(each) and rows < each.entries + mark.has_moved
+        ]
+        # A summary may be newer than its head, whose version is the place of a map without a log.
+        unlogged = [each.scan.head for each in short if each.scan.summary and not each.place.id]
+        moved = {*unlogged} - {*await self._journal.heads([head.name for head in unlogged])}
+        if short := [each for each in short if each.scan.head not in moved]:
+            # The right number of rows is unknown for an entity that has changed since its mark.
+            short += [each for each, _ in marked if not self._is_current(each)]
+        return [each.scan.head.name.entity_id for each in short], readings[-1].scan.head.name
 
     def _is_current(self, each: _Reading) -> bool:
         old, forms = each.old, (self._form, self._migrated_form)
@@ -215,6 +244,9 @@ class EntityReader:
                 update.marks[item.entity_id] = mark
             update.page.append(EventEntry(entity_id, item.seq, Changed(each.state)))
         except (MessageError, ValueError, TypeError) as cause:  # the last two are those of keys
+            head_now = await self._journal.head(each.scan.head.name)
+            if head_now is not None and head_now.erased >= item.seq:
+                return  # it was erased between two reads, which a later item says
             error = RecoveryError(each.scan.head.name, item.seq, str(cause))
             update.errors.append(Damaged(item.position, item.entity_id, item.seq, error))
             update.marks[item.entity_id] = None

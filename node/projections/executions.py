@@ -36,10 +36,10 @@ class Executions:
         self.generation: bytes | None = None
         self.limit: asyncio.Timeout | None = None  # of the current page
 
-    async def load(self) -> None:
-        """Read the generation, unless it is known."""
+    async def load(self) -> bytes:
+        """Return the generation, which is read unless it is known."""
         if self.generation is not None:
-            return
+            return self.generation
         claim = self.executor.writer.claim
         assert claim is not None
         wanted = Range(claim.head, _GENERATION, _GENERATION + b"\0")
@@ -47,6 +47,7 @@ class Executions:
         if isinstance(rows, JournalDamagedError):
             raise rows
         self.generation = rows[0][1] if rows else b""
+        return self.generation
 
     async def renew(self) -> None:
         """Store a new generation, before the projection starts from its first entry."""

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from node.persistence.state.maps.change_log import NO_LOG, Place
 
-_TOGETHER = 200  # ids in one query
+IDS_TOGETHER = 200  # in one query
 _ROWS = "cluster = $1 AND name = $2"
 
 
@@ -48,8 +48,8 @@ class MarkTable:
     async def read(self, connection: Any, ids: Sequence[bytes]) -> dict[bytes, Mark]:
         """Return the marks that these entities have."""
         found = {}
-        for start in range(0, len(ids), _TOGETHER):
-            part = ids[start : start + _TOGETHER]
+        for start in range(0, len(ids), IDS_TOGETHER):
+            part = ids[start : start + IDS_TOGETHER]
             query = (
                 f"SELECT entity_id, form, log, changes, has_moved FROM {self._table} WHERE {_ROWS} "
                 f"AND entity_id IN ({', '.join(f'${at + 3}' for at in range(len(part)))})"

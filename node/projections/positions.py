@@ -82,8 +82,13 @@ def is_postgresql(url: str) -> bool:
     return store_kind(url.partition(":")[0]) == "postgresql"
 
 
-def open_database(url: str, environment: Environment, timeout_s: float) -> Database:
-    """Return the store at `url`, without connecting. Raises `ValueError` without a password."""
+def open_database(
+    url: str, environment: Environment, timeout_s: float, table: str = ""
+) -> Database:
+    """Return the store at `url`, without connecting. Raises `ValueError` without a password.
+
+    `table` is the name of the SQL table, if the projection keeps one.
+    """
     from node.projections.sqlite import SqliteDatabase, SqliteFileDatabase
 
     try:
@@ -101,7 +106,7 @@ def open_database(url: str, environment: Environment, timeout_s: float) -> Datab
             return SqliteFileDatabase(sqlite_path(url))
         from node.projections.postgresql import PostgresqlDatabase
 
-        return PostgresqlDatabase(url, timeout_s)
+        return PostgresqlDatabase(url, timeout_s, table)
     except ValueError as error:
         redact_error(error, url)
         raise
@@ -139,6 +144,10 @@ class DatabasePositions:
             if self._marks is not None:
                 await self._marks.read(connection, [b""])  # raises if their table is missing
             return Progress(*await connection.fetchrow(self._select, *self._key) or ())
+
+    def transaction(self) -> contextlib.AbstractAsyncContextManager[Any]:
+        """See `Database`."""
+        return self._database.transaction()
 
     async def marks(self, ids: Sequence[bytes]) -> dict[bytes, Mark]:
         """Return the marks that these entities have."""

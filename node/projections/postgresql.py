@@ -19,12 +19,19 @@ _FORBID_COMMIT = (
     "DECLARE tenure_page CURSOR WITH HOLD FOR SELECT ('the handler tried to commit its "
     "transaction, which also stores the position' || left(random()::text, 0))::int"
 )
+# Release 0.5 created a table in the role's own schema. It stays there, where its users query it,
+# unless that schema belongs to another cluster.
+_PUBLIC_FIRST = """SELECT set_config(
+        'search_path', concat_ws(', ', 'public', nullif(current_setting('search_path'), '')), true)
+    WHERE to_regclass('public."{0}_map"') IS NOT NULL OR to_regclass('"{0}_map"') IS NULL
+        OR to_regclass('tenure_projections')
+            IS DISTINCT FROM to_regclass('public.tenure_projections')"""
 
 
 class PostgresqlDatabase:
     """Implements `Database`. Raises `ValueError` for an invalid URL, or without asyncpg."""
 
-    def __init__(self, url: str, timeout_s: float) -> None:
+    def __init__(self, url: str, timeout_s: float, table: str = "") -> None:
         dsn = parse_dsn(url)
         self._schema = f'"{dsn.schema}"'
         self.table = f"{self._schema}.tenure_projections"
@@ -42,6 +49,8 @@ class PostgresqlDatabase:
         )
         if dsn.schema != "public":
             self._settings += f"; SET LOCAL search_path = {self._schema}, public"
+        elif table:  # an application's handler keeps the role's path, which its SQL relies on
+            self._settings += f"; {_PUBLIC_FIRST.format(table)}"
 
     @contextlib.asynccontextmanager
     async def transaction(self) -> AsyncIterator[Any]:

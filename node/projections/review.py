@@ -47,6 +47,10 @@ class Review:
             self._is_needed = False
         return self._began_at is not None
 
+    def request(self) -> None:
+        """Make a further review due."""
+        self._is_needed = True
+
     def finish(self, now: float) -> None:
         """End the review in progress."""
         assert self._began_at is not None

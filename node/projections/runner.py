@@ -16,28 +16,39 @@ import logging
 import math
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from lease.backoff import doubled_s
 from node.actors.actor import on
 from node.actors.authority import is_loss
 from node.actors.supervision import StopReason, describe
 from node.journal.errors import JournalError
-from node.journal.store import PAGE_EVENTS, Name
 from node.journal.stored_format import lineage_of
 from node.persistence.actor import DurableActor
 from node.persistence.errors import RecoveryError
+from node.persistence.formats.state_forms import Changed
 from node.projections.crashes import Crashes
-from node.projections.entities import EntityReader, Update
+from node.projections.entities import Update
 from node.projections.errors import ProjectionError
 from node.projections.executions import Executions
+from node.projections.handled import HandledStates
 from node.projections.handlers import Callback
 from node.projections.marks import SKIPPED, Marks
-from node.projections.messages import GetStatus, Nudge, Rebuild, Retry, Skip, Status, describe_item
+from node.projections.messages import (
+    GetStatus,
+    Nudge,
+    Page,
+    Rebuild,
+    Retry,
+    Skip,
+    Status,
+    describe_item,
+)
 from node.projections.positions import DatabasePositions, Positions, Progress, StatePositions
-from node.projections.review import Review, Writers
+from node.projections.review import Writers
 from node.projections.source import Batch, Item, Source, identify
-from node.projections.tables import Table
+from node.projections.sweeps import Sweeps
+from node.projections.tables import Table, TablePage
 
 if TYPE_CHECKING:
     from node.persistence.service import Persistence
@@ -68,6 +79,11 @@ class Plan:
     maps: bool
     actor: type | None  # the source, if it was given as a class
 
+    @property
+    def table(self) -> Table | None:
+        """The handler, if it is that of an SQL table."""
+        return self.handler if isinstance(self.handler, Table) else None
+
 
 class _Step:
     pass
@@ -79,9 +95,9 @@ class Runner(DurableActor[Progress]):
 
     # A new instance finds all of these out again.
     __transient__ = (
-        "_attempted", "_complete_at", "_crashes", "_earliest", "_error", "_failures", "_origin",
-        "_page_size", "_position", "_positions", "_progress", "_registered", "_reload_at",
-        "_review", "_source", "_started_at", "_step_at", "_stuck_at",
+        "_attempted", "_complete_at", "_crashes", "_earliest", "_error", "_failures", "_handled",
+        "_origin", "_page_size", "_position", "_positions", "_progress", "_registered",
+        "_reload_at", "_source", "_started_at", "_step_at", "_stuck_at", "_sweeps",
     )  # fmt: skip
 
     def __init__(
@@ -97,7 +113,7 @@ class Runner(DurableActor[Progress]):
         self._open_store = open_store
         self._doubt = doubt
         self._writers = writers
-        self._review = Review()
+        self._sweeps: Sweeps | None = None
         self._running = running
         self._runtime = self.context._cell.runtime
         self._persistence = cast("Persistence", self._runtime.persistence())
@@ -105,6 +121,11 @@ class Runner(DurableActor[Progress]):
         self._source = Source(self._persistence, plan.source, skip_deleted=plan.skip_deleted)
         self._executions = Executions(self._tenure_executor, plan.name)
         self._crashes = Crashes(self._persistence, plan.name)
+        self._handled = HandledStates(
+            self._tenure_executor,
+            Source(self._persistence, plan.source, skip_deleted=True),
+            is_needed=plan.table is None,
+        )
         self._page_size = plan.page_size
         self._attempted: list[Item] = []  # what a failure of the current step is blamed on
         self._stuck_at: Item | None = None
@@ -138,7 +159,10 @@ class Runner(DurableActor[Progress]):
         """Return the projection's progress."""
         plan, since = self._plan, self._complete_at
         lag_s = self.context.now() - (self._started_at if since is None else since)
-        values = self._position, lag_s, since is not None, self._failures, self._error
+        error = self._error
+        if not error and self._sweeps is not None and (ids := self._sweeps.failures.errors):
+            error = f"{len(ids)} of its entities are out of date: see the error of {min(ids)!r}"
+        values = self._position, lag_s, since is not None, self._failures, error
         is_empty = since is not None and not self._position
         warning = self._doubt(plan.source) if is_empty else ""
         stuck_at = ("", 0, False) if self._stuck_at is None else identify(self._stuck_at)
@@ -224,13 +248,15 @@ class Runner(DurableActor[Progress]):
                 await self._crashes.begin(0)
             await self._executions.renew()
             new = Progress(self._origin)
-            self._review = Review()
+            self._sweeps = None
             is_stored = await positions.replace(old, new, plan.reset, [])
             self._progress = new if is_stored else None
             return 0.0
         self._position = old.position
         began_at = self.context.now()
         await self._register(min(old.position, self._registered[0] if self._registered else 0))
+        if not await self._handled.catch_up(await self._executions.load(), old.position):
+            return 0.0
         size = 1 if self._crashes.is_suspect else self._page_size
         batch = await self._source.read(old.position, size)
         await self._register(old.position)  # only the read shows that the journal has not lost it
@@ -238,67 +264,42 @@ class Runner(DurableActor[Progress]):
         if batch.items:
             handled = await self._handle(old, batch)
             if handled is None:
-                self._progress = None
                 return PAUSE_S
             if not handled.is_last:
                 return 0.0
+        complete_at: float | None = began_at
         if plan.maps:
-            if await self._review_page(began_at):
-                return 0.0
-            assert self._review.complete_at is not None
-            began_at = self._review.complete_at
+            assert self._progress is not None
+            complete_at = await self._swept().advance(self._progress, self._writers(plan), began_at)
+        if complete_at is None:
+            return 0.0
         is_first = self._complete_at is None
-        self._complete_at = began_at
+        self._complete_at = complete_at
         if is_first and (why := self.status().warning):
             self._runtime.log("a projection has nothing to read", self.context.path, why=why)
         return POLL_S
 
-    def _entities(self) -> EntityReader:
-        plan, positions = self._plan, self._opened()
-        assert isinstance(positions, DatabasePositions)
-        if (actor := self._persistence.actor_of(plan.source) or plan.actor) is None:
-            raise ProjectionError(
-                f"it needs the class of {plan.source!r}: start that type on this member, or give "
-                "the projection the role of its hosts"
-            )
-        source, uid = self._stream(b""), self._persistence.uid
-        return EntityReader(self._journal, source, actor, positions.marks, uid)
+    def _swept(self) -> Sweeps:
+        if self._sweeps is None:
+            positions = self._opened()
+            assert isinstance(positions, DatabasePositions)
+            self._sweeps = Sweeps(self._persistence, self._plan, positions, self._handle_swept)
+        return self._sweeps
 
-    def _stream(self, entity_id: bytes) -> Name:
-        return Name(self._persistence.cluster, self._plan.source, entity_id)
-
-    async def _review_page(self, now: float) -> bool:
-        """Go on with a review if one is due, and return whether it has further pages."""
-        review, reader, progress = self._review, self._entities(), self._progress
-        if not review.is_running(self._writers(self._plan) if reader.map_form else Writers(), now):
-            return False
-        assert progress is not None
-        self._attempted = []
-        source = self._persistence.cluster, self._plan.source
-        heads = await self._journal.streams(*source, after=review.after, limit=PAGE_EVENTS)
-        if not heads:
-            review.finish(self.context.now())
-            return False
-        items, last = await reader.outdated(heads, progress.position)
-        if items:
-            batch = Batch(items[: self._page_size], progress.position)
-            if (handled := await self._handle(progress, batch)) is None:
-                self._progress = None
-                return True
-            if len(handled.items) < len(items):
-                last = self._stream(handled.items[-1].entity_id)
-        review.after = last
-        return True
+    async def _handle_swept(self, progress: Progress, items: list[Item]) -> Batch | None:
+        return await self._handle(progress, Batch(items[: self._page_size], progress.position))
 
     async def _decode(self, old: Progress, batch: Batch) -> tuple[object, Update]:
         """Return what the handler gets. Raises `RecoveryError` if the first item is unreadable."""
         if not self._plan.maps:
             page, batch = self._source.decode(batch)
             return page, Update(batch, page)
-        reader = self._entities()
+        reader = self._swept().reader()
         update = await reader.read(batch)
-        if isinstance(table := self._plan.handler, Table):
-            return await table.prepare(update, reader), update
+        if (table := self._plan.table) is not None:
+            failed, entities = self._swept().failures, await table.prepare(update, reader)
+            is_retry = bool(failed.waiting) and batch.position == old.position
+            return TablePage(entities, update.marks, failed, is_retry), update
         if update.errors:
             count = [*map(identify, batch.items)].index(identify(update.errors[0]))
             if not count:
@@ -314,7 +315,6 @@ class Runner(DurableActor[Progress]):
         if self._crashes.wait_s and self._crashes.blames(first[0].position):
             self._attempted = first
         self._check_not_postponed()
-        await self._executions.load()
         await self._crashes.begin(batch.position)
         try:
             page, update = await self._decode(old, batch)
@@ -322,20 +322,35 @@ class Runner(DurableActor[Progress]):
             self._attempted = first
             raise
         batch = update.batch
+        is_wanted = await self._treat_rewrites(update.page, batch)
+        handler = self._plan.handler if is_wanted else None
         self._attempted = batch.items
         count = len(update.page)  # the handler may change the list
         new = Progress(old.origin, batch.position)
         with self._executions.handling(update.page):
-            is_stored = await self._opened().replace(
-                old, new, self._plan.handler, [page], update.marks
-            )
+            is_stored = await self._opened().replace(old, new, handler, [page], update.marks)
+        self._attempted = []
         if not is_stored:
+            self._progress = None
             return None
+        self._handled.add(old.position, batch)
         self._progress = new
         self._position = new.position
         self._page_size = min(2 * self._page_size, self._plan.page_size)
         self._runtime.count("projection entries", count)
         return batch
+
+    async def _treat_rewrites(self, page: Page[Any], batch: Batch) -> bool:
+        """Flag the rewrites, or without a store remove them. Return whether anything is left."""
+        if not (rewrites := await self._handled.rewrites(batch.items)):
+            return True
+        if self._plan.store is None:
+            page[:] = [entry for entry in page if entry[:2] not in rewrites]
+            return bool(page or page.erasures)
+        for at, entry in enumerate(page):
+            if entry[:2] in rewrites:
+                page[at] = entry._replace(event=Changed(entry.event.state, is_rewrite=True))
+        return True
 
     def _check_not_postponed(self) -> None:
         if wait_s := self._crashes.wait_s:
@@ -393,6 +408,8 @@ class Runner(DurableActor[Progress]):
         except (JournalError, TimeoutError) as error:
             return describe(error)
         logger.info("a projection is retried on command", extra={"projection": self._plan.name})
+        if self._sweeps is not None:
+            self._sweeps.failures.hurry()
         self._step_now()
         return ""
 
@@ -434,6 +451,7 @@ class Runner(DurableActor[Progress]):
         marks: Marks = {items[0].entity_id: SKIPPED}
         if not await self._opened().replace(old, new, None, [], marks):
             return "another instance has moved its position"
+        self._handled.add(old.position, Batch([], new.position))  # a rewrite of it will be new
         self._position = new.position
         return ""
 
@@ -450,7 +468,7 @@ class Runner(DurableActor[Progress]):
                 await self._register(0)
                 self._source.forget()
                 first = await self._source.read(0, 1)
-                if not isinstance(self._plan.handler, Table):
+                if self._plan.table is None:
                     self._source.decode(first)
                 await self._crashes.load()
                 await self._crashes.reset()

@@ -1,7 +1,8 @@
 """The built-in projection that keeps the states and map entries of a type as JSON in SQL tables.
 
 An entity that cannot be read, or that the database refuses, keeps its rows and gets an `error`. It
-loses its mark, so its next change and the next review try again.
+loses its mark, so its next change and the next review try again. `upkeep.py` schedules the further
+attempts for a refused one.
 """
 
 from __future__ import annotations
@@ -10,11 +11,10 @@ import asyncio
 import functools
 import json
 import re
-import sqlite3
-from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable
+from dataclasses import dataclass
 from types import GenericAlias
-from typing import Any
+from typing import Any, NamedTuple
 
 from node.actors.supervision import describe
 from node.errors import MessageError
@@ -26,21 +26,15 @@ from node.projections.marks import Marks
 from node.projections.messages import MapChange
 from node.projections.source import identify
 from node.projections.sqlite import SqliteConnection
+from node.projections.table_rows import ESCAPE, Rows, RowWriter, escaped
+from node.projections.upkeep import Failures
 
-ERROR_MAX = 1000
-_REFUSALS = ("22", "23", "54")  # the SQLSTATE classes of data, constraints and program limits
-_ESCAPE = "\uffff"  # not a character, so ordinary text stays as it is
 _JSON_NUL = re.compile(r"(\\\\)|\\u0000")
 
 
-def _text(text: str) -> str:
-    """PostgreSQL stores no NUL, and SQLite's functions stop at one. No two results are equal."""
-    return text.replace(_ESCAPE, 2 * _ESCAPE).replace("\0", _ESCAPE + "0")
-
-
 def _json(value: object) -> str:
-    text = _text(json.dumps(value, ensure_ascii=False, separators=(",", ":")))
-    return _JSON_NUL.sub(lambda found: found[1] or _ESCAPE + "0", text)
+    text = escaped(json.dumps(value, ensure_ascii=False, separators=(",", ":")))
+    return _JSON_NUL.sub(lambda found: found[1] or ESCAPE + "0", text)
 
 
 @functools.cache
@@ -52,20 +46,16 @@ def _key(key: object) -> str:
     parts = key if isinstance(key, tuple) else (key,)
     values: Any = _key_form(*map(type, parts)).json(parts)
     value = values if parts is key else values[0]
-    return _text(value) if isinstance(value, str) else _json(value)
+    return escaped(value) if isinstance(value, str) else _json(value)
 
 
-@dataclass(slots=True, eq=False, repr=False)
-class _Entity:
-    """What a page writes for one entity. With neither `state` nor `error`, it was erased."""
+class TablePage(NamedTuple):
+    """What the handler gets. `is_retry` is true for a page of entities that were refused."""
 
-    id: str
-    seq: int
-    state: str = ""
-    error: str = ""
-    is_whole: bool = False
-    entries: list[tuple[str, str, str]] = field(default_factory=list)
-    deleted: list[tuple[str, str]] = field(default_factory=list)
+    entities: list[Rows]
+    marks: Marks
+    failures: Failures
+    is_retry: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,97 +96,53 @@ class Table:
                 )
             await database.execute(f'DELETE FROM "{name}"')
 
-    async def prepare(self, update: Update, reader: EntityReader) -> tuple[list[_Entity], Marks]:
-        """Return the handler's page. Converting it in the transaction would hold up SQLite."""
+    async def prepare(self, update: Update, reader: EntityReader) -> list[Rows]:
+        """Return the rows of a page. Converting them in the transaction would hold up SQLite."""
         page, changes = update.page, {each.entity_id: each for each in update.page.maps}
-        entities = [_Entity(*each, is_whole=True) for each in page.erasures]
-        entities += [_Entity(*identify(each)[:2], error=str(each.error)) for each in update.errors]
+        entities = [Rows(*each, is_whole=True) for each in page.erasures]
+        entities += [Rows(*identify(each)[:2], error=str(each.error)) for each in update.errors]
         for entity_id, seq, event in page:
             try:
-                entity = _Entity(entity_id, seq, _json(reader.state_form.json(event.state)))
+                entity = Rows(entity_id, seq, _json(reader.state_form.json(event.state)))
                 if entity_id in changes:
                     await _add_entries(entity, changes[entity_id], reader)
             except (MessageError, ValueError, RecursionError) as error:
-                entity = _Entity(entity_id, seq, error=describe(error))
+                entity = Rows(entity_id, seq, error=describe(error))
             entities.append(entity)
-        return entities, update.marks
+        return entities
 
-    async def __call__(self, page: tuple[list[_Entity], Marks], database: Any) -> None:
-        """Write a prepared page."""
-        entities, marks = page
-        await self._write_or_halve([each for each in entities if not each.error], database)
-        for each in entities:
+    async def __call__(self, page: TablePage, database: Any) -> None:
+        """Write a prepared page. If its commit fails, the repeat corrects `failures`."""
+        entities, marks, failures, is_retry = page
+        writer, ids = RowWriter(self.name, database), {each.id for each in entities}
+        readable = [each for each in entities if not each.error]
+        unreadable = {each for each in entities if each.error}
+        outdated = [
+            Rows(entity_id, refusal.seq, error=refusal.error, is_whole=True)
+            for entity_id, refusal in (failures.refused.items() if is_retry else ())
+            if entity_id not in ids
+        ]
+        for each in (*await writer.write(readable, outdated), *entities):
             if each.error:
                 marks[each.id.encode()] = None
+                await writer.write_error(each)
+        for each in entities:
+            if each in unreadable:
+                failures.unreadable(each.id)
                 self.report(self.name, each.id, each.error)
-                await _refusal(database, self._write_errors, [each])
-
-    async def _write_or_halve(self, entities: list[_Entity], database: Any) -> None:
-        if not entities or not (why := await _refusal(database, self._write, entities)):
-            return
-        if len(entities) == 1 and not entities[0].state:  # nothing would try that again
-            raise ProjectionError(f"cannot delete the rows of {entities[0].id!r}: {why}")
-        if len(entities) == 1:
-            entities[0].error = f"the database has refused it: {why}"
-        else:
-            await self._write_or_halve(entities[: len(entities) // 2], database)
-            await self._write_or_halve(entities[len(entities) // 2 :], database)
-
-    async def _write(self, entities: list[_Entity], database: Any) -> None:
-        states, entries = f'"{self.name}"', f'"{self.name}_map"'
-        statements: dict[str, Sequence[Sequence[object]]] = {
-            f"DELETE FROM {entries} WHERE id = $1": [[_text(e.id)] for e in entities if e.is_whole],
-            f"DELETE FROM {states} WHERE id = $1": [[_text(e.id)] for e in entities if not e.state],
-            f"DELETE FROM {entries} WHERE id = $1 AND key = $2": [
-                row for each in entities for row in each.deleted
-            ],
-            f"INSERT INTO {states} (id, seq, state) VALUES ($1, $2, $3) ON CONFLICT (id) "
-            "DO UPDATE SET seq = $2, state = $3, error = NULL": [
-                (_text(each.id), each.seq, each.state) for each in entities if each.state
-            ],
-            f"INSERT INTO {entries} (id, key, value) VALUES ($1, $2, $3) ON CONFLICT (id, key) "
-            "DO UPDATE SET value = $3": [row for each in entities for row in each.entries],
-        }
-        for statement, rows in statements.items():
-            for start in range(0, len(rows), PAGE_EVENTS):
-                await database.executemany(statement, rows[start : start + PAGE_EVENTS])
-
-    async def _write_errors(self, entities: list[_Entity], database: Any) -> None:
-        await database.executemany(
-            f'INSERT INTO "{self.name}" (id, error) VALUES ($1, $2) '
-            "ON CONFLICT (id) DO UPDATE SET error = $2",
-            [
-                (_text(e.id), e.error[:ERROR_MAX].encode("unicode_escape").decode())
-                for e in entities
-            ],
-        )
+            elif not each.error:
+                failures.written(each.id)
+            elif failures.refuse(each.id, each.seq, each.error, is_retry=is_retry):
+                self.report(self.name, each.id, each.error)
 
 
-async def _add_entries(entity: _Entity, change: MapChange, reader: EntityReader) -> None:
+async def _add_entries(entity: Rows, change: MapChange, reader: EntityReader) -> None:
     entity.is_whole = change.is_whole
     if (form := reader.map_form) is None:
         return
-    entity_id = _text(entity.id)
+    entity_id = escaped(entity.id)
     entity.deleted = [(entity_id, _key(key)) for key in change.deleted]
     for count, (key, value) in enumerate(change.entries.items(), 1):
         entity.entries.append((entity_id, _key(key), _json(form.values.json(value))))
         if not count % PAGE_EVENTS:
             await asyncio.sleep(0)
-
-
-async def _refusal(
-    database: Any, write: Callable[[list[_Entity], Any], Awaitable[None]], entities: list[_Entity]
-) -> str:
-    """Undo a write whose data the database refuses, and return why. Other errors fail the page."""
-    why = ""
-    await database.execute("SAVEPOINT tenure_rows")
-    try:
-        await write(entities, database)
-    except Exception as error:
-        is_refused = str(getattr(error, "sqlstate", "")).startswith(_REFUSALS)
-        if not (is_refused or isinstance(error, sqlite3.IntegrityError | sqlite3.DataError)):
-            raise
-        why = describe(error)
-        await database.execute("ROLLBACK TO tenure_rows")
-    await database.execute("RELEASE tenure_rows")
-    return why

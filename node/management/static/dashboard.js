@@ -303,6 +303,7 @@ function drawProjections({ projections, singletons }) {
   const health = (row) => {
     if (row.state) return badge(row.state === "running" ? "starting" : row.state, "warn");
     if (row.failures > 0) return [bold(row.error), " ", badge(plural(row.failures, "failure"), "bad")];
+    if (row.error) return [bold(row.error), " ", badge("errors", "bad")];
     return row.lag_s > LAG_WARN_S || !row.has_caught_up ? badge("behind", "warn") : badge("current", "good");
   };
   const columns = [

@@ -19,6 +19,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.journal.store import Event, Kind
+from node.persistence.formats.rewrite_marks import split_mark
 from node.persistence.formats.upgrades import NO_UPGRADES, Upgrades, upgrades_of
 from node.serialization.fields import FieldKind
 from node.serialization.freezing import IMMUTABLE
@@ -41,9 +42,13 @@ _pack = msgpack.Packer().pack
 
 @dataclass(frozen=True)
 class Changed(Generic[S_co]):
-    """The event of a `DurableActor`: its whole state after a commit."""
+    """The event of a `DurableActor`: its whole state after a commit.
+
+    `is_rewrite` tells a projection that it has had this state before, in an earlier form.
+    """
 
     state: S_co
+    is_rewrite: bool = dataclasses.field(default=False, kw_only=True, compare=False, repr=False)
 
 
 class StateForm:
@@ -167,7 +172,7 @@ class StateForm:
             old = self.at(version).reader(kind)
             return lambda packed: Changed(self.migrate(old(packed).state, version, self.version)[0])
         read: Callable[[Any], Any] = self._schema.unpack
-        if kind.shape != self.kind.shape:
+        if kind.shape != self.kind.shape and split_mark(kind)[0].shape != self.kind.shape:
             read = functools.partial(strict_shape(kind.shape).read, cls=self.holder)
         return lambda packed: Changed(read(packed).state)
 
@@ -293,7 +298,7 @@ def changed_reader(kind: Kind, actor: type | None) -> Callable[[Any], Changed[An
         return own.reader(kind)
     name = _type_name(kind)
     forms = [form for cls in reversed(list(DURABLE_CLASSES)) if (form := known_form(cls))]
-    found = [form for form in forms if form.kind == kind]
+    found = [form for form in forms if form.kind == split_mark(kind)[0]]
     found = found or [form for form in forms if _type_name(form.kind) == name]
     if not found:
         raise MessageError(f"unknown state type in {name}; import the class of its DurableActor")

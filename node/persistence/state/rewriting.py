@@ -17,6 +17,7 @@ from node.journal.store import PAGE_EVENTS, Event, Head, Receipt, Reminder, Snap
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.queue import Extras, Stream
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
+from node.persistence.formats.rewrite_marks import as_rewrite
 from node.persistence.formats.state_forms import StateForm
 from node.persistence.state.maps import stored
 from node.persistence.state.maps.contents import BYTES_MAX, ENTRIES_MAX, ROW_BYTES, START_BYTES_MAX
@@ -179,6 +180,7 @@ async def migrate(
         if await client.loads.submit(last_of(claimed)) is None:
             return None  # a later claim has changed the map under the scan
         raise
+    rewrite.events = [(as_rewrite(kind, event[0]), data) for kind, data in rewrite.events]
     return await commit(client, claimed, rewrite)
 
 

@@ -1,0 +1,47 @@
+"""Mark a stored state that repeats the one before it in another form.
+
+The mark counts the rewrites since the entity's last change, so it identifies that change without a
+kind for each sequence number. It is an enum in the shape that no type refers to, which release 0.5
+ignores. That is part of the journal's format.
+"""
+
+from __future__ import annotations
+
+import functools
+
+import msgpack
+
+from node.journal.store import Kind
+from node.serialization.shape_format import SHAPE_BYTES_MAX
+from node.serialization.shape_notes import split_note, with_note
+
+_NAME = "tenure.rewrites"
+
+
+@functools.lru_cache(maxsize=1024)
+def as_rewrite(kind: Kind, replaced: Kind) -> Kind:
+    """Return `kind` for a state that repeats a stored one of the kind `replaced`."""
+    layout, note = split_note(kind.shape)
+    version, root, definitions = msgpack.unpackb(layout)
+    mark = ["enum", _NAME, [[split_mark(replaced)[1] + 1, []]]]
+    shape = _joined([version, root, [*definitions, mark]], note)
+    return Kind(kind.name, shape) if len(shape) <= SHAPE_BYTES_MAX else kind
+
+
+@functools.lru_cache(maxsize=1024)
+def split_mark(kind: Kind) -> tuple[Kind, int]:
+    """Return a kind without its mark, and the count in that mark or 0."""
+    layout, note = split_note(kind.shape)
+    try:
+        parsed = msgpack.unpackb(layout)
+    except (ValueError, TypeError, RecursionError, msgpack.UnpackException):
+        return kind, 0  # its reader reports that
+    match parsed:
+        case [version, root, [*definitions, ["enum", name, [[int(count), []]]]]] if name == _NAME:
+            return Kind(kind.name, _joined([version, root, definitions], note)), count
+    return kind, 0
+
+
+def _joined(parsed: list[object], note: bytes | None) -> bytes:
+    layout: bytes = msgpack.packb(parsed)
+    return layout if note is None else with_note(layout, note)

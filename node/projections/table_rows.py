@@ -1,0 +1,195 @@
+"""The SQL that writes the rows of a table, and finds out which entities the database refuses."""
+
+from __future__ import annotations
+
+import functools
+import sqlite3
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from node.actors.supervision import describe
+from node.journal.store import PAGE_EVENTS
+from node.projections.errors import ProjectionError
+from node.projections.marks import IDS_TOGETHER
+from node.projections.sqlite import SqliteConnection
+
+ERROR_MAX = 1000
+ESCAPE = "\uffff"  # not a character, so ordinary text stays as it is
+_REFUSALS = ("22", "23", "54")  # the SQLSTATE classes of data, constraints and program limits
+_CONFLICTS = ("23505", "23P01")  # with another row, in a unique index or an exclusion constraint
+_IS_REFERENCED = "SELECT 1 FROM pg_constraint WHERE confrelid IN (to_regclass($1), to_regclass($2))"
+
+Statements = dict[str, Sequence[Sequence[object]]]
+
+
+def escaped(text: str) -> str:
+    """PostgreSQL stores no NUL, and SQLite's functions stop at one. No two results are equal."""
+    return text.replace(ESCAPE, 2 * ESCAPE).replace("\0", ESCAPE + "0")
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Rows:
+    """What a page writes for one entity. With neither `state` nor `error`, it was erased."""
+
+    id: str
+    seq: int
+    state: str = ""
+    error: str = ""
+    is_whole: bool = False
+    entries: list[tuple[str, str, str]] = field(default_factory=list)
+    deleted: list[tuple[str, str]] = field(default_factory=list)
+
+
+class _Why(NamedTuple):
+    text: str
+    is_conflict: bool
+
+
+class RowWriter:
+    """The tables `name` and `name_map`, during one transaction of `database`."""
+
+    def __init__(self, name: str, database: Any) -> None:
+        self._states = f'"{name}"'
+        self._entries = f'"{name}_map"'
+        self._database = database
+        self._is_sqlite = isinstance(database, SqliteConnection)
+
+    async def count(self, ids: Sequence[str]) -> list[int]:
+        """Return each entity's number of map entries, or -1 if its state is missing."""
+        found: dict[str, int] = {}
+        texts = [*map(escaped, ids)]
+        for start in range(0, len(texts), IDS_TOGETHER):
+            part = texts[start : start + IDS_TOGETHER]
+            query = (
+                f"SELECT id, (SELECT count(*) FROM {self._entries} m WHERE m.id = s.id) "
+                f"FROM {self._states} s WHERE state IS NOT NULL "
+                f"AND id IN ({', '.join(f'${at + 1}' for at in range(len(part)))})"
+            )
+            found |= {row[0]: row[1] for row in await self._database.fetch(query, *part)}
+        return [found.get(each, -1) for each in texts]
+
+    async def write(self, entities: list[Rows], outdated: list[Rows]) -> list[Rows]:
+        """Write the entities, and give each that the database refuses an `error`.
+
+        `outdated` were refused earlier. Returns those of them whose rows had to give way.
+        """
+        if not self._is_sqlite:  # a refusal at the commit would fail the whole page
+            await self._database.execute("SET CONSTRAINTS ALL IMMEDIATE")
+        refused = await self._write_or_halve(entities)
+        rivals = [*refused, *outdated]
+        winners = await self._rehearse([e for e, why in refused.items() if why.is_conflict], rivals)
+        removed: list[Rows] = []
+        # The others keep their previous rows, unless a winner needs a value in those.
+        for cleared in (winners, rivals) if winners else ():
+            if not await self._refusal(functools.partial(self._replace, cleared, winners)):
+                refused = {each: refused[each] for each in refused.keys() - winners}
+                removed = outdated if cleared is rivals else []
+                break
+        for each, why in refused.items():
+            each.error = f"the database has refused it: {why.text}"
+        return removed
+
+    async def write_error(self, entity: Rows) -> None:
+        """Store an entity's `error`, unless the database refuses a row without a state."""
+        row = [escaped(entity.id), entity.error[:ERROR_MAX].encode("unicode_escape").decode()]
+        # An upsert would check the constraints on a new row even if one exists.
+        statements: Statements = {
+            f"UPDATE {self._states} SET error = $2 WHERE id = $1": [row],
+            f"INSERT INTO {self._states} (id, error) SELECT CAST($1 AS text), CAST($2 AS text) "
+            f"WHERE NOT EXISTS (SELECT 1 FROM {self._states} WHERE id = $1)": [row],
+        }
+        await self._refusal(functools.partial(self._run, statements))
+
+    async def _write_or_halve(self, entities: list[Rows]) -> dict[Rows, _Why]:
+        if not entities or not (why := await self._refusal(lambda: self._replace([], entities))):
+            return {}
+        if len(entities) == 1 and not entities[0].state:  # nothing would try that again
+            raise ProjectionError(f"cannot delete the rows of {entities[0].id!r}: {why.text}")
+        if len(entities) == 1:
+            return {entities[0]: why}
+        first = await self._write_or_halve(entities[: len(entities) // 2])
+        return first | await self._write_or_halve(entities[len(entities) // 2 :])
+
+    async def _rehearse(self, entities: list[Rows], rivals: list[Rows]) -> list[Rows]:
+        """Return the entities that conflict only with the previous rows of `rivals`.
+
+        No order of writes can exchange two values, so those rows have to go first.
+        """
+        if not entities:
+            return []
+        await self._database.execute("SAVEPOINT tenure_rehearsal")
+        is_blocked = await self._refusal(lambda: self._replace(rivals, []))
+        losers = set(entities if is_blocked else await self._write_or_halve(entities))
+        await self._database.execute("ROLLBACK TO tenure_rehearsal")
+        await self._database.execute("RELEASE tenure_rehearsal")
+        return [each for each in entities if each not in losers]
+
+    async def _replace(self, cleared: list[Rows], entities: list[Rows]) -> None:
+        states, entries = self._states, self._entries
+        if cleared:
+            await self._clear(cleared)
+        statements: Statements = {
+            f"DELETE FROM {entries} WHERE id = $1": _ids([e for e in entities if e.is_whole]),
+            f"DELETE FROM {states} WHERE id = $1": _ids([e for e in entities if not e.state]),
+            f"DELETE FROM {entries} WHERE id = $1 AND key = $2": [
+                row for each in entities for row in each.deleted
+            ],
+            f"INSERT INTO {states} (id, seq, state) VALUES ($1, $2, $3) ON CONFLICT (id) "
+            "DO UPDATE SET seq = $2, state = $3, error = NULL": [
+                (escaped(each.id), each.seq, each.state) for each in entities if each.state
+            ],
+            f"INSERT INTO {entries} (id, key, value) VALUES ($1, $2, $3) ON CONFLICT (id, key) "
+            "DO UPDATE SET value = $3": [row for each in entities for row in each.entries],
+        }
+        await self._run(statements)
+
+    async def _clear(self, entities: list[Rows]) -> None:
+        """Take the values that the entities replace out of all indexes."""
+        states, entries = f"DELETE FROM {self._states}", f"DELETE FROM {self._entries}"
+        names = self._states, self._entries
+        if not self._is_sqlite and await self._database.fetchval(_IS_REFERENCED, *names):
+            # A deletion could cascade to the user's rows. SQLite's foreign keys are off here.
+            states = f"UPDATE {self._states} SET seq = NULL, state = NULL"
+            entries = f"UPDATE {self._entries} SET value = NULL"
+        statements: Statements = {
+            f"{entries} WHERE id = $1": _ids([each for each in entities if each.is_whole]),
+            f"{entries} WHERE id = $1 AND key = $2": [
+                row[:2] for e in entities if not e.is_whole for row in (*e.deleted, *e.entries)
+            ],
+            f"{states} WHERE id = $1": _ids(entities),
+        }
+        await self._run(statements)
+
+    async def _run(self, statements: Statements) -> None:
+        for statement, rows in statements.items():
+            for start in range(0, len(rows), PAGE_EVENTS):
+                await self._database.executemany(statement, rows[start : start + PAGE_EVENTS])
+
+    async def _refusal(self, write: Callable[[], Awaitable[None]]) -> _Why | None:
+        """Undo a write whose data the database refuses, and return why. Other errors propagate."""
+        why = None
+        await self._database.execute("SAVEPOINT tenure_rows")
+        try:
+            await write()
+        except Exception as error:
+            if (why := _why_refused(error)) is None:
+                raise
+            await self._database.execute("ROLLBACK TO tenure_rows")
+        await self._database.execute("RELEASE tenure_rows")
+        return why
+
+
+def _ids(entities: list[Rows]) -> list[list[str]]:
+    return [[escaped(each.id)] for each in entities]
+
+
+def _why_refused(error: Exception) -> _Why | None:
+    """PostgreSQL's texts quote the row or a value, which must not reach a log. SQLite's do not."""
+    if isinstance(error, sqlite3.IntegrityError | sqlite3.DataError):
+        return _Why(describe(error), str(error).startswith("UNIQUE"))
+    if not (code := str(getattr(error, "sqlstate", ""))).startswith(_REFUSALS):
+        return None
+    names = {each: getattr(error, f"{each}_name", None) for each in ("constraint", "column")}
+    parts = [f"SQLSTATE {code}", *(f"{each} {name}" for each, name in names.items() if name)]
+    return _Why(f"{type(error).__name__}: {', '.join(parts)}", code in _CONFLICTS)
