@@ -159,9 +159,7 @@ class Runner(DurableActor[Progress]):
         """Return the projection's progress."""
         plan, since = self._plan, self._complete_at
         lag_s = self.context.now() - (self._started_at if since is None else since)
-        error = self._error
-        if not error and self._sweeps is not None and (ids := self._sweeps.failures.errors):
-            error = f"{len(ids)} of its entities are out of date: see the error of {min(ids)!r}"
+        error = self._error or _sendable(self._sweeps.failures.summary() if self._sweeps else "")
         values = self._position, lag_s, since is not None, self._failures, error
         is_empty = since is not None and not self._position
         warning = self._doubt(plan.source) if is_empty else ""
@@ -219,7 +217,7 @@ class Runner(DurableActor[Progress]):
 
     def _failed(self, error: BaseException) -> None:
         self._failures += 1
-        self._error = describe(error)[:ERROR_MAX].encode(errors="replace").decode()
+        self._error = _sendable(describe(error))
         self._runtime.count("projection failures")
         self._runtime.diagnostics.actor_failed(self.context.path, error, "projection", "resume")
         if self._attempted:
@@ -484,6 +482,10 @@ class Runner(DurableActor[Progress]):
         self._position = 0
         self._step_now()
         return ""
+
+
+def _sendable(error: str) -> str:
+    return error[:ERROR_MAX].encode(errors="replace").decode()
 
 
 def _has_same_positions(first: str, second: str) -> bool:

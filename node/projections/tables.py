@@ -128,7 +128,7 @@ class Table:
                 await writer.write_error(each)
         for each in entities:
             if each in unreadable:
-                failures.unreadable(each.id)
+                failures.unreadable(each.id, each.error)
                 self.report(self.name, each.id, each.error)
             elif not each.error:
                 failures.written(each.id)

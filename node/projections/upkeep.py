@@ -31,7 +31,7 @@ class Failures:
     """The entities whose rows are out of date. They have no mark, so a new instance finds them all
     in its first review. Every refusal before `complete_at` has been tried again."""
 
-    errors: set[str] = field(default_factory=set)  # the ids that have been reported
+    errors: dict[str, str] = field(default_factory=dict)  # those that have been reported, by id
     refused: dict[str, Refusal] = field(default_factory=dict)
     waiting: list[str] = field(default_factory=list)  # the rest of the current round, in order
     complete_at: float | None = None
@@ -40,15 +40,21 @@ class Failures:
     _earliest: float = -math.inf
     _latest: float = -math.inf
 
+    def summary(self) -> str:
+        """Return the error for the projection's status, which is empty if there is none."""
+        for entity_id, error in self.errors.items():
+            return f"it cannot follow {len(self.errors)} of its entities: {entity_id!r}: {error}"
+        return ""
+
     def written(self, entity_id: str) -> None:
         """Note an entity whose rows are current. That may have ended the conflict of another."""
-        self.errors.discard(entity_id)
+        self.errors.pop(entity_id, None)
         self.refused.pop(entity_id, None)
         self._has_changed = True
 
-    def unreadable(self, entity_id: str) -> None:
+    def unreadable(self, entity_id: str, error: str) -> None:
         """Note an entity that only its next change or other code can repair."""
-        self.errors.add(entity_id)
+        self.errors[entity_id] = error
         self.refused.pop(entity_id, None)
 
     def refuse(self, entity_id: str, seq: int, error: str, *, is_retry: bool) -> bool:
@@ -59,7 +65,7 @@ class Failures:
         is_error = was_reported or (is_same and is_retry)
         self.refused[entity_id] = Refusal(seq, error, is_error)
         if is_error:
-            self.errors.add(entity_id)
+            self.errors[entity_id] = error
         else:
             self._has_changed = True
         return is_error and not was_reported

@@ -137,3 +137,19 @@ async def test_a_copy_has_erasures_with_their_receipts_and_outbox_and_fills_its_
                 await asyncio.sleep(0.05)
         assert sorted(notes) == ["bye", "bye", "hello", "hello"]
         assert ([each async for each in customers.ids()], await maps(system)) == ([], {})
+
+
+async def test_values_that_are_exchanged_are_no_conflict(url):
+    move = "self.state.old['seat'] = self.invoices['x'] = {!r}; self.invoices['y'] = {!r}"
+    async with member(url) as system:
+        tenants = with_table(system)
+        await tenants["a"].run(move.format("1", "2"))
+        await tenants["b"].run(move.format("3", "4"))
+        await rows(system, "CREATE UNIQUE INDEX once ON tenants_map (value)")
+        await rows(system, "CREATE UNIQUE INDEX seats ON tenants (state)")
+        await tenants["a"].run(move.format("2", "1"))
+        assert (await maps(system))["a"] == {"x": "2", "y": "1"}
+        for entity_id, *values in ("a56", "b21", "a34"):
+            await tenants[entity_id].run(move.format(*values))
+        assert await maps(system) == {"a": {"x": "3", "y": "4"}, "b": {"x": "2", "y": "1"}}
+        assert await rows(system, "SELECT count(error) FROM tenants") == [(0,)]
