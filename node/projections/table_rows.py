@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import functools
+import math
 import sqlite3
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
@@ -16,6 +17,7 @@ from node.projections.sqlite import SqliteConnection
 
 ERROR_MAX = 1000
 ESCAPE = "\uffff"  # not a character, so ordinary text stays as it is
+_PARTS = 10  # halves would need twice as many attempts if most entities are refused
 _REFUSALS = ("22", "23", "54")  # the SQLSTATE classes of data, constraints and program limits
 _CONFLICTS = ("23505", "23P01")  # with another row, in a unique index or an exclusion constraint
 _IS_REFERENCED = "SELECT 1 FROM pg_constraint WHERE confrelid IN (to_regclass($1), to_regclass($2))"
@@ -76,7 +78,10 @@ class RowWriter:
         """
         if not self._is_sqlite:  # a refusal at the commit would fail the whole page
             await self._database.execute("SET CONSTRAINTS ALL IMMEDIATE")
-        refused = await self._write_or_halve(entities)
+        refused = await self._find_refused(self._write, entities)
+        for each, why in refused.items():
+            if not each.state:  # nothing would try that again
+                raise ProjectionError(f"cannot delete the rows of {each.id!r}: {why.text}")
         rivals = [*refused, *outdated]
         winners = await self._rehearse([e for e, why in refused.items() if why.is_conflict], rivals)
         removed: list[Rows] = []
@@ -90,26 +95,23 @@ class RowWriter:
             each.error = f"the database has refused it: {why.text}"
         return removed
 
-    async def write_error(self, entity: Rows) -> None:
-        """Store an entity's `error`, unless the database refuses a row without a state."""
-        row = [escaped(entity.id), entity.error[:ERROR_MAX].encode("unicode_escape").decode()]
-        # An upsert would check the constraints on a new row even if one exists.
-        statements: Statements = {
-            f"UPDATE {self._states} SET error = $2 WHERE id = $1": [row],
-            f"INSERT INTO {self._states} (id, error) SELECT CAST($1 AS text), CAST($2 AS text) "
-            f"WHERE NOT EXISTS (SELECT 1 FROM {self._states} WHERE id = $1)": [row],
-        }
-        await self._refusal(functools.partial(self._run, statements))
+    async def write_errors(self, entities: list[Rows]) -> None:
+        """Store each entity's `error`, unless the database refuses a row without a state."""
+        await self._find_refused(self._write_errors, entities)
 
-    async def _write_or_halve(self, entities: list[Rows]) -> dict[Rows, _Why]:
-        if not entities or not (why := await self._refusal(lambda: self._replace([], entities))):
+    async def _find_refused(
+        self, write: Callable[[list[Rows]], Awaitable[None]], entities: list[Rows]
+    ) -> dict[Rows, _Why]:
+        """Write all that the database accepts, in smaller parts after each refusal."""
+        if not entities or not (why := await self._refusal(lambda: write(entities))):
             return {}
-        if len(entities) == 1 and not entities[0].state:  # nothing would try that again
-            raise ProjectionError(f"cannot delete the rows of {entities[0].id!r}: {why.text}")
         if len(entities) == 1:
             return {entities[0]: why}
-        first = await self._write_or_halve(entities[: len(entities) // 2])
-        return first | await self._write_or_halve(entities[len(entities) // 2 :])
+        refused: dict[Rows, _Why] = {}
+        size = math.ceil(len(entities) / _PARTS)
+        for start in range(0, len(entities), size):
+            refused |= await self._find_refused(write, entities[start : start + size])
+        return refused
 
     async def _rehearse(self, entities: list[Rows], rivals: list[Rows]) -> list[Rows]:
         """Return the entities that conflict only with the previous rows of `rivals`.
@@ -119,16 +121,18 @@ class RowWriter:
         if not entities:
             return []
         await self._database.execute("SAVEPOINT tenure_rehearsal")
-        is_blocked = await self._refusal(lambda: self._replace(rivals, []))
-        losers = set(entities if is_blocked else await self._write_or_halve(entities))
+        is_blocked = await self._refusal(lambda: self._clear(rivals))
+        losers = set(entities if is_blocked else await self._find_refused(self._write, entities))
         await self._database.execute("ROLLBACK TO tenure_rehearsal")
         await self._database.execute("RELEASE tenure_rehearsal")
         return [each for each in entities if each not in losers]
 
     async def _replace(self, cleared: list[Rows], entities: list[Rows]) -> None:
+        await self._clear(cleared)
+        await self._write(entities)
+
+    async def _write(self, entities: list[Rows]) -> None:
         states, entries = self._states, self._entries
-        if cleared:
-            await self._clear(cleared)
         statements: Statements = {
             f"DELETE FROM {entries} WHERE id = $1": _ids([e for e in entities if e.is_whole]),
             f"DELETE FROM {states} WHERE id = $1": _ids([e for e in entities if not e.state]),
@@ -141,6 +145,19 @@ class RowWriter:
             ],
             f"INSERT INTO {entries} (id, key, value) VALUES ($1, $2, $3) ON CONFLICT (id, key) "
             "DO UPDATE SET value = $3": [row for each in entities for row in each.entries],
+        }
+        await self._run(statements)
+
+    async def _write_errors(self, entities: list[Rows]) -> None:
+        rows = [
+            (escaped(each.id), each.error[:ERROR_MAX].encode("unicode_escape").decode())
+            for each in entities
+        ]
+        # An upsert would check the constraints on a new row even if one exists.
+        statements: Statements = {
+            f"UPDATE {self._states} SET error = $2 WHERE id = $1": rows,
+            f"INSERT INTO {self._states} (id, error) SELECT CAST($1 AS text), CAST($2 AS text) "
+            f"WHERE NOT EXISTS (SELECT 1 FROM {self._states} WHERE id = $1)": rows,
         }
         await self._run(statements)
 

@@ -122,10 +122,10 @@ class Table:
             for entity_id, refusal in (failures.refused.items() if is_retry else ())
             if entity_id not in ids
         ]
-        for each in (*await writer.write(readable, outdated), *entities):
-            if each.error:
-                marks[each.id.encode()] = None
-                await writer.write_error(each)
+        removed = await writer.write(readable, outdated)
+        failed = [each for each in (*removed, *entities) if each.error]
+        await writer.write_errors(failed)
+        marks.update({each.id.encode(): None for each in failed})
         for each in entities:
             if each in unreadable:
                 failures.unreadable(each.id, each.error)

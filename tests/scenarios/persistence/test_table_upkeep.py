@@ -7,6 +7,7 @@ import pytest
 from node.management.metrics import exposition
 from node.persistence.reader import erase_stream
 from node.projections import entities, sweeps
+from node.projections.source import Source
 from tests.scenarios.persistence.tenants import Tenant, with_table
 from tests.scenarios.persistence.test_tables import FILL, Billing, migrated, name_of
 from tests.support.marks import slow_after_first
@@ -37,11 +38,16 @@ class Seating(Billing):
         return self.system().counters().get("projection row errors", 0)
 
 
+def limit_pages(monkeypatch, size):
+    read = Source.read
+    monkeypatch.setattr(Source, "read", lambda source, after, _: read(source, after, size))
+    monkeypatch.setattr(sweeps, "STATES_TOGETHER", size)
+
+
 @pytest.mark.parametrize("together", [1, *slow_after_first([2, 100])])
 def test_entities_that_exchange_values_in_a_backlog_are_no_conflict(together, monkeypatch):
     """Covers I-991."""
-    monkeypatch.setattr(entities, "PAGE_ENTRIES", together)
-    monkeypatch.setattr(sweeps, "STATES_TOGETHER", together)
+    limit_pages(monkeypatch, together)
     with Seating(a="1", b="2", c="3", d="4", e="5") as world:
         world.deploy(Tenant)
         world.sit(a="free", e="1")
@@ -51,6 +57,15 @@ def test_entities_that_exchange_values_in_a_backlog_are_no_conflict(together, mo
         world.deploy(with_table)
         assert world.seats() == {"a": "5", "b": "4", "c": "2", "d": "3", "e": "1"}
         assert (world.maps()["c"], world.error(), world.reports()) == ({"0": "open"}, "", 0)
+
+
+def test_two_entities_that_were_refused_apart_are_written_together(monkeypatch):
+    limit_pages(monkeypatch, 1)
+    with Seating(a="1", b="2") as world:
+        world.sit(a="2")
+        assert world.seats() == {"a": "1!", "b": "2"}
+        world.sit(b="1")
+        assert (world.seats(), world.error()) == ({"a": "2", "b": "1"}, "")
 
 
 def test_a_real_conflict_is_reported_until_the_other_entity_ends_it():
@@ -104,8 +119,7 @@ def test_an_unreadable_entity_is_an_error_of_the_table_until_it_is_erased():
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_random_moves_without_a_conflict_leave_no_error(seed, monkeypatch):
-    monkeypatch.setattr(entities, "PAGE_ENTRIES", 3)
-    monkeypatch.setattr(sweeps, "STATES_TOGETHER", 2)
+    limit_pages(monkeypatch, seed + 1)
     rng, seats = random.Random(seed), dict(zip("stuvwxyz", "01234567", strict=True))
     with Seating(**seats) as world:
         for _ in range(8):

@@ -61,7 +61,7 @@ def test_a_table_begins_with_existing_data_and_follows_changes_and_erasures():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
-def test_it_equals_the_entities_after_any_mix_of_changes_and_faults(seed, monkeypatch):
+def test_it_equals_the_entities_after_any_mix_of_changes_and_faults(seed, monkeypatch, caplog):
     """Members `b` and `c` switch the option on and off, so some changes have no event."""
     monkeypatch.setattr(entities, "PAGE_ENTRIES", 20)
     monkeypatch.setattr(entities, "STATES_TOGETHER", 2)
@@ -90,6 +90,7 @@ def test_it_equals_the_entities_after_any_mix_of_changes_and_faults(seed, monkey
                 found = world.maps()
                 for each in "uvwxyz":
                     assert found.get(each) == world.run(world.tenants[each].entries(), node="web")
+    assert not re.search("lost rows|cannot follow", caplog.text)
 
 
 @pytest.mark.slow
