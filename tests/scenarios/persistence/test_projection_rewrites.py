@@ -9,6 +9,7 @@ import pytest
 
 from node import Ask, DurableActor, DurableMap, message, on
 from node.journal.store import Name, Range
+from node.monitoring.inspection.states import keeper_of
 from node.projections import handled
 from node.testkit import World
 from tests.support.marks import slow_after_first
@@ -139,6 +140,17 @@ def test_a_rebuild_gets_every_rewritten_state(store):
         shop.caught_up().clear()
         shop.run(shop.projection.rebuild())
         assert shop.caught_up() == once("abc")
+
+
+def test_an_operators_migration_is_a_rewrite_and_a_repair_is_not():
+    with Shop() as shop:
+        shop.pay("ab")
+        shop.caught_up()
+        shop.deploy(shop.release(migrations=1))
+        keeper = keeper_of(shop.system().runtime.persistence(), "order", None)
+        assert shop.run(keeper.migrate(["a", "b"], 2, False)) == {"outcomes": {"a": "", "b": ""}}
+        assert shop.run(keeper.set("b", 2, 2, {"paid": 7}, "test")) == {"seq": 3}
+        assert (shop.caught_up(), shop.seq("a")) == (once("ab") | once("b", paid=7), 2)
 
 
 def test_a_restored_store_gets_the_states_that_it_has_lost():
