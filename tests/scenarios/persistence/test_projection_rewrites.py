@@ -207,7 +207,7 @@ def test_an_erasure_deletes_the_record_of_its_entity():
         assert records() == 1
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("store", STORES)
 @pytest.mark.parametrize("seed", range(3))
 def test_no_last_state_is_missed_through_migrations_crashes_and_rebuilds(store, seed, monkeypatch):

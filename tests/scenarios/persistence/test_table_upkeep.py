@@ -116,7 +116,7 @@ def test_an_unreadable_entity_is_an_error_of_the_table_until_it_is_erased():
         assert (world.seats(), world.error()) == ({}, "")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(3))
 def test_random_moves_without_a_conflict_leave_no_error(seed, monkeypatch):
     limit_pages(monkeypatch, seed + 1)
