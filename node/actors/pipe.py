@@ -34,6 +34,7 @@ class Pipe(Signal):
         "_timer",
         "driven",
         "is_done",
+        "is_resting",
         "message",
         "on_error",
         "on_result",
@@ -59,6 +60,7 @@ class Pipe(Signal):
         self.outcome: object = None
         self.message: object = None
         self.is_done = False
+        self.is_resting = False  # its actor may be passivated meanwhile
         self.driven: Driven | None = None
         self._cancels = 0
         self._opening: asyncio.Future[None] | None = None  # done when the gate opens

@@ -135,11 +135,20 @@ def _work(row: Json) -> str:
     if status == "pending":
         status = f"due in {span(due_s)}" if due_s > 0 else f"due for {span(-due_s)}"
     line = f"{row['key']}: {status}, {_message(row)}"
+    if row.get("step"):
+        line += f"; {step_text(row['step'])}"
     if row.get("awaits"):
         line += f"; awaits at {', '.join(row['awaits'])}"
     if row["failures"]:
         line += f"; failed {times(row['failures'])}"
     return f"{line}, last: {row['error']}" if "error" in row else line
+
+
+def step_text(step: Json) -> str:
+    """Say which step a job is in, since when and until when."""
+    name = "a step" if step["name"] is None else json.dumps(step["name"], ensure_ascii=False)
+    left = "" if step["left_s"] is None else f", at most {span(max(0, step['left_s']))} more"
+    return f"in {name} for {span(step['for_s'])}{left}"
 
 
 def _step(row: Json) -> str:

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from lease.terminal import note, printable
-from node.cli.inspection import Get, gaps, route, span, times
+from node.cli.inspection import Get, gaps, route, span, step_text, times
 from node.cli.usage import fail
 from node.exit_codes import FAILED, OK, USAGE
 
@@ -34,7 +34,10 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
     add("name", metavar="NAME", nargs="?", help=text)
     add("item", metavar="ITEM", nargs="?", help="the item, as list shows it with the token")
     add("--kind", help="for list: job, reminder, outbox or command (all)")
-    add("--status", help="for list: failing, parked, postponed, running, overdue or failed (all)")
+    add(
+        "--status",
+        help="for list: failing, parked, postponed, running, overdue or failed (all), or waiting",
+    )
     add("--long-s", metavar="S", help="for list: running or overdue for this many seconds (30)")
     add("--limit", metavar="N", help="for list: print the oldest N items, at most 1000 (100)")
     text = "cancel an outbox message that may still be handled, or discard a whole job queue"
@@ -99,4 +102,6 @@ def _lines(row: Json) -> Iterator[str]:
         facts.append(f"next attempt in {span(row['next_in_s'])}")
     if row["error"]:
         yield f"    {'; '.join([*facts, row['error']])}"
+    if row.get("step"):
+        yield f"    {step_text(row['step'])}"
     yield from (f"    awaits at {place}" for place in row["awaits"])

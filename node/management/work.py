@@ -14,8 +14,8 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 LIMIT_DEFAULT, LIMIT_MAX = 100, 1_000
-KINDS = ("job", "reminder", "outbox", "command", "unknown")
-STATUSES = ("failing", "parked", "postponed", "running", "overdue", "failed")
+KINDS = ("job", "reminder", "outbox", "command", "watcher", "unknown")
+STATUSES = ("failing", "parked", "postponed", "running", "overdue", "failed", "waiting")
 _USAGE = '{"name": "TYPE/ID", "item": "ITEM", "force": false, "timeout_s": 30}'
 _CHECK = "`tenure work list` shows the current items"
 _FAILURES = {

@@ -88,6 +88,9 @@ class Execution:
             )
         return hash_of(call, b"%d" % counts[call])
 
+    def started(self, item: Any, when: float | None) -> None:
+        """Note a task, or a timer and its loop time, that was started with its context."""
+
     def warn(self, text: str) -> None:
         """Report a risk of this method, once per member."""
         self._diagnostics.warn(self.name, text)

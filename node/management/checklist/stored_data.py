@@ -382,8 +382,8 @@ class _Trial:
             found = describe_row(key, row)
         except Exception as error:  # noqa: BLE001 - a class may run its own code
             found = {"kind": "work", "key": row.kind.name, "error": _text(error)}
-        if found.get("state") == "resumable":
-            return  # it has ended, and expires without its code
+        if found.get("state") in ("resumable", "watcher"):
+            return  # it ends without its code
         is_pending = found.get("state") == "pending"
         recipient = _type_at(found["key"]) if found["kind"] == "outbox" else self._type
         if recipient not in self._code.classes:

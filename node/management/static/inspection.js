@@ -8,7 +8,7 @@ import { awaits, workTable } from "./work";
 const POLL_MS = 2000;
 const WORK_POLL_MS = 10000;
 const WORK_MAX = 500;
-const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "failed"];
+const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "failed", "waiting"];
 const TRACEBACK_MS = 3000;
 const TIMEOUT_MS = 40000;
 const TONES = { running: "good", stored: "", stopped: "", backoff: "bad", suspended: "bad" };

@@ -2,10 +2,18 @@
 
 import { actor, age, badge, code, count, element, member, muted, notice, plural, table } from "./elements";
 
-const TONES = { failing: "bad", parked: "bad", postponed: "bad" };
+const TONES = { failing: "bad", parked: "bad", postponed: "bad", waiting: "" };
 const OUTCOMES = { job: "JobEnded", outbox: "Undeliverable" };
 
-export const awaits = (row) => (row.awaits ?? []).map((place) => element("div", "", muted("awaits at "), code(place)));
+function step({ name, for_s, left_s }) {
+  const left = left_s == null ? "" : `, at most ${age(Math.max(0, left_s))} more`;
+  return element("div", "", muted("in "), name == null ? "a step" : code(name), muted(` for ${age(for_s)}${left}`));
+}
+
+export const awaits = (row) => [
+  row.step && step(row.step),
+  (row.awaits ?? []).map((place) => element("div", "", muted("awaits at "), code(place))),
+];
 
 function what(row) {
   const subject = row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];

@@ -317,7 +317,8 @@ class Responder:
             found |= await stored_map(journal, head, actor, self._rows_max, is_private=is_private)
             found |= await stored_steps(journal, head, self._rows_max, is_private=is_private)
             if not has_work:
-                found |= await stored_work(journal, head, self._rows_max, is_private=is_private)
+                rows_max, time_s = self._rows_max, self._runtime.wall_clock()
+                found |= await stored_work(journal, head, rows_max, time_s, is_private=is_private)
         if is_private and replays and "state" not in found:
             found |= await self._replay(journal, head, target)
         return found | {"stored": True}

@@ -16,7 +16,7 @@ from node.entities.entity import PREFIX, escaped
 from node.journal.errors import JournalDamagedError, JournalError
 from node.journal.store import Name
 from node.monitoring.inspection.target import Target
-from node.monitoring.inspection.work import LISTS, awaited_at
+from node.monitoring.inspection.work import LISTS, awaited_at, step_of
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work.begun import BegunEntry
 from node.persistence.work.commands import item_id
@@ -139,7 +139,7 @@ class Search:
         queued = {path: len(q.entries) for path, q in outbox.by_path.items()} if outbox else {}
         behind = _waiting_jobs(items)
         for item in items:
-            if item.is_known or item.status.error:
+            if item.is_known or item.status.error or self._query.status == "waiting":
                 self._judge(stream, item, _pending(item, queued, behind), work)
         if (judged := self._judged + len(items)) >= SLICE:
             await asyncio.sleep(0)
@@ -188,7 +188,7 @@ class Search:
                     yield first
                 continue
             sharded.append((first, *scope))
-            if self._query.status != "failed":
+            if self._query.status not in ("failed", "waiting"):
                 async for stream in self._due(type_name, *scope):
                     if not await self._in_memory(stream):
                         yield stream
@@ -199,7 +199,13 @@ class Search:
                 yield stream
 
     async def _marked(self, after: Name, shards: set[int], count: int) -> AsyncIterator[Name]:
-        while markers := await wait_markers.marked_after(self._persistence.client.journal, after):
+        """Yield the streams with a marker. Waiting jobs have none, so any stream may have those."""
+        journal, is_any = self._persistence.client.journal, self._query.status == "waiting"
+        while markers := await (
+            journal.streams(after.cluster, after.type_name, after=after, limit=DUE_PAGE)
+            if is_any
+            else wait_markers.marked_after(journal, after)
+        ):
             for marker in markers:
                 after = after._replace(entity_id=marker.name.entity_id)
                 if shard_of(after.entity_id.decode(), count) in shards:
@@ -239,14 +245,20 @@ class Search:
     def _judge(self, stream: Name, item: WorkItem, pending: int, work: PendingWork | None) -> None:
         """Add an item if it is in trouble and wanted. Without `work` it is from the journal."""
         query, status, now = self._query, item.status, self._runtime.loop.time()
-        if not status.error and item.due > now:
+        position = step_of(item, now, self._runtime.wall_clock(), is_private=self._is_private)
+        is_waiting = "status" in position
+        if is_waiting != (query.status == "waiting"):  # which is no trouble
+            return
+        if not (status.error or is_waiting) and item.due > now:
             return
         path = _path_of(stream) if work is None else work.cell.path
         is_started = work is not None and work.cell.state is State.RUNNING
         error = status.error or ("" if is_started else self._start_error(path))
         running = self._running(item, work)
         word, for_s = "overdue", now - item.due
-        if running is not None and (not error or running[0] >= query.long_s):
+        if is_waiting:
+            word, for_s, running = "waiting", position["step"]["for_s"], None
+        elif running is not None and (not error or running[0] >= query.long_s):
             word, for_s = "running", running[0]
         elif status.error:
             word = "postponed" if status.is_postponed else "failing"
@@ -256,7 +268,7 @@ class Search:
         elif error:
             word = "failing"
         is_wanted = query.status in ("", word) and query.kind in ("", kind_of(item.key))
-        if not is_wanted or (not error and for_s < query.long_s):
+        if not is_wanted or (not (error or is_waiting) and for_s < query.long_s):
             return
         awaits = running[1] if running else None
         if work is not None and running is None and word == "overdue":
@@ -279,6 +291,7 @@ class Search:
                 "pending": pending,
                 "awaits": awaited_at(awaits),
                 "is_running": work is not None,
+                "step": position.get("step"),
             }
         )
         if len(self._rows) > 2 * query.limit:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from itertools import islice
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from node.actors.diagnostics import await_chain
 from node.journal.errors import JournalDamagedError
@@ -17,9 +17,9 @@ from node.persistence.work.job.entry import EndedEntry, JobEntry
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry
-from node.persistence.work.pending import prefix_of
+from node.persistence.work.pending import WorkItem, prefix_of
 from node.persistence.work.reminders import ReminderEntry
-from node.persistence.work.rows import describe_row
+from node.persistence.work.rows import describe_row, read_row
 
 if TYPE_CHECKING:
     from node.persistence.work.pending import PendingWork
@@ -50,13 +50,16 @@ def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
                 row["awaits"] = awaited_at(entry.pipe and entry.pipe.driven)
             elif isinstance(entry, JobEntry) and entry.is_throttled:
                 row["status"] = "throttled"
+            row |= step_of(entry, now, book.cell.runtime.wall_clock(), is_private=is_private)
             rows.append(row | _trouble(entry.status, is_private))
         found[name] = {"count": sum(map(len, tables)), "rows": rows}
     return found
 
 
-async def stored_work(journal: Journal, head: Head, rows_max: int, *, is_private: bool) -> Json:
-    """Like `running_work`, from the journal."""
+async def stored_work(
+    journal: Journal, head: Head, rows_max: int, time_s: float, *, is_private: bool
+) -> Json:
+    """Like `running_work`, from the journal. `time_s` is the Unix time."""
     prefixes = [prefix for group in LISTS.values() for prefix in group]
     ranges = [(p, p[:1] + bytes([p[1] + 1]) if p else b"\xff") for p in prefixes]
     try:
@@ -69,12 +72,33 @@ async def stored_work(journal: Journal, head: Head, rows_max: int, *, is_private
         keys = sorted(stored)
         keys = keys[: _fitting([stored[key].data for key in keys], rows_max)]
         records = await journal.receipts([(head, record_key(key)) for key in keys]) if keys else []
-        rows = [
-            _row(key, stored[key], is_private) | _trouble(read_record(record).status, is_private)
-            for key, record in zip(keys, records, strict=True)
-        ]
+        rows = []
+        for key, record in zip(keys, records, strict=True):
+            item = read_row(cast("PendingWork", None), key, stored[key], stored[key].delay_s)
+            row = _row(key, stored[key], is_private)
+            row |= step_of(item, 0.0, time_s, is_private=is_private)
+            rows.append(row | _trouble(read_record(record).status, is_private))
         found[name] = {"count": sum(by_prefix[prefix][0] for prefix in group), "rows": rows}
     return found
+
+
+def step_of(item: WorkItem, now: float, time_s: float, *, is_private: bool) -> Json:
+    """Return the `step` that a job is in, and the `status` of one that only waits.
+
+    `now` is on the clock of its due time, and `time_s` is the Unix time.
+    """
+    if not isinstance(item, JobEntry):
+        return {}
+    if (wait := item.rest.current_wait(now)) is not None:
+        found: Json = {"status": "waiting", "awaits": []}
+        name, since, until = wait.step, wait.since, wait.until
+    elif item.attempt is not None and item.attempt.running:
+        step = next(reversed(item.attempt.running.values()))
+        found, name, since, until = {}, step.label, step.since, None
+    else:
+        return {}
+    times = {"for_s": round(time_s - since, 3), "left_s": until and round(until - time_s, 3)}
+    return found | {"step": {"name": short(name, PATH_MAX) if is_private else None, **times}}
 
 
 def awaited_at(coroutine: object) -> list[str]:

@@ -1,8 +1,8 @@
 """Decide when the next message of a persistent actor may start.
 
-It waits in the mailbox for a begun command, for backpressure, for its receipt, or because an async
-handler must not act on events that are not durable yet. A fenced instance is replaced at its next
-message.
+It waits in the mailbox for a begun command, for the replay of resting jobs, for backpressure, for
+its receipt, or because an async handler must not act on events that are not durable yet. A fenced
+instance is replaced at its next message.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ from node.actors.mailbox import (
     ChildFailed,
     Delivery,
     SiblingFailed,
+    Signal,
     StopMark,
     TimerTick,
 )
@@ -30,7 +31,9 @@ from node.persistence.receipts.keys import Receipts, valid_key_of
 from node.persistence.work.begun import BegunEntry
 from node.persistence.work.inbox import Inbox, keyed_content
 from node.persistence.work.job.progress import Progress
+from node.persistence.work.job.resting import replay_jobs
 from node.persistence.work.job.state_watch import WatchedPipe
+from node.persistence.work.pending import MessageEntry
 from node.persistence.work.reminders import ReminderEntry
 from node.serialization.messages import KEYED, READ_ONLY
 
@@ -74,6 +77,8 @@ class Admission:
             return True
         message = item.message if kind is Delivery or kind is TimerTick else item
         is_waiting = self._is_held
+        if (work := executor.loaded_work) is not None and work.must_replay and not is_waiting:
+            is_waiting = _may_change(item, message) and not replay_jobs(work)
         if not is_waiting and (claim.waiting or claim.sent):
             has_effects = claim.size > 0 or writer.holds_messages
             is_waiting = claim.is_full or (has_effects and self._may_await(type(message)))
@@ -184,6 +189,12 @@ class Admission:
         if self.receipts is not None:
             self.receipts.cancel()
             self.receipts = None
+
+
+def _may_change(item: object, message: object) -> bool:
+    """A job's own items must pass, because its replay may wait for them."""
+    is_handled = not isinstance(item, Signal) or isinstance(item, MessageEntry | TimerTick)
+    return is_handled and type(message) not in READ_ONLY
 
 
 @functools.lru_cache(maxsize=4096)

@@ -34,6 +34,8 @@ from node.persistence.state.unused import watch_state
 from node.persistence.work.inbox import MARKS_RANGE, keyed_content
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.queues import QueueEntry
+from node.persistence.work.job.watchers import Ended, WatcherEntry
+from node.persistence.work.job.watching import Watch
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, Undeliverable
 from node.persistence.work.pending import WorkItem
 from node.persistence.work.reminders import ReminderEntry
@@ -41,7 +43,7 @@ from node.persistence.work.reminders import ReminderEntry
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
 
-_KEPT_ROWS = (OutboxEntry.PREFIX, RefusedEntry.PREFIX)
+_KEPT_ROWS = (OutboxEntry.PREFIX, RefusedEntry.PREFIX, WatcherEntry.PREFIX)
 _ERASED_VALUES = (
     (b"", KEPT_PREFIX),
     (bytes([KEPT_PREFIX[0] + 1]), MARKS_RANGE[0]),
@@ -209,6 +211,8 @@ class Life:
             return False
         if type(message := message_of(item)) is Terminated:
             return message.ref in (cell.watching or ())
+        if type(message) in (Watch, Ended):
+            return False
         if type(message) in cell.runtime.publishing.handlers:
             return not self.is_erased
         if type(message) is Post:

@@ -43,8 +43,9 @@ from node.persistence.state.policies import (
 )
 from node.persistence.state.savepoints import Savepoints
 from node.persistence.work.job.entry import has_running_job
-from node.persistence.work.job.keys import await_result
+from node.persistence.work.job.keys import is_about_jobs, serve
 from node.persistence.work.job.progress import Progress
+from node.persistence.work.job.resting import wake_jobs
 from node.persistence.work.pending import WorkItem
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import KEYED, READ_ONLY
@@ -71,8 +72,8 @@ class Running:
         elif type(item.message) in READ_ONLY and item.asker is not None:
             if executor.reads is not None and executor.reads.answers(item):
                 return None
-            if hasattr(item.message, "_tenure_job"):
-                await_result(executor.work, item.message, item.asker)
+            if is_about_jobs(item.message):
+                serve(executor.work, item.message, item.asker)
                 return None
         elif type(item.message) is Post and item.asker is not None:
             assert executor.work.inbox is not None
@@ -315,7 +316,7 @@ class Running:
         """Submit the transaction of a handler that has ended, or have it run again.
 
         Returns why it has failed. Stages 1 to 3 may refuse the transaction, so `roll_back` must
-        be able to undo what they do. Stages 4 to 8 must not fail. The stages are written inline,
+        be able to undo what they do. Stages 4 to 9 must not fail. The stages are written inline,
         because every message passes through them.
         """
         executor, execution = self._executor, transaction.execution
@@ -368,7 +369,12 @@ class Running:
         if executor.reads is not None and transaction.size:
             executor.reads.follow(transaction, is_start=executor.cell.state is State.STARTING)
 
-        # 8. Submission. It may release the output at once, so the transaction is closed first.
+        # 8. Waiting jobs. Their conditions run on the committed state, which shows any change that
+        # they make. What they have found is stored with its cause.
+        if transaction.size and (work := executor.loaded_work) is not None and work.with_waits:
+            wake_jobs(work, transaction)
+
+        # 9. Submission. It may release the output at once, so the transaction is closed first.
         executor.cell.reply_to = executor.transaction = None
         if transaction.size or transaction.has_reply or transaction.actions:
             executor.writer.submit(transaction)

@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 
 from node.journal.store import Hold
+from node.persistence.formats.job_rows import JOB_PREFIX as JOB_PREFIX
 
-JOB_PREFIX = b"\xffJ"
 RUN_ID_BYTES = 10
 DERIVED = "/#"  # follows the key of the execution in an automatic key
 _RUN_KEY = re.compile(rb"job-([0-9]{1,18})-([0-9a-f]{%d})" % (2 * RUN_ID_BYTES))

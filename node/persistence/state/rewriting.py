@@ -13,10 +13,11 @@ from typing import Any, cast
 import msgpack
 
 from node.errors import MessageError
-from node.journal.store import PAGE_EVENTS, Event, Head, Receipt, Reminder, Snapshot, Span
+from node.journal.store import PAGE_EVENTS, Event, Head, Loaded, Receipt, Reminder, Snapshot, Span
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.queue import Extras, Stream
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
+from node.persistence.formats import job_rows
 from node.persistence.formats.rewrite_marks import as_rewrite
 from node.persistence.formats.state_forms import StateForm
 from node.persistence.state.maps import stored
@@ -157,6 +158,9 @@ class _Outcome:
 
 async def commit(client: JournalClient, claimed: Head, rewrite: Rewrite) -> Head | None:
     """Return the head after the commit. None means fenced: it may have been stored or not."""
+    # No job is running that could check its conditions against the new state.
+    if isinstance(page := await client.loads.submit(Span(claimed, claimed.seq)), Loaded):
+        rewrite.work_rows = job_rows.roused(page.reminders) or None
     outcome = _Outcome()
     claim = Stream[Transaction, Any](claimed, outcome)
     client.commit(claim, cast(Transaction, rewrite))  # only its writer needs more than a `Change`

@@ -120,6 +120,11 @@ def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
             item.check()
         except MessageError as error:
             raise _RefusalError(f"it stays parked: {error}") from None
+    elif isinstance(item, JobEntry) and item.rest.waiting:
+        item.rest.rouse(None)
+        if item.attempt is not None:
+            item.restart()
+        return "it is replayed now, and goes on waiting unless its code finds otherwise"
     elif isinstance(item, JobEntry) and item.attempt is not None:
         if (ran_s := work.now() - item.started_at) < RESTART_AFTER_S:
             raise _RefusalError(f"an attempt began {ran_s:.0f} s ago")

@@ -8,6 +8,7 @@
                   `failed`                                           BACKING_OFF
                   `lost` with its member                             DUE, or BACKING_OFF (postponed)
                   either of these, without attempts left             ENDED
+                  a job only waits                                   WAITING, without its history
     BACKING_OFF   `wait_s` has passed                                DUE
     any above     `parked`, because this code cannot read it         PARKED
     PARKED        the code can read it                               DUE
@@ -80,6 +81,7 @@ class Status(NamedTuple):
     net_change: int = 0  # of a job's commits since its last failure; see `net_changes.py`
     commits: tuple[int, ...] = ()  # digests of a job's first and latest unkeyed commits
     run_id: bytes = b""  # tells this run of a reminder from the others under its key
+    interruptions: int = 0  # of a job, since it has last advanced
     wait_s: float = 0.0  # from the event that led here until it is due again; not stored
 
     @property

@@ -100,11 +100,8 @@ class OutboxEntry(WorkItem):
 
     def recipient(self) -> ActorRef[Any]:
         """Return the recipient's ref. Raises `SettingsError` if this member cannot route to it."""
-        runtime: Any = self.work.cell.runtime
-        if (router := runtime.router(self.path, 0)) and not router.ref_at(self.path):
-            router.follow(self.path, payloads.split(self.data, str, list, bytes)[1])
-        ref: ActorRef[Any] = runtime.ref_at(None, self.path)
-        return ref
+        directions = payloads.split(self.data, str, list, bytes)[1]
+        return ref_at(self.work.cell.runtime, self.path, directions)
 
     def added(self, transaction: Transaction | None) -> None:
         """Join a queue after a recovery. `send` has done that for a new row."""
@@ -408,6 +405,14 @@ class OutboxQueues:
         for queue in self.by_path.values():
             queue.cancel()
         self.by_path = {}
+
+
+def ref_at(runtime: Any, path: str, directions: list[Any]) -> ActorRef[Any]:
+    """Return the ref of a stored address. Raises `SettingsError` if it has no route from here."""
+    if (router := runtime.router(path, 0)) and not router.ref_at(path):
+        router.follow(path, directions)
+    ref: ActorRef[Any] = runtime.ref_at(None, path)
+    return ref
 
 
 def queues_of(work: PendingWork) -> OutboxQueues | None:

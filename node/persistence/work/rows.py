@@ -12,6 +12,7 @@ from node.persistence.work import payloads
 from node.persistence.work.begun import BegunEntry
 from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
+from node.persistence.work.job.watchers import WatcherEntry
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem, prefix_of
@@ -26,6 +27,7 @@ _CLASSES: dict[bytes, tuple[Any, str]] = {
     QueueEntry.PREFIX: (QueueEntry, "job"),
     OutboxEntry.PREFIX: (OutboxEntry, "outbox"),
     RefusedEntry.PREFIX: (RefusedEntry, "outbox"),
+    WatcherEntry.PREFIX: (WatcherEntry, "watcher"),
     BegunEntry.PREFIX: (BegunEntry, "command"),
 }
 
@@ -47,7 +49,7 @@ class UnknownItem(WorkItem):
 
 
 def kind_of(key: bytes) -> str:
-    """Return which of `KINDS` a row is, or else "command" or "unknown"."""
+    """Return which of `KINDS` a row is, or else "command", "watcher" or "unknown"."""
     return _CLASSES.get(prefix_of(key), (None, "unknown"))[1]
 
 
@@ -77,8 +79,9 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     """Describe one stored row without an actor.
 
     `kind` is one of `KINDS`, `key` the user's key or the recipient's path, and `state` "pending",
-    a job's outcome, "resumable", "refused", "begun" or "queue". `message` is None if `error` says
-    why it cannot be read. A queue has no message, and `waiting` counts its jobs.
+    a job's outcome, "resumable", "refused", "begun", "watcher" or "queue". `message` is None if
+    `error` says why it cannot be read. The last two have no message, and `waiting` counts a queue's
+    jobs.
     """
     entry = read_row(cast(PendingWork, None), key, row, 0.0)
     found: dict[str, Any] = {"kind": kind_of(key), "key": entry.label, "state": "pending"}
@@ -92,6 +95,8 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
             found["state"] = "begun"
             if entry.begun is not None and entry.begun.own_key:
                 return found  # that row has its message
+        if isinstance(entry, WatcherEntry):
+            return found | {"state": "watcher"}
         if isinstance(entry, ReminderEntry | QueueEntry | UnknownItem):
             entry.check()
         if isinstance(entry, ReminderEntry):

@@ -16,7 +16,7 @@ async def test_all_rows_are_counted_but_only_the_first_are_read(tmp_path, monkey
     journal = SqliteJournal(tmp_path / "journal.db")
     try:
         head = await write(journal, await claim(journal), reminders=stored)
-        found = await stored_work(journal, head, 3, is_private=False)
+        found = await stored_work(journal, head, 3, 0.0, is_private=False)
     finally:
         await journal.close()
     sizes = {name: (each["count"], len(each["rows"])) for name, each in found.items()}

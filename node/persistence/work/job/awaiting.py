@@ -1,7 +1,8 @@
 """Answer the callers that await a job's result, without holding up the mailbox.
 
-The outcome of the last job under each key is a receipt, so it expires like any other. Its digest
-names the job's method. That is part of the journal's format.
+The outcome of the last job under each key is a receipt, so it expires like any other, unless the
+job that has started it still exists. Its digest names the job's method. That is part of the
+journal's format.
 """
 
 from __future__ import annotations
@@ -16,12 +17,12 @@ from node.actors.calls.execution import hash_of
 from node.actors.supervision import failure_for_asker
 from node.errors import AuthorityLostError, TenureError
 from node.journal.errors import JournalDamagedError
-from node.journal.store import Kind, Receipt
+from node.journal.store import Hold, Kind, Receipt
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import JobNotFoundError
 from node.persistence.receipts.keys import Found
 from node.persistence.receipts.run_keys import JOB_PREFIX
-from node.persistence.work.job import results
+from node.persistence.work.job import results, watchers
 from node.persistence.work.life_cycle import Phase
 from node.serialization.messages import message_class, wire_name
 from node.serialization.schema import ANSWERS, ValueSchema
@@ -53,14 +54,36 @@ def store_outcome(
     name: bytes,
     kind: Kind,
     outcome: bytes,
+    starter: Hold | None,
     *,
     is_last: bool,
 ) -> None:
     """Keep a job's outcome. If it `is_last` in its queue, pass that on once it is durable."""
     receipt = Receipt(hash_of(kind.name.encode()), outcome)
     transaction.add_receipt(_key_of(work, name), receipt)
+    if starter is not None:
+        transaction.hold_receipt(_key_of(work, name), starter)
+    if is_last:
+        watchers.notify(work, transaction, name, kind.name, outcome)
     if is_last and work.waiters is not None:
         work.waiters.ended(transaction, name, receipt)
+
+
+def read_outcome(
+    work: PendingWork, name: bytes, then: Callable[[Found], None], fenced: Callable[[], None]
+) -> None:
+    """Read a kept outcome, after a check of the claim has shown that no commit is missing."""
+    claim = work.writer.claim
+    assert claim is not None
+    keys = [(claim.head, _key_of(work, name))]
+
+    def read() -> None:
+        lookup = work.persistence.client.receipts.submit_all(keys)
+        lookup.add_done_callback(lambda _: then(lookup.result()[0]))
+
+    check = Transaction(work.cell)
+    check.emit(read, fenced)
+    work.writer.submit(check)
 
 
 class ResultWaiters:
@@ -91,7 +114,9 @@ class ResultWaiters:
         """Answer a query now, or once its key has no job left."""
         name = query.key.encode("utf-8", "surrogatepass")
         if not self._is_pending(name):
-            self._look_up(name, [(query, asker)])
+            waiters = [(query, asker)]
+            answer = functools.partial(_answer, waiters)
+            read_outcome(self._work, name, answer, functools.partial(_send_away, waiters))
             return
         self._waiting.setdefault(name, []).append((query, asker))
         if self._timer is None:
@@ -113,20 +138,6 @@ class ResultWaiters:
         if waiters := self._waiting.pop(name, None):
             answer = functools.partial(_answer, waiters, receipt)
             transaction.emit(answer, functools.partial(_send_away, waiters))
-
-    def _look_up(self, name: bytes, waiters: list[Waiter]) -> None:
-        """The check of the claim follows the earlier commits, and shows that none is missing."""
-        work, claim = self._work, self._work.writer.claim
-        assert claim is not None
-
-        def read() -> None:
-            keys = [(claim.head, _key_of(work, name))]
-            lookup = work.persistence.client.receipts.submit_all(keys)
-            lookup.add_done_callback(lambda _: _answer(waiters, lookup.result()[0]))
-
-        check = Transaction(work.cell)
-        check.emit(read, functools.partial(_send_away, waiters))
-        work.writer.submit(check)
 
     def close(self) -> None:
         """Have the callers ask the next instance."""

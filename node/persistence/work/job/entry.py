@@ -24,16 +24,19 @@ from node.actors.parts import State
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, describe, failure_for_asker
 from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
-from node.journal.store import Kind, Reminder, RowKind
+from node.journal.store import Hold, Kind, Reminder, RowKind
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import JobCancelledError, PersistError
 from node.persistence.formats import records
-from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES
+from node.persistence.formats.job_rows import PLAIN, WITH_STEPS, WITH_WAITS, JobRow
+from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES, hold_of
 from node.persistence.work import payloads
 from node.persistence.work.due.slots import Slot, Slots
 from node.persistence.work.job import results
 from node.persistence.work.job.awaiting import schema_of_job, store_outcome
+from node.persistence.work.job.beside import note_timers
 from node.persistence.work.job.executions import Attempt, Fate, sole_refusal
+from node.persistence.work.job.resting import Rest
 from node.persistence.work.job.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
 from node.persistence.work.job.state_watch import StateOwner, WatchedPipe
 from node.persistence.work.job.step_log import StepLog
@@ -48,7 +51,9 @@ JOBS_MAX = 1000
 QUEUE_PREFIX = b"\xffQ"
 RESUMABLE_S = 7 * 86_400.0
 RESUMABLE_MAX = 100  # per actor
-_WITH_STEPS, _FAILED = "steps", "failed"
+INTERRUPTIONS_WARNED = 3
+_FAILED = "failed"
+_STARTER = b"starter"  # in the step log: the key of the job's call that has started this one
 _HIDDEN = b"\xff"  # no UTF-8 string starts with it
 _COUNTERS = {"done": "jobs: done", "cancelled": "jobs: cancelled", "failed": "jobs: failed"}
 
@@ -73,8 +78,14 @@ class JobEntry(WorkItem):
     deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
     has_bug: bool = False  # in its code, which another attempt would repeat
     slot: Slot | None = None  # under `running_max`, until its attempt takes it over
-    has_steps: bool = False  # its stored row says so
+    form: str = PLAIN  # of its stored row
+    durable_form: str = PLAIN  # as far as that is confirmed
+    rest: Rest = field(init=False)
+    starter: bytes = b""  # until its first commit
     log: StepLog = field(kw_only=True)
+
+    def __post_init__(self) -> None:
+        self.rest = Rest(self)
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
@@ -84,7 +95,7 @@ class JobEntry(WorkItem):
             return FailedJob(work, key, row.kind, row.data, due, name, log=log)
         entry = cls(work, key, row.kind, row.data, due, name, log=log)
         with contextlib.suppress(MessageError):  # `check` reports it
-            entry.has_steps = _WITH_STEPS in _row_parts(row.data)[1:-1]
+            _, entry.form, entry.rest.waiting, _ = JobRow.read(row.data)
         return entry
 
     def check(self) -> None:
@@ -101,7 +112,7 @@ class JobEntry(WorkItem):
     @property
     def payload(self) -> bytes:
         """The serialized request."""
-        return cast(bytes, _row_parts(self.data)[-1])
+        return JobRow.read(self.data).payload
 
     @property
     def request(self) -> object:
@@ -140,24 +151,49 @@ class JobEntry(WorkItem):
     def set_request(self, kind: Kind, payload: bytes) -> None:
         """Change the row in memory. The job keeps its `Run.key`, its status and its steps."""
         self.kind = kind
-        self.data = payloads.join(self.name, *[_WITH_STEPS] * self.has_steps, payload)
+        self.data = JobRow(self.name, self.form, self.rest.waiting, payload).encode()
 
-    def require_steps(self, transaction: Transaction) -> None:
-        """Store the row in the form that release 0.4 parks, before the first step has an effect."""
+    def require(self, form: str, transaction: Transaction) -> None:
+        """Store the row in a form that earlier releases park, before a step has an effect."""
         self.work.persistence.jobs_with_steps.add(self.kind.name)
-        self.data = payloads.join(self.name, _WITH_STEPS, self.payload)
+        if self.form != WITH_WAITS:
+            self.form = form
+        if self.form == WITH_WAITS:
+            self.work.with_waits[self] = None
+        self.set_request(self.kind, self.payload)
         transaction.work_changes = {self.key: self}
         transaction.size += len(self.data)
-        transaction.emit(functools.partial(setattr, self, "has_steps", True))
+        transaction.emit(functools.partial(setattr, self, "durable_form", self.form))
         self.work.commit(transaction)
 
     def added(self, transaction: Transaction | None) -> None:
         """Record the first attempt in the same commit, unless it has to wait or to be parked."""
-        must_wait = self.status is not NEW or self.work.withholds(self)
+        work, self.durable_form = self.work, self.form
+        if self.form == WITH_WAITS:
+            work.with_waits[self] = None
+            work.must_replay |= bool(self.rest.waiting)
+        if transaction and self.starter and work.persistence.client.journal.revision >= 2:
+            self.log.add(transaction, _STARTER, self.starter)
+        must_wait = self.status is not NEW or work.withholds(self)
         if transaction is None or must_wait or not self.may_begin():
-            self.work.arm(self)
+            work.arm(self)
         else:
-            self.work.begin_attempt(self, transaction)
+            work.begin_attempt(self, transaction)
+
+    @property
+    def starter_hold(self) -> Hold | None:
+        """The row of the job that has started it, which keeps its outcome from expiring."""
+        logged = self.log.get(_STARTER)
+        return logged and hold_of(logged.outcome)
+
+    def _continue(self, attempt: Attempt) -> None:
+        assert self.pipe is not None
+        self.rest.end()
+        self.pipe.is_resting = False
+        self.started_at = self.work.now()
+        attempt.waits.go_on()
+        self._take_slot(attempt)
+        self.work.watch(self)
 
     def may_begin(self) -> bool:
         """Take a slot, or wait for one. That precedes the record, so a crash uses no attempt."""
@@ -173,6 +209,9 @@ class JobEntry(WorkItem):
             if not self.slot.is_granted:
                 self._wait_for_slot()
         return self.slot.is_granted
+
+    def attempt_begins(self, transaction: Transaction) -> None:
+        self.rest.store_end(transaction)
 
     def _wait_for_slot(self) -> None:
         """The record of an interrupted attempt still names its member, whose loss would count."""
@@ -202,14 +241,15 @@ class JobEntry(WorkItem):
         if self.pipe is not None and self.attempt is not None:
             self.attempt.decide(Fate.CANCELLED)
             transaction.emit(self.pipe.end, self.attempt.supersede)
-        self._forget_attempt()
+        self.forget_attempt()
         self.work.persistence.held_jobs.pop(self.key, None)
+        self.work.with_waits.pop(self, None)
         if successor is not None:  # a `FailedJob` takes over its steps
             return
-        if self.work.persistence.client.journal.revision >= 2:
-            self.log.delete(transaction)
         if self._notice_key not in (transaction.work_changes or ()):  # an operator discards it
             _keep_outcome(self, transaction, None)
+        if self.work.persistence.client.journal.revision >= 2:
+            self.log.delete(transaction)
         _unblock_queue(self.work, transaction, self.name)
 
     def _release_slot(self) -> None:
@@ -217,19 +257,23 @@ class JobEntry(WorkItem):
         if slot is not None:
             slot.release()
 
-    def _forget_attempt(self) -> None:
+    def forget_attempt(self) -> None:
+        """Let the current attempt, if any, count no longer."""
         self._release_slot()
         if self.deadline is not None:
             self.deadline.cancel()
         if self.attempt is not None:
             self.attempt.decide(Fate.SUPERSEDED)
+            self.attempt.waits.close(is_cancelled=self.attempt.fate is Fate.CANCELLED)
+            self.work.must_replay |= bool(self.rest.waiting)
         self.attempt = self.pipe = self.deadline = None
 
     def restart(self) -> None:
         """Cancel the running attempt without counting it, and begin another."""
         if self.pipe is not None:
             self.pipe.end()
-        self._forget_attempt()
+        self.rest.end()
+        self.forget_attempt()
         self.work.arm(self)
 
     def fire(self) -> None:
@@ -248,9 +292,11 @@ class JobEntry(WorkItem):
         if self.attempt is not None:
             if self.attempt.is_aborted:
                 self._attempt_ended(self.attempt, None)
+            elif self.attempt.waits.is_resting and self.has_record and self.may_begin():
+                self._continue(self.attempt)
         elif self.has_record:
             if self.may_begin():
-                cell.variables.copy().run(self._start, declared, self.request)
+                cell.variables.copy().run(self.start, declared, self.request)
         elif self.status.phase is Phase.ENDED:
             why = self.status.error or "it has no attempts left"
             error = ActorFailedError("PersistError", why)
@@ -269,13 +315,17 @@ class JobEntry(WorkItem):
         else:
             self._end_resumably(failure_for_asker(cause), is_urgent=True)
 
-    def _start(self, declared: Declared, request: object) -> None:
+    def start(self, declared: Declared, request: object, *, is_resting: bool = False) -> None:
+        """Run the job's method, in a copy of the actor's context variables."""
         cell, returned = self.work.cell, self.work.returned
         if returned and (earlier := returned.pop(self.name, None)) is not None:
             earlier.supersede()
         method = getattr(cell.actor, declared.name)
         name = getattr(method, "__qualname__", declared.name).rpartition("<locals>.")[2]
         attempt = self.attempt = Attempt(self, name, is_blocking=declared.is_blocking)
+        attempt.waits.is_resting, attempt.is_replay = is_resting, bool(self.rest.waiting)
+        if not declared.is_blocking:
+            note_timers(cell.runtime.loop)
         self.started_at = self.work.now()
         EXECUTION.set(attempt)
         coroutine: Any = self._perform(method, request, attempt)
@@ -287,35 +337,31 @@ class JobEntry(WorkItem):
         else:
             self.pipe = Pipe(cell, coroutine, ended, ended)
         cell.ensure_dependents().pipes[self.pipe] = None
-        cell.runtime.count("jobs: attempts")
-        self.work.watch(self)
+        self.pipe.is_resting = is_resting
+        if attempt.is_replay:
+            attempt.waits.review_soon()
+        if not is_resting:
+            cell.runtime.count("jobs: attempts")
+            self.rest.end()
+            self.work.watch(self)
 
     async def _perform(self, method: Any, request: object, attempt: Attempt) -> None:
         call = functools.partial(method, request, Run(attempt, self.status.attempt))
         persistence = self.work.persistence
         needs_thread = attempt.is_blocking and not persistence.is_simulated
-        slot: Slot | None = None  # held until the code ends, even if it ignores its cancellation
-
-        def begin() -> None:
-            nonlocal slot
-            if attempt is self.attempt:
-                slot, self.slot = self.slot, None
-                self._limit_time(attempt)
-
-        def end() -> None:
-            if slot is not None:
-                slot.release()
-
+        begin, end = functools.partial(self._take_slot, attempt), attempt.release_slot
         try:
             if not self.log.is_loaded:
                 await self.log.load(self.work)
-                if self.has_steps:  # a later instance may have ended the job, and deleted them
+                # A later instance may have ended the job, and deleted its steps.
+                if self.form and not attempt.waits.is_resting:
                     await attempt.store(lambda _: None)
             try:
                 if needs_thread:
                     result = await persistence.threads.run(call, begin, end, self.work.cell.path)
                 else:
                     begin()
+                    attempt.waits.begin()
                     result = call()
                 if inspect.isawaitable(result):
                     result = await result
@@ -352,21 +398,34 @@ class JobEntry(WorkItem):
                 self.work.returned = WeakValueDictionary()
             self.work.returned[self.name] = attempt
 
-    def _limit_time(self, attempt: Attempt) -> None:
+    def _take_slot(self, attempt: Attempt) -> None:
+        if attempt is self.attempt and not attempt.waits.is_resting:
+            attempt.slot = attempt.slot or self.slot
+            self.slot = None
+            self.renew_time_limit(attempt)
+
+    def renew_time_limit(self, attempt: Attempt) -> None:
+        """Count `timeout_s` from now, unless it rests. That limits the work between two waits."""
+        if attempt is not self.attempt:
+            return
+        if self.deadline is not None:
+            self.deadline.cancel()
         timeout_s = self.declared and self.declared.timeout_s
-        if timeout_s is not None:
+        if timeout_s is not None and not attempt.waits.is_resting:
             interrupter = self.work.cell.runtime.interrupter
             began_at = self.work.now()
 
             def check() -> None:
                 left_s = interrupter and interrupter.left_s(self.work.now() - began_at, timeout_s)
                 if left_s:
-                    self.deadline = loop.call_later(left_s, check)
+                    self.deadline = loop.call_later(left_s, check, context=context)
+                elif attempt.waits.is_waiting:
+                    self.renew_time_limit(attempt)
                 else:
                     self._time_out(attempt, timeout_s)
 
-            loop = self.work.cell.runtime.loop
-            self.deadline = loop.call_later(timeout_s, check)
+            loop, context = self.work.cell.runtime.loop, self.work.cell.runtime.context.copy()
+            self.deadline = loop.call_later(timeout_s, check, context=context)
 
     def _time_out(self, attempt: Attempt, timeout_s: float) -> None:
         """Give the attempt its outcome now, because it may ignore its cancellation."""
@@ -411,7 +470,7 @@ class JobEntry(WorkItem):
         if attempt.outcome is None and not isinstance(interruption, AuthorityLostError | None):
             attempt.outcome = None, interruption
         if attempt.outcome is None:  # it has lost its authority, which uses no attempt
-            self._forget_attempt()
+            self.forget_attempt()
             self.work.arm(self)
         else:
             self._conclude(*attempt.outcome)
@@ -419,7 +478,8 @@ class JobEntry(WorkItem):
     def _conclude(self, result: object, error: BaseException | None) -> None:
         attempt = self.attempt
         assert attempt is not None
-        self._forget_attempt()
+        self.rest.end()
+        self.forget_attempt()
         if error is None or isinstance(sole_refusal(error), DomainError) or self.has_bug:
             self._end(*self.ending(result, error))
             return
@@ -482,7 +542,8 @@ class JobEntry(WorkItem):
         """Return the row that replaces this one when the job ends."""
         key = self._notice_key
         data = payloads.join(self.name, outcome, answer, payloads.last_part(self.data))
-        return EndedEntry(self.work, key, self.kind, data, self.work.now(), self.name, outcome)
+        now, hold = self.work.now(), self.starter_hold
+        return EndedEntry(self.work, key, self.kind, data, now, self.name, outcome, hold)
 
     def progressed(
         self, transaction: Transaction, change: int, *, is_progress: bool = True
@@ -491,6 +552,8 @@ class JobEntry(WorkItem):
         status = self.status.changed(change)
         if is_progress:
             status = status.progressed(self.work.now() - self.started_at)
+        if status.interruptions and is_progress:
+            status = status._replace(interruptions=0)
         self.work.progressed(self, transaction, status)
 
     def halt(self) -> None:
@@ -503,7 +566,11 @@ class JobEntry(WorkItem):
         elif attempt is not None and attempt.blame is not None and has_failed:
             self._conclude(None, PersistError(f"a handler of run.commit failed: {attempt.blame!r}"))
         else:
-            self._forget_attempt()
+            if attempt is not None and self.has_record:
+                self.status = self.status._replace(interruptions=self.status.interruptions + 1)
+                if self.status.interruptions >= INTERRUPTIONS_WARNED:
+                    attempt.warn_of_interruptions()
+            self.forget_attempt()
             self.work.interrupted(self)
 
 
@@ -512,7 +579,7 @@ class FailedJob(JobEntry):
     """A job that has used its attempts, until it is resumed or its row is due.
 
     It keeps the job's row, which holds the receipts of its calls. The data is
-    `[0xff and the name, "failed", has steps, request]`, so the user's key is free. An earlier
+    `[0xff and the name, "failed", its form, request]`, so the user's key is free. An earlier
     release parks the row, and finds the key free too.
     """
 
@@ -520,17 +587,17 @@ class FailedJob(JobEntry):
     def of(cls, job: JobEntry, error: TenureError) -> FailedJob:
         """Return the row that replaces a job."""
         work, name = job.work, _HIDDEN + job.name
-        data = payloads.join(name, _FAILED, job.has_steps, job.payload)
+        data = payloads.join(name, _FAILED, job.form, job.payload)
         status = job.status.ended(str(error), work.cell.runtime.wall_clock())
         log, due = StepLog(job.key, is_loaded=False), work.now() + RESUMABLE_S
         return cls(work, job.key, job.kind, data, due, name, log=log, status=status)
 
     def resumed(self) -> JobEntry:
         """Return the row that replaces this one, with all its attempts. Raises `MessageError`."""
-        _, _, has_steps, payload = payloads.split(self.data, bytes, str, bool, bytes)
+        _, _, form, payload = payloads.split(self.data, bytes, str, str, bytes)
         work = self.work
         job = JobEntry(work, self.key, self.kind, b"", work.now(), self.user_key, log=self.log)
-        job.has_steps = has_steps
+        job.form = form
         job.set_request(self.kind, payload)
         job.status = job.status.due()  # unlike a new one, it is checked and may be parked
         return job
@@ -590,6 +657,7 @@ class EndedEntry(MessageEntry):
 
     name: bytes
     outcome: str
+    starter_hold: Hold | None = None  # for the commit that adds it
     is_urgent: bool = True
 
     @classmethod
@@ -668,7 +736,9 @@ def _keep_outcome(
     if outcome is None:
         outcome = payloads.encode_error(JobCancelledError(f"the job {job.label!r} was cancelled"))
     is_last = job.work.get(queue_key(job.name), transaction) is None
-    store_outcome(job.work, transaction, job.name, job.kind, outcome, is_last=is_last)
+    store_outcome(
+        job.work, transaction, job.name, job.kind, outcome, job.starter_hold, is_last=is_last
+    )
 
 
 def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
@@ -693,11 +763,21 @@ def check_count(work: PendingWork, transaction: Transaction) -> None:
         )
 
 
-def new_job(work: PendingWork, name: bytes, kind: Kind, payload: bytes) -> JobEntry:
+def starter_of(transaction: Transaction) -> bytes:
+    """Return the key of a handler's call if a job has made that, and else b""."""
+    key = b"" if transaction.key is None else transaction.key[0]
+    return key if hold_of(key) else b""
+
+
+def new_job(
+    work: PendingWork, name: bytes, kind: Kind, payload: bytes, starter: bytes = b""
+) -> JobEntry:
     """Return the row of a job that is due."""
     row_key = JOB_PREFIX + work.cell.runtime.rng.randbytes(RUN_ID_BYTES)
     job = JobEntry(work, row_key, kind, b"", work.now(), name, log=StepLog(row_key, is_loaded=True))
-    job.has_steps = kind.name in work.persistence.jobs_with_steps  # which saves it a commit
+    job.starter = starter
+    if kind.name in work.persistence.jobs_with_steps:
+        job.form = WITH_STEPS  # which saves it a commit
     job.set_request(kind, payload)
     return job
 
@@ -791,11 +871,3 @@ def _declared(cls: Any, request: type) -> Declared | None:
     jobs: dict[type, Declared] = cls._tenure_jobs
     base = nearest_base(request, jobs)
     return None if base is None else jobs[base]
-
-
-def _row_parts(data: bytes) -> list[Any]:
-    """Split a job's row, which has a middle part if it has steps. Raises `MessageError`."""
-    with contextlib.suppress(MessageError):
-        if (parts := payloads.split(data, bytes, str, bytes))[1] == _WITH_STEPS:
-            return parts
-    return payloads.split(data, bytes, bytes)

@@ -20,14 +20,18 @@ from node.errors import ActorFailedError, MessageError, TenureError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
 from node.persistence.formats import records
+from node.persistence.formats.job_rows import WITH_STEPS, WITH_WAITS
 from node.persistence.receipts.keys import KEY_MAX, valid_key_of
 from node.persistence.receipts.run_keys import DERIVED, JOB_PREFIX, hold_of, run_key
 from node.persistence.work import payloads
+from node.persistence.work.due.slots import Slot
 from node.persistence.work.job import results
+from node.persistence.work.job.beside import Started
 from node.persistence.work.job.failures import Failures, Scope
 from node.persistence.work.job.progress import Progress
 from node.persistence.work.job.step_log import WITHIN
 from node.persistence.work.job.step_warnings import StepWarnings
+from node.persistence.work.job.waits import Waits
 from node.persistence.work.pending import encode_key
 from node.serialization.calls import KEY_FIELD
 from node.serialization.domain_errors import DomainError, is_misread
@@ -48,6 +52,14 @@ class Fate(enum.Enum):
     RETURNED = enum.auto()  # its tasks count until another job starts under its key
     CANCELLED = enum.auto()  # for good, so it may clean up
     SUPERSEDED = enum.auto()  # it has raised, or another attempt or job follows
+
+
+class Kind(enum.Enum):
+    """What a step consists of."""
+
+    FUNCTION = enum.auto()
+    CALL = enum.auto()  # one command or commit
+    WAIT = enum.auto()
 
 
 class Attempt(Execution):
@@ -74,7 +86,10 @@ class Attempt(Execution):
         self._scope = Scope()
         self._warnings = StepWarnings(self._diagnostics, name)
         self._failures = Failures(entry.log, self._module, self._warnings.incomplete_copy)
-        self._running_steps = 0
+        self.running: dict[str, Step] = {}  # by label
+        self.slot: Slot | None = None  # held until its code ends or rests
+        self.waits = Waits(self)
+        self.is_replay = False  # the job had rested before it
         self._effects = 0
         self._undo: tuple[BaseException, str] | None = None  # a call while an error propagated
 
@@ -98,6 +113,20 @@ class Attempt(Execution):
             task = asyncio.current_task()  # `gather` does not wait for the clean-up of its tasks
             return task is not None and task.cancelling() > 0
         return not self.is_superseded
+
+    @property
+    def is_catching_up(self) -> bool:
+        """Whether it is a replay that has yet to reach the job's waits."""
+        return self.is_replay and not self.waits.has_arrived
+
+    def release_slot(self) -> None:
+        """Give up its place under `running_max`."""
+        slot, self.slot = self.slot, None
+        if slot is not None:
+            slot.release()
+
+    def started(self, item: Any, when: float | None) -> None:
+        self.waits.started(item, when, None)
 
     def decide(self, fate: Fate) -> None:
         """Give a running attempt its fate."""
@@ -123,6 +152,8 @@ class Attempt(Execution):
         if type(message) in READ_ONLY:
             return await send(message, b"")
         self._note_undo(type(message).__name__)
+        if asyncio.get_running_loop() is self._runtime.loop:
+            await self.waits.continued()
         label = self._label_of(path, message)
         try:
             if label is None:
@@ -182,13 +213,14 @@ class Attempt(Execution):
     async def commit(self, message: object, is_progress: bool | None) -> Any:
         """See `Run.commit`."""
         self._runtime.check_thread()
+        await self.waits.continued()
         if not self.is_current or self.is_superseded:
             await cancel_caller()
         progress, step = Progress(self, message, is_progress), EXECUTION.get()
         if valid_key_of(message) is not None:
             progress.label = self._label_of("", message)
         elif isinstance(step, Step) and step.attempt is self:
-            self.entry.log.check_room(self._running_steps)
+            self.entry.log.check_room(len(self.running))
             progress.label = hash_of(step.automatic_key("", message).encode())
             progress.is_in_step = True
             if isinstance(message, Addressed) and KEYED.get(type(message)) == KEY_FIELD:
@@ -239,6 +271,10 @@ class Attempt(Execution):
                 step=replayed[-1],
             )
 
+    def warn_of_interruptions(self) -> None:
+        """Report a job that begins the same work again after each move."""
+        self._warnings.interrupted(list(self.running))
+
     def warn_of_undo(self, error: BaseException) -> None:
         """Report a clean-up for the error after which the job is retried."""
         undo, self._undo = self._undo, None
@@ -251,8 +287,10 @@ class Attempt(Execution):
 
     # Steps
 
-    async def step(self, name: str, call: Callable[[], Any], asked: type | None) -> Any:
-        """See `Run.step`. `asked` is the class of the message, if the step is just that call."""
+    async def step(
+        self, name: str, call: Callable[[], Any], schema: ValueSchema | None, kind: Kind
+    ) -> Any:
+        """See `Run.step`."""
         self._runtime.check_thread()
         name = encode_key(name, "step", "name").decode(errors="backslashreplace")
         name = name.replace(WITHIN, 2 * WITHIN)  # so that no two labels are equal
@@ -272,9 +310,8 @@ class Attempt(Execution):
         if name in self.unstorable:
             raise self.unstorable[name]
         scope.names.add(name)
-        schema = results.schema_of_result(call) if asked is None else ANSWERS[asked]
         if (logged := self.entry.log.get(name)) is None:
-            step = Step(self, name, is_one_call=asked is not None)
+            step = Step(self, name, kind)
             outcome = await self._run_step(step, scope, call, schema)
         else:
             outcome = logged.outcome
@@ -295,9 +332,9 @@ class Attempt(Execution):
         self, step: Step, scope: Scope, call: Callable[[], Any], schema: ValueSchema | None
     ) -> bytes:
         entry, failures = self.entry, self._failures
-        entry.log.check_room(self._running_steps)
+        entry.log.check_room(len(self.running))
         earlier_failures = failures.count
-        self._running_steps += 1
+        self.running[step.label] = step
         try:
             await self._begin_step(step, scope)
             outcome = await self._try_step(step, scope, call, schema)
@@ -310,6 +347,7 @@ class Attempt(Execution):
                 failures.succeeded(transaction, earlier_failures)
                 entry.log.add(transaction, step.label, outcome)
                 entry.progressed(transaction, 1)
+                entry.rest.rouse(transaction)
                 self._runtime.count("jobs: steps")
 
             await self.store(add)
@@ -319,7 +357,10 @@ class Attempt(Execution):
                 scope.cancelled = step.label
             raise
         finally:
-            self._running_steps -= 1
+            del self.running[step.label]
+            if self.waits.open:
+                self.waits.review_soon()
+        await self.waits.continued()
         return outcome
 
     async def _begin_step(self, step: Step, scope: Scope) -> None:
@@ -329,9 +370,10 @@ class Attempt(Execution):
         if cancelled not in ("", step.label) and self._is_running():
             self._warnings.cancelled(cancelled)
         follows_failure = self._failures.begins(step.label)
-        if not entry.has_steps:
+        form = WITH_WAITS if step.kind is Kind.WAIT else WITH_STEPS
+        if entry.durable_form not in (form, WITH_WAITS):
             entry.work.persistence.client.journal.require("a step of a job")
-            await self.store(entry.require_steps)
+            await self.store(functools.partial(entry.require, form))
         if self._failures.has_changes:
             await self.store(self._failures.store)
         if follows_failure:
@@ -345,11 +387,14 @@ class Attempt(Execution):
         if (kept := failures.replayed(scope, step.label)) is not None:
             await asyncio.sleep(0)  # the steps beside it had begun when it failed
             return kept
+        if step.kind is not Kind.WAIT:
+            await self.waits.continued(step.label)
         self._warnings.tried.add(step.label)
         began_at = self.entry.work.now()
         try:
             outcome = await step.outcome_of(call, schema)
-            if interrupter is not None and self._is_running():  # as if it had not been stored
+            # As if it had not been stored. Waits are replayed when their job rests.
+            if interrupter is not None and self._is_running() and not step.has_waited:
                 interrupter.repeats(step.key, self.entry.work.now() - began_at, is_end=True)
                 await asyncio.sleep(interrupter.pause_s(step.key))
                 outcome = await step.outcome_of(call, schema)
@@ -422,15 +467,18 @@ class Attempt(Execution):
 class Step(Execution):
     """One run of a step's function. It counts while its attempt does."""
 
-    __slots__ = ("attempt", "call_key", "inner", "label")
+    __slots__ = ("attempt", "call_key", "inner", "kind", "label", "own", "since")
 
-    def __init__(self, attempt: Attempt, label: str, *, is_one_call: bool) -> None:
+    def __init__(self, attempt: Attempt, label: str, kind: Kind) -> None:
         super().__init__(attempt._diagnostics, attempt.name)
         self.attempt = attempt
         self.label = label
+        self.kind = kind
+        self.since = attempt.entry.work.cell.runtime.wall_clock()
+        self.own = Started()
         self.inner = Scope()
         self.call_key: str | None = None  # of the one call that it consists of
-        if is_one_call:
+        if kind is Kind.CALL:
             # The key that a job without steps would write, so that running jobs can be rewritten.
             named = f"{attempt.key}/{label}"
             self.call_key = named if len(named) <= KEY_MAX else self.key
@@ -451,6 +499,14 @@ class Step(Execution):
             return self.call_key
         number = self.number(call_digest(path, message), type(message))
         return f"{self.key}{DERIVED}{number.hex()}"
+
+    def started(self, item: Any, when: float | None) -> None:
+        self.attempt.waits.started(item, when, self)
+
+    @property
+    def has_waited(self) -> bool:
+        """Whether it is a wait, or has one within it."""
+        return self.kind is Kind.WAIT or self.attempt.waits.is_outer(self.label)
 
     def promises_once(self, *, is_awaited: bool) -> bool:
         return True
@@ -489,6 +545,8 @@ class Step(Execution):
         finally:
             with contextlib.suppress(ValueError):  # an abandoned coroutine is closed from outside
                 EXECUTION.reset(token)
+        if (logged := self.attempt.entry.log.get(self.label)) is not None:
+            return logged.outcome  # a commit or a watcher has ended its wait
         if isinstance(value, Addressed):
             raise TypeError(
                 f"the step {self.label!r} has only built a message: write "

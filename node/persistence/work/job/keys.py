@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 from typing import cast
 
 from node.actors.calls.ask import Asker
@@ -23,8 +24,11 @@ from node.persistence.work.job.entry import (
     is_taken,
     new_job,
     queue_key,
+    starter_of,
 )
 from node.persistence.work.job.runs import JobOutcome
+from node.persistence.work.job.watchers import Ended
+from node.persistence.work.job.watching import Watch, serve_ended, serve_watch
 from node.persistence.work.pending import PendingWork, encode_key
 
 _CANCELLED: tuple[JobOutcome, bytes] = "cancelled", payloads.encode_result(None)
@@ -51,7 +55,7 @@ def _start(
         )
     if old is None:
         check_count(work, transaction)
-    job = new_job(work, name, kind, payload)
+    job = new_job(work, name, kind, payload, starter_of(transaction))
     work.stage(transaction, job.key, job)
     _discard_failed(work, transaction, name)
     if old is not None:
@@ -145,11 +149,21 @@ def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> b
     return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
 
 
-def await_result(work: PendingWork, query: object, asker: Asker) -> None:
-    """Answer the query of a proxy's `JOB.result(key)` once there is an outcome."""
+def _is_pending(work: PendingWork, name: bytes) -> bool:
+    return bool(find_job(work, None, name) or work.get(queue_key(name), None))
 
-    def is_pending(name: bytes) -> bool:
-        return bool(find_job(work, None, name) or work.get(queue_key(name), None))
 
-    work.waiters = work.waiters or ResultWaiters(work, is_pending)
-    work.waiters.add(query, asker)
+def is_about_jobs(query: object) -> bool:
+    """Return whether `serve` takes a query, in place of a handler."""
+    return hasattr(query, "_tenure_job") or type(query) is Watch or type(query) is Ended
+
+
+def serve(work: PendingWork, query: object, asker: Asker) -> None:
+    """Answer a proxy's `JOB.result(key)` once there is an outcome, or a message of `run.result`."""
+    if isinstance(query, Watch):
+        serve_watch(work, query, asker, is_pending=_is_pending(work, query.name))
+    elif isinstance(query, Ended):
+        serve_ended(work, query, asker)
+    else:
+        work.waiters = work.waiters or ResultWaiters(work, functools.partial(_is_pending, work))
+        work.waiters.add(query, asker)

@@ -94,6 +94,7 @@ class QueueEntry(WorkItem):
         following = cast("QueueEntry | None", successor)
         if following is None:
             extras.clear(*_value_range(self.key))
+            extras.values[_starter_key(self.key)] = None
         elif self.extent and following.extent and following.extent.first > self.extent.first:
             extras.values[_value_key(self.key, self.extent.first)] = None
         if self.status is not NEW or not self.is_known:
@@ -115,12 +116,13 @@ class QueueEntry(WorkItem):
 class Promotion(StoredMessage):
     """Turns the first value of a queue into a job, between two messages."""
 
-    __slots__ = ("_key", "_position", "_value", "_work")
+    __slots__ = ("_key", "_position", "_starter", "_value", "_work")
 
     def __init__(self, work: PendingWork, key: bytes, position: int) -> None:
         self._work = work
         self._key = key
         self._position = position
+        self._starter = b""
         self._value = b""  # empty if it is damaged or missing
 
     def _queue(self) -> QueueEntry | None:
@@ -131,15 +133,16 @@ class Promotion(StoredMessage):
         """Request the value. If another writer has changed it, the commit will be fenced."""
         claim, key = self._work.writer.claim, _value_key(self._key, self._position)
         if claim is not None and self._queue() is not None:
-            values = self._work.persistence.client.values
-            values.submit_all([Range(claim.head, key, key + b"\0")]).add_done_callback(self._got)
+            ranges = [Range(claim.head, k, k + b"\0") for k in (key, _starter_key(self._key))]
+            self._work.persistence.client.values.submit_all(ranges).add_done_callback(self._got)
 
     def _got(self, lookup: asyncio.Future[list[Any]]) -> None:
         if lookup.cancelled() or self._queue() is None:
             return
-        (page,) = lookup.result()
-        if page and not isinstance(page, JournalDamagedError):
-            self._value = page[0][1]
+        self._value, self._starter = (
+            page[0][1] if page and not isinstance(page, JournalDamagedError) else b""
+            for page in lookup.result()
+        )
         self._work.cell.push(self)
 
     def open(self) -> None:
@@ -151,7 +154,7 @@ class Promotion(StoredMessage):
             work.write({queue.key: _new_entry(work, queue.name, queue.extent, is_blocked=True)})
             return
         try:
-            job = jobs.new_job(work, queue.name, *read_value(self._value))
+            job = jobs.new_job(work, queue.name, *read_value(self._value), self._starter)
         except MessageError:
             job = jobs.new_job(work, queue.name, _DAMAGED, b"")
         try:
@@ -177,7 +180,7 @@ def enqueue(work: PendingWork, transaction: Transaction, key: str, request: obje
     if old is None:
         jobs.check_count(work, transaction)
         if not is_blocked:
-            job = jobs.new_job(work, name, kind, payload)
+            job = jobs.new_job(work, name, kind, payload, jobs.starter_of(transaction))
             work.stage(transaction, job.key, job)
             return
     extent = Extent() if old is None else old.extent
@@ -197,6 +200,8 @@ def enqueue(work: PendingWork, transaction: Transaction, key: str, request: obje
     extras = transaction.extend(len(value_key) + len(value))
     work.stage(transaction, new.key, new)  # it may raise, so it precedes the other change
     extras.values[value_key] = value
+    if starter := jobs.starter_of(transaction):
+        extras.values[_starter_key(new.key)] = starter
 
 
 def clear(work: PendingWork, transaction: Transaction, key: str) -> int:
@@ -241,6 +246,11 @@ def _new_entry(work: PendingWork, name: bytes, extent: Extent, *, is_blocked: bo
 
 def _value_key(row_key: bytes, position: int) -> bytes:
     return b"Q" + row_key[len(QueueEntry.PREFIX) :] + position.to_bytes(8, "big")
+
+
+def _starter_key(row_key: bytes) -> bytes:
+    """That value names the last job that has added to the queue, and so may await its end."""
+    return b"P" + row_key[len(QueueEntry.PREFIX) :]
 
 
 def _value_range(row_key: bytes) -> tuple[bytes, bytes]:

@@ -7,25 +7,28 @@ import inspect
 import math
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, ParamSpec, TypeVar, overload
+from typing import Any, Literal, NamedTuple, ParamSpec, Protocol, TypeVar, overload
 
 from node.actors.calls.addressed import Addressed, Uncalled, check_work
 from node.actors.delays import Delay, seconds
+from node.actors.ref import ActorRef
 from node.errors import TenureError
 from node.persistence.errors import PersistError
+from node.persistence.work.job import results
+from node.persistence.work.job.executions import Attempt, Kind
+from node.persistence.work.job.watching import await_job
 from node.persistence.work.life_cycle import DELAYS_S, Rules
+from node.persistence.work.pending import encode_key
 from node.serialization.freezing import frozen
-from node.serialization.messages import Ask
-from node.serialization.schema import CHECKS
-
-if TYPE_CHECKING:
-    from node.persistence.work.job.executions import Attempt
+from node.serialization.messages import Ask, wire_name
+from node.serialization.schema import ANSWERS, CHECKS, ValueSchema
 
 A = TypeVar("A")
 M = TypeVar("M")
 P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
 
 JobOutcome = Literal["done", "cancelled", "failed"]
 JOB_RULES = Rules(lost_max=3, stored_from_s=10.0)
@@ -148,6 +151,23 @@ def collect_jobs(cls: type) -> dict[type, Declared]:
     return found
 
 
+def _wait_s(name: str, given: Any) -> float:
+    """One that is negative has passed, which the difference of two times may well be."""
+    value_s = seconds(given)
+    if type(value_s) not in (int, float) or not value_s <= SECONDS_MAX:
+        raise ValueError(
+            f"invalid {name}={given!r:.80}: expected at most {SECONDS_MAX:g} seconds, as a number "
+            f"or a timedelta"
+        )
+    return max(0.0, float(value_s))
+
+
+class _Awaited(Protocol[T_co]):
+    """A job on a proxy."""
+
+    def result(self, key: str, *, timeout_s: float | None = None) -> Awaitable[T_co]: ...
+
+
 class Run:
     """One attempt of a job.
 
@@ -198,7 +218,54 @@ class Run:
         asked = call.func._message_class if isinstance(call.func, Uncalled) else None
         if call.args and call.func == self.commit:
             asked = type(call.args[0])
-        return self._execution.step(name, call, asked)
+        if asked is None:
+            return self._execution.step(name, call, results.schema_of_result(call), Kind.FUNCTION)
+        return self._execution.step(name, call, ANSWERS[asked], Kind.CALL)
+
+    def wait(
+        self, name: str, condition: Callable[[], T], timeout_s: Delay | None = None
+    ) -> Coroutine[Any, Any, T | None]:
+        """A step that returns the first true value of `condition`, or None after `timeout_s`.
+
+        The condition reads the actor's state or map, and is checked with each commit. The timeout
+        counts from the step's first start. A job that only waits can leave memory with its entity.
+        """
+        if not callable(condition) or inspect.iscoroutinefunction(condition):
+            raise TypeError(
+                f"the wait {name!r:.80} needs a plain function that reads the actor's state: write "
+                f"run.wait(NAME, lambda: self.state.FIELD)"
+            )
+        limit_s = None if timeout_s is None else _wait_s("timeout_s", timeout_s)
+        call = functools.partial(self._execution.waits.until, condition, limit_s)
+        return self._waiting(name, call, results.schema_of_result(condition))
+
+    def sleep(self, name: str, delay_s: Delay) -> Coroutine[Any, Any, None]:
+        """A step that ends `delay_s` after its first start. Its job can leave memory meanwhile."""
+        call = functools.partial(self._execution.waits.until, None, _wait_s("delay_s", delay_s))
+        return self._waiting(name, call, None)
+
+    def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[Any, Any, T]:
+        """A step that waits for the job under `key`, or for the last one of its queue.
+
+        `job` is `PROXY.JOB`. It returns that job's result, however long that takes. It raises the
+        error of a job that has failed, `JobCancelledError` or `JobNotFoundError`.
+        """
+        ref, generated = getattr(job, "_ref", None), getattr(job, "_generated", None)
+        query = generated and getattr(generated.cls, "_tenure_result", None)
+        if not isinstance(ref, ActorRef) or query is None:
+            raise TypeError(
+                f"the step {name!r:.80} needs the job of a proxy: write "
+                f"run.result(NAME, self.context.entities(TYPE)[id].JOB, key)"
+            )
+        awaited = str(wire_name(query._tenure_job)), encode_key(key, "job")
+        call = functools.partial(await_job, self._execution, ref, *awaited)
+        return self._waiting(name, call, ANSWERS[query])
+
+    def _waiting(
+        self, name: str, call: Callable[[], Any], schema: ValueSchema | None
+    ) -> Coroutine[Any, Any, Any]:
+        self._check_async("wait")
+        return self._execution.step(name, call, schema, Kind.WAIT)
 
     @overload
     def commit(

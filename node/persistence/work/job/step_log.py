@@ -4,6 +4,7 @@ They are values of the actor's stream, and part of the journal's format. A key i
 id and a descending position, so the newest comes first. A value is `[label, outcome, Unix time,
 number of steps so far]`. The label of a step is its name, and that of a call is a digest in bytes.
 A step's failures have the label `FAILURE` and its name in bytes. Only that value is overwritten.
+The start of a wait has the label `WAIT` and its name, and the Unix time as its outcome.
 """
 
 from __future__ import annotations
@@ -24,6 +25,7 @@ ENTRIES_MAX = 100_000
 BYTES_MAX = 64 << 20
 WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
 FAILURE = b"failure of "
+WAIT = b"start of "
 _POSITION_MAX = 2**32 - 2
 
 Label = str | bytes
@@ -86,6 +88,8 @@ class StepLog:
             found += [read_value(data) for _, data in page]
             size += sum(len(data) for _, data in page)
             rest = rest._replace(start=page[-1][0] + b"\0")
+        if self.is_loaded:  # by another caller, which may have added values since
+            return
         self._entries = {each.label: each for each in reversed(found)}
         values = enumerate(self._entries.values())
         self.failed_steps = {step: at for at, each in values if (step := each.failed_step)}
@@ -104,6 +108,12 @@ class StepLog:
     def step_names(self) -> list[str]:
         """Return the labels of the stored steps, oldest first."""
         return [label for label in self._entries if isinstance(label, str)]
+
+    def open_waits(self) -> list[str]:
+        """Return the labels of the waits that have begun, and have no outcome."""
+        starts = (key for key in self._entries if isinstance(key, bytes) and key.startswith(WAIT))
+        labels = (key.removeprefix(WAIT).decode() for key in starts)
+        return [label for label in labels if label not in self._entries]
 
     def newest(self, limit: int) -> Iterable[Logged]:
         """Return the last entries, newest first."""

@@ -47,5 +47,14 @@ class StepWarnings:
             "the job does; put the timeout or the race inside a step",
         )
 
+    def interrupted(self, steps: list[str]) -> None:
+        """For an attempt that is interrupted like the earlier ones, none of which has advanced."""
+        self._diagnostics.warn(
+            self._method,
+            "is interrupted again and again without advancing, and may never end; wait with "
+            "run.sleep, run.wait or run.result, and divide long work into steps",
+            f"it was in the steps {steps[:3]}" if steps else "",
+        )
+
     def _warn(self, step: str, text: str) -> None:
         self._diagnostics.warn(self._method, text, f"the step was {step!r}")

@@ -120,8 +120,8 @@ class Rig:
 
 
 @contextlib.contextmanager
-def cluster(*classes, script=None, nodes="a", seed=1, **options):
-    rig, settings = Rig(classes, script), Settings(protection="downing")
+def cluster(*classes, script=None, nodes="a", seed=1, rig=None, **options):
+    rig, settings = rig or Rig(classes, script), Settings(protection="downing")
     with World(seed, nodes, setup=rig.setup, settings=settings, **options) as world:
         rig.world, rig.client = world, world.until_all_up().client("web")
         world.run_for(s=3 if " " in nodes else 0)

@@ -1,0 +1,125 @@
+"""The row of a job that rests, and what the commands of its actor do for it.
+
+`node.persistence.work.job.waits` explains resting, and has the attempt's side of it.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, cast
+
+from node.persistence.commits.transaction import Transaction
+from node.persistence.formats.job_rows import JobRow, Waiting
+from node.persistence.work.life_cycle import Phase
+from node.persistence.work.pending import PendingWork
+from node.persistence.work.withholding import bind_to_contact
+
+if TYPE_CHECKING:
+    from node.persistence.work.job.entry import JobEntry
+
+_SLACK_S = 1.0  # between the clocks of a member and the journal
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Rest:
+    """One part of a `JobEntry`."""
+
+    _job: JobEntry
+    waiting: tuple[Waiting, ...] = ()  # from a rest until the next attempt has a record
+
+    def begin(self, waiting: tuple[Waiting, ...], left_s: float) -> None:
+        """Let an attempt that only waits give up its record and its slot, for at most `left_s`."""
+        job, work = self._job, self._job.work
+        attempt, pipe = job.attempt, job.pipe
+        assert attempt is not None
+        assert pipe is not None
+        was_resting = attempt.waits.is_resting
+        is_stored = waiting == self.waiting and job.due <= work.now() + left_s + _SLACK_S
+        if was_resting and (is_stored or job.due <= work.now()):
+            return
+        self.waiting = waiting
+        job.set_request(job.kind, job.payload)
+        job.due = work.now() + left_s
+        attempt.waits.is_resting = pipe.is_resting = True
+        attempt.release_slot()
+        job.renew_time_limit(attempt)
+        work.rest(job)
+        if work.cell.runtime.interrupter and not was_resting:  # as if its entity had left memory
+            pipe.end()
+            job.forget_attempt()
+
+    def rouse(self, transaction: Transaction | None) -> None:
+        """Make the job due, in a transaction that is certain to be submitted, or in its own."""
+        job, work = self._job, self._job.work
+        if self.waiting and job.due > work.now():
+            rousing = transaction or Transaction(work.cell)
+            work.make_due(job, rousing)
+            rousing.size += len(job.data)
+            work.arm(job)
+            if transaction is None:
+                work.writer.submit(rousing)
+
+    def replay(self) -> None:
+        """Bring the job back to its waits. That has no effect, so it needs no record."""
+        job, work, declared = self._job, self._job.work, self._job.declared
+        if not self.waiting or job.attempt is not None or declared is None or work.cell.closed:
+            return
+        if job.status.phase is Phase.PARKED or work.withholds(job):
+            return
+        if work.writer.has_stand_ins and job.is_exclusive:
+            bind_to_contact(work.writer)
+        work.cell.runtime.count("jobs: replays")
+        work.cell.variables.copy().run(job.start, declared, job.request, is_resting=True)
+
+    def store_end(self, transaction: Transaction) -> None:
+        """Remove the waits from the stored row, so that no job with a record seems to rest."""
+        job = self._job
+        if self.waiting:
+            job.data = JobRow(job.name, job.form, (), job.payload).encode()
+            job.work.make_due(job, transaction)
+            transaction.size += len(job.data)
+
+    def end(self) -> None:
+        """Note that the job runs, or that its replay has ended."""
+        job = self._job
+        if self.waiting and not job.has_record:
+            transaction = Transaction(job.work.cell)
+            self.store_end(transaction)
+            job.work.writer.submit(transaction)
+        self.waiting = ()
+
+    def current_wait(self, now: float) -> Waiting | None:
+        """Return a wait of a job that does nothing else. `now` is on the clock of its due time."""
+        job = self._job
+        if self.waiting and job.due > now and job.status.phase is not Phase.PARKED:
+            return self.waiting[0]
+        if job.attempt is not None and job.attempt.waits.is_waiting:
+            return next(iter(job.attempt.waits.open.values())).listed
+        return None
+
+
+def _jobs(work: PendingWork) -> list[JobEntry]:
+    return cast("list[JobEntry]", list(work.with_waits))
+
+
+def replay_jobs(work: PendingWork) -> bool:
+    """Return whether the resting jobs have reached their waits. The last one resumes the actor.
+
+    A command then meets their conditions, and a cancellation their `finally`, as if the actor had
+    stayed in memory.
+    """
+    jobs = _jobs(work)
+    for job in jobs:
+        job.rest.replay()
+    work.must_replay = any(job.attempt and job.attempt.is_catching_up for job in jobs)
+    return not work.must_replay
+
+
+def wake_jobs(work: PendingWork, transaction: Transaction) -> None:
+    """Add to a handler's commit what its changes mean to the jobs, so that no wake-up is lost."""
+    for job in _jobs(work):
+        if job.attempt is not None:
+            job.attempt.waits.capture(transaction)
+        is_unknown = job.attempt is None or job.attempt.is_catching_up
+        if is_unknown and any(each.has_condition for each in job.rest.waiting):
+            job.rest.rouse(transaction)  # only its code can tell

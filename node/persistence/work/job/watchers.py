@@ -1,0 +1,136 @@
+"""Tell the jobs that await another actor's job of its end.
+
+A *watcher* is a row of the awaited actor. It is not due until the commit that ends the last job
+under its key. That commit adds the outcome, which is then sent until the awaiting actor has it.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, NamedTuple, cast
+
+from node.actors.calls.ask import LocalAsk
+from node.actors.calls.execution import hash_of
+from node.actors.calls.retrying import start_ask
+from node.actors.supervision import describe
+from node.errors import MessageError, TenureError
+from node.journal.store import DELAY_MAX_S, Kind, Reminder
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import JobNotFoundError
+from node.persistence.work import payloads
+from node.persistence.work.life_cycle import DELAYS_S, Rules
+from node.persistence.work.outbox import ref_at
+from node.persistence.work.pending import PendingWork, WorkItem
+from node.serialization.messages import Ask, message
+
+TIMEOUT_S = 60.0
+_KIND = Kind("tenure.job-watcher", b"")
+_RULES = Rules(delays_s=(*DELAYS_S, 600.0), stored_from_s=60.0)
+
+
+@message("tenure.job.ended", read_only=True)
+class Ended(Ask[None]):
+    """The outcome for the step `label` of the job with the row `row_key`. It can be repeated."""
+
+    row_key: bytes
+    label: str
+    outcome: bytes
+
+
+class Watched(NamedTuple):
+    """The data of a row. It is part of the journal's format."""
+
+    name: bytes  # the awaited key
+    job: str  # the wire name of the awaited method
+    path: str  # of the awaiting actor
+    directions: list[Any]
+    row_key: bytes
+    label: str
+    outcome: bytes = b""
+
+    @property
+    def key(self) -> bytes:
+        """That of the row."""
+        parts = self.path.encode(), self.row_key, self.label.encode()
+        return WatcherEntry.PREFIX + hash_of(*parts)
+
+
+@dataclass(slots=True, eq=False)
+class WatcherEntry(WorkItem):
+    """One awaiting step."""
+
+    PREFIX = b"\xffW"
+    WHAT = "the outcome for an awaiting job"
+
+    @classmethod
+    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> WatcherEntry:
+        """Build the entry of a stored row."""
+        return cls(work, key, row.kind, row.data, due)
+
+    @classmethod
+    def of(cls, work: PendingWork, watched: Watched) -> WatcherEntry:
+        """Return the row for a job that has not ended."""
+        return cls(work, watched.key, _KIND, payloads.join(*watched), work.now() + DELAY_MAX_S)
+
+    @property
+    def watched(self) -> Watched:
+        """Its data. Raises `MessageError`."""
+        return Watched(*payloads.split(self.data, bytes, str, str, list, bytes, str, bytes))
+
+    @property
+    def label(self) -> str:
+        return payloads.first_part(self.data, b"").decode(errors="replace")
+
+    @property
+    def rules(self) -> Rules:
+        return _RULES
+
+    @property
+    def is_starting(self) -> bool:
+        """Its entity stays in memory until it has a reply."""
+        return self.has_record or self.timer is not None
+
+    def check(self) -> None:
+        """Read its data."""
+        if not self.watched.path:
+            raise MessageError("it names no actor")
+
+    def fire(self) -> None:
+        """Send the outcome."""
+        runtime, watched = self.work.cell.runtime, self.watched
+        if not self.is_current:
+            return
+        try:
+            ref = ref_at(runtime, watched.path, watched.directions)
+        except TenureError as error:
+            self.work.failed(self, describe(error))
+            return
+        ended = Ended(watched.row_key, watched.label, watched.outcome)
+        start_ask(runtime, ref, ended, TIMEOUT_S, self._replied)
+
+    def _replied(self, ask: LocalAsk) -> None:
+        if ask.error is not None:
+            self.work.failed(self, describe(ask.error))
+        elif self.is_current:
+            self.work.write({self.key: None})
+
+
+def not_found(job: str, name: bytes) -> bytes:
+    """Return the outcome for a key that has no job of this method."""
+    key = name.decode(errors="replace")
+    return payloads.encode_error(JobNotFoundError(f"{job} has no job under the key {key!r:.300}"))
+
+
+def notify(
+    work: PendingWork, transaction: Transaction, name: bytes, job: str, outcome: bytes
+) -> None:
+    """Give the watchers of a key their outcome, in a transaction that `commit` is applying."""
+    for entry in cast("list[WatcherEntry]", list(work.rows(WatcherEntry.PREFIX).values())):
+        if payloads.first_part(entry.data, b"") != name or entry.status.error:
+            continue
+        if not (watched := entry.watched).outcome:
+            its_outcome = outcome if watched.job == job else not_found(watched.job, name)
+            entry.data = payloads.join(*watched._replace(outcome=its_outcome))
+            transaction.size += len(entry.data)
+            work.make_due(entry, transaction)
+            work.arm(entry)
