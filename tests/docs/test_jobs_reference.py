@@ -9,21 +9,15 @@ from node.persistence.work import outbox
 from node.persistence.work import pending as work
 from node.persistence.work.job import entry as jobs
 from node.persistence.work.job import queues as job_queues
-from node.persistence.work.job import threads
+from node.persistence.work.job import threads, watching
 from node.testkit import World
-from tests.docs.pages import block, load, markers, section, type_check
+from tests.docs.pages import load, markers, section
 
 PAGE = "docs/jobs-reference.md"
-ONE_PROGRAM = ("approval",)
-
-
-@pytest.fixture(scope="module")
-def page():
-    return load(PAGE, *ONE_PROGRAM)
 
 
 def test_every_example_is_covered():
-    assert markers(PAGE, "python") == list(ONE_PROGRAM)
+    assert markers(PAGE, "python") == []
 
 
 @pytest.mark.parametrize(("broken", "outcome"), [(None, "done"), (42, "failed")])
@@ -58,30 +52,6 @@ def test_an_upload_that_advances_gets_its_attempts_back(broken, outcome, expect_
     assert tries[42] == (3 if broken else 1)
 
 
-@pytest.mark.parametrize(
-    ("steps", "builds"),
-    [
-        ("build 2 yes yes build 5", 1),
-        ("yes 9 build build 5", 1),
-        ("build 4 yes", 0),
-        ("no build yes", 0),
-    ],
-)
-def test_an_approval_waits_for_days_without_memory(page, capsys, steps, builds):
-    with World(1, "a", setup=[page.Approval]) as world:
-        case = world.until_all_up().system("a").entities(page.Approval)["x"]
-        for step in steps.split():
-            if step == "build":
-                world.run(case.request(7))
-            elif step in ("yes", "no"):
-                world.run(case.decide(step == "yes"))
-            else:
-                world.skip(s=int(step) * 86_400)
-                assert world.system("a").journal_state()["actors"] == 0
-        world.run_for(s=1.0)
-    assert capsys.readouterr().out == "building 7\n" * builds
-
-
 def test_the_order_of_the_guide_survives_an_outage_of_ten_minutes(expect_warning):
     expect_warning("ConnectionError")
     guide = load("docs/jobs.md", "order")
@@ -105,14 +75,10 @@ def test_the_limits_and_the_reference_are_those_of_the_code():
         f"{jobs.RESUMABLE_MAX}, each for {jobs.RESUMABLE_S / 86_400:g} days",
         f"{work.KEY_MAX} characters",
         threads.THREADS_MAX,
+        f"{watching.WATCHERS_MAX:,}",
         f"{outbox.QUEUE_MESSAGES_MAX:,} and {outbox.QUEUE_BYTES_MAX >> 20} MiB",
         f"{outbox.MESSAGES_MAX:,} and {outbox.BYTES_MAX >> 20} MiB",
     ):
         assert f"| {value} |" in limits
     for owner, cls in (("jobs", Jobs), ("outbox", Outbox), ("run", Run)):
         assert [n for n in dir(cls) if n[0] != "_" and f"`{owner}.{n}" not in reference] == []
-
-
-@pytest.mark.slow
-def test_the_examples_are_well_typed(tmp_path):
-    type_check(tmp_path, "\n\n".join(block(PAGE, name) for name in ONE_PROGRAM))

@@ -11,14 +11,14 @@ import pytest
 import node
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page, section, type_check
-from tests.support.marks import slow_after_first
+from tests.support.marks import slow_after_first, slow_after_first_row
 
 NAMES = ("getting-started", "state", "jobs", "feeds", "testing", "production", "stored-data")
 PATH = [f"docs/{name}.md" for name in NAMES]
 # The files that a reader saves, each with its page and blocks.
 FILES = {
     "auctions": ("docs/state.md", "auction", "keys"),
-    "orders": ("docs/jobs.md", "order", "outbox", "saga"),
+    "orders": ("docs/jobs.md", "order", "outbox", "saga", "waits"),
     "boards": ("docs/feeds.md", "board"),
     "web": ("docs/feeds.md", "web"),
     "test_app": ("docs/testing.md", "auction", "board", "order"),
@@ -109,6 +109,37 @@ def test_refused_points_return(save, means):
                 world.run(system.entities(app.Exchange)["x"].begin("ann", target, 30))
         world.run_for(s=2)
         assert [world.run(cards[name].add(0)) for name in ("ann", "bob", "full")] == [70, 30, 1000]
+
+
+@pytest.mark.parametrize(
+    ("steps", "outcome"),
+    slow_after_first_row(
+        [
+            ("request 2 approve 0.5 cancel", "cancelled"),
+            ("approve request 1", "given"),
+            ("request 3", "expired"),
+            ("request cancel", "cancelled"),
+        ]
+    ),
+)
+def test_a_gift_waits_for_days_without_memory(save, steps, outcome):
+    app = save("orders")
+    with World(1, "a", setup=[app.Card, app.Gift]) as world:
+        system = world.until_all_up().system("a")
+        cards, gift = system.entities(app.Card), system.entities(app.Gift)["x"]
+        world.run(cards["ann"].add(100))
+        for step in steps.split():
+            if step[0].isdigit():
+                world.skip(s=float(step) * 86_400 - 60)
+                assert system.journal_state()["actors"] == 0
+            else:
+                world.run(
+                    gift.request("ann", "bob", 30) if step == "request" else getattr(gift, step)()
+                )
+        world.run_for(s=10)
+        assert world.run(gift.settle.result("settle")) == outcome
+        points = [world.run(cards[name].add(0)) for name in ("ann", "bob")]
+        assert points == ([70, 30] if outcome == "given" else [100, 0])
 
 
 def test_a_viewer_that_falls_behind_reloads_the_board(save):
