@@ -101,7 +101,7 @@ COVERED = (
     *JOURNAL_FAULTS, *_COUNTED.values(), "reminder", "failed handler", "refusal", "cancelled",
     "moved by leave", "moved by rebalance", "moved by crash", "one-way", "pause", "leave", "join",
     "reset", "returned", "refund", "outbox repeat", "held stream", "crash while held",
-    "queued job", "undone call", *deploys.COVERED, *operations.KINDS,
+    "queued job", "undone call", "wait", *deploys.COVERED, *operations.KINDS,
 )  # fmt: skip
 
 

@@ -31,7 +31,7 @@ from node.system.actor_system import ActorSystem
 SHOP, SHOPS, SHARDS = "tenure-testkit-shop", 3, 3
 SUPPLIER = "supplier"
 TAKES_S = (0.0, 0.3, 1.5)
-REFUSED_EVERY, UNDONE_EVERY, FAILED_EVERY = 3, 5, 4  # events of the supplier
+REFUSED_EVERY, UNDONE_EVERY, FAILED_EVERY, WAITS_EVERY = 3, 5, 4, 2  # events of the supplier
 NEVER_S = 3600.0  # a handler that times out has raised, so its retry would make new calls
 
 Counters = Mapping[str, int]
@@ -119,9 +119,40 @@ class Shop(PersistentEntity[int], name=SHOP, shard_count=SHARDS):
         calls = map(entry, self._dice.sample(["pair", "pair", "extra"], 3))
         return [each for each in await asyncio.gather(*calls) if each]
 
+    @command
+    def ask(self, order: str) -> None:
+        """Have the state changed a little later."""
+        self.reminders.once(f"{order} answer", self._dice.choice(TAKES_S), self.answer.message())
+
+    @command
+    def answer(self) -> None:
+        """Change the state."""
+        self.persist(Booked("", "answer"))
+
+    @command
+    def send(self, order: str) -> None:
+        """Start the job that a shop's job awaits."""
+        self.deliver.start(f"{order} parcel", order)
+
+    @job(attempts=None, drain_s=0.2, backoff_s=0.3)
+    async def deliver(self, run: Run, order: str) -> str:
+        """Book an entry after a sleep."""
+        await run.sleep("way", self._dice.choice(TAKES_S))
+        return f"parcel@{await run.step('book', run.commit, self.book.message(order, 'parcel'))}"
+
+    async def _await_both(self, run: Run, order: str) -> str:
+        """Wait for a command and for another job together, and return the entry of that."""
+        supplier = self.context.entities(Shop)[SUPPLIER]
+        seen = await run.step("seen", lambda: self.state)
+        await run.step("ask", run.commit, self.ask.message(order))
+        await run.step("send", supplier.send.options(timeout_s=NEVER_S), order)
+        answered = run.wait("answer", lambda: self.state > seen)
+        parcel = run.result("parcel", supplier.deliver, f"{order} parcel")
+        return (await asyncio.gather(answered, parcel))[1]
+
     @job(attempts=None, drain_s=0.2, backoff_s=0.3)
     async def trade(self, run: Run, order: str) -> list[str]:
-        """Fill an order with steps."""
+        """Fill an order with steps and waits."""
         supplier = self.context.entities(Shop)[SUPPLIER]
         book, entries = supplier.book.options(timeout_s=NEVER_S), []
 
@@ -138,6 +169,8 @@ class Shop(PersistentEntity[int], name=SHOP, shard_count=SHARDS):
         try:
             await asyncio.sleep(self._dice.choice(TAKES_S))
             entries += await run.step("buy", self._buy, order)
+            if count % WAITS_EVERY == 0:
+                entries.append(await self._await_both(run, order))
         finally:
             await step("release", "release")
         return [*entries, f"note@{noted}"]
@@ -145,7 +178,7 @@ class Shop(PersistentEntity[int], name=SHOP, shard_count=SHARDS):
     @on(JobEnded)
     def ended(self, ended: JobEnded) -> None:
         """Persist the result. A job that has failed leaves its order unfilled."""
-        if ended.outcome == "done":
+        if ended.outcome == "done" and self.context.entity_id != SUPPLIER:
             self.persist(Booked(ended.key, "filled", tuple(ended.result)))
 
 
@@ -208,6 +241,8 @@ def check_repeats(
             entries, undone = booked[event.order], event.what.removeprefix("undo ")
             if event.what == "placed":
                 placed.append(event.order)
+            elif event.what == "answer":
+                verdict.compensated["wait"] += 1
             elif event.what == "filled":
                 filled.append(event)
             elif undone in entries:

@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from node.persistence.instance.executions import HandlerExecution, Repeatable
 from node.persistence.work.job.step_log import Label, Logged, StepLog
+from node.persistence.work.job.waits import Waits
 from node.simulation.persistence_sabotage import Patches
 
 
@@ -25,6 +26,10 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     "undone-calls-replayed": (
         "with persistence: the retry of a handler that raised gets the replies of its undone calls",
         lambda: [(Repeatable, "end_round", lambda _self, **_options: None)],
+    ),
+    "wake-up-lost": (
+        "with persistence: a commit that meets the condition of a wait does not wake its job",
+        lambda: [(Waits, "capture", lambda _self, _transaction: None)],
     ),
     "steps-not-replayed": (
         "with persistence: a job's next attempt runs its stored steps again",

@@ -14,6 +14,7 @@ ANOMALY_OF = {
     "random-inner-keys": "calls_repeated",
     "commands-not-begun": "calls_repeated",
     "undone-calls-replayed": "orders_unfilled",
+    "wake-up-lost": "orders_unfilled",
     "steps-not-replayed": "calls_diverged",
 }
 
