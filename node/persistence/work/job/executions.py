@@ -301,6 +301,8 @@ class Attempt(Execution):
             scope = outer.inner
         if not self.counts(is_keyed=True):
             await cancel_caller()
+        if kind is Kind.WAIT:
+            await self.waits.hold(name)
         if name in scope.names:
             self.entry.has_bug = True  # an attempt that resumes a loop would skip an item
             raise PersistError(
@@ -355,6 +357,8 @@ class Attempt(Execution):
             scope.names.discard(step.label)  # it may be tried again, with the same keys
             if isinstance(error, asyncio.CancelledError):
                 scope.cancelled = step.label
+                if step.kind is Kind.WAIT:
+                    self.waits.cancelled.add(step.label)
             raise
         finally:
             del self.running[step.label]

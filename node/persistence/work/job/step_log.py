@@ -5,6 +5,7 @@ id and a descending position, so the newest comes first. A value is `[label, out
 number of steps so far]`. The label of a step is its name, and that of a call is a digest in bytes.
 A step's failures have the label `FAILURE` and its name in bytes. Only that value is overwritten.
 The start of a wait has the label `WAIT` and its name, and the Unix time as its outcome.
+`LOST` and a name mark a wait that the job has cancelled before it rested.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ BYTES_MAX = 64 << 20
 WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
 FAILURE = b"failure of "
 WAIT = b"start of "
+LOST = b"loss of "
 _POSITION_MAX = 2**32 - 2
 
 Label = str | bytes

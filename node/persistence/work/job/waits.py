@@ -25,7 +25,7 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.formats.job_rows import WITH_WAITS, Waiting
 from node.persistence.work.job import results
 from node.persistence.work.job.beside import Started, Task, all_wait
-from node.persistence.work.job.step_log import WAIT, WITHIN
+from node.persistence.work.job.step_log import LOST, WAIT, WITHIN
 
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt, Step
@@ -61,6 +61,9 @@ class Waits:
         self.is_resting = False
         self.has_arrived = False  # at its waits, or at something that no replay does
         self.open: dict[str, Wait] = {}  # by the label of their step
+        self.cancelled: set[str] = set()  # the labels of waits, until they are tried again
+        self._tried: set[str] = set()  # of the waits that have lost a race
+        self._held: set[str] = set()  # those of them that are in `hold`
         self._attempt = attempt
         self._entry = attempt.entry
         self._runtime = attempt.entry.work.cell.runtime
@@ -93,6 +96,22 @@ class Waits:
             () if is_cancelled else [*self._gated, *(w.woken for w in self.open.values())]
         ):
             future.cancel()
+
+    async def hold(self, label: str) -> None:
+        """Let a wait that has lost a race lose it again, although it may have ended since.
+
+        The replay cancels it before all its tasks wait. If it does not, its code has changed.
+        """
+        self.cancelled.discard(label)
+        if label in self._tried or self._entry.log.get(LOST + label.encode()) is None:
+            return
+        self._tried.add(label)
+        self._held.add(label)
+        try:
+            while label in self._held:
+                await self.pause(Waiting(label, False, self.since(label), None), inf)
+        finally:
+            self._held.discard(label)
 
     # The function of a step
 
@@ -136,7 +155,8 @@ class Waits:
             await wait.woken
         finally:
             timer.cancel()
-            del self.open[label]
+            if self.open.get(label) is wait:  # the next try may precede the cancellation of this
+                del self.open[label]
         self._entry.renew_time_limit(self._attempt)
 
     def capture(self, transaction: Transaction) -> None:
@@ -233,8 +253,11 @@ class Waits:
             return
         is_waiting = self.is_waiting
         if is_waiting and not any(each.has_timer(now) for each in self._scopes()):
-            self._arrive()
-            self._rest()
+            if self._held:
+                self._release()
+            else:
+                self._arrive()
+                self._rest()
             return
         if is_waiting or now - self._changed_at >= ARRIVAL_S:
             self._arrive()
@@ -245,7 +268,19 @@ class Waits:
             longest_s = REVIEW_MAX_S if self.has_arrived else ARRIVAL_S / 10
             self._review_after(min(max(2 * self._review_s, REVIEW_S), longest_s))
 
+    def _release(self) -> None:
+        for label in sorted(self._held):
+            self.open[label].wake()
+        self._held.clear()
+        self.review_soon()
+
     def _rest(self) -> None:
+        transaction = Transaction(self._entry.work.cell)
+        for label in sorted(self.cancelled):
+            self._entry.log.add(transaction, LOST + label.encode(), b"")
+        self.cancelled.clear()
+        if transaction.size:
+            self._entry.work.writer.submit(transaction)
         waits = sorted(self.open.values(), key=lambda w: (not w.condition, w.check_at))
         left_s = min(each.check_at for each in waits) - self._runtime.wall_clock()
         self._entry.rest.begin(
