@@ -219,6 +219,8 @@ class Waits:
         loop = self._runtime.loop
         if self._root and asyncio.current_task(loop) is not None:
             (self._started if step is None else step.own).add(item, when, loop.time())
+            if self.has_arrived:  # if it rests, something other than a wait has woken it
+                self._entry.rest.rouse(None)
 
     def _scopes(self) -> list[Started]:
         """What a finished step has left behind, such as a connection pool, is not the job's."""
