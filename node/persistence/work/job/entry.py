@@ -417,10 +417,9 @@ class JobEntry(WorkItem):
 
             def check() -> None:
                 left_s = interrupter and interrupter.left_s(self.work.now() - began_at, timeout_s)
-                if left_s:
+                left_s = left_s or round(timeout_s - attempt.waits.worked_s, 3)
+                if left_s > 0:
                     self.deadline = loop.call_later(left_s, check, context=context)
-                elif attempt.waits.is_waiting:
-                    self.renew_time_limit(attempt)
                 else:
                     self._time_out(attempt, timeout_s)
 

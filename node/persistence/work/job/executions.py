@@ -471,7 +471,7 @@ class Attempt(Execution):
 class Step(Execution):
     """One run of a step's function. It counts while its attempt does."""
 
-    __slots__ = ("attempt", "call_key", "inner", "kind", "label", "own", "since")
+    __slots__ = ("attempt", "began_at", "call_key", "inner", "kind", "label", "own", "since")
 
     def __init__(self, attempt: Attempt, label: str, kind: Kind) -> None:
         super().__init__(attempt._diagnostics, attempt.name)
@@ -479,6 +479,7 @@ class Step(Execution):
         self.label = label
         self.kind = kind
         self.since = attempt.entry.work.cell.runtime.wall_clock()
+        self.began_at = attempt.entry.work.now()
         self.own = Started()
         self.inner = Scope()
         self.call_key: str | None = None  # of the one call that it consists of

@@ -12,8 +12,9 @@ it *continues* once it has a slot and a record again.
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import inspect
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from math import inf
 from typing import TYPE_CHECKING, Any, cast
@@ -73,6 +74,8 @@ class Waits:
         self._gated: list[asyncio.Future[None]] = []  # in `continued`
         self._review: asyncio.TimerHandle | None = None
         self._review_s = 0.0
+        self._asks = 0
+        self._woken_at = -inf
         self._changed_at = self._runtime.loop.time()
 
     def begin(self) -> None:
@@ -157,7 +160,26 @@ class Waits:
             timer.cancel()
             if self.open.get(label) is wait:  # the next try may precede the cancellation of this
                 del self.open[label]
-        self._entry.renew_time_limit(self._attempt)
+        self._woken_at = runtime.loop.time()
+
+    @contextlib.contextmanager
+    def asking(self) -> Iterator[None]:
+        """Count the time as waiting in which a step asks for the job that it awaits."""
+        self._asks += 1
+        try:
+            yield
+        finally:
+            self._asks -= 1
+            self._woken_at = self._runtime.loop.time()
+
+    @property
+    def worked_s(self) -> float:
+        """For how long it has worked since a wait. One beside a step does not interrupt that."""
+        now, steps = self._runtime.loop.time(), self._attempt.running.values()
+        if self.is_waiting:
+            return 0.0
+        began = [step.began_at for step in steps if not step.has_waited]
+        return now - min([now if self._asks else self._woken_at, *began])
 
     def capture(self, transaction: Transaction) -> None:
         """Add the values of the conditions that a handler has met to its transaction."""

@@ -75,7 +75,8 @@ async def _ask(attempt: Attempt, ref: ActorRef[Any], watch: Watch, marker: bytes
     """Store the reply, and return whether there was one."""
     entry = attempt.entry
     try:
-        outcome = await ref.ask(watch, ASK_S)
+        with attempt.waits.asking():
+            outcome = await ref.ask(watch, ASK_S)
     except TenureError as error:
         text = "a job cannot reach the job that it awaits, and will ask again"
         cell = entry.work.cell
