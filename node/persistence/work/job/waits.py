@@ -229,6 +229,10 @@ class Waits:
         for future in gated:
             if not future.done():
                 future.set_result(None)
+        now = self._runtime.wall_clock()
+        for wait in self.open.values():
+            if wait.check_at <= now:  # its timer is late if the time of day has jumped
+                wait.wake()
         self.review_soon()
 
     def _arrive(self) -> None:
@@ -286,7 +290,7 @@ class Waits:
         if is_waiting or now - self._changed_at >= ARRIVAL_S:
             self._arrive()
             self._entry.rest.rouse(None)
-        if self.open and now - self._changed_at >= WARN_AFTER_S:
+        if self.open and not self.is_resting and now - self._changed_at >= WARN_AFTER_S:
             self._warn(has_only_timer=is_waiting)
         if self.open or not self.has_arrived:
             longest_s = REVIEW_MAX_S if self.has_arrived else ARRIVAL_S / 10
