@@ -1,9 +1,4 @@
-"""Answer the callers that await a job's result, without holding up the mailbox.
-
-The outcome of the last job under each key is a receipt, so it expires like any other, unless the
-job that has started it still exists. Its digest names the job's method. That is part of the
-journal's format.
-"""
+"""Answer the callers that await a job's result, without holding up the mailbox."""
 
 from __future__ import annotations
 
@@ -23,6 +18,7 @@ from node.persistence.errors import JobNotFoundError
 from node.persistence.receipts.keys import Found
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.job import results, watchers
+from node.persistence.work.job.outcomes import outcome_key, read_outcome
 from node.persistence.work.life_cycle import Phase
 from node.serialization.messages import message_class, wire_name
 from node.serialization.schema import ANSWERS, ValueSchema
@@ -31,7 +27,6 @@ if TYPE_CHECKING:
     from node.persistence.work.pending import PendingWork
 
 CHECK_S = 5.0  # finds expired asks, and queues that were cleared between two jobs
-_PREFIX = b"\xffD"
 
 Waiter = tuple[Any, Asker]  # the query, and its caller
 
@@ -40,12 +35,6 @@ def schema_of_job(kind: Kind) -> ValueSchema | None:
     """Return the schema of a job's result, unless its request is a hand-written message class."""
     query = getattr(message_class(kind.name), "_tenure_result", None)
     return None if query is None else ANSWERS[query]
-
-
-def _key_of(work: PendingWork, name: bytes) -> bytes:
-    """Receipts outlive `self.erase()`, so each life of an entity has its own keys."""
-    assert work.writer.claim is not None
-    return _PREFIX + hash_of(name, b"%d" % work.writer.claim.head.erased)
 
 
 def store_outcome(
@@ -60,30 +49,13 @@ def store_outcome(
 ) -> None:
     """Keep a job's outcome. If it `is_last` in its queue, pass that on once it is durable."""
     receipt = Receipt(hash_of(kind.name.encode()), outcome)
-    transaction.add_receipt(_key_of(work, name), receipt)
+    transaction.add_receipt(outcome_key(work, name), receipt)
     if starter is not None:
-        transaction.hold_receipt(_key_of(work, name), starter)
+        transaction.hold_receipt(outcome_key(work, name), starter)
     if is_last:
-        watchers.notify(work, transaction, name, kind.name, outcome)
+        watchers.notify(work, transaction, name, receipt)
     if is_last and work.waiters is not None:
         work.waiters.ended(transaction, name, receipt)
-
-
-def read_outcome(
-    work: PendingWork, name: bytes, then: Callable[[Found], None], fenced: Callable[[], None]
-) -> None:
-    """Read a kept outcome, after a check of the claim has shown that no commit is missing."""
-    claim = work.writer.claim
-    assert claim is not None
-    keys = [(claim.head, _key_of(work, name))]
-
-    def read() -> None:
-        lookup = work.persistence.client.receipts.submit_all(keys)
-        lookup.add_done_callback(lambda _: then(lookup.result()[0]))
-
-    check = Transaction(work.cell)
-    check.emit(read, fenced)
-    work.writer.submit(check)
 
 
 class ResultWaiters:

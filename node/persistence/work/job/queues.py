@@ -20,6 +20,7 @@ from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.work import payloads
 from node.persistence.work.job import entry as jobs
+from node.persistence.work.job import watchers
 from node.persistence.work.life_cycle import NEW
 from node.persistence.work.pending import PendingWork, WorkItem, encode_key
 
@@ -95,6 +96,8 @@ class QueueEntry(WorkItem):
         if following is None:
             extras.clear(*_value_range(self.key))
             extras.values[_starter_key(self.key)] = None
+            if jobs.find_job(self.work, transaction, self.name) is None:
+                watchers.notify(self.work, transaction, self.name, None)
         elif self.extent and following.extent and following.extent.first > self.extent.first:
             extras.values[_value_key(self.key, self.extent.first)] = None
         if self.status is not NEW or not self.is_known:

@@ -14,10 +14,13 @@ from node.actors.calls.execution import hash_of
 from node.actors.calls.retrying import start_ask
 from node.actors.supervision import describe
 from node.errors import MessageError, TenureError
-from node.journal.store import DELAY_MAX_S, Kind, Reminder
+from node.journal.errors import JournalDamagedError
+from node.journal.store import DELAY_MAX_S, Kind, Receipt, Reminder
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import JobNotFoundError
+from node.persistence.receipts.keys import Found
 from node.persistence.work import payloads
+from node.persistence.work.job.outcomes import read_outcome
 from node.persistence.work.life_cycle import DELAYS_S, Rules
 from node.persistence.work.outbox import ref_at
 from node.persistence.work.pending import PendingWork, WorkItem
@@ -53,6 +56,14 @@ class Watched(NamedTuple):
         """That of the row."""
         parts = self.path.encode(), self.row_key, self.label.encode()
         return WatcherEntry.PREFIX + hash_of(*parts)
+
+    def outcome_in(self, kept: Receipt | None) -> bytes:
+        """Return what the step gets for the outcome that is kept under the awaited key."""
+        if kept is not None and kept.digest == hash_of(self.job.encode()):
+            return kept.answer
+        key = self.name.decode(errors="replace")
+        error = JobNotFoundError(f"{self.job} has no job under the key {key!r:.300}")
+        return payloads.encode_error(error)
 
 
 @dataclass(slots=True, eq=False)
@@ -97,15 +108,27 @@ class WatcherEntry(WorkItem):
 
     def fire(self) -> None:
         """Send the outcome."""
-        runtime, watched = self.work.cell.runtime, self.watched
         if not self.is_current:
             return
+        if (watched := self.watched).outcome:
+            self._send(watched.outcome)
+        else:  # the next instance reads it again if this one is fenced
+            read_outcome(self.work, watched.name, self._found, lambda: None)
+
+    def _found(self, kept: Found) -> None:
+        if isinstance(kept, JournalDamagedError):
+            self.work.failed(self, describe(kept))
+        elif self.is_current:
+            self._send(self.watched.outcome_in(kept))
+
+    def _send(self, outcome: bytes) -> None:
+        runtime, watched = self.work.cell.runtime, self.watched
         try:
             ref = ref_at(runtime, watched.path, watched.directions)
         except TenureError as error:
             self.work.failed(self, describe(error))
             return
-        ended = Ended(watched.row_key, watched.label, watched.outcome)
+        ended = Ended(watched.row_key, watched.label, outcome)
         start_ask(runtime, ref, ended, TIMEOUT_S, self._replied)
 
     def _replied(self, ask: LocalAsk) -> None:
@@ -115,22 +138,18 @@ class WatcherEntry(WorkItem):
             self.work.write({self.key: None})
 
 
-def not_found(job: str, name: bytes) -> bytes:
-    """Return the outcome for a key that has no job of this method."""
-    key = name.decode(errors="replace")
-    return payloads.encode_error(JobNotFoundError(f"{job} has no job under the key {key!r:.300}"))
+def notify(work: PendingWork, transaction: Transaction, name: bytes, kept: Receipt | None) -> None:
+    """Make the watchers of a key due, in a transaction that `commit` is applying.
 
-
-def notify(
-    work: PendingWork, transaction: Transaction, name: bytes, job: str, outcome: bytes
-) -> None:
-    """Give the watchers of a key their outcome, in a transaction that `commit` is applying."""
+    Without `kept`, its queue was cleared between two jobs, and they read the earlier outcome.
+    """
     for entry in cast("list[WatcherEntry]", list(work.rows(WatcherEntry.PREFIX).values())):
         if payloads.first_part(entry.data, b"") != name or entry.status.error:
             continue
-        if not (watched := entry.watched).outcome:
-            its_outcome = outcome if watched.job == job else not_found(watched.job, name)
-            entry.data = payloads.join(*watched._replace(outcome=its_outcome))
-            transaction.size += len(entry.data)
-            work.make_due(entry, transaction)
-            work.arm(entry)
+        if (watched := entry.watched).outcome or entry.has_record:
+            continue
+        if kept is not None:
+            entry.data = payloads.join(*watched._replace(outcome=watched.outcome_in(kept)))
+        transaction.size += len(entry.data)
+        work.make_due(entry, transaction)
+        work.arm(entry)

@@ -13,7 +13,7 @@ import contextlib
 from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.calls.ask import Asker
-from node.actors.calls.execution import EXECUTION, hash_of
+from node.actors.calls.execution import EXECUTION
 from node.actors.ref import ActorRef
 from node.actors.supervision import describe, failure_for_asker
 from node.errors import AuthorityLostError, TenureError
@@ -22,9 +22,9 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
 from node.persistence.formats.job_rows import Waiting
 from node.persistence.receipts.keys import Found
-from node.persistence.work.job.awaiting import read_outcome
+from node.persistence.work.job.outcomes import read_outcome
 from node.persistence.work.job.waits import REPLAY_S
-from node.persistence.work.job.watchers import Ended, Watched, WatcherEntry, not_found
+from node.persistence.work.job.watchers import Ended, Watched, WatcherEntry
 from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask, message
 
@@ -112,10 +112,8 @@ def serve_watch(work: PendingWork, watch: Watch, asker: Asker, *, is_pending: bo
     def found(receipt: Found) -> None:
         if isinstance(receipt, JournalDamagedError):
             asker.fail(failure_for_asker(receipt))
-        elif receipt is None or receipt.digest != hash_of(watch.job.encode()):
-            asker.answer(not_found(watch.job, watch.name))
         else:
-            asker.answer(receipt.answer)
+            asker.answer(watched.outcome_in(receipt))
 
     watched = Watched(
         watch.name, watch.job, watch.path, watch.directions, watch.row_key, watch.label
@@ -124,8 +122,6 @@ def serve_watch(work: PendingWork, watch: Watch, asker: Asker, *, is_pending: bo
     if earlier is not None and (outcome := earlier.watched.outcome):
         _reply_after(work, Transaction(work.cell), asker, outcome)
     elif not is_pending:
-        if earlier is not None:  # its queue was cleared between two jobs
-            work.write({earlier.key: None})
         read_outcome(work, watch.name, found, lambda: _send_away(asker))
     elif earlier is None and len(work.rows(WatcherEntry.PREFIX)) >= WATCHERS_MAX:
         asker.fail(failure_for_asker(PersistError(f"{WATCHERS_MAX} steps await its jobs already")))

@@ -5,11 +5,12 @@ import functools
 
 import pytest
 
-from node import ActorFailedError, JobCancelledError, JobNotFoundError, TenureError
+from node import ActorFailedError, JobCancelledError, JobEnded, JobNotFoundError, TenureError, on
 from node.journal.memory import MemoryJournal
+from node.journal.store import Name
 from node.persistence.reader import erase_stream
 from tests.scenarios.persistence.repeats.rig import ClosedError
-from tests.scenarios.persistence.waits.rig import DAY, desks
+from tests.scenarios.persistence.waits.rig import DAY, Desk, desks
 from tests.support.marks import slow_after_first
 
 
@@ -162,3 +163,40 @@ def test_a_key_without_that_job_is_an_error_and_a_cancelled_parent_leaves_nothin
         rig.call(rig.of().cancel())
         rig.call(rig.of("child").add("return"))
         assert (rig.end().outcome, rows(rig), rig.stored_steps()) == ("cancelled", 0, 0)
+
+
+def test_a_child_that_is_slow_to_answer_does_not_use_up_timeout_s():
+    async def script(desk, run):
+        await run.step("start", desk.other().begin, "child")
+        await run.sleep("pause", 10)
+        return await run.result("child", desk.other().child, "child")
+
+    with desks(script, child=child) as rig:
+        rig.begin("limited")
+        rig.leave_memory()
+        rig.world.journal_faults("a").busy.add(Name("waits-desk", b"child"))
+        rig.world.run_for(s=20)
+        assert rig.warned() == 0
+        rig.world.journal_faults("a").busy.clear()
+        rig.call(rig.of("child").add("return"))
+        assert rig.result() == ("video", 1)
+
+
+class Clearing(Desk):
+    @on(JobEnded)
+    def ended(self, ended):
+        self.jobs.clear(ended.key)
+        super().ended(ended)
+
+
+def test_a_queue_that_is_cleared_after_a_job_ends_with_that_job():
+    async def script(desk, run):
+        await run.step("first", desk.other().begin, "child")
+        return await parent(desk, run)
+
+    with desks(script, child=child, cls=Clearing) as rig:
+        rig.begin()
+        rig.leave_memory()
+        rig.call(rig.of("child").add("return"))
+        rig.world.run_until(lambda: rig.ends, within_s=0.5)
+        assert (rig.result(), rows(rig)) == (("video", 1), 0)
