@@ -94,10 +94,10 @@ class Order:
             while not command.is_applied:
                 if work := loaded_work(persistence, stream):
                     command.apply(work, persistence.executors[stream].transaction)
-                elif stream in persistence.executors or self._wake(command):
-                    await asyncio.sleep(POLL_S)
-                else:
+                elif stream not in persistence.executors and not self._wake(command):
                     return False
+                if not command.is_applied:
+                    await asyncio.sleep(POLL_S)
             return True
         finally:
             waiting.remove(command)

@@ -26,14 +26,16 @@ from node.actors.mailbox import (
 )
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, StopReason
+from node.persistence.commits.transaction import StoredMessage
 from node.persistence.instance.queries import QueryLane
 from node.persistence.receipts.keys import Receipts, valid_key_of
 from node.persistence.work.begun import BegunEntry
 from node.persistence.work.inbox import Inbox, keyed_content
+from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.progress import Progress
+from node.persistence.work.job.queues import Promotion
 from node.persistence.work.job.resting import replay_jobs
 from node.persistence.work.job.state_watch import WatchedPipe
-from node.persistence.work.pending import MessageEntry
 from node.persistence.work.reminders import ReminderEntry
 from node.serialization.messages import KEYED, READ_ONLY
 
@@ -192,8 +194,10 @@ class Admission:
 
 
 def _may_change(item: object, message: object) -> bool:
-    """A job's own items must pass, because its replay may wait for them."""
-    is_handled = not isinstance(item, Signal) or isinstance(item, MessageEntry | TimerTick)
+    """Whether it runs a command. A job that merely starts need not replay the others."""
+    if isinstance(item, JobEntry | Promotion):
+        return False
+    is_handled = not isinstance(item, Signal) or isinstance(item, StoredMessage | TimerTick)
     return is_handled and type(message) not in READ_ONLY
 
 

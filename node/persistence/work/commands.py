@@ -2,7 +2,7 @@
 
 A command is a commit of the item's actor, made beside the mailbox like the end of a job's attempt.
 So it works while a handler hangs. An actor that is not running applies it as soon as it has loaded
-its rows, before `pre_start`.
+its rows, before `pre_start`. Only the cancellation of a resting job first waits for its replay.
 """
 
 from __future__ import annotations
@@ -12,12 +12,15 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from hashlib import blake2b
 
+from node.actors.parts import State
 from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.work import payloads
 from node.persistence.work.begun import BegunEntry
 from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry, is_taken, queue_key
 from node.persistence.work.job.queues import QueueEntry
+from node.persistence.work.job.resting import replay_jobs
+from node.persistence.work.job.waits import ARRIVAL_S
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem
@@ -59,11 +62,28 @@ class Command:
     passivates: bool = False  # the entity was started for it, and need not go on to `pre_start`
     ends_wait: bool = False  # the actor's start was postponed until this came
     is_applied: bool = False
+    _replay_until: float | None = None
+
+    def _awaits_replay(self, item: WorkItem | None) -> bool:
+        """Give a resting job a moment to reach its waits, where it can be cancelled."""
+        if self.action != "cancel" or not isinstance(item, JobEntry) or not item.rest.waiting:
+            return False
+        work = item.work
+        if self._replay_until is None:
+            self._replay_until = work.now() + ARRIVAL_S
+        if self.ends_wait or work.now() >= self._replay_until:
+            return False
+        return work.cell.state is not State.RUNNING or not replay_jobs(work)
 
     def apply(self, work: PendingWork, handler: Transaction | None) -> None:
-        """Act on loaded rows, and report once that is durable. `handler` is one that awaits."""
-        self.is_applied = True
+        """Act on loaded rows, and report once that is durable. `handler` is one that awaits.
+
+        The caller tries again unless the command then `is_applied`.
+        """
         item = work.get(self.key, None)
+        if self._awaits_replay(item):
+            return
+        self.is_applied = True
         if item is None or item_id(item) != self.item_id:
             self.finished(GONE, GONE_TEXT)
             return
@@ -97,6 +117,7 @@ async def apply_at_start(commands: list[Command], work: PendingWork) -> bool:
     work.writer.when_settled(lambda: None if settled.done() else settled.set_result(None))
     await settled
     is_needless = all(each.passivates and each.action != "retry" for each in commands)
+    is_needless = is_needless and all(each.is_applied for each in commands)
     return is_needless and not work.cell.mailbox and not work.has_due(0.0)
 
 

@@ -2,6 +2,8 @@
 
 import asyncio
 import contextvars
+import types
+import weakref
 from datetime import timedelta
 
 import pytest
@@ -147,6 +149,33 @@ def test_timeout_s_limits_the_work_between_waits():
         assert 21 <= rig.world.now - began < 24  # a passivated entity waits for a poll
 
 
+def test_waits_beside_a_step_do_not_extend_its_timeout_s():
+    async def script(desk, run):
+        async def tick():
+            for number in range(10):
+                await run.sleep(f"tick {number}", 1)
+
+        await asyncio.gather(tick(), run.step("hang", asyncio.sleep, DAY))
+
+    with desks(script) as rig:
+        rig.begin("limited")
+        rig.world.run_until(lambda: rig.ends, within_s=3.5)
+        assert "timeout_s" in str(rig.end().error)
+
+
+def test_a_jump_of_the_clock_past_a_deadline_causes_no_busy_loop():
+    async def script(desk, run):
+        await asyncio.gather(run.sleep("pause", 3600), run.wait("note", lambda: len(desk.notes)))
+
+    with desks(script) as rig:
+        rig.begin()
+        rig.world.run_for(s=1)
+        rig.world.jump_wall_clock("a", s=4000)
+        rig.call(rig.of().note("k", 1))
+        rig.world.run_until(lambda: rig.ends, within_s=0.5)
+        assert rig.count("journal: commits") < 20
+
+
 def test_a_job_that_continues_needs_a_slot():
     running = []
 
@@ -254,6 +283,37 @@ def test_a_step_in_finally_runs_only_at_the_real_end(where, how):
         assert released == [1]
 
 
+@pytest.mark.parametrize("by", ["another job", "an operator", "an operator, without a start"])
+def test_any_cancellation_reaches_the_finally_of_a_passivated_job(
+    by, tmp_path, monkeypatch, capsys
+):
+    async def script(desk, run):
+        try:
+            await approval(desk, run)
+        finally:
+            await run.step("release", released.append, 1)
+
+    async def child(desk, run):
+        await run.sleep("patience", 20)
+        await run.step("cancel", run.commit, desk.cancel.message())
+        return "", 0
+
+    released, can_start = [], by != "an operator, without a start"
+    with desks(script, child=child) as rig:
+        rig.begin()
+        if by == "another job":
+            rig.begin("child")
+        rig.leave_memory()
+        if not can_start:
+            monkeypatch.setattr(Desk, "pre_start", lambda _: 1 / 0)
+        if by != "another job":
+            operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+            operator.act("cancel", *operator.items("--status", "waiting"))
+            monkeypatch.undo()
+        assert (rig.end().outcome, rig.stored_steps()) == ("cancelled", 0)
+        assert released == [1] * can_start
+
+
 def test_an_erasure_ends_a_waiting_job():
     with desks(approval) as rig:
         rig.begin()
@@ -324,9 +384,46 @@ async def beside_a_future(desk, run):
     waiting.cancel()
 
 
+async def in_a_race_with_a_future(desk, run):
+    loop = asyncio.get_running_loop()
+    future, waiting = loop.create_future(), asyncio.ensure_future(approval(desk, run))
+    loop.call_later(40, future.set_result, None, context=contextvars.Context())
+    await asyncio.wait([future, waiting], return_when=asyncio.FIRST_COMPLETED)
+
+
+LOCKS = weakref.WeakValueDictionary()
+
+
+async def beside_a_lock_of_its_module(desk, run):
+    waiting, lock = asyncio.ensure_future(approval(desk, run)), asyncio.Lock()
+    LOCKS[waiting.get_name()] = lock
+    await lock.acquire()  # as another job would
+    asyncio.get_running_loop().call_later(40, lock.release, context=contextvars.Context())
+    async with lock:
+        waiting.cancel()
+
+
+async def beside_a_subscription(desk, run):
+    waiting, queue = asyncio.ensure_future(approval(desk, run)), asyncio.Queue()
+    desk.hub = types.SimpleNamespace(listeners={"topic": [lambda: queue.put_nowait(1)]})
+    publish = desk.hub.listeners["topic"][0]
+    asyncio.get_running_loop().call_later(40, publish, context=contextvars.Context())
+    await queue.get()
+    waiting.cancel()
+
+
 @pytest.mark.parametrize(
     "script",
-    [beside_a_sleep, in_a_timeout, slow(in_wait_for), beside_a_shared_event, beside_a_future],
+    [
+        beside_a_sleep,
+        in_a_timeout,
+        slow(in_wait_for),
+        beside_a_shared_event,
+        beside_a_future,
+        in_a_race_with_a_future,
+        beside_a_lock_of_its_module,
+        beside_a_subscription,
+    ],
 )
 def test_a_job_with_code_beside_its_wait_stays_in_memory_and_says_why(script):
     """Covers I-957. The time does not count towards `timeout_s` if all its tasks wait."""
@@ -337,6 +434,20 @@ def test_a_job_with_code_beside_its_wait_stays_in_memory_and_says_why(script):
         assert rig.result() is None
         assert 40 <= rig.world.now - began < 41
         assert rig.warned("stays in memory", "timer" if has_timeout else "other code") == 1
+
+
+def test_a_resting_job_that_other_code_wakes_stays_in_memory_for_its_work():
+    async def script(desk, run):
+        waiting, event = asyncio.ensure_future(approval(desk, run)), asyncio.Event()
+        asyncio.get_running_loop().call_later(2, event.set, context=contextvars.Context())
+        await event.wait()
+        await asyncio.sleep(20)
+        waiting.cancel()
+
+    with desks(script) as rig:
+        rig.begin()
+        rig.world.run_until(lambda: rig.ends, within_s=23)
+        assert rig.result() is None
 
 
 def test_a_job_rests_once_the_step_beside_its_wait_has_ended():
