@@ -128,7 +128,8 @@ def _own_objects(coroutines: Iterable[object], actor: object) -> set[int]:
     own = [frame for frame in stacks if frames.package_of(frame) != "asyncio"]
     modules = {id(frame.f_globals): frame.f_globals for frame in own}
     holders = [vars(actor) | {"state": None}, vars(type(actor)), *modules.values()]
-    reachable = _reachable(value for each in holders for value in each.values())
+    named = (item for each in holders for item in each.items())
+    reachable = _reachable(value for name, value in named if not name.startswith("__"))
     return {id(value) for frame in own for value in frame.f_locals.values()} - reachable
 
 

@@ -7,7 +7,6 @@ import pytest
 
 from node import ActorFailedError, JobCancelledError, JobEnded, JobNotFoundError, TenureError, on
 from node.journal.memory import MemoryJournal
-from node.journal.store import Name
 from node.persistence.reader import erase_stream
 from tests.scenarios.persistence.repeats.rig import ClosedError
 from tests.scenarios.persistence.waits.rig import DAY, Desk, desks
@@ -165,7 +164,10 @@ def test_a_key_without_that_job_is_an_error_and_a_cancelled_parent_leaves_nothin
         assert (rig.end().outcome, rows(rig), rig.stored_steps()) == ("cancelled", 0, 0)
 
 
-def test_a_child_that_is_slow_to_answer_does_not_use_up_timeout_s():
+def test_a_child_that_is_slow_to_answer_does_not_use_up_timeout_s(monkeypatch):
+    async def start_slowly(desk):
+        await asyncio.sleep(6)
+
     async def script(desk, run):
         await run.step("start", desk.other().begin, "child")
         await run.sleep("pause", 10)
@@ -174,10 +176,8 @@ def test_a_child_that_is_slow_to_answer_does_not_use_up_timeout_s():
     with desks(script, child=child) as rig:
         rig.begin("limited")
         rig.leave_memory()
-        rig.world.journal_faults("a").busy.add(Name("waits-desk", b"child"))
+        monkeypatch.setattr(Desk, "pre_start", start_slowly)
         rig.world.run_for(s=20)
-        assert rig.warned() == 0
-        rig.world.journal_faults("a").busy.clear()
         rig.call(rig.of("child").add("return"))
         assert rig.result() == ("video", 1)
 
