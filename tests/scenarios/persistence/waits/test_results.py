@@ -2,6 +2,7 @@
 
 import asyncio
 import functools
+import itertools
 
 import pytest
 
@@ -199,4 +200,37 @@ def test_a_queue_that_is_cleared_after_a_job_ends_with_that_job():
         rig.leave_memory()
         rig.call(rig.of("child").add("return"))
         rig.world.run_until(lambda: rig.ends, within_s=0.5)
+        assert (rig.result(), rows(rig)) == (("video", 1), 0)
+
+
+def test_a_parent_gets_the_last_job_of_its_queue_and_none_of_another_key():
+    async def script(desk, run):
+        if desk.context.entity_id == "child":
+            return await run.sleep("pause", 1)
+        await run.step("unrelated", desk.other().begin, "limited")
+        await run.step("first", desk.other().begin, "child")
+        return await parent(desk, run)
+
+    async def counting(desk, run):
+        await run.sleep("work", 2)
+        return "video", await run.step("count", next, numbers)
+
+    numbers = itertools.count(1)
+    with desks(script, child=counting) as rig:
+        rig.begin()
+        assert (rig.result(2), rig.end(2).key) == (("video", 2), "work")
+
+
+def test_an_outcome_is_sent_until_its_parent_has_it(monkeypatch):
+    def start(desk):
+        if desk.context.entity_id == "x":
+            raise ConnectionError
+
+    with desks(parent, child=child) as rig:
+        rig.begin()
+        rig.leave_memory()
+        monkeypatch.setattr(Desk, "pre_start", start)
+        rig.call(rig.of("child").add("return"))
+        rig.world.skip(s=150)
+        monkeypatch.undo()
         assert (rig.result(), rows(rig)) == (("video", 1), 0)

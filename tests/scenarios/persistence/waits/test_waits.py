@@ -83,6 +83,44 @@ def test_a_slow_replay_delays_a_command_by_a_second_and_loses_no_wake_up():
         assert rig.result() == ["a"]
 
 
+class Closing(Desk):
+    @command
+    def add(self, text: str) -> None:
+        self.state.append(text)
+        self.context.passivate()
+
+
+def test_a_command_that_also_ends_the_instance_loses_no_wake_up():
+    with desks(approval, cls=Closing) as rig:
+        rig.begin()
+        rig.world.run_for(s=1)
+        rig.call(rig.of().add("a"))
+        assert rig.result() == ["a"]
+
+
+def test_a_condition_among_many_sleeps_is_neither_hidden_nor_delays_them(monkeypatch):
+    async def script(desk, run):
+        async def remind(number):
+            await run.sleep(f"pause {number}", 20 + 1000 * number)
+            await run.step(f"remind {number}", events.append, number)
+
+        async def approve():
+            await run.step("pay", events.append, await approval(desk, run))
+
+        await asyncio.gather(approve(), *map(remind, range(12)))
+
+    events = []
+    with desks(script) as rig:
+        rig.begin()
+        rig.world.run_for(s=22)
+        assert events == [0]
+        rig.leave_memory()
+        monkeypatch.setattr(Desk, "pre_start", lambda desk: desk.state.append("a"))
+        rig.call(rig.of().lines())
+        rig.world.run_for(s=1)
+        assert events == [0, ["a"]]
+
+
 def test_a_change_by_pre_start_loses_no_wake_up():
     class Eager(Desk, name="waits-eager", shard_count=6):
         def pre_start(self):
@@ -189,6 +227,20 @@ def test_a_job_that_continues_needs_a_slot():
         for name in "xyz":
             rig.call(rig.of(name).begin("limited"))
         assert [rig.result(count) for count in (1, 2, 3)] == [0, 0, 0]
+
+
+def test_a_job_that_waits_for_a_slot_is_not_told_that_it_stays_in_memory(monkeypatch):
+    async def script(desk, run):
+        if desk.context.entity_id == "x":
+            return await asyncio.gather(run.sleep("pause", 0.5), approval(desk, run))
+        return await asyncio.sleep(2)
+
+    monkeypatch.setattr("node.persistence.work.job.waits.WARN_AFTER_S", 1.0)
+    with desks(script) as rig:
+        rig.begin("limited")
+        rig.call(rig.of("y").begin("limited"))
+        rig.world.run_for(s=3)
+        assert (rig.count("jobs: throttled") > 0, rig.warned()) == (True, 0)
 
 
 def test_sleeps_and_timeouts_count_from_their_first_start():
