@@ -8,7 +8,7 @@ import json
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-from node.actors.mailbox import message_of
+from node.actors.mailbox import Signal, message_of
 from node.actors.parts import State
 from node.actors.spawning import is_persistent
 from node.actors.supervision import describe
@@ -31,6 +31,7 @@ from node.monitoring.inspection.work import running_work, stored_work
 from node.monitoring.texts import unquoted, unquoted_document
 from node.persistence.instance.executor import PersistentExecutor
 from node.persistence.work.commands import GONE
+from node.persistence.work.pending import WorkItem
 from node.serialization.instances import attributes
 
 if TYPE_CHECKING:
@@ -130,7 +131,7 @@ class Responder:
         found["feeds"] = served_feeds(self._runtime, actor, target.path, is_private=is_private)
         if (cell := self._cell(target)) is not None:
             mailbox = zip(range(NEXT_MAX), cell.mailbox or (), strict=False)
-            found["next"] = [type(message_of(item)).__name__ for _, item in mailbox]
+            found["next"] = [_name_of(item) for _, item in mailbox]
             found["actor"] = cell.cls.__qualname__
             found["handling"] = cell.handling() if cell.lifecycle.running else None
             found["explain"] = "" if cell.is_idle else cell.executor and cell.executor.silence
@@ -337,6 +338,14 @@ class Responder:
         finally:
             self._is_replaying = False
         return {"state": preview(state, self._state_max)}
+
+
+def _name_of(item: object) -> str:
+    """Name a mailbox item. Stored work and most signals have no `message`."""
+    if isinstance(item, WorkItem):
+        return item.kind.name
+    is_bare = isinstance(item, Signal) and not hasattr(item, "message")
+    return type(item if is_bare else message_of(item)).__name__
 
 
 def _state_of(actor: Any) -> object:

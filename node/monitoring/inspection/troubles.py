@@ -82,7 +82,7 @@ def loaded_work(persistence: Persistence, stream: Name) -> PendingWork | None:
     if executor is None or executor.cell.state not in (State.STARTING, State.RUNNING):
         return None
     claim = executor.writer.claim
-    return None if claim is None or claim.is_fenced else executor.work
+    return None if claim is None or claim.is_fenced or not executor.has_rows else executor.work
 
 
 class Search:
@@ -255,6 +255,9 @@ class Search:
             for_s = self._runtime.wall_clock() - status.since
         elif error:
             word = "failing"
+        if isinstance(item, BegunEntry) and item.begun is not None and not error:
+            # It blocks its actor just as long if restarts keep each of its runs short.
+            for_s = max(for_s, self._runtime.wall_clock() - item.begun.began_at)
         is_wanted = query.status in ("", word) and query.kind in ("", kind_of(item.key))
         if not is_wanted or (not error and for_s < query.long_s):
             return

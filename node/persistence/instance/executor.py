@@ -64,6 +64,7 @@ class PersistentExecutor:
     transaction: Transaction | None = None
     sequence_number: int = 0  # of the last applied event, which may not be durable yet
     is_unreliable: bool = True  # the instance's state may differ from the journal's
+    has_rows: bool = False  # `work` is complete. The claim begins earlier and ends later.
     policy: StatePolicy = UNRECOVERED
     loaded_work: PendingWork | None = None
     reads: MemoryReads | None = None  # of this instance, if its class has reads from memory
@@ -322,6 +323,7 @@ class PersistentExecutor:
         if self.transaction is not None:
             self.running.roll_back(self.transaction)
         self.reads = None
+        self.has_rows = False
         if self.loaded_work is not None:
             self.loaded_work.clear()
         self.start.instance_ends()

@@ -111,6 +111,7 @@ class Start:
             executor.admission.ensure_receipts().adopt(found.receipts)
         if found.reminders:
             load_work(executor.work, found.reminders, found.loaded_at)
+        executor.has_rows = True
         executor.is_unreliable = False
         executor.policy = found.state
         executor.sequence_number = found.head.seq

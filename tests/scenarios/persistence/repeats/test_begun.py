@@ -366,3 +366,71 @@ def test_one_command_of_an_operator_ends_it(way, tmp_path, monkeypatch, capsys, 
         give_up(rig)  # the old id does not name the next one
         operator.act("discard", row, code=66)
         assert len(abandoned(caplog)) == 1
+
+
+@message("repeats.pass", idempotency_key="key")
+class Pass(Ask[None]):
+    key: str
+
+
+class Awkward(Handler, name="repeats-awkward", shard_count=1):
+    stand_in = False
+
+    def pre_start(self):
+        if getattr(self.rig, "is_broken", False):
+            raise ConnectionError
+
+    @command
+    def remind(self) -> None:
+        self.reminders.once("later", 5, self.add.message(7))
+
+    @on(Pass)
+    async def passed(self, _message):
+        await self.wallet.add(1)
+        self.context.forward(ref_of(self.context.entities(Other)["x"]), Take("k", [2]))
+
+
+def awkward(body):
+    return cluster(lambda system: (system.host(Awkward, body), system.host(Other, None)))
+
+
+def test_work_that_waits_behind_it_does_not_hinder_an_operator(tmp_path, monkeypatch, capsys):
+    with awkward(two_calls_and_no_end) as rig:
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        rig.call(rig.of(Awkward).remind())
+        give_up(rig, Awkward)
+        rig.world.run_for(s=35)
+        assert "repeats-awkward.add" in operator.run("inspect", "repeats-awkward/x", "--json")
+        operator.act("discard", *operator.items("--kind", "command"))
+        rig.world.run_for(s=8)
+        assert rig.entries(cls=Awkward) == [7]
+
+
+def test_one_that_keeps_stopping_its_actor_is_listed(tmp_path, monkeypatch, capsys):
+    async def body(actor):
+        await actor.wallet.add(1)
+        actor.context.passivate()
+        await asyncio.sleep(8)  # longer than the stop timeout
+
+    with awkward(body) as rig:
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        give_up(rig, Awkward)
+        rig.world.run_for(s=40)
+        (row,) = operator.items("--kind", "command")
+        operator.act("discard", row)
+        assert rig.call(rig.of(Awkward).add.options(timeout_s=8)(7)) == 7
+
+
+def test_it_can_be_discarded_while_its_actor_fails_to_start(tmp_path, monkeypatch, capsys, caplog):
+    with awkward(two_calls_and_no_end) as rig:
+        give_up(rig, Awkward)
+        monkeypatch.setattr(two_calls_and_no_end, "is_broken", True, raising=False)
+        rig.restart()
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        rig.world.run_for(s=3)
+        (row,) = operator.items("--kind", "command")
+        rig.world.journal_faults("a").reply_delay_s = 0.5
+        failures = len(rig.world.failures)
+        rig.world.run_until(lambda: len(rig.world.failures) > failures, within_s=30)
+        operator.act("discard", row)
+        assert abandoned(caplog) == [("an operator has discarded it", CALLS)]
