@@ -303,7 +303,7 @@ class Running:
         execution = transaction.execution
         if (begun := self._executor.admission.begun) is not None:
             begun.delete(transaction)
-        if execution.called and not _is_used_up(transaction):
+        if execution.called and _is_declined(transaction):
             execution.end_round(is_retried=False)
         if execution.inline is not None:
             execution.inline.record(self._executor.admission.ensure_receipts(), transaction)
@@ -470,11 +470,11 @@ def _may_interrupt(transaction: Transaction) -> bool:
     return isinstance(transaction.error, DomainError | None) and not has_job_events
 
 
-def _is_used_up(transaction: Transaction) -> bool:
-    """Return whether its message has succeeded, and cannot run again."""
-    key = transaction.key
-    has_receipt = key is not None and key[0] in (transaction.receipts or ())
-    return transaction.failure is None and (has_receipt or transaction.stored is not None)
+def _is_declined(transaction: Transaction) -> bool:
+    """Return whether it has stashed or refused its message. A forwarded one has succeeded, although
+    it may lack a receipt and so come again."""
+    is_stashed = transaction.key is None and transaction.stored is None
+    return is_stashed or transaction.failure is not None
 
 
 def _has_doubts(transaction: Transaction) -> bool:

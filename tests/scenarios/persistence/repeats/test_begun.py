@@ -434,3 +434,13 @@ def test_it_can_be_discarded_while_its_actor_fails_to_start(tmp_path, monkeypatc
         rig.world.run_until(lambda: len(rig.world.failures) > failures, within_s=30)
         operator.act("discard", row)
         assert abandoned(caplog) == [("an operator has discarded it", CALLS)]
+
+
+def test_a_handler_that_has_forwarded_its_message_keeps_its_keys():
+    with awkward(None) as rig:
+        rig.call(rig.of(Awkward).add(1))
+        call = rig.start(ref_of(rig.of(Awkward)).ask(Pass("k"), 60))
+        rig.world.run_for(s=1)
+        rig.restart("crash")
+        rig.world.run_until(call.done, within_s=30)
+        assert (call.result(), rig.entries()) == (None, [1, 2])
