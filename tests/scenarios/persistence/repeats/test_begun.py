@@ -214,6 +214,40 @@ def test_no_call_leaves_before_it_is_stored():
         assert rig.entries() == [1, 2]
 
 
+def test_no_call_leaves_a_fenced_instance():
+    runs = []
+
+    async def body(actor):
+        runs.append(actor)
+        await asyncio.sleep(1)
+        await actor.wallet.add(len(runs))
+
+    async def fence():
+        executors = rig.world["a"].system.runtime.persistence().executors
+        (name,) = executors
+        await executors[name].journal.claim([name])
+
+    with other(body) as rig:
+        call = rig.start(rig.of(Other).handle())
+        rig.world.run_for(s=0.5)
+        rig.world.run(fence(), node="a")
+        rig.world.run_until(call.done, within_s=10)
+        assert rig.entries() == [2]
+
+
+def test_a_row_that_has_outlived_its_command_blocks_nothing(monkeypatch, caplog):
+    """The previous release can finish the command without seeing the row."""
+    with other(numbered) as rig:
+        with monkeypatch.context() as patch:
+            patch.setattr(begun.BegunEntry, "delete", lambda *_: None)
+            rig.call(rig.of(Other).handle())
+            rig.world.crash("a")
+        rig.world.restart("a")
+        rig.world.until_all_up()
+        assert rig.call(rig.of(Other).add.options(timeout_s=5)(7)) == 7
+        assert (rig.entries(), rig.entries(cls=Other), abandoned(caplog)) == ([1], [0, 7], [])
+
+
 def test_it_costs_one_commit_and_other_commands_none(monkeypatch):
     async def body(actor):
         await actor.wallet.entries()
@@ -376,7 +410,8 @@ class Pass(Ask[None]):
 class Awkward(Handler, name="repeats-awkward", shard_count=1):
     stand_in = False
 
-    def pre_start(self):
+    async def pre_start(self):
+        await asyncio.sleep(getattr(self.rig, "start_s", 0))
         if getattr(self.rig, "is_broken", False):
             raise ConnectionError
 
@@ -434,6 +469,17 @@ def test_it_can_be_discarded_while_its_actor_fails_to_start(tmp_path, monkeypatc
         rig.world.run_until(lambda: len(rig.world.failures) > failures, within_s=30)
         operator.act("discard", row)
         assert abandoned(caplog) == [("an operator has discarded it", CALLS)]
+
+
+def test_a_discard_ends_a_second_run_that_waits(tmp_path, monkeypatch, capsys):
+    with awkward(two_calls_and_no_end) as rig:
+        give_up(rig, Awkward)
+        monkeypatch.setattr(two_calls_and_no_end, "start_s", 10, raising=False)
+        rig.restart()
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        rig.world.run_for(s=4)
+        operator.act("discard", *operator.items("--kind", "command", "--long-s", "0"))
+        assert rig.call(rig.of(Awkward).add.options(timeout_s=20)(7)) == 7
 
 
 def test_a_handler_that_has_forwarded_its_message_keeps_its_keys():

@@ -84,6 +84,32 @@ def test_a_timeout_that_escapes_keeps_the_keys(call):
         assert (runs, rig.entries(), rig.entries(cls=Slow), rig.warned()) == ([1, 1], [1], [2], 0)
 
 
+def test_a_host_lost_error_that_escapes_keeps_the_keys():
+    runs, hosts = [], []
+
+    async def body(actor):
+        runs.append(await actor.wallet.add(1))
+        await actor.context.entities(Fatal)["x"].take.options(timeout_s=300)()
+
+    class Fatal(Wallet, name="repeats-fatal", shard_count=1):
+        @command
+        async def take(self) -> None:
+            hosts.append(rig.world.here().name)
+            await asyncio.sleep(300 if len(hosts) <= 2 else 0)
+
+    def host(system):
+        system.host(Handler, body) if system.settings.name == "a" else system.host(Fatal)
+
+    with cluster(host, nodes="a b c d e") as rig:
+        send(rig, "reminder")
+        for count in 1, 2:
+            rig.world.run_until(lambda count=count: len(hosts) == count, within_s=60)
+            rig.world.run_for(s=1)
+            rig.world.crash(hosts[-1])
+        rig.world.run_until(lambda: len(hosts) == 3, within_s=60)
+        assert (runs, rig.entries()) == ([1, 1], [1])
+
+
 @pytest.mark.parametrize("undoes", [True, False])
 def test_a_handler_that_has_reacted_to_a_timeout_makes_new_calls(undoes):
     runs = []

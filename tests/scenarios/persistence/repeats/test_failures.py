@@ -246,6 +246,21 @@ def test_a_step_is_tried_again_unless_its_job_has_got_past_it(script):
         assert (len(rig.world.failures), rig.warned()) == (1, 0)
 
 
+def test_an_inner_step_is_tried_again_if_its_outer_step_passes_the_failure_on():
+    services = Services(first=1)
+
+    async def pay(run):
+        try:
+            await services.step(run, "first")
+        except ConnectionError:
+            await services.step(run, "note")
+            raise
+
+    with cluster(script=lambda _, run: run.step("pay", pay, run)) as rig:
+        rig.begin("limited")
+        assert (rig.end().outcome, services.done) == ("done", ["note", "first"])
+
+
 def test_an_attempt_drops_a_failure_for_the_next_host_too():
     services = Services(first=1)
     with cluster(script=lambda actor, run: fallback_is_down(services, run)) as rig:
