@@ -214,6 +214,40 @@ def test_no_call_leaves_before_it_is_stored():
         assert rig.entries() == [1, 2]
 
 
+def test_no_call_leaves_a_fenced_instance():
+    runs = []
+
+    async def body(actor):
+        runs.append(actor)
+        await asyncio.sleep(1)
+        await actor.wallet.add(len(runs))
+
+    async def fence():
+        executors = rig.world["a"].system.runtime.persistence().executors
+        (name,) = executors
+        await executors[name].journal.claim([name])
+
+    with other(body) as rig:
+        call = rig.start(rig.of(Other).handle())
+        rig.world.run_for(s=0.5)
+        rig.world.run(fence(), node="a")
+        rig.world.run_until(call.done, within_s=10)
+        assert rig.entries() == [2]
+
+
+def test_a_row_that_has_outlived_its_command_blocks_nothing(monkeypatch, caplog):
+    """The previous release can finish the command without seeing the row."""
+    with other(numbered) as rig:
+        with monkeypatch.context() as patch:
+            patch.setattr(begun.BegunEntry, "delete", lambda *_: None)
+            rig.call(rig.of(Other).handle())
+            rig.world.crash("a")
+        rig.world.restart("a")
+        rig.world.until_all_up()
+        assert rig.call(rig.of(Other).add.options(timeout_s=5)(7)) == 7
+        assert (rig.entries(), rig.entries(cls=Other), abandoned(caplog)) == ([1], [0, 7], [])
+
+
 def test_it_costs_one_commit_and_other_commands_none(monkeypatch):
     async def body(actor):
         await actor.wallet.entries()
@@ -366,3 +400,93 @@ def test_one_command_of_an_operator_ends_it(way, tmp_path, monkeypatch, capsys, 
         give_up(rig)  # the old id does not name the next one
         operator.act("discard", row, code=66)
         assert len(abandoned(caplog)) == 1
+
+
+@message("repeats.pass", idempotency_key="key")
+class Pass(Ask[None]):
+    key: str
+
+
+class Awkward(Handler, name="repeats-awkward", shard_count=1):
+    stand_in = False
+
+    async def pre_start(self):
+        await asyncio.sleep(getattr(self.rig, "start_s", 0))
+        if getattr(self.rig, "is_broken", False):
+            raise ConnectionError
+
+    @command
+    def remind(self) -> None:
+        self.reminders.once("later", 5, self.add.message(7))
+
+    @on(Pass)
+    async def passed(self, _message):
+        await self.wallet.add(1)
+        self.context.forward(ref_of(self.context.entities(Other)["x"]), Take("k", [2]))
+
+
+def awkward(body):
+    return cluster(lambda system: (system.host(Awkward, body), system.host(Other, None)))
+
+
+def test_work_that_waits_behind_it_does_not_hinder_an_operator(tmp_path, monkeypatch, capsys):
+    with awkward(two_calls_and_no_end) as rig:
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        rig.call(rig.of(Awkward).remind())
+        give_up(rig, Awkward)
+        rig.world.run_for(s=35)
+        assert "repeats-awkward.add" in operator.run("inspect", "repeats-awkward/x", "--json")
+        operator.act("discard", *operator.items("--kind", "command"))
+        rig.world.run_for(s=8)
+        assert rig.entries(cls=Awkward) == [7]
+
+
+def test_one_that_keeps_stopping_its_actor_is_listed(tmp_path, monkeypatch, capsys):
+    async def body(actor):
+        await actor.wallet.add(1)
+        actor.context.passivate()
+        await asyncio.sleep(8)  # longer than the stop timeout
+
+    with awkward(body) as rig:
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        give_up(rig, Awkward)
+        rig.world.run_for(s=40)
+        (row,) = operator.items("--kind", "command")
+        operator.act("discard", row)
+        assert rig.call(rig.of(Awkward).add.options(timeout_s=8)(7)) == 7
+
+
+def test_it_can_be_discarded_while_its_actor_fails_to_start(tmp_path, monkeypatch, capsys, caplog):
+    with awkward(two_calls_and_no_end) as rig:
+        give_up(rig, Awkward)
+        monkeypatch.setattr(two_calls_and_no_end, "is_broken", True, raising=False)
+        rig.restart()
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        rig.world.run_for(s=3)
+        (row,) = operator.items("--kind", "command")
+        rig.world.journal_faults("a").reply_delay_s = 0.5
+        failures = len(rig.world.failures)
+        rig.world.run_until(lambda: len(rig.world.failures) > failures, within_s=30)
+        operator.act("discard", row)
+        assert abandoned(caplog) == [("an operator has discarded it", CALLS)]
+
+
+def test_a_discard_ends_a_second_run_that_waits(tmp_path, monkeypatch, capsys):
+    with awkward(two_calls_and_no_end) as rig:
+        give_up(rig, Awkward)
+        monkeypatch.setattr(two_calls_and_no_end, "start_s", 10, raising=False)
+        rig.restart()
+        operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+        rig.world.run_for(s=4)
+        operator.act("discard", *operator.items("--kind", "command", "--long-s", "0"))
+        assert rig.call(rig.of(Awkward).add.options(timeout_s=20)(7)) == 7
+
+
+def test_a_handler_that_has_forwarded_its_message_keeps_its_keys():
+    with awkward(None) as rig:
+        rig.call(rig.of(Awkward).add(1))
+        call = rig.start(ref_of(rig.of(Awkward)).ask(Pass("k"), 60))
+        rig.world.run_for(s=1)
+        rig.restart("crash")
+        rig.world.run_until(call.done, within_s=30)
+        assert (call.result(), rig.entries()) == (None, [1, 2])
