@@ -87,7 +87,10 @@ class Admission:
                     client, writer, claim.head
                 )
                 is_waiting = not inbox.prepare(message, mailbox)
-            item = message = keyed_content(message) if type(message) is Post else item.message
+                item = message = keyed_content(message)
+            else:
+                message = item.message
+                item = Delivery(message, None, item.asker, executor.cell.path)
             mailbox = chain([item], mailbox)
         elif not is_waiting and (kind is ReminderEntry or kind is TimerTick):
             call = item.method_call() if kind is ReminderEntry else message

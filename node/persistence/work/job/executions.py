@@ -193,6 +193,9 @@ class Attempt(Execution):
             progress.is_in_step = True
             if isinstance(message, Addressed) and KEYED.get(type(message)) == KEY_FIELD:
                 progress.message = replace(cast(Any, message), **{KEY_FIELD: step.call_key})
+        if isinstance(step, Step) and step.call_key and valid_key_of(progress.message):
+            # The second run of a begun command stores its refusal under this id.
+            progress.asker.request = job_request(hash_of(step.key.encode()))
         try:
             reply = await progress.handled()
         except ActorFailedError:

@@ -196,6 +196,18 @@ def test_its_caller_gets_the_refusal_of_its_second_run():
         assert rig.entries(cls=Handler) == [7]
 
 
+@pytest.mark.parametrize("way", slow_after_first(["commit", "step", "outbox"]))
+def test_its_stored_sender_gets_the_refusal_of_its_second_run(way):
+    async def body(actor):
+        await numbered(actor)
+        raise ClosedError
+
+    with handling(body) as rig:
+        send(rig, way)
+        overtake_and_restart(rig, "crash")
+        assert (rig.entries(), rig.entries(cls=Handler)) == ([1], [7])
+
+
 def test_no_call_leaves_before_it_is_stored():
     async def body(actor):
         await asyncio.sleep(1)
