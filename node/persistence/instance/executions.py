@@ -267,7 +267,8 @@ class HandlerExecution(Repeatable):
             return executor.admission.begun
         try:
             if message is not None:
-                return BegunEntry.of(executor.work, transaction, self.name, message)
+                initial = executor.policy.initial
+                return BegunEntry.of(executor.work, transaction, self.name, message, initial)
             if type(transaction.stored) is Progress and transaction.key is None:
                 raise MessageError(_UNKEYED_COMMIT)
         except MessageError as error:

@@ -114,10 +114,12 @@ class Start:
         executor.has_rows = True
         executor.is_unreliable = False
         executor.policy = found.state
+        if (begun := executor.admission.begun) is not None and begun.initial is not None:
+            executor.policy = found.state.beginning_with(actor, begun.initial)
         executor.sequence_number = found.head.seq
         cls: type = executor.cell.cls
         if has_memory_reads(cls):
-            executor.reads = MemoryReads(executor, found.state)
+            executor.reads = MemoryReads(executor, executor.policy)
         executor.cell.runtime.count("journal: recoveries")
         commands = executor.persistence.commands.get(executor.name)
         for command in commands or ():

@@ -21,7 +21,7 @@ from node.actors.calls.ask import COPY_BYTES, request_id
 from node.actors.calls.posts import Post
 from node.actors.mailbox import ChildFailed, Delivery, SiblingFailed
 from node.errors import MessageError
-from node.journal.store import RECEIPT_TTL_S, Reminder
+from node.journal.store import RECEIPT_TTL_S, Event, Kind, Reminder
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.formats import records
 from node.persistence.receipts.keys import RerunAsk
@@ -50,12 +50,13 @@ class Begun(NamedTuple):
     began_at: int  # Unix time
     calls: list[str]  # each method and recipient once
     has_all_calls: bool  # its first run was interrupted gracefully
+    initial: list[Any]  # the kind and data of a state that no command has stored, or empty
     own_key: bytes
     request: bytes
     payload: bytes
 
 
-_TYPES = str, bytes, int, list, bool, bytes, bytes, bytes
+_TYPES = str, bytes, int, list, bool, list, bytes, bytes, bytes
 
 
 @dataclass(slots=True, eq=False)
@@ -83,7 +84,14 @@ class BegunEntry(WorkItem):
         return cls(work, key, row.kind, row.data, due, begun)
 
     @classmethod
-    def of(cls, work: PendingWork, handler: Transaction, name: str, message: object) -> BegunEntry:
+    def of(
+        cls,
+        work: PendingWork,
+        handler: Transaction,
+        name: str,
+        message: object,
+        initial: Event | None,
+    ) -> BegunEntry:
         """Build the entry of a running handler. Raises `MessageError`."""
         runtime, own_key, request, payload = handler.runtime, b"", b"", b""
         if isinstance(message, WorkItem):
@@ -94,7 +102,8 @@ class BegunEntry(WorkItem):
         if len(payload) > COMMIT_BYTES_MAX:
             raise MessageError(f"it has {len(payload)} bytes, and the limit is {COMMIT_BYTES_MAX}")
         run_id, now = runtime.rng.randbytes(8), int(runtime.wall_clock())
-        begun = Begun(name, run_id, now, [], False, own_key, request, payload)
+        state = [] if initial is None else [*initial[0], initial[1]]
+        begun = Begun(name, run_id, now, [], False, state, own_key, request, payload)
         entry = cls(work, cls.PREFIX, kind, b"", work.now(), begun, _is_first_run=True)
         entry.status = entry.started()
         return entry
@@ -110,6 +119,14 @@ class BegunEntry(WorkItem):
     @property
     def rules(self) -> Rules:
         return _RULES
+
+    @property
+    def initial(self) -> Event | None:
+        """The state that it began with, unless that was stored. Another instance's may differ."""
+        match self.begun and self.begun.initial:
+            case [str(name), bytes(shape), bytes(data)]:
+                return Kind(name, shape), data
+        return None
 
     # The running command
 
@@ -127,7 +144,7 @@ class BegunEntry(WorkItem):
 
     def _store(self) -> asyncio.Future[bool]:
         assert self.begun is not None
-        work, transaction = self.work, Transaction(self.work.cell, limit=2 * COMMIT_BYTES_MAX)
+        work, transaction = self.work, Transaction(self.work.cell, limit=3 * COMMIT_BYTES_MAX)
         self.data = payloads.join(*self.begun)
         work.stage(transaction, self.key, self)
         work.commit(transaction)

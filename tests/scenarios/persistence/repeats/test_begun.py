@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import itertools
 
 import pytest
 
@@ -9,6 +10,7 @@ from node import (
     Ask,
     AskTimeoutError,
     DomainError,
+    DurableMap,
     JobEnded,
     Run,
     Undeliverable,
@@ -206,6 +208,27 @@ def test_its_stored_sender_gets_the_refusal_of_its_second_run(way):
         send(rig, way)
         overtake_and_restart(rig, "crash")
         assert (rig.entries(), rig.entries(cls=Handler)) == ([1], [7])
+
+
+def test_its_second_run_gets_an_initial_state_that_varies():
+    class Fresh(Handler, name="repeats-fresh", shard_count=6):
+        notes = DurableMap[str, int]()
+
+        def __init__(self, entity_id, body):
+            super().__init__(entity_id, body)
+            self.state = [next(numbers)]
+
+    async def body(actor):
+        await actor.wallet.add(actor.state[0])
+        await asyncio.sleep(8)
+        actor.notes["key"] = 1
+
+    numbers = itertools.count(1)
+    with cluster(lambda system: system.host(Fresh, body)) as rig:
+        rig.start(rig.of(Fresh).handle())
+        overtake_and_restart(rig, "crash", Fresh)
+        (number,) = rig.entries()
+        assert rig.entries(cls=Fresh) == [number, 0, 7]
 
 
 def test_no_call_leaves_before_it_is_stored():
