@@ -1,9 +1,14 @@
-"""The kind of a model's field whose type only pydantic knows, such as a URL.
+"""The kind of a model's field whose type release 0.2 left to pydantic, such as a union of models.
 
 A value is packed in pydantic's JSON form, if validating that form gives the value back. Otherwise,
 as with a validator that is not idempotent or an alias in a nested model, it is packed in the *exact
 form*: the bytes of `[shape, packed value]`, in which pydantic handles only the innermost unknown
 types, without validators. No JSON form is bytes, and no type accepts these as text.
+
+Earlier releases read both forms with pydantic, which drops what it does not know. This one uses the
+field's *native* kind: what tenure would use outside a model, with classes told apart by name. The
+type is *plain* if that kind determines its JSON. The shape then describes it, and `pydantic_json`
+reads it. `undescribed` reads the other types, and the data of earlier releases.
 """
 
 from __future__ import annotations
@@ -14,21 +19,31 @@ import functools
 import operator
 import types
 import typing
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
-from typing import Annotated, Any, get_args, get_origin
+from typing import Annotated, Any, NamedTuple, get_args, get_origin
 
 import msgpack
 
 from node.errors import MessageError
-from node.serialization.class_fields import is_record
-from node.serialization.fields import FieldKind, any_kind
+from node.serialization.annotations import bare, records_in
+from node.serialization.fields import ABSENT, FieldKind, any_kind
+from node.serialization.json_differences import Difference, differences, keys_in
+from node.serialization.models import has_own_serializers, has_own_validators
+from node.serialization.plain_types import is_determined, kinds_within
+from node.serialization.pydantic_json import unfolded
 from node.serialization.shape_format import (
+    FORMAT,
+    Describer,
     SchemaOf,
     ShapeCache,
+    Untyped,
+    WrittenType,
+    outline,
     parse_shape,
 )
-from node.serialization.shape_reader import ShapeReader
+from node.serialization.shape_reader import ShapeReader, UnknownFieldError
+from node.serialization.undescribed import UndescribedReader
 from node.serialization.value_schemas import ValueSchema
 
 # These checks depend on the time and the host, so a value that passed them can fail them later.
@@ -41,122 +56,303 @@ _CHECKED_TYPES = {
 }
 
 
-def adapted_kind(
-    cls: Any, name: str, where: str, exact: Callable[[Any], ValueSchema], schema_of: SchemaOf
-) -> FieldKind:
-    """The kind of a model's field. `exact` compiles the exact form of an annotation.
+class Compilers(NamedTuple):
+    """What the fields of one model need from `schema`. They take an annotation and its place."""
 
-    Raises `MessageError` if pydantic cannot serialize the type either.
-    """
-    info = cls.model_fields[name]
+    model: Any
+    exact: Callable[[Any, str], ValueSchema]
+    native: Callable[[Any, str], FieldKind]
+    schema_of: SchemaOf
+
+
+def adapted_kind(compilers: Compilers, name: str, where: str) -> FieldKind:
+    """The kind of a model's field. Raises `MessageError` if pydantic cannot serialize it either."""
+    info = compilers.model.model_fields[name]
     annotation = Annotated[info.annotation, *info.metadata] if info.metadata else info.annotation
-    json = json_kind(cls, annotation, where)
-    unchecked = functools.cache(lambda: json_kind(cls, _stripped(annotation, _CHECKS), where))
-    schema_of_exact = functools.cache(lambda: exact(_stripped(annotation)))
-    shapes, reader = ShapeCache(schema_of), ShapeReader(schema_of)
+    json = json_kind(compilers, annotation, where)
+    shapes = ShapeCache(compilers.schema_of)
 
     def pack(value: object, depth: int) -> object:
         try:
-            return _verified(json, value, depth)
+            return _verified(json.adapted, value, depth)
         except MessageError:
             with contextlib.suppress(MessageError, TypeError, ValueError):
-                schema = schema_of_exact()
+                schema = json.adapted.exact
                 schema.kind.check(value, depth)
                 return msgpack.packb([shapes[schema], schema.pack(value)])
             raise
-
-    def unpack(value: object, depth: int) -> object:
-        if type(value) is bytes:
-            return _read_exact(value, schema_of_exact(), shapes, reader, depth)
-        try:
-            return json.unpack(value, depth)
-        except MessageError:
-            return unchecked().unpack(value, depth)
 
     def check(value: object, depth: int) -> None:
         pack(value, depth)
 
     name = getattr(info.annotation, "__name__", str(info.annotation))
-    return replace(
-        json, name=name, check=check, pack=pack, unpack=unpack, values=_records_in(annotation)
-    )
+    return replace(json, name=name, check=check, pack=pack)
 
 
-def _records_in(annotation: Any) -> tuple[type, ...]:
-    if type(annotation) is not types.GenericAlias and isinstance(annotation, type):
-        return (annotation,) if is_record(annotation) else ()
-    return tuple(cls for arg in get_args(annotation) for cls in _records_in(arg))
-
-
-def _read_exact(
-    data: bytes, schema: ValueSchema, shapes: ShapeCache, reader: ShapeReader, depth: int
-) -> object:
-    try:
-        shape, packed = msgpack.unpackb(data, strict_map_key=False)
-        if shape == shapes[schema]:
-            return schema.kind.unpack(packed, depth + 1)
-        return reader.read_value(packed, lambda: parse_shape(shape), schema, depth + 1)
-    except MessageError:
-        raise
-    except (ValueError, TypeError, msgpack.UnpackException) as error:
-        raise MessageError(f"{schema.where}: invalid data ({error!r:.100})") from None
-
-
-def json_kind(cls: Any, annotation: Any, where: str) -> FieldKind:
-    """The kind that packs a type of the model `cls` in its JSON form. Raises `MessageError`."""
-    import pydantic
-
-    config = pydantic.ConfigDict(use_enum_values=bool(cls.model_config.get("use_enum_values")))
-    try:
-        adapter = pydantic.TypeAdapter(list[annotation], config=config)
-    except pydantic.PydanticUserError as error:
-        raise MessageError(
-            f"{where}: {_stripped(annotation)} cannot be serialized, by tenure or by pydantic; use "
-            f"another type"
-        ) from error
-
-    def pack(value: object, _depth: int) -> object:
-        try:
-            return adapter.dump_python([value], mode="json", round_trip=True, warnings="error")[0]
-        except Exception as error:
-            why = f"{type(error).__name__}: {error}"
-            raise MessageError(f"{where}: pydantic cannot serialize it ({why})") from error
-
-    def unpack(value: object, _depth: int) -> object:
-        try:
-            return adapter.validate_python([value], strict=False)[0]
-        except Exception as error:
-            why = f"{type(error).__name__}: {error}"
-            raise MessageError(f"{where}: pydantic cannot read it ({why})") from error
+def json_kind(compilers: Compilers, annotation: Any, where: str) -> FieldKind:
+    """The kind that packs a type in its JSON form. Raises `MessageError`."""
+    adapted, reader = Adapted(compilers, annotation, where), ShapeReader(compilers.schema_of)
 
     def check(value: object, depth: int) -> None:
-        _verified(kind, value, depth)
+        _verified(adapted, value, depth)
 
-    kind = replace(
+    return replace(
         any_kind(where),
         name=where,
         check=check,
-        pack=pack,
-        unpack=unpack,
+        pack=lambda value, _: adapted.dump(value),
+        unpack=lambda value, depth: adapted.read(value, adapted.own_type, reader, depth),
         pack_large=None,
         inline_large=None,
         form="adapted",
+        values=records_in(annotation),
+        adapted=adapted,
     )
-    return kind
+
+
+class Adapted:
+    """A type in a model that pydantic serializes. The constructor and methods raise `MessageError`.
+
+    What needs the schemas of its classes is computed on first use, because they may contain it.
+    """
+
+    def __init__(self, compilers: Compilers, annotation: Any, where: str) -> None:
+        import pydantic
+
+        self.where = where
+        self._compilers = compilers
+        self._annotation = annotation
+        self._of_class: dict[Any, Adapted] = {}
+        self._types: dict[int, tuple[FieldKind, WrittenType]] = {}
+        uses_values = bool(compilers.model.model_config.get("use_enum_values"))
+        config = pydantic.ConfigDict(use_enum_values=uses_values)
+        try:
+            self._adapter = pydantic.TypeAdapter(list[annotation], config=config)
+        except pydantic.PydanticUserError as error:
+            raise MessageError(
+                f"{where}: {_stripped(annotation)} cannot be serialized, by tenure or by pydantic; "
+                f"use another type"
+            ) from error
+
+    def dump(self, value: object) -> Any:
+        """Return pydantic's JSON form."""
+        try:
+            dump = self._adapter.dump_python
+            return dump([value], mode="json", round_trip=True, warnings="error")[0]
+        except Exception as error:
+            why = f"{type(error).__name__}: {error}"
+            raise MessageError(f"{self.where}: pydantic cannot serialize it ({why})") from error
+
+    def validate(self, value: object) -> Any:
+        """Return what pydantic makes of a value, which may have lost something."""
+        try:
+            return self._adapter.validate_python([value], strict=False)[0]
+        except Exception as error:
+            why = f"{type(error).__name__}: {error}"
+            raise MessageError(f"{self.where}: pydantic cannot read it ({why})") from error
+
+    # The type
+
+    @functools.cached_property
+    def exact(self) -> ValueSchema:
+        """The schema of the exact form."""
+        return self._compilers.exact(_stripped(self._annotation), self.where)
+
+    @functools.cached_property
+    def native(self) -> FieldKind | None:
+        """Tenure's own kind for the type, if it has one."""
+        kind = self._compilers.native(self._annotation, self.where)
+        return None if kind.form == "adapted" else kind
+
+    @functools.cached_property
+    def alternatives(self) -> tuple[FieldKind, ...]:
+        """The native kind, or else those of the members of a union, without its metadata."""
+        if self.native is not None:
+            return (self.native,)
+        plain, native = bare(self._annotation), self._compilers.native
+        if get_origin(plain) in (typing.Union, types.UnionType):
+            return tuple(native(each, self.where) for each in get_args(plain))
+        return tuple(each for each in [native(plain, self.where)] if each.form != "adapted")
+
+    @functools.cached_property
+    def classes(self) -> list[Any]:
+        """The classes that the annotation names, as far as they have a schema."""
+        kinds = (self._compilers.native(each, self.where) for each in records_in(self._annotation))
+        return [each.record for each in kinds if each.form == "class"]
+
+    @functools.cached_property
+    def has_serializers(self) -> bool:
+        """Whether it or a part of it changes the JSON that pydantic writes."""
+        return has_own_serializers(self._adapter.core_schema)
+
+    @functools.cached_property
+    def has_validators(self) -> bool:
+        """Whether it or a part of it has a validator function."""
+        return has_own_validators(self._adapter.core_schema)
+
+    @functools.cached_property
+    def is_plain(self) -> bool:
+        """Whether the native kind determines the JSON."""
+        if self.native is None or self.has_serializers:
+            return False
+        schema_of = self._compilers.schema_of
+        return all(is_determined(each, schema_of) for each in self._kinds)
+
+    @functools.cached_property
+    def _kinds(self) -> list[FieldKind]:
+        roots = self.alternatives
+        return [each for root in roots for each in kinds_within(root, self._compilers.schema_of)]
+
+    @functools.cached_property
+    def _needs_validators(self) -> bool:
+        """Whether validators may restore what no field's type describes."""
+        return self.has_validators and any(
+            each.form == "any" or getattr(each.record, "__private_attributes__", None)
+            for each in self._kinds
+        )
+
+    @functools.cached_property
+    def _former_fields(self) -> dict[str, str | None]:
+        classes = [*records_in(self._annotation), *(each.record for each in self._kinds)]
+        return {k: v for cls in classes for k, v in getattr(cls, "__former_fields__", {}).items()}
+
+    @functools.cached_property
+    def own_type(self) -> Untyped:
+        """The field as a shape of this process describes it."""
+        describer = Describer(self._compilers.schema_of)
+        root = describer.json_type_of(self)
+        own: Any
+        own, *inner = _parsed(["fixed", "any", *([] if root is None else [root])], describer).parts
+        return replace(
+            own.undescribed(),
+            is_of_model=True,
+            inner=next(iter(inner), None),
+            is_plain=self.is_plain,
+        )
+
+    def type_of(self, kind: FieldKind) -> WrittenType:
+        """Return one of its parts as a shape of this process describes it."""
+        if id(kind) not in self._types:
+            describer = Describer(self._compilers.schema_of)
+            self._types[id(kind)] = kind, _parsed(describer.type_of(kind), describer)
+        return self._types[id(kind)][1]
+
+    def has_records(self, kind: FieldKind) -> bool:
+        """Return whether one of its parts has a class."""
+        kinds = kinds_within(kind, self._compilers.schema_of)
+        return any(each.record or (each.adapted and each.values) for each in kinds)
+
+    def of_class(self, cls: Any) -> Adapted:
+        """Return one of its classes as a type of its own."""
+        if cls not in self._of_class:
+            self._of_class[cls] = Adapted(self._compilers, cls, cls.__name__)
+        return self._of_class[cls]
+
+    # Reading
+
+    def read(self, value: Any, written: Untyped, reader: ShapeReader, depth: int) -> Any:
+        """Read either form, as a field of the type `written` had it."""
+        if type(value) is bytes:
+            return self._read_exact(value, written, reader, depth)
+        is_unchanged = self._is_unchanged(written)
+        if is_unchanged and (self._needs_validators or not written.is_plain):
+            # With a former name in it, pydantic might take a model for a dict.
+            may_be_renamed = written.inner is None and self._former_fields
+            if not may_be_renamed or self._former_fields.keys().isdisjoint(keys_in(value)):
+                if (read := self.validated(value)) is not ABSENT:
+                    return read
+        if self.alternatives and (found := unfolded(value, written, self.where)):
+            return reader.read_any_of(*found, self.alternatives, self.where, depth)
+        if not self.alternatives or (self.native is None and not records_in(self._annotation)):
+            return self._read_by_pydantic(value, written)
+        by_local_type = UndescribedReader(self, written, reader)
+        try:
+            if self.native is not None:
+                return by_local_type.read(value, self.native, self.where, depth)
+            return by_local_type.member(value, self.alternatives, self.where, depth)
+        except MessageError:
+            if is_unchanged and (read := self.validated(value)) is not ABSENT:
+                return read
+            raise
+
+    def _is_unchanged(self, written: Untyped) -> bool:
+        """Return whether the writer had the same type, as far as its shape tells."""
+        if written.inner is None:
+            return True
+        if self not in written.is_unchanged:
+            own = self.own_type.inner
+            written.is_unchanged[self] = own is not None and outline(own) == outline(written.inner)
+        return written.is_unchanged[self]
+
+    def _read_exact(self, data: bytes, written: Untyped, reader: ShapeReader, depth: int) -> Any:
+        try:
+            packed, root, _ = written.open_exact(data)
+        except MessageError as error:
+            raise MessageError(f"{self.where}: {error}") from None
+        is_edit = root is written.inner and self.native is not None
+        kind = self.native if is_edit else self.exact.kind
+        return reader.read_as(packed, root, kind, self.where, depth + 1)
+
+    def validated(self, value: object) -> Any:
+        """Return what pydantic reads, or `ABSENT` unless that serializes to `value` again."""
+        return next((read for read, found in self._readings(value) if not found), ABSENT)
+
+    def _readings(self, value: object) -> Iterator[tuple[Any, list[Difference]]]:
+        """Yield what pydantic reads with ever fewer validators, and how its JSON differs."""
+        for variant in (lambda: self, lambda: self._unchecked, lambda: self._bare):
+            with contextlib.suppress(MessageError):
+                again = self.dump(read := variant().validate(value))
+                found = [] if repr(again) == repr(value) else [*differences(value, again, read)]
+                if found and self.has_serializers:  # one that encrypts may never repeat itself
+                    varying = {each.key for each in differences(again, self.dump(read), read)}
+                    found = [each for each in found if each.key not in varying]
+                yield read, found
+
+    @functools.cached_property
+    def _unchecked(self) -> Adapted:
+        return Adapted(self._compilers, _stripped(self._annotation, _CHECKS), self.where)
+
+    @functools.cached_property
+    def _bare(self) -> Adapted:
+        return Adapted(self._compilers, _stripped(self._annotation), self.where)
+
+    def _read_by_pydantic(self, value: object, written: Untyped) -> Any:
+        """Read a type without a native kind. It may gain or lose fields, but not rename them."""
+        readings = sorted(self._readings(value), key=lambda each: len(each[1]))
+        read, found = readings[0] if readings else (self.validate(value), [])
+        former = self._former_fields
+        lost = [each.key for each in found if each.is_loss and former.get(each.key, "") is not None]
+        may_be_renamed = any(each.is_gain for each in found) or not former.keys().isdisjoint(lost)
+        if lost and (written.is_strict or may_be_renamed):
+            if lost[0] not in former:
+                raise UnknownFieldError(f"{self.where}.{lost[0]:.100}")
+            raise MessageError(
+                f"{self.where}: {lost[0]} cannot be renamed in this type; migrate it"
+            )
+        # Outside a class, pydantic may normalize a value, as it does a URL.
+        if changed := [
+            each.key for each in found if each.key and not (each.is_gain or each.is_loss)
+        ]:
+            raise MessageError(f"{self.where}: reading it would change {changed[0]:.100}")
+        return read
+
+
+def _parsed(root: object, describer: Describer) -> WrittenType:
+    return parse_shape(msgpack.packb([FORMAT, root, describer.definitions]), is_strict=True)
 
 
 _plain = functools.lru_cache(maxsize=1024)(any_kind)
 
 
-def _verified(json: FieldKind, value: object, depth: int) -> object:
+def _verified(adapted: Adapted, value: object, depth: int) -> object:
     """Return the JSON form of a value. Raises `MessageError` if it would arrive changed."""
-    assert json.pack is not None
-    packed = json.pack(value, depth)
-    _plain(json.name).check(packed, depth)
-    if json.unpack(packed, depth) != value:
+    packed = adapted.dump(value)
+    _plain(adapted.where).check(packed, depth)
+    if adapted.validate(packed) != value:
         raise MessageError(
-            f"{json.name}: a {type(value).__name__} changes when it is serialized, as a secret "
-            f"does; use a plain type such as str"
+            f"{adapted.where}: a {type(value).__name__} changes when it is serialized, as a secret "
+            f"does; use a plain type such as str, and keep models in a list or a dict, without a "
+            f"type alias"
         )
     return packed
 

@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping
 from typing import Annotated, Any, Final, Literal, LiteralString, TypeVar, get_args, get_origin
 
 from node.errors import MessageError
+from node.serialization.class_fields import is_record
 from node.serialization.fields import DEPTH_MAX, Extension
 
 Bindings = Mapping[Any, Any]
@@ -90,6 +91,36 @@ def expanded(
         return annotation
     is_union = origin is typing.Union or origin is types.UnionType
     return _union(parts) if is_union else types.GenericAlias(origin, parts)
+
+
+def bare(annotation: Any) -> Any:
+    """Return the type behind aliases, `Annotated` and `NewType`, with its parts as they are."""
+    for _ in range(DEPTH_MAX):
+        origin, args = get_origin(annotation) or annotation, get_args(annotation)
+        if type(origin).__name__ == "TypeAliasType":
+            given = dict(zip(origin.__type_params__, args, strict=False))
+            annotation = origin.__value__
+            if isinstance(annotation, TypeVar):
+                annotation = given.get(annotation, Any)
+            elif given and (free := getattr(annotation, "__parameters__", ())):
+                annotation = annotation[tuple(given.get(each, each) for each in free)]
+        elif isinstance(annotation, typing.NewType):
+            annotation = annotation.__supertype__
+        elif origin is Annotated:
+            annotation = args[0]
+        else:
+            break
+    return annotation
+
+
+def records_in(annotation: Any, within: tuple[Any, ...] = ()) -> tuple[Any, ...]:
+    """Return the record classes that an annotation names."""
+    if annotation in within or len(within) >= DEPTH_MAX:
+        return ()
+    found = bare(annotation)
+    if type(found) is not types.GenericAlias and isinstance(found, type):
+        return (found,) if is_record(found) else ()
+    return tuple(cls for arg in get_args(found) for cls in records_in(arg, (*within, annotation)))
 
 
 def _union(members: tuple[Any, ...]) -> Any:

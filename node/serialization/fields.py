@@ -72,6 +72,7 @@ class FieldKind:
       first, because it binds `x`; `{f}` is the function.
     - `exact`: a type whose direct instances are all valid as they are (ints: within 64 bits).
     - `record`: of a nested class, what `schema_of` takes: the class with its type arguments.
+    - `adapted`: the `adapted.Adapted` of a type that pydantic serializes.
     - `tag`: distinguishes this kind from other list-valued members of a union.
     - `form`, `parts` (items, keys or union members), `values` (of a literal; the record
       classes in an adapted type): used by `shapes` and fingerprints.
@@ -93,6 +94,7 @@ class FieldKind:
     parts: tuple[FieldKind, ...] = ()
     values: tuple[Any, ...] = ()
     record: Any = None
+    adapted: Any = None
 
     def packing(self, *, large: bool) -> Convert | None:
         """Return `pack_large` if it is requested and exists, otherwise `pack`."""

@@ -16,12 +16,15 @@ from decimal import Decimal
 from typing import Any, NoReturn
 from uuid import UUID
 
+import msgpack
+
 from node.errors import MessageError
 from node.serialization import scalars
 from node.serialization.fields import ABSENT, INT_MAX, INT_MIN, TUPLE_MARK, FieldKind
 from node.serialization.json_form import TYPE_KEY, json_of
 from node.serialization.models import EXTRA, FIELDS_SET
-from node.serialization.shape_format import ANY_TUPLE, SCALAR_WIRES, packed_as
+from node.serialization.pydantic_json import naive_datetime, packed_from_pydantic, unfolded
+from node.serialization.shape_format import ANY_TUPLE, SCALAR_WIRES, Untyped, packed_as
 from node.serialization.shape_reader import concrete, item_types
 
 _EXTENSIONS: dict[str, tuple[Callable[[str], FieldKind], Callable[[Any], object]]] = {
@@ -69,12 +72,31 @@ def packed_from_json(value: Any, written: Any, where: str, old: Any = ABSENT) ->
     """Pack JSON data as a `WrittenType`. `old` is what was edited. Raises `MessageError`."""
     if old is not ABSENT and _text(json_of(old, written)) == _text(value):
         return old
+    if isinstance(written, Untyped) and written.is_of_model:
+        return _model_field(value, written, where, old)
     try:
         return _packed(value, written, where, old)
     except MessageError:
         raise
     except (ValueError, ArithmeticError):
         _wrong(value, written, where)
+
+
+def _model_field(value: Any, written: Untyped, where: str, old: Any) -> Any:
+    """Pack an edit of a field that pydantic may serialize, in the exact form if its type is known."""
+    had, inner, shape = ABSENT, written.inner if written.is_plain else None, None
+    if type(old) is bytes and unfolded(old, written, where):
+        had, inner, shape = written.open_exact(old)
+    elif old is not ABSENT and (found := unfolded(old, written, where)):
+        had = found[0]
+    if inner is None:
+        return packed_from_json(value, written.undescribed(), where, old)
+    try:
+        return msgpack.packb([shape, packed_from_json(value, inner, where, had)])
+    except MessageError:
+        if written.inner is None or unfolded(value, written, where) is None:
+            raise
+        return value  # pydantic's form, as in an export of release 0.5
 
 
 def _text(value: object) -> str:
@@ -102,6 +124,10 @@ def _packed(value: Any, written: Any, where: str, old: Any) -> Any:
             return float(value)
         case "bytes", str():
             return base64.b64decode(value, validate=True)
+        case "datetime", str() if naive_datetime(old):  # it may stay without a zone
+            return packed_from_pydantic(
+                dt.datetime.fromisoformat(value).isoformat(), written, where
+            )
         case ("datetime" | "date" | "uuid" | "decimal", str()) | ("timedelta", int() | float()):
             kind_at, parse = _EXTENSIONS[form]
             kind, parsed = kind_at(where), parse(value)

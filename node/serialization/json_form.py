@@ -13,6 +13,7 @@ from typing import Any
 from node.errors import MessageError
 from node.serialization import scalars
 from node.serialization.models import FIELDS_SET
+from node.serialization.pydantic_json import naive_datetime, unfolded
 from node.serialization.shape_reader import concrete
 from node.serialization.shapes import Shape
 
@@ -39,6 +40,8 @@ def json_form(shape: Shape, packed: object) -> object:
 
 def json_of(value: Any, declared: Any) -> object:
     """Like `json_form`, for a part of a value that is known to fit its `WrittenType`."""
+    if declared.form == "any":
+        value, declared = unfolded(value, declared, _WHERE) or (value, declared)
     value, written, is_tagged = concrete(value, declared, _WHERE)
     match written.form:
         case "none" | "bool" | "int" | "str":
@@ -53,7 +56,7 @@ def json_of(value: Any, declared: Any) -> object:
             return written.choices[value][0]
         case "class":
             fields = zip(written.field_names, value, written.parts, strict=True)
-            tag = {TYPE_KEY: written.tag} if is_tagged else {}
+            tag = {TYPE_KEY: written.tag or written.name} if is_tagged else {}
             return tag | {
                 name: json_of(item, part) for name, item, part in fields if name != FIELDS_SET
             }
@@ -66,7 +69,7 @@ def json_of(value: Any, declared: Any) -> object:
         case "map" | "pairs":
             return _convert_dict(value, written)
     unpack, show = _EXTENSIONS[written.form]
-    return show(unpack(value, 0))
+    return show(naive_datetime(value) or unpack(value, 0))
 
 
 def _convert_dict(value: Any, written: Any) -> object:

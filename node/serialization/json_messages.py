@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import datetime as dt
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any, get_origin
 
 from node.errors import MessageError
+from node.serialization.adapted import Adapted
 from node.serialization.building import arguments_of
 from node.serialization.class_fields import is_named_tuple, is_pydantic_dataclass
 from node.serialization.fields import DEPTH_MAX, Field, FieldKind, too_deep, wrong
 from node.serialization.json_form import TYPE_KEY
-from node.serialization.messages import message_class
-from node.serialization.models import by_alias
+from node.serialization.messages import message_class, wire_name
+from node.serialization.model_input import check_keys, model_from_json
+from node.serialization.models import by_alias, is_model, is_root_model
 from node.serialization.schema import CHECKS, schema_of
 
 _NOT_FINITE = ("NaN", "Infinity", "-Infinity")
@@ -40,16 +43,15 @@ def message_from_json(name: str, text: str) -> object:
     return message
 
 
-def _record(value: object, record: Any, depth: int) -> object:
+def _record(value: Any, record: Any, depth: int) -> object:
     cls = get_origin(record) or record
-    if type(value) is not dict:
+    if type(value) is not dict and not is_root_model(cls):
         wrong(cls.__name__, "a JSON object", value)
-    if hasattr(cls, "model_validate_json"):  # pydantic has its own JSON forms and validators
-        try:
-            untagged = {key: item for key, item in value.items() if key != TYPE_KEY}
-            return cls.model_validate_json(json.dumps(untagged))
-        except Exception as error:
-            raise MessageError(f"{cls.__name__}: {error}") from error
+    if is_model(cls):
+        kinds = {field.name: kind for field, kind in schema_of(record).fields}
+        return model_from_json(
+            cls, value, lambda n, item: _convert(item, kinds[n], f"{cls.__name__}.{n}", depth + 1)
+        )
     fields = [(field, kind) for field, kind in schema_of(record).fields if field.is_argument]
     names = [field.name for field, _ in fields]
     if unknown := sorted(value.keys() - {*names, TYPE_KEY}):
@@ -85,6 +87,8 @@ def _construct(cls: Any, fields: list[Field], given: dict[str, Any]) -> object:
 def _convert(value: Any, kind: FieldKind, where: str, depth: int) -> object:
     if depth > DEPTH_MAX:
         too_deep(where)
+    if kind.form == "adapted":
+        return _adapted(value, kind.adapted, where, depth)
     try:
         result = _convert_form(value, kind, where, depth)
     except MessageError:
@@ -93,6 +97,16 @@ def _convert(value: Any, kind: FieldKind, where: str, depth: int) -> object:
         raise MessageError(f"{where}: invalid {kind.name} ({str(error)[:200]})") from None
     kind.check(result, 0)
     return result
+
+
+def _adapted(value: Any, adapted: Adapted, where: str, depth: int) -> object:
+    """Convert a part of a model. The model validates it, so `AfterValidator`s must not run here."""
+    if adapted.native is not None:
+        return _convert(value, adapted.native, where, depth)
+    if adapted.has_validators or adapted.has_serializers:
+        raise MessageError(f"{where}: only its model can read it")
+    check_keys(value, built := adapted.validate(value))
+    return built
 
 
 def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object:
@@ -135,11 +149,21 @@ def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object
     return value
 
 
+def _accepted(value: object, parts: list[FieldKind], where: str, depth: int) -> Iterator[object]:
+    for part in parts:
+        with contextlib.suppress(MessageError):
+            yield _convert(value, part, where, depth)
+
+
 def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> object:
     """Take the member of a union that `$type` names, or else the first that accepts the value."""
     tag = value.get(TYPE_KEY) if isinstance(value, dict) else None
     parts = [part for part in kind.parts if tag is None or part.tag in (tag, None)]
     if kind.form == "tagged" and isinstance(value, dict) and tag is None:
+        # Classes without wire names are in a model, whose own form names none.
+        has_names = any(part.form == "class" and wire_name(part.types[0]) for part in parts)
+        if not has_names and len(found := [*_accepted(value, parts, where, depth)]) == 1:
+            return found[0]
         parts = [part for part in parts if part.form != "class"]
     parts.sort(key=lambda part: type(value) not in part.types)  # a string stays one if it can
     errors = []

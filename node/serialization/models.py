@@ -7,11 +7,22 @@ allows them, its extra values. `building` describes how the receiver rebuilds it
 from __future__ import annotations
 
 import sys
+from collections.abc import Iterator
 from typing import Any
 
 from node.serialization.fields import FieldKind
 
 FIELDS_SET, EXTRA = "model_fields_set", "model_extra"
+
+_INFO = ("no-info", "with-info")  # the types of a validator's function in a core schema
+_USUAL_JSON = {
+    "ser_json_bytes": "utf8",
+    "ser_json_timedelta": "iso8601",
+    "ser_json_temporal": "iso8601",
+    "ser_json_inf_nan": "null",
+    **dict.fromkeys(("serialize_by_alias", "extras_schema")),
+    **dict.fromkeys(("serialization_exclude", "serialization_exclude_if")),
+}
 
 
 def is_model(cls: type) -> bool:
@@ -28,12 +39,33 @@ def model_annotations(cls: Any, scope: dict[str, object]) -> dict[str, Any]:
     return declared | {FIELDS_SET: list[str] | None, EXTRA: dict[str, Any] | None}
 
 
+def is_root_model(cls: type) -> bool:
+    """Return whether `cls` is a `RootModel`, whose JSON is that of its only field."""
+    return bool(getattr(cls, "__pydantic_root_model__", False))
+
+
+def infos_of(cls: Any) -> dict[str, Any]:
+    """Return pydantic's description of each field of a model or a pydantic dataclass."""
+    return cls.model_fields if is_model(cls) else getattr(cls, "__pydantic_fields__", {})  # type: ignore[no-any-return]
+
+
+def config_of(cls: Any) -> dict[str, Any]:
+    """Return the configuration of a model or a pydantic dataclass."""
+    return getattr(cls, "model_config" if is_model(cls) else "__pydantic_config__", {})
+
+
+def dumped_names(cls: Any) -> dict[str, str]:
+    """Return the fields that pydantic serializes under an alias, by that alias."""
+    infos = infos_of(cls) if config_of(cls).get("serialize_by_alias") else {}
+    return {each.serialization_alias: n for n, each in infos.items() if each.serialization_alias}
+
+
 def by_alias(cls: Any, values: dict[str, Any]) -> dict[str, Any]:
-    """Return the keyword arguments that give a pydantic dataclass these field values."""
+    """Return the input that gives a model or a pydantic dataclass these field values."""
     arguments: dict[str, Any] = {}
-    config = cls.__pydantic_config__ if hasattr(cls, "__pydantic_config__") else {}
+    config, infos = config_of(cls), infos_of(cls)
     for name, value in values.items():
-        info = cls.__pydantic_fields__[name]
+        info = infos[name]
         alias = (
             (info.validation_alias or info.alias) if config.get("validate_by_alias", True) else None
         )
@@ -48,17 +80,46 @@ def by_alias(cls: Any, values: dict[str, Any]) -> dict[str, Any]:
 
 def has_validators(cls: Any) -> bool:
     """Return whether the constructor of a pydantic dataclass may call a validator function."""
-    pending, seen = [getattr(cls, "__pydantic_core_schema__", None)], set()
-    if not isinstance(pending[0], dict):
+    schema = getattr(cls, "__pydantic_core_schema__", None)
+    if not isinstance(schema, dict):
         return True  # pydantic has deferred the schema
+    return any(str(node.get("type")).startswith("function-") for node in _nodes(schema))
+
+
+def has_own_validators(schema: object) -> bool:
+    """Return whether a core schema validates with code that is not part of a standard type."""
+    functions = (node.get("function") for node in _nodes(schema) if node.get("type") in _INFO)
+    return any(map(_is_custom, functions))
+
+
+def has_own_serializers(schema: object) -> bool:
+    """Return whether the JSON of a core schema may differ from the usual one for its types."""
+    for node in _nodes(schema):
+        own = node.get("serialization")
+        if isinstance(own, dict) and _is_custom(own.get("function")):
+            return True
+        if node.get("type") == "json" or callable(node.get("discriminator")):
+            return True
+        if any(node.get(key) not in (None, False, usual) for key, usual in _USUAL_JSON.items()):
+            return True
+    return False
+
+
+def _is_custom(function: Any) -> bool:
+    function = getattr(function, "func", function)  # of a `partial`
+    module = getattr(function, "__module__", None) or ""
+    return callable(function) and not module.startswith(("pydantic._internal", "pydantic.networks"))
+
+
+def _nodes(schema: object) -> Iterator[dict[str, Any]]:
+    pending, seen = [schema], set()
     while pending:
         node = pending.pop()
         if isinstance(node, dict | list | tuple) and id(node) not in seen:
             seen.add(id(node))
-            if isinstance(node, dict) and str(node.get("type")).startswith("function-"):
-                return True
+            if isinstance(node, dict):
+                yield node
             pending += node.values() if isinstance(node, dict) else node
-    return False
 
 
 def holds_enum_values(cls: Any, kind: FieldKind) -> bool:

@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import datetime as dt
 import enum
+import functools
 import struct
 import sys
 from collections.abc import Callable
@@ -275,6 +276,26 @@ def decimal_kind(where: str) -> FieldKind:
         return result
 
     return _extension(Decimal, DECIMAL_CODE, where, check, write, read)
+
+
+def packed_from_text(form: str, text: str, where: str) -> object:
+    """Pack a datetime, date, UUID or Decimal. Raises `MessageError` or what its class raises."""
+    kind = _kind_of_form(form)
+    cls: Any = kind.types[0]
+    value = cls.fromisoformat(text) if form.startswith("date") else cls(text)
+    try:
+        kind.check(value, 0)
+    except MessageError as error:
+        raise MessageError(f"{where}{error}") from None
+    assert kind.pack is not None
+    return kind.pack(value, 0)
+
+
+@functools.cache
+def _kind_of_form(form: str) -> FieldKind:
+    return next(
+        kind_at("") for name, kind_at in SCALARS.items() if name.lower().endswith(f".{form}")
+    )
 
 
 def text_kind(cls: type, where: str) -> FieldKind | None:

@@ -32,8 +32,8 @@ from typing import (
 
 from node.errors import MessageError
 from node.serialization import containers, fields
-from node.serialization.adapted import adapted_kind, json_kind
-from node.serialization.annotations import Bindings, bindings_by_class, expanded
+from node.serialization.adapted import Compilers, adapted_kind, json_kind
+from node.serialization.annotations import Bindings, bare, bindings_by_class, expanded, records_in
 from node.serialization.class_fields import fields_of, is_record
 from node.serialization.codegen import Schema, generate
 from node.serialization.copies import as_received, unchanged_types
@@ -342,15 +342,8 @@ class _Compiler:
         else:
             if not holds_enum_values(cls, kind) and not self._has_init_false(annotation, set()):
                 return kind
-        compiler = _ExactCompiler(self._scope, cls)
         try:
-            return adapted_kind(
-                cls,
-                name,
-                where,
-                lambda of: _value_schema(compiler.kind(of, where), where),
-                schema_of,
-            )
+            return adapted_kind(_compilers(self._scope, cls), name, where)
         except MessageError:
             with contextlib.suppress(MessageError):
                 return self.kind(self._expand(annotation, {}), where)
@@ -523,6 +516,15 @@ class _FormerCompiler(_Compiler):
         return fields.any_kind(name)  # a nested model chooses the forms of its own fields
 
 
+def _compilers(scope: Mapping[str, object] | None, model: type) -> Compilers:
+    return Compilers(
+        model,
+        lambda of, where: _value_schema(_ExactCompiler(scope, model).kind(of, where), where),
+        lambda of, where: _NativeCompiler(scope, model).kind(of, where),
+        schema_of,
+    )
+
+
 class _ExactCompiler(_Compiler):
     """Compiles the exact form of a field of `model`; see `node.serialization.adapted`."""
 
@@ -537,16 +539,55 @@ class _ExactCompiler(_Compiler):
         try:
             kind = super().kind(annotation, where)
         except MessageError:
-            return json_kind(self._model, annotation, where)
+            return self._left_to_pydantic(annotation, where)
         is_plain = not holds_enum_values(self._model, kind)
-        return kind if is_plain else json_kind(self._model, annotation, where)
+        return kind if is_plain else self._left_to_pydantic(annotation, where)
 
-    def _other(self, cls: type, args: tuple[Any, ...], where: str) -> None:
+    def _left_to_pydantic(self, annotation: Any, where: str) -> FieldKind:
+        return json_kind(_compilers(self._scope, self._model), annotation, where)
+
+    def _other(self, cls: type, args: tuple[Any, ...], where: str) -> FieldKind | None:
         return None
 
     def _nested(self, cls: Any, where: str) -> FieldKind:
         kind = _Compiler(self._scope).kind(cls, where)
         return dataclasses.replace(kind, tag=kind.tag or kind.name)
+
+
+class _NativeCompiler(_ExactCompiler):
+    """Compiles the native kind of a field of `model`, which knows more types than the exact form."""
+
+    def __init__(self, scope: Mapping[str, object] | None, model: type) -> None:
+        super().__init__(scope, model)
+        self._within: list[Any] = []
+
+    def kind(self, annotation: Any, where: str) -> FieldKind:
+        if annotation in self._within or len(self._within) >= DEPTH_MAX:  # a recursive alias
+            return self._left_to_pydantic(annotation, where)
+        if get_origin(annotation) is Annotated and not records_in(annotation):
+            leaf = self._left_to_pydantic(annotation, where)
+            if leaf.adapted.has_serializers or leaf.adapted.has_validators:
+                return leaf
+        self._within.append(annotation)
+        try:
+            return super().kind(bare(annotation), where)
+        finally:
+            self._within.pop()
+
+    def _union(self, args: tuple[Any, ...], where: str) -> FieldKind:
+        return super()._union(_bare_members(args), where)
+
+    def _other(self, cls: type, args: tuple[Any, ...], where: str) -> FieldKind | None:
+        return _Compiler._other(self, cls, args, where)
+
+
+def _bare_members(args: tuple[Any, ...], depth: int = 0) -> tuple[Any, ...]:
+    """Flatten the unions that aliases hide."""
+    found: list[Any] = []
+    for arg in args:
+        is_union = get_origin(bare(arg)) in (Union, types.UnionType) and depth < DEPTH_MAX
+        found += _bare_members(get_args(bare(arg)), depth + 1) if is_union else [arg]
+    return tuple(found)
 
 
 def _underlying(annotation: Any) -> Any:

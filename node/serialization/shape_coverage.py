@@ -58,7 +58,10 @@ def _covers(written: Any, kind: FieldKind, seen: set[Any], *, is_tagged: bool = 
     if form == "class":
         return _covers_class(written, local_class(written, kind, "", is_tagged=is_tagged), seen)
     if form == "any":
-        return kind.form in ("any", "adapted")
+        if getattr(written, "inner", None) is None or kind.form == "any":
+            return kind.form in ("any", "adapted")
+        native = kind.adapted.native if kind.form == "adapted" else kind
+        return written.is_plain and native is not None and _covers(written.inner, native, seen)
     local = _alternative(kind, form)
     if local is None:
         return False

@@ -15,6 +15,11 @@ may be stored, so the meaning of format 1 never changes. A type is one of:
 A definition is `["enum", name, [[packed value, [member name, alias, ...]], ...]]` or
 `["class", name, wire name or nil, [[field, type], ...], {former field: field or nil}]`.
 
+A field of a model that pydantic serializes (`adapted`) has the type "any". What it holds is in a
+class that no type refers to, so that releases up to 0.5 ignore it. Its name is `:json`, and its wire
+name the model's index. It has the type of each such field. One that is not plain has a "fixed" of
+its classes instead, and is also listed as a removed field. A root model lists `:root` as removed.
+
 The shape of a stored event or a call has a note (`shape_notes`) with its defaults, as msgpack of
 `[[index of a class, field, msgpack of the packed default], ...]`.
 """
@@ -22,7 +27,7 @@ The shape of a stored event or a call has a note (`shape_notes`) with its defaul
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, get_origin
 
@@ -32,6 +37,7 @@ from node.errors import MessageError
 from node.serialization import scalars
 from node.serialization.codegen import Schema
 from node.serialization.fields import DEPTH_MAX, Extension, FieldKind
+from node.serialization.models import FIELDS_SET, is_root_model
 from node.serialization.registry import wire_name
 from node.serialization.shape_notes import split_note
 from node.serialization.value_schemas import ValueSchema
@@ -41,6 +47,7 @@ SchemaOf = Callable[[type], Schema[Any]]
 FORMAT = 1
 SHAPE_BYTES_MAX = 1024 * 1024
 _TYPE_DEPTH_MAX = 4 * DEPTH_MAX
+_JSON_FIELDS, _ROOT = ":json", ":root"  # no identifiers
 
 # How each form appears after msgpack has read it; an int is the code of an extension.
 SCALAR_WIRES: dict[str, type | int] = {
@@ -141,7 +148,24 @@ class Describer:
                 fields,
                 former_fields(record, schema),
             ]
+            self._describe_json(index, cls, schema)
         return index
+
+    def _describe_json(self, index: int, cls: type, schema: Schema[Any]) -> None:
+        fields = []
+        marks = dict.fromkeys([_ROOT] if is_root_model(cls) else [])
+        for each, kind in schema.fields:
+            if kind.adapted is not None and (inner := self.json_type_of(kind.adapted)) is not None:
+                fields.append([each.name, inner])
+                marks |= {} if kind.adapted.is_plain else {each.name: None}
+        if fields or marks:
+            self.definitions.append(["class", _JSON_FIELDS, str(index), fields, marks])
+
+    def json_type_of(self, adapted: Any) -> object:
+        """Return the encoding of what a field in pydantic's JSON holds, or None if it is unknown."""
+        if adapted.is_plain:
+            return self.type_of(adapted.native)
+        return ["fixed", *map(self.index_of, adapted.classes)] if adapted.classes else None
 
 
 def packed_as(kind: FieldKind, value: object) -> object:
@@ -192,7 +216,42 @@ class Definition(WrittenType):
     former: dict[str, str | None] = field(default_factory=dict)
     defaults: dict[str, object] = field(default_factory=dict)  # packed; only if `is_strict`
     optional: tuple[str, ...] = ()  # the fields that even a strict reader may drop
+    is_root: bool = False  # a `RootModel`
+    classes: Sequence[Definition] = ()  # all of its shape
     plans: dict[type, tuple[list[int | None], list[int]]] = field(default_factory=dict)
+
+
+@dataclass(slots=True, eq=False)
+class Untyped(WrittenType):
+    """The type "any" in a parsed shape, which may stand for a field that pydantic serializes."""
+
+    is_strict: bool = False
+    classes: Sequence[Definition] = ()  # all of its shape
+    is_of_model: bool = False
+    inner: WrittenType | None = None  # see `Describer.json_type_of`
+    is_plain: bool = False
+    is_unchanged: dict[object, bool] = field(default_factory=dict)  # a cache, by local field
+    _exact: tuple[bytes, WrittenType] | None = None  # the last that was parsed
+
+    def undescribed(self) -> Untyped:
+        """Return the type of a part of its value."""
+        return Untyped(self.form, (), (), self.choices, self.is_strict, self.classes)
+
+    def open_exact(self, data: bytes) -> tuple[Any, WrittenType, bytes | None]:
+        """Return the packed value, type and shape in the exact form. Raises `MessageError`.
+
+        An edit, which is never stored, may have no shape and is then of the type `inner`.
+        """
+        try:
+            shape, packed = msgpack.unpackb(data, strict_map_key=False)
+        except (ValueError, TypeError, msgpack.UnpackException) as error:
+            raise MessageError(f"invalid data ({error!r:.100})") from None
+        if shape is None and self.inner is not None:
+            return packed, self.inner, None
+        exact = self._exact
+        if exact is None or exact[0] != shape:
+            exact = self._exact = shape, parse_shape(shape, self.is_strict, self.classes)
+        return packed, exact[1], shape
 
 
 ANY = WrittenType("any", ())
@@ -206,8 +265,13 @@ ANY.choices = {
 }
 
 
-def parse_shape(data: bytes, is_strict: bool = False) -> WrittenType:
-    """Return the root type of an untrusted shape. Raises `MessageError`."""
+def parse_shape(
+    data: bytes, is_strict: bool = False, outer: Sequence[Definition] = ()
+) -> WrittenType:
+    """Return the root type of an untrusted shape. Raises `MessageError`.
+
+    A shape inside a value takes its defaults from `outer`, the classes of the value's own shape.
+    """
     try:
         if len(data) > SHAPE_BYTES_MAX:
             raise ValueError(f"it exceeds {SHAPE_BYTES_MAX} bytes")
@@ -216,16 +280,39 @@ def parse_shape(data: bytes, is_strict: bool = False) -> WrittenType:
             raise ValueError(f"it has format {version!r}, and this release reads format {FORMAT}")
         root, raws = content
         definitions = [_declare(raw) for raw in raws]
+        classes = [e for e in definitions if e.form == "class" and e.name != _JSON_FIELDS]
+        untyped = Untyped("any", (), (), ANY.choices, is_strict, classes)
+        defaults = {(each.name, each.field_names): each.defaults for each in outer}
         for definition, raw in zip(definitions, raws, strict=True):
             definition.is_strict = is_strict
+            definition.classes = classes
+            definition.defaults |= defaults.get((definition.name, definition.field_names), {})
             if definition.form == "class":
-                definition.parts = tuple(_parse_type(each, definitions, 0) for _, each in raw[3])
+                definition.parts = tuple(_parse_type(t, definitions, untyped, 0) for _, t in raw[3])
+        _attach_json_fields(definitions, untyped)
         if is_strict and (note := split_note(data)[1]) is not None:
             for index, name, default in msgpack.unpackb(note):
                 definitions[index].defaults[name] = msgpack.unpackb(default, strict_map_key=False)
-        return _parse_type(root, definitions, 0)
+        return _parse_type(root, definitions, untyped, 0)
     except (ValueError, TypeError, IndexError, RecursionError, msgpack.UnpackException) as error:
         raise MessageError(f"the writer's shape is unreadable: {str(error)[:200]}") from None
+
+
+def _attach_json_fields(definitions: list[Definition], untyped: Untyped) -> None:
+    described = {each.tag: each for each in definitions if each.name == _JSON_FIELDS}
+    for index, model in enumerate(definitions):
+        if FIELDS_SET not in model.field_names:
+            continue
+        json = described.get(str(index)) or Definition("class", ())
+        inner = dict(zip(json.field_names, json.parts, strict=True))
+        model.is_root = _ROOT in json.former
+        parts = dict(zip(model.field_names, model.parts, strict=True))
+        for name in [name for name, part in parts.items() if part is untyped]:
+            part = parts[name] = untyped.undescribed()
+            part.is_of_model = True
+            part.inner = inner.get(name)
+            part.is_plain = name in inner and name not in json.former
+        model.parts = tuple(parts.values())
 
 
 def _declare(raw: object) -> Definition:
@@ -250,9 +337,11 @@ def _text(value: object) -> str:
     return value
 
 
-def _parse_type(raw: Any, definitions: list[Definition], depth: int) -> WrittenType:
+def _parse_type(
+    raw: Any, definitions: list[Definition], untyped: Untyped, depth: int
+) -> WrittenType:
     def parse(inner: object, *excluded: str) -> WrittenType:
-        found = _parse_type(inner, definitions, depth + 1)
+        found = _parse_type(inner, definitions, untyped, depth + 1)
         if found.form in excluded:
             raise ValueError(f"misplaced {found.form}")
         return found
@@ -260,6 +349,8 @@ def _parse_type(raw: Any, definitions: list[Definition], depth: int) -> WrittenT
     if depth > _TYPE_DEPTH_MAX:
         raise ValueError(f"a type is nested deeper than {_TYPE_DEPTH_MAX} levels")
     match raw:
+        case "any":
+            return untyped
         case str() if raw in NAMED:
             return NAMED[raw]
         case int() if 0 <= raw < len(definitions):
@@ -288,6 +379,22 @@ def _parse_type(raw: Any, definitions: list[Definition], depth: int) -> WrittenT
             }
             return WrittenType("literal", tuple({wire for wire, _ in choices}), choices=choices)
     raise ValueError("invalid type")
+
+
+def outline(root: WrittenType) -> list[object]:
+    """Return something that is equal for two types if they have the same names and structure."""
+    found: list[object] = []
+    pending, seen = [root], set()
+    for each in pending:  # which grows meanwhile
+        choices = {} if each.form == "any" else each.choices or {}
+        found.append((each.form, len(each.parts), [*choices], getattr(each, "name", "")))
+        if isinstance(each, Definition):
+            found.append(each.field_names)
+            pending += () if each in seen else each.parts
+            seen.add(each)
+        else:
+            pending += [*each.parts, *choices.values(), *filter(None, [getattr(each, "inner", 0)])]
+    return found
 
 
 def wire_of(value: Any) -> type | int:

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any, NoReturn
 
 import msgpack
 
 from node.errors import MessageError
+from node.serialization.class_fields import fields_of
 from node.serialization.fields import ABSENT, DEPTH_MAX, TUPLE_MARK, FieldKind, too_deep
 from node.serialization.models import FIELDS_SET
+from node.serialization.pydantic_json import naive_datetime, unfolded
+from node.serialization.registry import wire_name
 from node.serialization.shape_format import (
     ANY,
     ANY_TUPLE,
@@ -18,6 +21,7 @@ from node.serialization.shape_format import (
     SCALAR_WIRES,
     Definition,
     SchemaOf,
+    Untyped,
     WrittenType,
     former_fields,
     wire_of,
@@ -44,7 +48,7 @@ class ShapeReader:
     """Applies the evolution rules. Its methods raise only `MessageError`."""
 
     def __init__(self, schema_of: SchemaOf) -> None:
-        self._schema_of = schema_of
+        self.schema_of = schema_of
 
     def read_value(
         self, packed: object, root: Callable[[], WrittenType], schema: ValueSchema, depth: int
@@ -59,11 +63,21 @@ class ShapeReader:
         self, value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int
     ) -> Any:
         """Convert a value of the writer's type `written` to the local type `kind`."""
-        if kind.form == "adapted" and written is ANY:
-            return kind.unpack(value, depth)
+        if kind.form == "adapted":
+            if isinstance(written, Untyped):
+                return kind.adapted.read(value, written, self, depth)
+            if written is ANY:
+                return kind.unpack(value, depth)
+            # Text, which an earlier version of the field may have had, is for pydantic to parse.
+            if kind.adapted.alternatives and not (written.form == "str" and type(value) is str):
+                return self.read_any_of(value, written, kind.adapted.alternatives, where, depth)
+        elif getattr(written, "inner", None) and kind.form != "any":  # it was an adapted field
+            value, written = unfolded(value, written, where) or (value, written)
         value, written, is_tagged = concrete(value, written, where)
         form = written.form
         if form in SCALAR_WIRES:
+            if form == "datetime" and members_of(kind, form) and (naive := naive_datetime(value)):
+                return naive
             if type(value) is msgpack.ExtType and value.code not in kind.wires:
                 raise _retyped(where, written, kind)
             is_exact = form == "float" and float(value) == value
@@ -83,6 +97,18 @@ class ShapeReader:
         if form in _DICTS or form == "keys":
             return self._read_dict(value, written, kind, where, depth)
         return self._read_sequence(value, written, kind, where, depth)
+
+    def read_any_of(
+        self, value: Any, written: WrittenType, kinds: Sequence[FieldKind], where: str, depth: int
+    ) -> Any:
+        """Convert a value to the first of these kinds that holds it."""
+        errors = []
+        for each in kinds:
+            try:
+                return self.read_as(value, written, each, where, depth)
+            except MessageError as error:
+                errors.append(error)
+        raise errors[0]
 
     def _read_sequence(
         self, value: list[Any], written: WrittenType, kind: FieldKind, where: str, depth: int
@@ -107,7 +133,7 @@ class ShapeReader:
         ]
         if local.form == "any":
             return tuple(items) if written is ANY_TUPLE else items
-        return items if local.types[0] is list else _collect(local.types[0], items, where)
+        return items if local.types[0] is list else collect(local.types[0], items, where)
 
     def _read_dict(
         self, value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int
@@ -126,7 +152,7 @@ class ShapeReader:
             pairs.append(
                 (key, self.read_as(pair[1], item_type, item_kind, f"{where}[*]", depth + 1))
             )
-        result = _collect(dict, pairs, where)
+        result = collect(dict, pairs, where)
         if local.form == "any":
             local.check(dict.fromkeys(result), depth)  # a plain dict allows only some types of key
         return result if local.form == "any" or local.types[0] is dict else local.types[0](result)
@@ -151,14 +177,14 @@ class ShapeReader:
         """Build a local class from the packed fields of the writer's class."""
         if len(values) != len(written.parts):
             corrupt(cls.__name__)
-        schema: Any = self._schema_of(cls)
+        schema: Any = self.schema_of(cls)
         name, plan = cls.__name__, written.plans.get(cls)
         if plan is None:
             plan = written.plans[cls] = self.match_fields(written, cls)
         positions, unknown = plan
         for position in unknown:
             stored = written.field_names[position]
-            if not _is_same(values[position], written.defaults.get(stored, ABSENT)):
+            if not is_default(values[position], written, stored):
                 raise UnknownFieldError(f"{name}.{stored[:100]}")
         return schema.build(
             [
@@ -176,7 +202,7 @@ class ShapeReader:
 
         The second list locates the unknown fields that must have the writer's default.
         """
-        schema = self._schema_of(cls)
+        schema = self.schema_of(cls)
         former = former_fields(cls, schema)
         unused = {name: index for index, name in enumerate(written.field_names)}
         fields = [local for local, _ in schema.fields]
@@ -212,8 +238,8 @@ class ShapeReader:
 
 def collection_levels(written: WrittenType, known: dict[WrittenType, float]) -> float:
     """Count the levels that can hold an unbounded collection. `known` caches the results."""
-    if written is ANY or written.form in ("enum", "literal"):
-        return math.inf if written is ANY else 0
+    if written.form in ("any", "enum", "literal"):
+        return math.inf if written.form == "any" else 0
     if written not in known:
         known[written] = math.inf  # the result if the type contains itself
         parts = written.parts if written.choices is None else written.choices.values()
@@ -228,7 +254,7 @@ def concrete(value: Any, written: WrittenType, where: str) -> tuple[Any, Any, bo
     """Resolve unions and literals: return the untagged value, its type, and if it had a tag."""
     is_tagged = False
     while written.form in ("union", "tagged", "literal", "any"):
-        if written is ANY and type(value) is list and value[:1] == [TUPLE_MARK]:
+        if written.form == "any" and type(value) is list and value[:1] == [TUPLE_MARK]:
             return value[1:], ANY_TUPLE, is_tagged
         key: object = wire_of(value)
         if written.form == "tagged":
@@ -274,7 +300,8 @@ def item_types(written: WrittenType, key: object, where: str) -> tuple[WrittenTy
     return NAMED["str"], written.choices.get(key) or corrupt(where)
 
 
-def _collect(cls: type, items: list[Any], where: str) -> Any:
+def collect(cls: type, items: list[Any], where: str) -> Any:
+    """Build a collection that has all the items. Raises `MessageError`."""
     try:
         result = cls(items)
     except Exception as error:
@@ -289,16 +316,45 @@ def local_class(written: Any, kind: FieldKind, where: str, *, is_tagged: bool) -
     """Match by wire name if both classes have one; otherwise by class name, or the only class."""
     members = members_of(kind, "class")
     for member in members:
-        if member.tag is not None and written.tag is not None:
+        if written.tag is not None and wire_name(member.types[0]) is not None:
             if member.tag == written.tag:
                 return member.record
         elif member.name == written.name or (len(members) == 1 and not is_tagged):
             return member.record
+    known = {each.name for each in written.classes}
+    renamed = [each for each in members if each.name not in known and _has_fields(each, written)]
+    if written.tag is None and len(renamed) == 1:
+        return renamed[0].record
     raise _retyped(where, written, kind)
 
 
-def _is_same(packed: object, other: object) -> bool:
-    return packed == other or repr(packed) == repr(other)  # NaN is not equal to itself
+def _has_fields(kind: FieldKind, written: Definition) -> bool:
+    names = [each.name for each in fields_of(kind.types[0])]
+    return {*written.field_names} <= {*names, *getattr(kind.types[0], "__former_fields__", ())}
+
+
+def is_default(packed: object, written: Definition, name: str) -> bool:
+    """Return whether a field has the writer's default."""
+    default = written.defaults.get(name, ABSENT)
+    if packed == default or repr(packed) == repr(default):  # NaN is not equal to itself
+        return True
+    part = written.parts[written.field_names.index(name)]
+    try:
+        return default is not ABSENT and _content(packed, part) == _content(default, part)
+    except (MessageError, ValueError, TypeError, RecursionError):
+        return False
+
+
+def _content(value: Any, written: Any) -> object:
+    """Omit which fields of a model were set, which pydantic's JSON does not tell."""
+    value, written = unfolded(value, written, "") or (value, written)
+    value, written, _ = concrete(value, written, "")
+    if written.form == "class":
+        fields = zip(written.field_names, value, written.parts, strict=True)
+        return written.name, [_content(v, part) for name, v, part in fields if name != FIELDS_SET]
+    if written.form in ("list", "tuple"):
+        return [_content(item, written.parts[0]) for item in value]
+    return repr(value)
 
 
 def _retyped(where: str, written: WrittenType, kind: FieldKind) -> MessageError:

@@ -20,6 +20,7 @@ from node.persistence.formats.state_forms import (
     state_annotation,
 )
 from node.serialization.fields import FieldKind
+from node.serialization.plain_types import with_native
 from node.serialization.schema import ValueSchema, schema_of
 from node.serialization.shape_notes import split_note, with_note
 from node.serialization.shape_reader import members_of
@@ -154,7 +155,8 @@ def classes_of(target: Target) -> tuple[Any, ...]:
     """Return the record classes in a type, at any depth."""
     if isinstance(target, ValueSchema):
         return _classes_in([target.kind])
-    return tuple(dict.fromkeys((target, *_classes_in(k for _, k in schema_of(target).fields))))
+    kinds = (each for _, kind in schema_of(target).fields for each in with_native(kind))
+    return tuple(dict.fromkeys((target, *_classes_in(kinds))))
 
 
 def _classes_in(kinds: Iterable[FieldKind]) -> tuple[Any, ...]:
@@ -164,7 +166,7 @@ def _classes_in(kinds: Iterable[FieldKind]) -> tuple[Any, ...]:
         pending += kind.parts
         if kind.form == "class" and kind.record not in found:
             found[kind.record] = None
-            pending += [part for _, part in schema_of(kind.record).fields]
+            pending += [e for _, part in schema_of(kind.record).fields for e in with_native(part)]
     return tuple(found)
 
 

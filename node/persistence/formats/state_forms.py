@@ -24,6 +24,7 @@ from node.serialization.fields import FieldKind
 from node.serialization.freezing import IMMUTABLE
 from node.serialization.json_form import json_form
 from node.serialization.models import is_model
+from node.serialization.plain_types import with_native
 from node.serialization.restorable import Flaw, check_restorable
 from node.serialization.schema import Schema, schema_of, value_schema
 from node.serialization.shape_coverage import hides_classes, reads_all
@@ -223,7 +224,7 @@ def _kinds_in(root: FieldKind) -> Iterator[FieldKind]:
         pending += kind.parts
         if kind.record not in seen:
             seen.add(kind.record)
-            pending += [part for _, part in schema_of(kind.record).fields]
+            pending += [e for _, part in schema_of(kind.record).fields for e in with_native(part)]
 
 
 def _ignores_values(kind: FieldKind) -> bool:

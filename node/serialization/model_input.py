@@ -1,0 +1,165 @@
+"""Validate a JSON object from outside as a pydantic model, without ignoring any of its keys.
+
+The object may have tenure's forms (`json_form`), or the model's own, such as its aliases.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+import json
+from collections import abc
+from collections.abc import Callable
+from typing import Any
+
+from node.errors import MessageError
+from node.serialization.json_form import TYPE_KEY
+from node.serialization.models import EXTRA, by_alias, config_of, infos_of, is_model, is_root_model
+from node.serialization.registry import wire_name
+
+_SEES_INPUT = ("before", "plain", "wrap")
+_PARSERS = ("BeforeValidator", "PlainValidator", "WrapValidator", "EncodedBytes", "Json")
+
+
+def model_from_json(cls: Any, value: Any, convert: Callable[[str, Any], object]) -> object:
+    """`convert` takes a field's name and JSON in tenure's form. Both raise `MessageError`."""
+    if type(value) is dict and TYPE_KEY in value:
+        value = {key: item for key, item in value.items() if key != TYPE_KEY}
+    error = None
+    others: dict[str, Any] = {}
+    if is_root_model(cls) and not (type(value) is dict and value.keys() == {"root"}):
+        with contextlib.suppress(MessageError):  # pydantic's form is the value of its field
+            return _from_fields(cls, {"root": value}, {}, convert)
+    elif type(value) is dict:
+        fields, others = _by_name(cls, value)
+        nested = {path[0] for name in infos_of(cls) for path in _paths(cls, name) if path[1:]}
+        if not others or (config_of(cls).get("extra") == "allow" and nested.isdisjoint(others)):
+            try:
+                return _from_fields(cls, fields, others, convert)
+            except MessageError as failure:
+                error = failure
+    try:
+        model = cls.model_validate_json(json.dumps(value))
+    except Exception as failure:
+        if others and error is None and not _reads_input(cls):
+            raise _no_field(cls, min(others)) from None
+        raise error or MessageError(f"{cls.__name__}: {failure}") from failure
+    try:
+        check_keys(value, model)
+    except MessageError as failure:
+        raise error or failure from None
+    return model
+
+
+def _by_name(cls: Any, value: dict[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+    """Separate the fields from the other keys. An alias wins, unless all fields are named."""
+    infos = infos_of(cls)
+    names = {name: name for name in infos}
+    if not value.keys() >= infos.keys():
+        names |= {path[0]: n for n in infos for path in _paths(cls, n) if len(path) == 1}
+    fields, others = {}, {}
+    for key, item in value.items():
+        if key in names and names[key] not in fields:
+            fields[names[key]] = item
+        elif key == EXTRA and type(item) is dict and config_of(cls).get("extra") == "allow":
+            others |= item
+        else:
+            others[key] = item
+    return fields, others
+
+
+def _from_fields(
+    cls: Any, fields: dict[str, Any], extras: dict[str, Any], convert: Callable[[str, Any], object]
+) -> object:
+    converted, errors = {}, []
+    for name, item in fields.items():
+        try:
+            converted[name] = convert(name, item)
+        except MessageError as error:
+            errors.append(error)
+    # A field with its own parser gets the input as it is, unless that parser refuses it.
+    unparsed = {name: item for name, item in converted.items() if not _is_parsed(cls, name)}
+    for known in (unparsed, converted)[: 1 + (len(unparsed) < len(converted))]:
+        given = fields | known
+        try:
+            named = extras | by_alias(cls, given)
+            model = cls.model_validate(given["root"] if is_root_model(cls) else named)
+        except Exception as error:  # noqa: BLE001 - user code
+            errors.append(MessageError(f"{cls.__name__}: {error}"))
+            continue
+        for name in fields.keys() - known.keys():
+            if not _is_parsed(cls, name):
+                check_keys(fields[name], getattr(model, name))
+        return model
+    raise errors[0]
+
+
+def _is_parsed(cls: Any, name: str) -> bool:
+    validators = cls.__pydantic_decorators__.field_validators.values()
+    return (
+        any(e.info.mode in _SEES_INPUT and {name, "*"} & {*e.info.fields} for e in validators)
+        or any(type(each).__name__ in _PARSERS for each in infos_of(cls)[name].metadata)
+        or config_of(cls).get("val_json_bytes", "utf8") != "utf8"
+    )
+
+
+def _reads_input(cls: Any) -> bool:
+    """Return whether a validator of the whole class may use keys that are not fields."""
+    validators = cls.__pydantic_decorators__.model_validators.values()
+    return any(each.info.mode in _SEES_INPUT for each in validators)
+
+
+def _paths(cls: Any, name: str) -> list[list[Any]]:
+    """Return the places in the input from which pydantic takes a field, best first."""
+    info, config = infos_of(cls).get(name), config_of(cls)
+    alias = info and config.get("validate_by_alias", True) and (info.validation_alias or info.alias)
+    paths = [getattr(e, "path", [e]) for e in getattr(alias, "choices", [alias])] if alias else []
+    takes_name = not paths or config.get("populate_by_name") or config.get("validate_by_name")
+    return [*paths, [name]] if takes_name else paths
+
+
+def check_keys(given: Any, built: Any) -> None:
+    """Raise `MessageError` for a key that pydantic has ignored when it made `built` of `given`."""
+    cls: Any = type(built)
+    if is_root_model(cls):
+        check_keys(given, built.root)
+    elif type(given) is dict and (is_model(cls) or dataclasses.is_dataclass(cls)):
+        unused = given.keys() - {TYPE_KEY, *(getattr(built, EXTRA, None) or ())}
+        for name in _names(cls):
+            if path := next((each for each in _paths(cls, name) if each[0] in given), None):
+                unused.discard(path[0])
+                if len(path) == 1 and not (is_model(cls) and _is_parsed(cls, name)):
+                    check_keys(given[path[0]], getattr(built, name, None))
+        if ignored := [key for key in sorted(unused) if not _has_effect(key, given, built)]:
+            raise _no_field(cls, ignored[0])
+        if TYPE_KEY in given and given[TYPE_KEY] not in (cls.__name__, wire_name(cls)):
+            raise MessageError(f"it is not a valid {given[TYPE_KEY]!r:.100}")
+    elif type(given) is dict and isinstance(built, abc.Mapping):
+        if len(built) < len(given):  # a `TypedDict`
+            raise MessageError(f"the key {min(given.keys() - built.keys())!r:.100} is unknown")
+        for key, (own, part) in zip(given, built.items(), strict=False):
+            check_keys(given.get(own, given[key]), part)
+    elif type(given) is list and isinstance(built, abc.Set) and len({*map(type, built)}) == 1:
+        for item in given:  # any item shows the class of all
+            check_keys(item, next(iter(built)))
+    elif type(given) is list and isinstance(built, abc.Sequence) and len(built) == len(given):
+        for pair in zip(given, built, strict=True):
+            check_keys(*pair)
+
+
+def _has_effect(key: str, given: dict[str, Any], built: Any) -> bool:
+    if not is_model(type(built)) or not _reads_input(type(built)):
+        return False
+    with contextlib.suppress(Exception):  # the validator needs the key
+        other = built.model_validate_json(json.dumps({k: v for k, v in given.items() if k != key}))
+        return bool(other.model_dump(exclude_unset=True) != built.model_dump(exclude_unset=True))
+    return True
+
+
+def _names(cls: Any) -> list[str]:
+    return [*infos_of(cls)] if is_model(cls) else [each.name for each in dataclasses.fields(cls)]
+
+
+def _no_field(cls: Any, key: str) -> MessageError:
+    names = ", ".join(_names(cls)) or "none"
+    return MessageError(f"{cls.__name__} has no field {key[:100]!r}; it has {names}")

@@ -1,0 +1,213 @@
+"""Read pydantic's JSON by the local type, if the writer's type cannot be used: whole, or not at all.
+
+That holds for data of release 0.5, which describes no class, and for a type that is not plain (see
+`adapted`), whose classes are known but do not determine the JSON.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import dataclasses
+from typing import TYPE_CHECKING, Any
+
+from node.errors import MessageError
+from node.serialization.class_fields import is_named_tuple
+from node.serialization.fields import ABSENT, DEPTH_MAX, FieldKind, too_deep, wrong
+from node.serialization.json_differences import differences
+from node.serialization.models import EXTRA, FIELDS_SET, dumped_names, is_root_model
+from node.serialization.pydantic_json import packed_from_pydantic, packed_key
+from node.serialization.shape_format import SCALAR_WIRES, Definition, Untyped
+from node.serialization.shape_reader import ShapeReader, UnknownFieldError, collect, is_default
+
+if TYPE_CHECKING:
+    from node.serialization.adapted import Adapted
+
+
+@dataclasses.dataclass(frozen=True)
+class UndescribedReader:
+    """Reads one field of a model. Its methods raise only `MessageError`."""
+
+    field: Adapted
+    written: Untyped
+    reader: ShapeReader
+
+    def read(self, value: Any, kind: FieldKind, where: str, depth: int) -> Any:
+        """Build a value of `kind`."""
+        if depth >= DEPTH_MAX:
+            too_deep(where)
+
+        def inner(item: object, part: FieldKind) -> Any:
+            return self.read(item, part, f"{where}[*]", depth + 1)
+
+        match kind.form, value:
+            case "adapted", _:
+                return kind.adapted.read(value, self.written.undescribed(), self.reader, depth)
+            case "class", _:
+                return self._record(value, kind, where, depth + 1)
+            case "union" | "tagged", _:
+                return self.member(value, kind.parts, where, depth)
+            case "list" | "tuple" | "set" | "frozenset", list():
+                return collect(kind.types[0], [inner(e, kind.parts[0]) for e in value], where)
+            case "fixed", list() if len(value) == len(kind.parts):
+                return tuple(map(inner, value, kind.parts))
+            case "map" | "pairs", dict():
+                keys = [self._key(key, kind.parts[0], where) for key in value]
+                items = [inner(item, kind.parts[1]) for item in value.values()]
+                return kind.types[0](collect(dict, [*zip(keys, items, strict=True)], where))
+            case "keys", dict():
+                parts = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
+                result = {k: inner(v, parts[k]) if k in parts else v for k, v in value.items()}
+                kind.check(result, depth)
+                return result
+        own = self.field.type_of(kind)
+        return self.reader.read_as(packed_from_pydantic(value, own, where), own, kind, where, depth)
+
+    def _key(self, key: str, kind: FieldKind, where: str) -> Any:
+        own = self.field.type_of(kind)
+        return self.reader.read_as(packed_key(key, own, where), own, kind, f"{where} key", 0)
+
+    def member(self, value: Any, members: tuple[FieldKind, ...], where: str, depth: int) -> Any:
+        """Take the class that the writer had, or else the first member that drops nothing.
+
+        The writer has checked that pydantic finds the right member, and that takes the first.
+        """
+        members = tuple(p for m in members for p in (m.parts if m.form == "tagged" else (m,)))
+        writers = {each.name for each in self._writers(value) if _keys(each) == value.keys()}
+        if writers:
+            others = {each.name for each in self.written.classes} - writers
+            named = [each for each in members if each.form == "class" and each.name in writers]
+            renamed = [
+                e for e in members if e.form in ("class", "adapted") and e.name not in others
+            ]
+            members = tuple(named or renamed)
+        found, errors = [], []
+        for each in sorted(members, key=lambda m: (m.form != "class", m.exact is not type(value))):
+            try:
+                found.append((self.read(value, each, where, depth), each))
+            except MessageError as error:
+                errors += [] if each.form == "none" else [error]
+        if not found:
+            lacking = f"its type here lacks {' and '.join(sorted(writers)) or 'this value'}"
+            raise MessageError(f"{where}: {'; '.join(map(str, errors)) or lacking}")
+        drops = [len(self._unknown(value, each)) for _, each in found]
+        best = [pair for pair, count in zip(found, drops, strict=True) if count == min(drops)]
+        if len(best) > 1 and (writers or min(drops)):
+            names = " and ".join(each.name for _, each in best)
+            raise MessageError(f"{where}: the value fits {names}, and its class is not stored")
+        return best[0][0]
+
+    def _unknown(self, value: Any, kind: FieldKind) -> set[str]:
+        if kind.form != "class" or type(value) is not dict or is_root_model(kind.types[0]):
+            return set()
+        names = [field.name for field, _ in self.reader.schema_of(kind.record).fields]
+        former = getattr(kind.types[0], "__former_fields__", ())
+        return value.keys() - {*names, *former, *dumped_names(kind.types[0])}
+
+    def _writers(self, value: object) -> list[Definition]:
+        """Return the writer's classes that have all these keys."""
+        is_object = type(value) is dict
+        return [each for each in self.written.classes if is_object and _keys(each) >= {*value}]  # type: ignore[misc]
+
+    def _record(self, value: Any, kind: FieldKind, where: str, depth: int) -> Any:
+        cls, schema = kind.types[0], self.reader.schema_of(kind.record)
+        whole = self.field.of_class(kind.record)
+        if whole.has_serializers and (record := whole.validated(value)) is not ABSENT:
+            return record
+        known = next((e for e in self.written.classes if e.name == kind.name), None)
+        names = [field.name for field, _ in schema.fields]
+        if is_root_model(cls):
+            value = {"root": value}
+        elif is_named_tuple(cls) and type(value) is list:
+            keys = [*(known.field_names if known else names), *map(str, range(len(value)))]
+            value = dict(zip(keys, value, strict=False))
+        if type(value) is not dict:
+            wrong(where, kind.name, value)
+        renamed = {dumped: name for dumped, name in dumped_names(cls).items() if dumped in value}
+        value = {renamed.get(key, key): item for key, item in value.items()}
+        if EXTRA in names:
+            declared = {
+                *getattr(cls, "__former_fields__", ()),
+                *(known.field_names if known else ()),
+            }
+            value = _with_extras(value, {*names}, declared, may_be_renamed=known is None)
+        stored = self._stored_fields(value, kind, known)
+        read, errors = {}, []
+        for field, part in schema.fields:
+            if field.name in stored:
+                try:
+                    inner = f"{kind.name}.{field.name}"
+                    read[field.name] = self.read(stored[field.name], part, inner, depth)
+                except MessageError as error:
+                    errors.append(error)
+        if whole.has_serializers and (record := self._reversed(kind, stored, read)) is not ABSENT:
+            return record
+        if errors or whole.has_serializers:
+            why = f"{kind.name}: its serializers do not give back {', '.join(stored)}"
+            raise errors[0] if errors else MessageError(why)
+        return schema.build([read.get(name, ABSENT) for name in names])
+
+    def _stored_fields(
+        self, value: dict[str, Any], kind: FieldKind, known: Definition | None
+    ) -> dict[str, Any]:
+        """Apply the rules for changed classes, and return the JSON under the local names."""
+        keys, types = (
+            [*value],
+            dict(zip(known.field_names, known.parts, strict=True)) if known else {},
+        )
+        written = Definition("class", (), field_names=(*keys,), is_strict=self.written.is_strict)
+        written.former = known.former if known else {}
+        positions, unknown = self.reader.match_fields(written, kind.record)
+        for key in (keys[position] for position in unknown):
+            with contextlib.suppress(MessageError):
+                if known and key in types:
+                    packed = packed_from_pydantic(value[key], types[key], key)
+                    if is_default(packed, known, key):
+                        continue
+            raise UnknownFieldError(f"{kind.name}.{key[:100]}")
+        stored = {}
+        for at, (field, part) in zip(
+            positions, self.reader.schema_of(kind.record).fields, strict=True
+        ):
+            if at is not None:
+                stored[field.name] = value[keys[at]]
+                forms = {types.get(keys[at], part).form, part.form}
+                if len(forms) > 1 and forms <= SCALAR_WIRES.keys() and forms != {"int", "float"}:
+                    raise MessageError(f"{kind.name}.{field.name}: it was stored with another type")
+        return stored
+
+    def _reversed(self, kind: FieldKind, stored: dict[str, Any], read: dict[str, Any]) -> Any:
+        """Build a class with its own serializers, which only its validators may reverse.
+
+        Returns `ABSENT` unless the result serializes to what was stored.
+        """
+        schema, whole = self.reader.schema_of(kind.record), self.field.of_class(kind.record)
+        dumped = {name: key for key, name in dumped_names(kind.types[0]).items()}
+        nested = {f.name for f, part in schema.fields if self.field.has_records(part)} & read.keys()
+        raw = {dumped.get(k, k): item for k, item in stored.items() if k not in {*nested, EXTRA}}
+        given = raw | stored.get(EXTRA, {}) | {dumped.get(k, k): read[k] for k in nested}
+        builds = [lambda: whole.validate(given)]
+        if read.keys() == stored.keys():
+            builds.append(
+                lambda: schema.build([read.get(f.name, ABSENT) for f, _ in schema.fields])
+            )
+        for build in builds:
+            with contextlib.suppress(MessageError):
+                again = whole.dump(record := build())
+                if all(each.is_gain for each in differences(raw, again, record)):
+                    return record
+        return ABSENT
+
+
+def _keys(written: Definition) -> set[str]:
+    return {*written.field_names} - {FIELDS_SET, EXTRA}
+
+
+def _with_extras(
+    value: dict[str, Any], names: set[str], declared: set[str], *, may_be_renamed: bool
+) -> dict[str, Any]:
+    """Move the other keys into `EXTRA`, unless one could be the former name of a missing field."""
+    extras = {key: item for key, item in value.items() if key not in names | declared}
+    fields = {key: item for key, item in value.items() if key not in extras}
+    if may_be_renamed and extras and len(fields) < len(names - {FIELDS_SET, EXTRA}):
+        return value | {EXTRA: {}}
+    return fields | {EXTRA: extras}
