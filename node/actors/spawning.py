@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import inspect
 import math
 from collections.abc import Callable
 from typing import get_args
@@ -10,6 +9,7 @@ from typing import get_args
 from node.actors.actor import Actor
 from node.actors.supervision import AllForOne, Supervision
 from node.serialization.definitions import note_started
+from node.serialization.signatures import signature_of
 
 _SUPERVISIONS = get_args(Supervision)  # isinstance is faster with a tuple than with the union
 
@@ -31,7 +31,7 @@ class Constructors:
         least, most, check = known
         if not least <= len(args) <= most:
             try:
-                inspect.signature(cls).bind(*args)
+                signature_of(cls).bind(*args)
             except TypeError as error:
                 raise TypeError(f"{cls.__qualname__}{args!r}: {error}") from None
         if check is not None:
@@ -59,7 +59,7 @@ def _not_a_class(given: object) -> str:
 def _arity(cls: type[Actor]) -> tuple[int, float]:
     """Return the minimum and maximum number of positional arguments."""
     least, most = 0, 0.0
-    for parameter in inspect.signature(cls).parameters.values():
+    for parameter in signature_of(cls).parameters.values():
         is_required = parameter.default is parameter.empty
         if parameter.kind is parameter.VAR_POSITIONAL:
             most = math.inf

@@ -27,6 +27,7 @@ from node.methods.calls import AwaitedJob, BoundJob, BoundMethod
 from node.methods.messages import Generated, Options, is_async, parameters_of
 from node.persistence.work.job import runs
 from node.persistence.work.job.runs import Run
+from node.serialization.signatures import signature_of
 
 A = TypeVar("A")
 M = TypeVar("M")
@@ -267,8 +268,8 @@ def job(
 def _with_rules(signature: inspect.Signature) -> inspect.Signature:
     """Show the rules with their defaults. `job` itself must see which of them were passed."""
     request, *names, _ = signature.parameters.values()
-    _, *rules = inspect.signature(runs.job).parameters.values()
+    _, *rules = signature_of(runs.job).parameters.values()
     return signature.replace(parameters=[request, *rules, *names])
 
 
-vars(job)["__signature__"] = _with_rules(inspect.signature(job))
+vars(job)["__signature__"] = _with_rules(signature_of(job))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import inspect
 from collections.abc import Callable, Sequence
 from types import ModuleType
 from typing import Any, cast
@@ -10,6 +9,7 @@ from typing import Any, cast
 from node.errors import SettingsError
 from node.methods.actors import MethodActor
 from node.methods.proxies import declaration_of
+from node.serialization.signatures import signature_of
 
 
 def setup_of(application: Any) -> Callable[[Any], object]:
@@ -85,7 +85,7 @@ def _check_hostable(classes: Sequence[type]) -> None:
     for cls in classes:
         entity_id = [""] if hasattr(declaration_of(cls), "shard_count") else []
         try:
-            inspect.signature(cls).bind(*entity_id)
+            signature_of(cls).bind(*entity_id)
         except TypeError as error:
             raise SettingsError(
                 f"{cls.__name__}({'entity_id' if entity_id else ''}) cannot be built ({error}): "

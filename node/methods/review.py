@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import inspect
 from collections.abc import Iterator
 from typing import Any
 
@@ -13,6 +12,7 @@ from node.methods.messages import Options
 from node.methods.notices import unused_handlers
 from node.persistence.work.job.runs import JobEnded
 from node.persistence.work.outbox import Undeliverable
+from node.serialization.signatures import signature_of
 
 
 def warnings_about(cls: Any) -> Iterator[tuple[str, str]]:
@@ -71,6 +71,6 @@ def _of_body(declarations: list[Declaration]) -> Iterator[str]:
             )
         if library_of(each.default) and hasattr(each.default, "metadata"):
             yield f"ignores the Field() of {each.name}: write Annotated[TYPE, Field(…)]"
-    reply = hints.declared(inspect.signature(marked.function).return_annotation)
+    reply = hints.declared(signature_of(marked.function).return_annotation)
     if list(rules_in(reply, in_records=True)):
         yield "does not check the constraints of its return type: return a pydantic model"

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import enum
 import functools
-import inspect
 import logging
 from collections import deque
 from collections.abc import Mapping
@@ -19,6 +18,7 @@ from uuid import UUID
 
 from node.serialization.class_fields import is_record
 from node.serialization.instances import attributes
+from node.serialization.signatures import own_annotations, signature_of
 
 if TYPE_CHECKING:
     from node.actors.cell import Cell
@@ -42,7 +42,7 @@ class Mistakes:
 
     def entity_class(self, cls: type) -> None:
         """Warn if the entity id would replace the default of a parameter with another meaning."""
-        first = next(iter(inspect.signature(cls).parameters.values()), None)
+        first = next(iter(signature_of(cls).parameters.values()), None)
         if first is None or first.default is first.empty:
             return
         name = first.name.lstrip("_")
@@ -126,7 +126,7 @@ def _class_collections(cls: type) -> dict[str, object]:
         for name, value in list(vars(base).items())
         if isinstance(value, list | dict | set | deque)
         and not name.startswith("__")
-        and "ClassVar" not in str(inspect.get_annotations(base).get(name))
+        and "ClassVar" not in str(own_annotations(base).get(name))
     }
 
 

@@ -6,6 +6,8 @@ import inspect
 from collections.abc import Callable
 from typing import Any
 
+from node.serialization.signatures import signature_of
+
 Callback = Callable[..., object]
 
 
@@ -17,7 +19,7 @@ def is_async(callback: Callback) -> bool:
 def check(option: str, callback: Callback, parameters: list[str]) -> None:
     """Raise `TypeError` unless `callback` accepts these parameters and runs when it is called."""
     try:
-        inspect.signature(callback).bind(*parameters)
+        signature_of(callback).bind(*parameters)
         if inspect.isgeneratorfunction(callback) or inspect.isasyncgenfunction(callback):
             raise TypeError("it is a generator")
     except ValueError:

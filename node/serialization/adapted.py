@@ -123,6 +123,7 @@ class Adapted:
         self._compilers = compilers
         self._annotation = annotation
         self._of_class: dict[Any, Adapted] = {}
+        self._variants: dict[tuple[str, ...] | None, Adapted] = {(): self}
         self._types: dict[int, tuple[FieldKind, WrittenType]] = {}
         uses_values = bool(compilers.model.model_config.get("use_enum_values"))
         config = pydantic.ConfigDict(use_enum_values=uses_values)
@@ -221,14 +222,13 @@ class Adapted:
         """The field as a shape of this process describes it."""
         describer = Describer(self._compilers.schema_of)
         root = describer.json_type_of(self)
-        own: Any
         own, *inner = _parsed(["fixed", "any", *([] if root is None else [root])], describer).parts
-        return replace(
-            own.undescribed(),
-            is_of_model=True,
-            inner=next(iter(inner), None),
-            is_plain=self.is_plain,
-        )
+        assert isinstance(own, Untyped)
+        own = own.undescribed()
+        own.is_of_model = True
+        own.inner = next(iter(inner), None)
+        own.is_plain = self.is_plain
+        return own
 
     def type_of(self, kind: FieldKind) -> WrittenType:
         """Return one of its parts as a shape of this process describes it."""
@@ -255,12 +255,9 @@ class Adapted:
         if type(value) is bytes:
             return self._read_exact(value, written, reader, depth)
         is_unchanged = self._is_unchanged(written)
-        if is_unchanged and (self._needs_validators or not written.is_plain):
-            # With a former name in it, pydantic might take a model for a dict.
-            may_be_renamed = written.inner is None and self._former_fields
-            if not may_be_renamed or self._former_fields.keys().isdisjoint(keys_in(value)):
-                if (read := self.validated(value)) is not ABSENT:
-                    return read
+        is_tried = is_unchanged and self._prefers_pydantic(value, written)
+        if is_tried and (read := self.validated(value)) is not ABSENT:
+            return read
         if self.alternatives and (found := unfolded(value, written, self.where)):
             return reader.read_any_of(*found, self.alternatives, self.where, depth)
         if not self.alternatives or (self.native is None and not records_in(self._annotation)):
@@ -271,9 +268,15 @@ class Adapted:
                 return by_local_type.read(value, self.native, self.where, depth)
             return by_local_type.member(value, self.alternatives, self.where, depth)
         except MessageError:
-            if is_unchanged and (read := self.validated(value)) is not ABSENT:
+            if is_unchanged and not is_tried and (read := self.validated(value)) is not ABSENT:
                 return read
             raise
+
+    def _prefers_pydantic(self, value: object, written: Untyped) -> bool:
+        if written.inner is not None:
+            return self._needs_validators or not written.is_plain
+        # It might take a model with a former name in it for a dict.
+        return not self._former_fields or self._former_fields.keys().isdisjoint(keys_in(value))
 
     def _is_unchanged(self, written: Untyped) -> bool:
         """Return whether the writer had the same type, as far as its shape tells."""
@@ -289,8 +292,7 @@ class Adapted:
             packed, root, _ = written.open_exact(data)
         except MessageError as error:
             raise MessageError(f"{self.where}: {error}") from None
-        is_edit = root is written.inner and self.native is not None
-        kind = self.native if is_edit else self.exact.kind
+        kind = self.native if root is written.inner and self.native else self.exact.kind
         return reader.read_as(packed, root, kind, self.where, depth + 1)
 
     def validated(self, value: object) -> Any:
@@ -299,26 +301,29 @@ class Adapted:
 
     def _readings(self, value: object) -> Iterator[tuple[Any, list[Difference]]]:
         """Yield what pydantic reads with ever fewer validators, and how its JSON differs."""
-        for variant in (lambda: self, lambda: self._unchecked, lambda: self._bare):
+        for removed in ((), _CHECKS, None):
             with contextlib.suppress(MessageError):
-                again = self.dump(read := variant().validate(value))
+                again = self.dump(read := self._without(removed).validate(value))
                 found = [] if repr(again) == repr(value) else [*differences(value, again, read)]
                 if found and self.has_serializers:  # one that encrypts may never repeat itself
                     varying = {each.key for each in differences(again, self.dump(read), read)}
                     found = [each for each in found if each.key not in varying]
                 yield read, found
 
-    @functools.cached_property
-    def _unchecked(self) -> Adapted:
-        return Adapted(self._compilers, _stripped(self._annotation, _CHECKS), self.where)
-
-    @functools.cached_property
-    def _bare(self) -> Adapted:
-        return Adapted(self._compilers, _stripped(self._annotation), self.where)
+    def _without(self, metadata: tuple[str, ...] | None) -> Adapted:
+        if metadata not in self._variants:
+            annotation = _stripped(self._annotation, metadata)
+            self._variants[metadata] = Adapted(self._compilers, annotation, self.where)
+        return self._variants[metadata]
 
     def _read_by_pydantic(self, value: object, written: Untyped) -> Any:
         """Read a type without a native kind. It may gain or lose fields, but not rename them."""
-        readings = sorted(self._readings(value), key=lambda each: len(each[1]))
+        readings = []
+        for reading in self._readings(value):
+            if not reading[1]:
+                return reading[0]
+            readings.append(reading)
+        readings.sort(key=lambda each: len(each[1]))
         read, found = readings[0] if readings else (self.validate(value), [])
         former = self._former_fields
         lost = [each.key for each in found if each.is_loss and former.get(each.key, "") is not None]

@@ -35,6 +35,7 @@ from node.serialization.instances import (
 )
 from node.serialization.models import EXTRA, FIELDS_SET, by_alias, has_validators, is_model
 from node.serialization.sent_values import ATOMS, KindsOf, SentValues, Values
+from node.serialization.signatures import signature_of
 
 logger = logging.getLogger(__name__)
 
@@ -279,7 +280,7 @@ def _copy_attributes(record: Any, values: Values) -> None:
 
 def arguments_of(cls: Any, fields: list[Field]) -> tuple[list[str], list[str]]:
     """Return the fields that a dataclass's constructor takes by position, and those by keyword."""
-    parameters = list(inspect.signature(cls.__init__).parameters.values())[1:]
+    parameters = list(signature_of(cls.__init__).parameters.values())[1:]
     named = {each.name for each in parameters if each.kind is not each.POSITIONAL_ONLY}
     fields = [each for each in fields if each.is_argument]
     if has_generated_init(cls) or named >= {each.name for each in fields}:

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import dataclasses
 import functools
-import inspect
 import typing
 from typing import Any, ClassVar, dataclass_transform
 
@@ -21,6 +20,7 @@ from node.serialization.instances import set_field
 from node.serialization.messages import check_wire_name
 from node.serialization.schema import schema_of
 from node.serialization.shapes import SHAPES, Shape
+from node.serialization.signatures import own_annotations
 
 ENCODED_BYTES_MAX = 32 * 1024
 TEXT_MAX = 2_000
@@ -54,7 +54,7 @@ class DomainError(TenureError):
         cls._wire_name = name or definitions.qualified(cls)
         if "__init__" in vars(cls):
             cls._shows_fields = False
-        if inspect.get_annotations(cls):
+        if own_annotations(cls):
             declared = dataclasses.dataclass(eq=False, repr=False, init=False)(cls)
             if "__init__" not in vars(cls) and _field_names(declared):
                 dataclasses.dataclass(eq=False, repr=False)(cls)

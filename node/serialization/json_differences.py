@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 
 class Difference(NamedTuple):
-    """`key` is the innermost key that leads to it. It is neither gain nor loss if a value differs."""
+    """A key that was added or dropped, or else the innermost key of a value that differs."""
 
     key: str
     is_gain: bool = False

@@ -83,7 +83,7 @@ def packed_from_json(value: Any, written: Any, where: str, old: Any = ABSENT) ->
 
 
 def _model_field(value: Any, written: Untyped, where: str, old: Any) -> Any:
-    """Pack an edit of a field that pydantic may serialize, in the exact form if its type is known."""
+    """Pack an edit of a field that pydantic may serialize; in the exact form, if possible."""
     had, inner, shape = ABSENT, written.inner if written.is_plain else None, None
     if type(old) is bytes and unfolded(old, written, where):
         had, inner, shape = written.open_exact(old)

@@ -57,7 +57,8 @@ def _by_name(cls: Any, value: dict[str, Any]) -> tuple[dict[str, Any], dict[str,
     names = {name: name for name in infos}
     if not value.keys() >= infos.keys():
         names |= {path[0]: n for n in infos for path in _paths(cls, n) if len(path) == 1}
-    fields, others = {}, {}
+    fields: dict[str, Any] = {}
+    others: dict[str, Any] = {}
     for key, item in value.items():
         if key in names and names[key] not in fields:
             fields[names[key]] = item

@@ -46,7 +46,7 @@ def is_root_model(cls: type) -> bool:
 
 def infos_of(cls: Any) -> dict[str, Any]:
     """Return pydantic's description of each field of a model or a pydantic dataclass."""
-    return cls.model_fields if is_model(cls) else getattr(cls, "__pydantic_fields__", {})  # type: ignore[no-any-return]
+    return cls.model_fields if is_model(cls) else getattr(cls, "__pydantic_fields__", {})
 
 
 def config_of(cls: Any) -> dict[str, Any]:

@@ -84,7 +84,7 @@ def _packed(value: Any, written: Any, where: str, depth: int) -> Any:
     raise ValueError
 
 
-def naive_datetime(packed: object) -> dt.datetime | None:
+def naive_datetime(packed: Any) -> dt.datetime | None:
     """Only pydantic's JSON has a datetime without a zone. Its extension holds the text."""
     if type(packed) is msgpack.ExtType and packed.code == scalars.DATETIME_CODE:
         with contextlib.suppress(ValueError):

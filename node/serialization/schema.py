@@ -13,7 +13,6 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import enum
-import inspect
 import logging
 import types
 import typing
@@ -52,6 +51,7 @@ from node.serialization.numpy_kinds import numpy_kind
 from node.serialization.numpy_scalars import without_numpy
 from node.serialization.registry import CALLS, Ask, answer_annotation, defining_scope, wire_name
 from node.serialization.scalars import SCALARS, enum_kind, literal_kind, text_kind
+from node.serialization.signatures import own_annotations
 from node.serialization.typed_dicts import is_typed_dict, typed_dict_kind, unqualified
 from node.serialization.unions import union_kind
 from node.serialization.value_schemas import ValueSchema
@@ -308,7 +308,7 @@ class _Compiler:
         )
         for cls, bindings in by_class.items():  # bases first
             is_flat = is_typed_dict(cls)  # it repeats the annotations of its bases
-            for name in inspect.get_annotations(cls) if any(by_class.values()) else ():
+            for name in own_annotations(cls) if any(by_class.values()) else ():
                 found[name] = {**found[name], **bindings} if is_flat else bindings
         return found
 
@@ -555,7 +555,7 @@ class _ExactCompiler(_Compiler):
 
 
 class _NativeCompiler(_ExactCompiler):
-    """Compiles the native kind of a field of `model`, which knows more types than the exact form."""
+    """Compiles the native kind of a field of `model`, with more types than the exact form."""
 
     def __init__(self, scope: Mapping[str, object] | None, model: type) -> None:
         super().__init__(scope, model)

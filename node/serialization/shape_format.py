@@ -16,9 +16,9 @@ A definition is `["enum", name, [[packed value, [member name, alias, ...]], ...]
 `["class", name, wire name or nil, [[field, type], ...], {former field: field or nil}]`.
 
 A field of a model that pydantic serializes (`adapted`) has the type "any". What it holds is in a
-class that no type refers to, so that releases up to 0.5 ignore it. Its name is `:json`, and its wire
-name the model's index. It has the type of each such field. One that is not plain has a "fixed" of
-its classes instead, and is also listed as a removed field. A root model lists `:root` as removed.
+class that no type refers to, so that releases up to 0.5 ignore it. Its name is `:json`, and its
+wire name the model's index. It has the type of each such field. One that is not plain has a "fixed"
+of its classes instead, and is also listed as a removed field. A root model lists `:root` so.
 
 The shape of a stored event or a call has a note (`shape_notes`) with its defaults, as msgpack of
 `[[index of a class, field, msgpack of the packed default], ...]`.
@@ -162,7 +162,7 @@ class Describer:
             self.definitions.append(["class", _JSON_FIELDS, str(index), fields, marks])
 
     def json_type_of(self, adapted: Any) -> object:
-        """Return the encoding of what a field in pydantic's JSON holds, or None if it is unknown."""
+        """Return the encoding of what an adapted field holds, or None if that is unknown."""
         if adapted.is_plain:
             return self.type_of(adapted.native)
         return ["fixed", *map(self.index_of, adapted.classes)] if adapted.classes else None
@@ -393,7 +393,8 @@ def outline(root: WrittenType) -> list[object]:
             pending += () if each in seen else each.parts
             seen.add(each)
         else:
-            pending += [*each.parts, *choices.values(), *filter(None, [getattr(each, "inner", 0)])]
+            pending += [*each.parts, *choices.values()]
+            pending += [each.inner] if isinstance(each, Untyped) and each.inner else []
     return found
 
 

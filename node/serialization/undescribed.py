@@ -1,4 +1,4 @@
-"""Read pydantic's JSON by the local type, if the writer's type cannot be used: whole, or not at all.
+"""Read pydantic's JSON by the local type, where the writer's is of no use: whole, or not at all.
 
 That holds for data of release 0.5, which describes no class, and for a type that is not plain (see
 `adapted`), whose classes are known but do not determine the JSON.
@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import dataclasses
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from node.errors import MessageError
@@ -185,7 +186,7 @@ class UndescribedReader:
         nested = {f.name for f, part in schema.fields if self.field.has_records(part)} & read.keys()
         raw = {dumped.get(k, k): item for k, item in stored.items() if k not in {*nested, EXTRA}}
         given = raw | stored.get(EXTRA, {}) | {dumped.get(k, k): read[k] for k in nested}
-        builds = [lambda: whole.validate(given)]
+        builds: list[Callable[[], Any]] = [lambda: whole.validate(given)]
         if read.keys() == stored.keys():
             builds.append(
                 lambda: schema.build([read.get(f.name, ABSENT) for f, _ in schema.fields])

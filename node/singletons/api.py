@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import functools
-import inspect
 import zlib
 from collections.abc import Callable
 from dataclasses import dataclass, fields, replace
@@ -32,6 +31,7 @@ from node.errors import SettingsError
 from node.leases.store_names import StoreNames
 from node.routing.stand_ins.refusals import check_stand_ins
 from node.serialization.definitions import note_started
+from node.serialization.signatures import signature_of
 from node.singletons.declaration import SingletonType, resolve_singleton
 from node.singletons.host import SingletonHost, SingletonKind
 from node.singletons.proxy import PREFIX, SingletonProxies
@@ -466,7 +466,7 @@ def check_actor(actor: type[Actor], args: tuple[object, ...], *, takes_id: bool 
         raise TypeError(f"args={args!r} must be a tuple: write args=(…,)")
     note_started(actor)
     try:
-        inspect.signature(actor).bind(*["an-id"] * takes_id, *args)
+        signature_of(actor).bind(*["an-id"] * takes_id, *args)
     except TypeError as error:
         name = actor.__qualname__
         how = f" is built as {name}(entity_id, *args) with" if takes_id else ","

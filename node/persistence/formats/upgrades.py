@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 
 from node.actors.supervision import describe
 from node.errors import MessageError
+from node.serialization.signatures import signature_of
 
 
 @dataclass(frozen=True)
@@ -127,7 +128,7 @@ def _step(version: int, function: Any, wanted: Any, *, may_add: bool) -> Step:
     usage = "write `def from_v1(old: StateV1) -> State`"
     if not inspect.isroutine(function) or inspect.iscoroutinefunction(function):
         raise MessageError(f"the migration {name} is not a plain function: {usage}")
-    hints, parameters = _hints(function), list(inspect.signature(function).parameters)
+    hints, parameters = _hints(function), list(signature_of(function).parameters)
     if len(parameters) != 1 or hints.keys() != {*parameters, "return"}:
         raise MessageError(f"the migration {name} needs one parameter and annotations: {usage}")
     new, parts = hints["return"], typing.get_args(hints["return"])

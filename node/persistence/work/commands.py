@@ -106,6 +106,8 @@ def _retry(item: WorkItem, status: Status, _is_forced: bool) -> str:
     work = item.work
     if status.phase is Phase.PARKED:
         work.persistence.held_jobs.pop(item.key, None)
+        if isinstance(item, JobEntry):
+            item.may_repeat_unstorable = True
         try:
             item.check()
         except MessageError as error:

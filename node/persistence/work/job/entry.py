@@ -71,6 +71,7 @@ class JobEntry(WorkItem):
     has_bug: bool = False  # in its code, which another attempt would repeat
     slot: Slot | None = None  # under `running_max`, until its attempt takes it over
     has_steps: bool = False  # its stored row says so
+    may_repeat_unstorable: bool = False  # an operator has retried it; see `Attempt.hold`
     log: StepLog = field(kw_only=True)
 
     @classmethod

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 
 _WITHIN = "\N{RIGHTWARDS ARROW}"  # between the names of an outer and an inner step
 RECALLED_AFTER_S = 3600.0  # until then a call is sent again, for a recipient without receipts
+_UNSTORABLE = b"unstorable "  # its hash with a step's name is a label; part of the journal's format
 
 
 class Fate(enum.Enum):
@@ -225,6 +226,7 @@ class Attempt(Execution):
                 f"the step {name!r} is used twice in one attempt, and would get the first result; "
                 f"give each its own name, for example with the id of its item"
             )
+        self._recall_unstorable(name)
         if name in self.unstorable:
             raise self.unstorable[name]
         names.add(name)
@@ -271,6 +273,20 @@ class Attempt(Execution):
         finally:
             self._running_steps -= 1
         return outcome
+
+    def hold(self, name: str, error: TenureError) -> None:
+        """Keep a step whose outcome cannot be stored from running again, in any later attempt."""
+        self.unstorable[name] = error
+        self.entry.may_repeat_unstorable = False
+        self._log_call(hash_of(_UNSTORABLE + name.encode()), payloads.encode_error(error))
+
+    def _recall_unstorable(self, name: str) -> None:
+        log = self.entry.log
+        if self.entry.may_repeat_unstorable or log.get(name) is not None:
+            return
+        if (logged := log.get(hash_of(_UNSTORABLE + name.encode()))) is not None:
+            error = cast(ActorFailedError, payloads.decode_outcome(logged.outcome)[1])
+            self.unstorable.setdefault(name, MessageError(error.text))
 
     async def store(self, fill: Callable[[Transaction], None]) -> None:
         """Commit beside the mailbox, and wait until that is durable. If the stream is fenced, the
@@ -402,9 +418,9 @@ class Step(Execution):
             cls = PersistError if isinstance(cause, PersistError) else MessageError
             error = cls(
                 f"the step {self.label!r} cannot be stored: {cause}. It has run, and runs again "
-                f"after a deploy or `tenure work retry`"
+                f"only after `tenure work retry`"
             )
-            self.attempt.unstorable[self.label] = error
+            self.attempt.hold(self.label, error)
             raise error from None
 
 

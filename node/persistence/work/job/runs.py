@@ -17,6 +17,7 @@ from node.persistence.work.life_cycle import DELAYS_S, Rules
 from node.serialization.freezing import frozen
 from node.serialization.messages import Ask
 from node.serialization.schema import CHECKS
+from node.serialization.signatures import signature_of
 
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt
@@ -97,7 +98,7 @@ def job(
                 f"{method.__qualname__} is a generator; use run.commit instead of yield"
             )
         try:
-            inspect.signature(method, follow_wrapped=False).bind(None, None, None)
+            signature_of(method, follow_wrapped=False).bind(None, None, None)
         except TypeError:
             raise TypeError(
                 f"{method.__qualname__} has the wrong signature for a job: write "
