@@ -3,7 +3,8 @@
 A value is packed in pydantic's JSON form, if validating that form gives the value back. Otherwise,
 as with a validator that is not idempotent or an alias in a nested model, it is packed in the *exact
 form*: the bytes of `[shape, packed value]`, in which pydantic handles only the innermost unknown
-types, without validators. No JSON form is bytes, and no type accepts these as text.
+types, without validators. No JSON form is bytes, and no type accepts these as text. A union whose
+classes differ only in their validators or constraints takes the exact form too.
 
 Earlier releases read both forms with pydantic, which drops what it does not know. This one uses the
 field's *native* kind: what tenure would use outside a model, with classes told apart by name. The
@@ -30,7 +31,7 @@ from node.serialization.annotations import bare, records_in
 from node.serialization.fields import ABSENT, FieldKind, any_kind
 from node.serialization.json_differences import Difference, differences, keys_in
 from node.serialization.models import has_own_serializers, has_own_validators
-from node.serialization.plain_types import is_determined, kinds_within
+from node.serialization.plain_types import has_lookalikes, is_determined, kinds_within
 from node.serialization.pydantic_json import unfolded
 from node.serialization.shape_format import (
     FORMAT,
@@ -54,6 +55,7 @@ _CHECKED_TYPES = {
     "FutureDatetime": dt.datetime,
     "PastDatetime": dt.datetime,
 }
+_NONE = {type(None)}
 
 
 class Compilers(NamedTuple):
@@ -73,14 +75,21 @@ def adapted_kind(compilers: Compilers, name: str, where: str) -> FieldKind:
     shapes = ShapeCache(compilers.schema_of)
 
     def pack(value: object, depth: int) -> object:
+        if json.adapted.needs_class_names and (data := exact(value, depth)):
+            return data
         try:
             return _verified(json.adapted, value, depth)
         except MessageError:
-            with contextlib.suppress(MessageError, TypeError, ValueError):
-                schema = json.adapted.exact
-                schema.kind.check(value, depth)
-                return msgpack.packb([shapes[schema], schema.pack(value)])
+            if data := exact(value, depth):
+                return data
             raise
+
+    def exact(value: object, depth: int) -> bytes | None:
+        with contextlib.suppress(MessageError, TypeError, ValueError):
+            schema = json.adapted.exact
+            schema.kind.check(value, depth)
+            return bytes(msgpack.packb([shapes[schema], schema.pack(value)]))
+        return None
 
     def check(value: object, depth: int) -> None:
         pack(value, depth)
@@ -105,7 +114,7 @@ def json_kind(compilers: Compilers, annotation: Any, where: str) -> FieldKind:
         pack_large=None,
         inline_large=None,
         form="adapted",
-        values=records_in(annotation),
+        values=adapted.records,
         adapted=adapted,
     )
 
@@ -120,6 +129,7 @@ class Adapted:
         import pydantic
 
         self.where = where
+        self.records = records_in(annotation)
         self._compilers = compilers
         self._annotation = annotation
         self._of_class: dict[Any, Adapted] = {}
@@ -178,7 +188,7 @@ class Adapted:
     @functools.cached_property
     def classes(self) -> list[Any]:
         """The classes that the annotation names, as far as they have a schema."""
-        kinds = (self._compilers.native(each, self.where) for each in records_in(self._annotation))
+        kinds = (self._compilers.native(each, self.where) for each in self.records)
         return [each.record for each in kinds if each.form == "class"]
 
     @functools.cached_property
@@ -200,6 +210,13 @@ class Adapted:
         return all(is_determined(each, schema_of) for each in self._kinds)
 
     @functools.cached_property
+    def needs_class_names(self) -> bool:
+        """Whether the JSON would name its class only for as long as the validators stay."""
+        schema_of = self._compilers.schema_of
+        has_any = any(has_lookalikes(each, schema_of) for each in self._kinds)
+        return has_any and not self._needs_validators and self.exact.kind.form != "adapted"
+
+    @functools.cached_property
     def _kinds(self) -> list[FieldKind]:
         roots = self.alternatives
         return [each for root in roots for each in kinds_within(root, self._compilers.schema_of)]
@@ -208,13 +225,15 @@ class Adapted:
     def _needs_validators(self) -> bool:
         """Whether validators may restore what no field's type describes."""
         return self.has_validators and any(
-            each.form == "any" or getattr(each.record, "__private_attributes__", None)
+            each.form == "any"
+            or getattr(each.record, "__private_attributes__", None)
+            or (each.form == "union" and str in each.types and len({*each.types} - _NONE) > 1)
             for each in self._kinds
         )
 
     @functools.cached_property
     def _former_fields(self) -> dict[str, str | None]:
-        classes = [*records_in(self._annotation), *(each.record for each in self._kinds)]
+        classes = [*self.records, *(each.record for each in self._kinds)]
         return {k: v for cls in classes for k, v in getattr(cls, "__former_fields__", {}).items()}
 
     @functools.cached_property
@@ -258,19 +277,22 @@ class Adapted:
         is_tried = is_unchanged and self._prefers_pydantic(value, written)
         if is_tried and (read := self.validated(value)) is not ABSENT:
             return read
-        if self.alternatives and (found := unfolded(value, written, self.where)):
-            return reader.read_any_of(*found, self.alternatives, self.where, depth)
-        if not self.alternatives or (self.native is None and not records_in(self._annotation)):
-            return self._read_by_pydantic(value, written)
-        by_local_type = UndescribedReader(self, written, reader)
         try:
-            if self.native is not None:
-                return by_local_type.read(value, self.native, self.where, depth)
-            return by_local_type.member(value, self.alternatives, self.where, depth)
+            return self._read_by_type(value, written, reader, depth)
         except MessageError:
             if is_unchanged and not is_tried and (read := self.validated(value)) is not ABSENT:
                 return read
             raise
+
+    def _read_by_type(self, value: Any, written: Untyped, reader: ShapeReader, depth: int) -> Any:
+        if self.alternatives and (found := unfolded(value, written, self.where)):
+            return reader.read_any_of(*found, self.alternatives, self.where, depth)
+        by_local_type = UndescribedReader(self, written, reader)
+        if self.native is not None:
+            return by_local_type.read(value, self.native, self.where, depth)
+        if self.alternatives and self.classes:
+            return by_local_type.member(value, self.alternatives, self.where, depth)
+        return self._read_by_pydantic(value, written)
 
     def _prefers_pydantic(self, value: object, written: Untyped) -> bool:
         if written.inner is not None:

@@ -5,6 +5,7 @@ This expands aliases, type variables and abstract collections, and drops what on
 
 from __future__ import annotations
 
+import sys
 import types
 import typing
 from collections import abc
@@ -99,7 +100,7 @@ def bare(annotation: Any) -> Any:
         origin, args = get_origin(annotation) or annotation, get_args(annotation)
         if type(origin).__name__ == "TypeAliasType":
             given = dict(zip(origin.__type_params__, args, strict=False))
-            annotation = origin.__value__
+            annotation = _value_of(origin)
             if isinstance(annotation, TypeVar):
                 annotation = given.get(annotation, Any)
             elif given and (free := getattr(annotation, "__parameters__", ())):
@@ -111,6 +112,16 @@ def bare(annotation: Any) -> Any:
         else:
             break
     return annotation
+
+
+def _value_of(alias: Any) -> Any:
+    """Resolve the strings in an alias, by which it may name itself."""
+    holder = types.SimpleNamespace(__annotations__={"value": alias.__value__})
+    names = getattr(sys.modules.get(alias.__module__), "__dict__", {})
+    try:
+        return typing.get_type_hints(holder, names, {alias.__name__: alias}, True)["value"]
+    except (NameError, TypeError):
+        return alias.__value__
 
 
 def records_in(annotation: Any, within: tuple[Any, ...] = ()) -> tuple[Any, ...]:

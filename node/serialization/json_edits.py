@@ -24,7 +24,7 @@ from node.serialization.fields import ABSENT, INT_MAX, INT_MIN, TUPLE_MARK, Fiel
 from node.serialization.json_form import TYPE_KEY, json_of
 from node.serialization.models import EXTRA, FIELDS_SET
 from node.serialization.pydantic_json import naive_datetime, packed_from_pydantic, unfolded
-from node.serialization.shape_format import ANY_TUPLE, SCALAR_WIRES, Untyped, packed_as
+from node.serialization.shape_format import ANY_TUPLE, SCALAR_WIRES, Untyped, packed_as, wire_of
 from node.serialization.shape_reader import concrete, item_types
 
 _EXTENSIONS: dict[str, tuple[Callable[[str], FieldKind], Callable[[Any], object]]] = {
@@ -167,6 +167,8 @@ def _alternative(value: Any, written: Any, where: str, old: Any) -> Any:
     if is_tagged and isinstance(value, dict):
         tag = value.get(TYPE_KEY)
         members = [(key, of) for key, of in members if (key if of.form == "class" else None) == tag]
+    if written.form == "union" and old is not ABSENT:  # its member may be a union again
+        inner, had = old, written.choices[wire_of(old)]
     members.sort(key=lambda m: (m[1] is not had, SCALAR_WIRES.get(m[1].form) is not type(value)))
     errors = []
     for key, member in members:

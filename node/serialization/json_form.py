@@ -12,12 +12,11 @@ from typing import Any
 
 from node.errors import MessageError
 from node.serialization import scalars
+from node.serialization.fields import TYPE_KEY as TYPE_KEY
 from node.serialization.models import FIELDS_SET
 from node.serialization.pydantic_json import naive_datetime, unfolded
 from node.serialization.shape_reader import concrete
 from node.serialization.shapes import Shape
-
-TYPE_KEY = "$type"  # not an identifier, so no field has this name
 
 _WHERE = "the stored value"
 _EXTENSIONS: dict[str, tuple[Callable[[Any, int], Any], Callable[[Any], object]]] = {

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import base64
-import contextlib
 import datetime as dt
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any, get_origin
 
 from node.errors import MessageError
@@ -149,21 +148,14 @@ def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object
     return value
 
 
-def _accepted(value: object, parts: list[FieldKind], where: str, depth: int) -> Iterator[object]:
-    for part in parts:
-        with contextlib.suppress(MessageError):
-            yield _convert(value, part, where, depth)
-
-
 def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> object:
     """Take the member of a union that `$type` names, or else the first that accepts the value."""
     tag = value.get(TYPE_KEY) if isinstance(value, dict) else None
     parts = [part for part in kind.parts if tag is None or part.tag in (tag, None)]
     if kind.form == "tagged" and isinstance(value, dict) and tag is None:
-        # Classes without wire names are in a model, whose own form names none.
-        has_names = any(part.form == "class" and wire_name(part.types[0]) for part in parts)
-        if not has_names and len(found := [*_accepted(value, parts, where, depth)]) == 1:
-            return found[0]
+        classes = [part for part in parts if part.form == "class"]
+        if classes and not any(wire_name(each.types[0]) for each in classes):
+            return _only_class(value, classes, where, depth)
         parts = [part for part in parts if part.form != "class"]
     parts.sort(key=lambda part: type(value) not in part.types)  # a string stays one if it can
     errors = []
@@ -171,9 +163,27 @@ def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> obje
         try:
             return _convert(value, part, where, depth)
         except MessageError as error:
-            errors.append(error)
-    is_optional = len(parts) == 2 and any(part.form == "none" for part in parts)
-    if is_optional:
-        raise errors[parts[0].form == "none"]
+            errors += [] if part.form == "none" else [error]
+    if len(errors) == 1 and (len(parts) == 2 or isinstance(value, dict)):
+        raise errors[0]
+    if errors and isinstance(value, list) and type(value) in parts[0].types:
+        raise errors[0]
     hint = f", with its wire name in {TYPE_KEY!r}" if isinstance(value, dict) else ""
     return wrong(where, kind.name + hint, value)
+
+
+def _only_class(value: dict[str, Any], classes: list[FieldKind], where: str, depth: int) -> object:
+    """Classes without wire names are in a model, whose own JSON form names none of them."""
+    found, errors = [], []
+    for each in classes:
+        tags = [(f.name, k) for f, k in schema_of(each.record).fields if k.form == "literal"]
+        try:
+            for name, literal in (tag for tag in tags if tag[0] in value):  # they fail fast
+                _convert(value[name], literal, f"{each.name}.{name}", depth)
+            found.append(_convert(value, each, where, depth))
+        except MessageError as error:
+            errors.append(str(error))
+    if len(found) != 1:
+        why = f"it fits several classes; name one in {TYPE_KEY!r}" if found else "; ".join(errors)
+        raise MessageError(f"{where}: {why}")
+    return found[0]

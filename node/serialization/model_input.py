@@ -6,14 +6,14 @@ The object may have tenure's forms (`json_form`), or the model's own, such as it
 from __future__ import annotations
 
 import contextlib
-import dataclasses
 import json
 from collections import abc
 from collections.abc import Callable
 from typing import Any
 
 from node.errors import MessageError
-from node.serialization.json_form import TYPE_KEY
+from node.serialization.class_fields import fields_of, is_record
+from node.serialization.fields import TYPE_KEY
 from node.serialization.models import EXTRA, by_alias, config_of, infos_of, is_model, is_root_model
 from node.serialization.registry import wire_name
 
@@ -42,7 +42,7 @@ def model_from_json(cls: Any, value: Any, convert: Callable[[str, Any], object])
         model = cls.model_validate_json(json.dumps(value))
     except Exception as failure:
         if others and error is None and not _reads_input(cls):
-            raise _no_field(cls, min(others)) from None
+            raise _no_field(cls, [*others]) from None
         raise error or MessageError(f"{cls.__name__}: {failure}") from failure
     try:
         check_keys(value, model)
@@ -72,12 +72,12 @@ def _by_name(cls: Any, value: dict[str, Any]) -> tuple[dict[str, Any], dict[str,
 def _from_fields(
     cls: Any, fields: dict[str, Any], extras: dict[str, Any], convert: Callable[[str, Any], object]
 ) -> object:
-    converted, errors = {}, []
+    converted, refused = {}, {}
     for name, item in fields.items():
         try:
             converted[name] = convert(name, item)
         except MessageError as error:
-            errors.append(error)
+            refused[name] = error
     # A field with its own parser gets the input as it is, unless that parser refuses it.
     unparsed = {name: item for name, item in converted.items() if not _is_parsed(cls, name)}
     for known in (unparsed, converted)[: 1 + (len(unparsed) < len(converted))]:
@@ -86,13 +86,15 @@ def _from_fields(
             named = extras | by_alias(cls, given)
             model = cls.model_validate(given["root"] if is_root_model(cls) else named)
         except Exception as error:  # noqa: BLE001 - user code
-            errors.append(MessageError(f"{cls.__name__}: {error}"))
+            why = "; ".join(map(str, [*refused.values(), f"{cls.__name__}: {error}"]))
             continue
-        for name in fields.keys() - known.keys():
-            if not _is_parsed(cls, name):
+        for name in (name for name in refused if not _is_parsed(cls, name)):
+            try:
                 check_keys(fields[name], getattr(model, name))
+            except MessageError as error:
+                raise MessageError(f"{refused[name]}; in the model's own form, {error}") from None
         return model
-    raise errors[0]
+    raise MessageError(why)
 
 
 def _is_parsed(cls: Any, name: str) -> bool:
@@ -124,7 +126,7 @@ def check_keys(given: Any, built: Any) -> None:
     cls: Any = type(built)
     if is_root_model(cls):
         check_keys(given, built.root)
-    elif type(given) is dict and (is_model(cls) or dataclasses.is_dataclass(cls)):
+    elif type(given) is dict and is_record(cls):
         unused = given.keys() - {TYPE_KEY, *(getattr(built, EXTRA, None) or ())}
         for name in _names(cls):
             if path := next((each for each in _paths(cls, name) if each[0] in given), None):
@@ -132,7 +134,7 @@ def check_keys(given: Any, built: Any) -> None:
                 if len(path) == 1 and not (is_model(cls) and _is_parsed(cls, name)):
                     check_keys(given[path[0]], getattr(built, name, None))
         if ignored := [key for key in sorted(unused) if not _has_effect(key, given, built)]:
-            raise _no_field(cls, ignored[0])
+            raise _no_field(cls, ignored)
         if TYPE_KEY in given and given[TYPE_KEY] not in (cls.__name__, wire_name(cls)):
             raise MessageError(f"it is not a valid {given[TYPE_KEY]!r:.100}")
     elif type(given) is dict and isinstance(built, abc.Mapping):
@@ -158,9 +160,12 @@ def _has_effect(key: str, given: dict[str, Any], built: Any) -> bool:
 
 
 def _names(cls: Any) -> list[str]:
-    return [*infos_of(cls)] if is_model(cls) else [each.name for each in dataclasses.fields(cls)]
+    return [*infos_of(cls)] if is_model(cls) else [each.name for each in fields_of(cls)]
 
 
-def _no_field(cls: Any, key: str) -> MessageError:
+def _no_field(cls: Any, keys: list[str]) -> MessageError:
+    key = min(keys, key=lambda each: each in _names(cls))
     names = ", ".join(_names(cls)) or "none"
+    if key in _names(cls):
+        return MessageError(f"{cls.__name__} would ignore {key!r} beside the other keys")
     return MessageError(f"{cls.__name__} has no field {key[:100]!r}; it has {names}")

@@ -7,7 +7,7 @@ allows them, its extra values. `building` describes how the receiver rebuilds it
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from node.serialization.fields import FieldKind
@@ -54,10 +54,14 @@ def config_of(cls: Any) -> dict[str, Any]:
     return getattr(cls, "model_config" if is_model(cls) else "__pydantic_config__", {})
 
 
-def dumped_names(cls: Any) -> dict[str, str]:
-    """Return the fields that pydantic serializes under an alias, by that alias."""
-    infos = infos_of(cls) if config_of(cls).get("serialize_by_alias") else {}
-    return {each.serialization_alias: n for n, each in infos.items() if each.serialization_alias}
+def dumped_names(cls: Any, former: Iterable[str] = ()) -> dict[str, str]:
+    """Return the fields and `former` fields that pydantic serializes under an alias, by that."""
+    config = config_of(cls)
+    if not config.get("serialize_by_alias"):
+        return {}
+    generator = config.get("alias_generator")
+    found = {generator(name): name for name in former} if callable(generator) else {}
+    return found | {each.serialization_alias or n: n for n, each in infos_of(cls).items()}
 
 
 def by_alias(cls: Any, values: dict[str, Any]) -> dict[str, Any]:
@@ -93,12 +97,13 @@ def has_own_validators(schema: object) -> bool:
 
 
 def has_own_serializers(schema: object) -> bool:
-    """Return whether the JSON of a core schema may differ from the usual one for its types."""
+    """Return whether the JSON of a core schema may not mean what it usually does for its types."""
     for node in _nodes(schema):
         own = node.get("serialization")
         if isinstance(own, dict) and _is_custom(own.get("function")):
             return True
-        if node.get("type") == "json" or callable(node.get("discriminator")):
+        chooses = callable(node.get("discriminator")) or node.get("mode") == "left_to_right"
+        if chooses or node.get("type") == "json":
             return True
         if any(node.get(key) not in (None, False, usual) for key, usual in _USUAL_JSON.items()):
             return True

@@ -48,12 +48,23 @@ def is_determined(kind: FieldKind, schema_of: SchemaOf) -> bool:
     return all(_are_distinct(*pair, schema_of) for pair in itertools.combinations(members, 2))
 
 
+def has_lookalikes(kind: FieldKind, schema_of: SchemaOf) -> bool:
+    """Return whether only validators or constraints tell two classes of a union apart."""
+    classes = [part for part in kind.parts if part.form == "class" and kind.form == "tagged"]
+
+    def layout(of: FieldKind) -> dict[str, str]:
+        return {field.name: part.name for field, part in schema_of(of.record).fields}
+
+    pairs = itertools.combinations(classes, 2)
+    return any(layout(a) == layout(b) and not _are_distinct(a, b, schema_of) for a, b in pairs)
+
+
 def _are_distinct(one: FieldKind, other: FieldKind, schema_of: SchemaOf) -> bool:
     """Twins count too: pydantic takes the first of them, so the other is never stored as JSON."""
     if any(each.form == "class" and is_root_model(each.types[0]) for each in (one, other)):
         return "none" in (one.form, other.form)
     json_types = {_json_type(one), _json_type(other)}
-    if len(json_types) > 1 or one.exact or other.exact:
+    if len(json_types) > 1 or {one.exact, other.exact} - {None, bytes}:  # JSON's own types win
         return True
     if json_types != {dict} or not one.form == other.form == "class":
         return False

@@ -35,6 +35,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.serialization import scalars
+from node.serialization.class_fields import fields_of
 from node.serialization.codegen import Schema
 from node.serialization.fields import DEPTH_MAX, Extension, FieldKind
 from node.serialization.models import FIELDS_SET, is_root_model
@@ -165,7 +166,10 @@ class Describer:
         """Return the encoding of what an adapted field holds, or None if that is unknown."""
         if adapted.is_plain:
             return self.type_of(adapted.native)
-        return ["fixed", *map(self.index_of, adapted.classes)] if adapted.classes else None
+        # Even a class without a schema must alter the shape when its fields change.
+        others = [each for each in adapted.records if each not in adapted.classes]
+        keys = [["keys", *([f.name, "any"] for f in fields_of(each))] for each in others]
+        return ["fixed", *map(self.index_of, adapted.classes), *keys] if adapted.records else None
 
 
 def packed_as(kind: FieldKind, value: object) -> object:

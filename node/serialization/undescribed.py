@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 
 from node.errors import MessageError
 from node.serialization.class_fields import is_named_tuple
-from node.serialization.fields import ABSENT, DEPTH_MAX, FieldKind, too_deep, wrong
-from node.serialization.json_differences import differences
+from node.serialization.fields import ABSENT, DEPTH_MAX, TYPE_KEY, FieldKind, too_deep, wrong
+from node.serialization.json_differences import differences, keys_in
 from node.serialization.models import EXTRA, FIELDS_SET, dumped_names, is_root_model
 from node.serialization.pydantic_json import packed_from_pydantic, packed_key
 from node.serialization.shape_format import SCALAR_WIRES, Definition, Untyped
@@ -55,6 +55,10 @@ class UndescribedReader:
                 keys = [self._key(key, kind.parts[0], where) for key in value]
                 items = [inner(item, kind.parts[1]) for item in value.values()]
                 return kind.types[0](collect(dict, [*zip(keys, items, strict=True)], where))
+            case "enum", _:
+                enum: Any = kind.types[0]
+                with contextlib.suppress(ValueError, TypeError):
+                    return enum(tuple(value) if type(value) is list else value)
             case "keys", dict():
                 parts = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
                 result = {k: inner(v, parts[k]) if k in parts else v for k, v in value.items()}
@@ -73,6 +77,10 @@ class UndescribedReader:
         The writer has checked that pydantic finds the right member, and that takes the first.
         """
         members = tuple(p for m in members for p in (m.parts if m.form == "tagged" else (m,)))
+        if type(value) is dict and TYPE_KEY in value:  # an operator's edit
+            for each in (each for each in members if each.tag == value[TYPE_KEY]):
+                fields = {key: item for key, item in value.items() if key != TYPE_KEY}
+                return self.read(fields, each, where, depth)
         writers = {each.name for each in self._writers(value) if _keys(each) == value.keys()}
         if writers:
             others = {each.name for each in self.written.classes} - writers
@@ -92,7 +100,8 @@ class UndescribedReader:
             raise MessageError(f"{where}: {'; '.join(map(str, errors)) or lacking}")
         drops = [len(self._unknown(value, each)) for _, each in found]
         best = [pair for pair, count in zip(found, drops, strict=True) if count == min(drops)]
-        if len(best) > 1 and (writers or min(drops)):
+        holds_classes = self.written.classes and type(value) is list and any(keys_in(value))
+        if len(best) > 1 and (writers or holds_classes or min(drops)):
             names = " and ".join(each.name for _, each in best)
             raise MessageError(f"{where}: the value fits {names}, and its class is not stored")
         return best[0][0]
@@ -102,7 +111,7 @@ class UndescribedReader:
             return set()
         names = [field.name for field, _ in self.reader.schema_of(kind.record).fields]
         former = getattr(kind.types[0], "__former_fields__", ())
-        return value.keys() - {*names, *former, *dumped_names(kind.types[0])}
+        return value.keys() - {*names, *former, *dumped_names(kind.types[0], former)}
 
     def _writers(self, value: object) -> list[Definition]:
         """Return the writer's classes that have all these keys."""
@@ -112,9 +121,13 @@ class UndescribedReader:
     def _record(self, value: Any, kind: FieldKind, where: str, depth: int) -> Any:
         cls, schema = kind.types[0], self.reader.schema_of(kind.record)
         whole = self.field.of_class(kind.record)
+        namesakes = [each for each in self.written.classes if each.name == kind.name]
+        known = next((e for e in self._writers(value) if e in namesakes), None)
+        known = known or next(iter(namesakes), None)
         if whole.has_serializers and (record := whole.validated(value)) is not ABSENT:
+            for field, part in schema.fields:
+                _check_type(known, field.name, part, f"{kind.name}.{field.name}")
             return record
-        known = next((e for e in self.written.classes if e.name == kind.name), None)
         names = [field.name for field, _ in schema.fields]
         if is_root_model(cls):
             value = {"root": value}
@@ -123,28 +136,30 @@ class UndescribedReader:
             value = dict(zip(keys, value, strict=False))
         if type(value) is not dict:
             wrong(where, kind.name, value)
-        renamed = {dumped: name for dumped, name in dumped_names(cls).items() if dumped in value}
-        value = {renamed.get(key, key): item for key, item in value.items()}
+        declared = {*getattr(cls, "__former_fields__", ()), *(known.field_names if known else ())}
+        aliases = dumped_names(cls, declared)
+        value = {aliases.get(key, key): item for key, item in value.items()}
         if EXTRA in names:
-            declared = {
-                *getattr(cls, "__former_fields__", ()),
-                *(known.field_names if known else ()),
-            }
-            value = _with_extras(value, {*names}, declared, may_be_renamed=known is None)
+            added = {*names} if known else {*getattr(cls, "__former_defaults__", ())}
+            value = _with_extras(value, {*names}, declared, added)
+        if known and not whole.has_serializers and (odd := value.keys() - {EXTRA} ^ _keys(known)):
+            raise MessageError(
+                f"{where}: a stored {kind.name} would differ in {sorted(odd)!r:.200}"
+            )
         stored = self._stored_fields(value, kind, known)
-        read, errors = {}, []
-        for field, part in schema.fields:
-            if field.name in stored:
-                try:
+        read = {}
+        # A literal first, because it tells the members of a union apart.
+        for field, part in sorted(schema.fields, key=lambda each: each[1].form != "literal"):
+            try:
+                if field.name in stored:
                     inner = f"{kind.name}.{field.name}"
                     read[field.name] = self.read(stored[field.name], part, inner, depth)
-                except MessageError as error:
-                    errors.append(error)
-        if whole.has_serializers and (record := self._reversed(kind, stored, read)) is not ABSENT:
-            return record
-        if errors or whole.has_serializers:
-            why = f"{kind.name}: its serializers do not give back {', '.join(stored)}"
-            raise errors[0] if errors else MessageError(why)
+            except MessageError:
+                is_reversible = part.form != "literal" and not self.field.has_records(part)
+                if not (whole.has_serializers and is_reversible):
+                    raise
+        if whole.has_serializers:
+            return self._reversed(kind, stored, read)
         return schema.build([read.get(name, ABSENT) for name in names])
 
     def _stored_fields(
@@ -156,7 +171,8 @@ class UndescribedReader:
             dict(zip(known.field_names, known.parts, strict=True)) if known else {},
         )
         written = Definition("class", (), field_names=(*keys,), is_strict=self.written.is_strict)
-        written.former = known.former if known else {}
+        if known:  # a field that it excludes is not missing
+            written.former = dict.fromkeys(types.keys() - keys) | known.former
         positions, unknown = self.reader.match_fields(written, kind.record)
         for key in (keys[position] for position in unknown):
             with contextlib.suppress(MessageError):
@@ -171,15 +187,13 @@ class UndescribedReader:
         ):
             if at is not None:
                 stored[field.name] = value[keys[at]]
-                forms = {types.get(keys[at], part).form, part.form}
-                if len(forms) > 1 and forms <= SCALAR_WIRES.keys() and forms != {"int", "float"}:
-                    raise MessageError(f"{kind.name}.{field.name}: it was stored with another type")
+                _check_type(known, keys[at], part, f"{kind.name}.{field.name}")
         return stored
 
     def _reversed(self, kind: FieldKind, stored: dict[str, Any], read: dict[str, Any]) -> Any:
         """Build a class with its own serializers, which only its validators may reverse.
 
-        Returns `ABSENT` unless the result serializes to what was stored.
+        The result must serialize to what was stored.
         """
         schema, whole = self.reader.schema_of(kind.record), self.field.of_class(kind.record)
         dumped = {name: key for key, name in dumped_names(kind.types[0]).items()}
@@ -196,7 +210,15 @@ class UndescribedReader:
                 again = whole.dump(record := build())
                 if all(each.is_gain for each in differences(raw, again, record)):
                     return record
-        return ABSENT
+        raise MessageError(f"{kind.name}: its serializers do not give back {', '.join(raw)}")
+
+
+def _check_type(known: Definition | None, name: str, kind: FieldKind, where: str) -> None:
+    """JSON does not tell text from a `Decimal`, for example."""
+    if known and name in known.field_names:
+        forms = {known.parts[known.field_names.index(name)].form, kind.form}
+        if len(forms) > 1 and forms <= SCALAR_WIRES.keys() and forms != {"int", "float"}:
+            raise MessageError(f"{where}: it was stored with another type")
 
 
 def _keys(written: Definition) -> set[str]:
@@ -204,11 +226,12 @@ def _keys(written: Definition) -> set[str]:
 
 
 def _with_extras(
-    value: dict[str, Any], names: set[str], declared: set[str], *, may_be_renamed: bool
+    value: dict[str, Any], names: set[str], declared: set[str], added: set[str]
 ) -> dict[str, Any]:
     """Move the other keys into `EXTRA`, unless one could be the former name of a missing field."""
     extras = {key: item for key, item in value.items() if key not in names | declared}
     fields = {key: item for key, item in value.items() if key not in extras}
-    if may_be_renamed and extras and len(fields) < len(names - {FIELDS_SET, EXTRA}):
+    missing = names - {FIELDS_SET, EXTRA, *added, *fields}
+    if extras and len(missing) > len(fields.keys() - names):
         return value | {EXTRA: {}}
     return fields | {EXTRA: extras}

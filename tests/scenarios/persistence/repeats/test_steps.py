@@ -172,11 +172,12 @@ def test_a_mistake_is_explained(mistake, text, monkeypatch):
             (lambda: datetime(2030, 1, 1), "zone"),
             (object, "'send' cannot be stored"),
             (lambda: bytes(2 << 20), "limit is 1048576"),
-            (lambda: Box[Quote](item=Quote(Decimal(1))), "return annotation"),
+            (lambda: Box(item=range(1)), "Box.item: range cannot be serialized; convert it"),
         ]
     ),
 )
-def test_a_step_that_cannot_be_stored_runs_again_only_after_a_retry_or_a_deploy(case, name):
+def test_a_step_that_cannot_be_stored_runs_again_only_after_a_retry(case, name):
+    """Covers I-972."""
     make, text = case
     calls, makers = [], [make]
 
@@ -197,16 +198,25 @@ def test_a_step_that_cannot_be_stored_runs_again_only_after_a_retry_or_a_deploy(
             rig.world.run(result("key", timeout_s=10), node="a")
         assert (len(calls), rig.ends) == (1, [])
 
-        (work,) = rig.world.system("a").runtime.persistence().working
-        (job,) = work.failing.values()
-        named = job.key, commands.item_id(job), job.status
-        retry = commands.Command("retry", *named, is_forced=False, finished=lambda *_: None)
-        rig.world["a"].call(retry.apply, work, None)
+        def retry():
+            (work,) = rig.world.system("a").runtime.persistence().working
+            (job,) = work.failing.values()
+            named = job.key, commands.item_id(job), job.status
+            order = commands.Command("retry", *named, is_forced=False, finished=lambda *_: None)
+            rig.world["a"].call(order.apply, work, None)
+
+        retry()
         rig.world.skip(s=300)
         assert (len(calls), rig.ends) == (2, [])
 
         makers.append(int)
-        rig.restart()
+        for fault in ("leave", "crash"):
+            rig.restart(fault)
+            rig.world.skip(s=300)
+            rig.entries(cls=Scripted)
+            assert (len(calls), rig.ends) == (2, [])
+
+        retry()
         assert (rig.end().result, len(calls), len(set(calls))) == (0, 3, 1)
 
 

@@ -1,0 +1,65 @@
+"""Pydantic models in every kind of annotation, between this version and release 0.5."""
+
+import os
+import pickle
+import subprocess
+import sys
+
+import pytest
+
+from node.errors import MessageError
+from node.persistence.work.job import results
+from tests.compat import release
+from tests.node.serialization.model_cases import CASES, content, load, restored, stored
+
+pytestmark = [pytest.mark.slow, pytest.mark.core]
+
+# Its data names no class, so the other twin fits, and an extra value may be a renamed field.
+UNDECIDABLE = {("twins", "undeclared"), ("has extras", "added")}
+
+
+@pytest.fixture(scope="module")
+def run_release(tmp_path_factory):
+    source = release.extract(tmp_path_factory.mktemp("release"), "0.5")
+    environment = os.environ | release.environment(source)
+    return lambda *a: subprocess.check_output([sys.executable, *a], env=environment, timeout=200)
+
+
+def test_each_release_reads_the_states_of_the_other(run_release, tmp_path):
+    """Covers I-970."""
+    modules = {name: load(case.source()) for name, case in CASES.items()}
+    path = tmp_path / "states"
+    path.write_bytes(pickle.dumps({name: stored(module) for name, module in modules.items()}))
+    run_release("-m", "tests.node.serialization.model_cases", path)
+    found = pickle.loads(path.read_bytes())
+    assert {name: outcome for name, (outcome, _) in found.items()} == dict.fromkeys(CASES, True)
+
+    for name, (_, row) in found.items():
+        assert content(restored(modules[name], row)) == content(modules[name].value), name
+        for version in ("added", "renamed", "undeclared"):
+            if (name, version) in UNDECIDABLE:
+                continue
+            reader = load(CASES[name].source(version))
+            if version == "undeclared" or (version == "renamed" and CASES[name].limit):
+                with pytest.raises(MessageError, match=r"credit_?[lL]eft"):
+                    restored(reader, row)
+            else:
+                assert content(restored(reader, row)) == content(reader.value), (name, version)
+
+    source, row = CASES["has extras"].source("added"), found["has extras"][1]
+    with pytest.raises(MessageError, match="tip"):
+        restored(load(source), row)
+    reader = load(source.replace("note:", "__former_defaults__ = {'note': 'n'}; note:"))
+    assert restored(reader, row) == reader.value
+
+
+def test_the_release_reads_a_step_that_returned_the_values_of_libraries(run_release):
+    from tests.node.persistence.work.job.library_values import response, row
+
+    script = (
+        "import sys; import tests.node.persistence.work.job.library_values as v;"
+        "from node.persistence.work.results import replay;"
+        "print(replay(bytes.fromhex(sys.argv[1]), None) == [v.response(), v.row()])"
+    )
+    data = results.encode_step([response(), row()], None)
+    assert run_release("-c", script, data.hex()).strip() == b"True"
