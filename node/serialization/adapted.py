@@ -20,7 +20,7 @@ import functools
 import operator
 import types
 import typing
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Annotated, Any, NamedTuple, get_args, get_origin
 
@@ -86,9 +86,10 @@ def adapted_kind(compilers: Compilers, name: str, where: str) -> FieldKind:
 
     def exact(value: object, depth: int) -> bytes | None:
         with contextlib.suppress(MessageError, TypeError, ValueError):
-            schema = json.adapted.exact
-            schema.kind.check(value, depth)
-            return bytes(msgpack.packb([shapes[schema], schema.pack(value)]))
+            for schema in json.adapted.exact:
+                with contextlib.suppress(MessageError):
+                    schema.kind.check(value, depth)
+                    return bytes(msgpack.packb([shapes[schema], schema.pack(value)]))
         return None
 
     def check(value: object, depth: int) -> None:
@@ -165,9 +166,11 @@ class Adapted:
     # The type
 
     @functools.cached_property
-    def exact(self) -> ValueSchema:
-        """The schema of the exact form."""
-        return self._compilers.exact(_stripped(self._annotation), self.where)
+    def exact(self) -> list[ValueSchema]:
+        """The schemas of the exact form. In a second one, a `Sequence` may be a tuple."""
+        usual, wider = _stripped(self._annotation), _stripped(self._annotation, with_tuples=True)
+        annotations = [usual] if usual == wider else [usual, wider]
+        return [self._compilers.exact(each, self.where) for each in annotations]
 
     @functools.cached_property
     def native(self) -> FieldKind | None:
@@ -214,7 +217,7 @@ class Adapted:
         """Whether the JSON would name its class only for as long as the validators stay."""
         schema_of = self._compilers.schema_of
         has_any = any(has_lookalikes(each, schema_of) for each in self._kinds)
-        return has_any and not self._needs_validators and self.exact.kind.form != "adapted"
+        return has_any and not self._needs_validators and self.exact[0].kind.form != "adapted"
 
     @functools.cached_property
     def _kinds(self) -> list[FieldKind]:
@@ -286,6 +289,9 @@ class Adapted:
 
     def _read_by_type(self, value: Any, written: Untyped, reader: ShapeReader, depth: int) -> Any:
         if self.alternatives and (found := unfolded(value, written, self.where)):
+            if written is self.own_type:
+                with contextlib.suppress(MessageError):  # faster, but it knows no naive datetime
+                    return self.alternatives[0].unpack(found[0], depth)
             return reader.read_any_of(*found, self.alternatives, self.where, depth)
         by_local_type = UndescribedReader(self, written, reader)
         if self.native is not None:
@@ -314,8 +320,10 @@ class Adapted:
             packed, root, _ = written.open_exact(data)
         except MessageError as error:
             raise MessageError(f"{self.where}: {error}") from None
-        kind = self.native if root is written.inner and self.native else self.exact.kind
-        return reader.read_as(packed, root, kind, self.where, depth + 1)
+        kinds = [each.kind for each in reversed(self.exact)]
+        if root is written.inner and self.native:  # an edit
+            kinds = [self.native]
+        return reader.read_any_of(packed, root, kinds, self.where, depth + 1)
 
     def validated(self, value: object) -> Any:
         """Return what pydantic reads, or `ABSENT` unless that serializes to `value` again."""
@@ -384,17 +392,23 @@ def _verified(adapted: Adapted, value: object, depth: int) -> object:
     return packed
 
 
-def _stripped(annotation: Any, only: tuple[str, ...] | None = None) -> Any:
+def _stripped(
+    annotation: Any, only: tuple[str, ...] | None = None, *, with_tuples: bool = False
+) -> Any:
     """Remove the metadata at any depth of an annotation, or `only` that of these classes."""
     origin, args = get_origin(annotation), get_args(annotation)
+    strip = functools.partial(_stripped, only=only, with_tuples=with_tuples)
     if origin is Annotated:
-        inner = _stripped(args[0], only)
+        inner = strip(args[0])
         kept = [each for each in args[1:] if only is not None and type(each).__name__ not in only]
         return Annotated[inner, *kept] if kept else inner
     if origin in (typing.Union, types.UnionType):
-        return functools.reduce(operator.or_, [_stripped(arg, only) for arg in args])
+        return functools.reduce(operator.or_, map(strip, args))
+    if origin is Sequence and args and with_tuples:
+        item = strip(args[0])
+        return types.GenericAlias(list, item) | types.GenericAlias(tuple, (item, ...))
     if isinstance(origin, type) and args:
-        return types.GenericAlias(origin, tuple(_stripped(arg, only) for arg in args))
+        return types.GenericAlias(origin, tuple(map(strip, args)))
     if getattr(annotation, "__module__", "") == "pydantic.types":
         return _CHECKED_TYPES.get(getattr(annotation, "__name__", ""), annotation)
     return annotation

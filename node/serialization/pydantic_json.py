@@ -123,11 +123,15 @@ def _record(value: Any, written: Any, where: str, depth: int) -> list[Any]:
     extras = {key: item for key, item in value.items() if key not in names}
     if extras and EXTRA not in names:
         raise ValueError
-    value = value | {FIELDS_SET: None, EXTRA: extras}
+    state = {FIELDS_SET: None, EXTRA: extras}
     return [
-        packed_from_pydantic(value[name], part, where, depth)
+        state[name] if name in state else packed_from_pydantic(value[name], part, where, depth)
         for name, part in zip(names, written.parts, strict=True)
     ]
+
+
+def _has_keys(value: dict[str, Any], written: Any) -> bool:
+    return bool(written.is_root or {*written.field_names} - value.keys() <= {FIELDS_SET, EXTRA})
 
 
 def _member(value: Any, written: Any, where: str, depth: int) -> Any:
@@ -135,7 +139,11 @@ def _member(value: Any, written: Any, where: str, depth: int) -> Any:
     same = written.choices.get(type(value))
     if same is not None and SCALAR_WIRES.get(same.form) is type(value):
         return value
+    if written.form == "literal" and type(value) is str and (str, value) in written.choices:
+        return value
     for key, member in written.choices.items():
+        if type(value) is dict and member.form == "class" and not _has_keys(value, member):
+            continue  # an exception would cost more
         try:
             packed = packed_from_pydantic(value, member, where, depth)
         except MessageError:

@@ -79,6 +79,13 @@ def test_a_value_survives_a_change_of_its_annotation(case, old, new):
     assert read == reader.value.payment
 
 
+@pytest.mark.parametrize("annotation", ["Sequence[Card]", "Sequence[Card | Invoice] | None"])
+def test_a_tuple_in_a_sequence_stays_one(annotation):
+    case = Case(annotation, "(card(),)")
+    reader = load(case.source("renamed"))
+    assert restored(reader, stored(load(case.source()))) == reader.value
+
+
 def test_an_enum_member_is_found_by_its_name():
     more = "class Size(enum.Enum):\n    S = 1\n    M = 2"
     source = Case("Sequence[Size]", "[Size.S]", more=more).source()
