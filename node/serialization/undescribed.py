@@ -104,7 +104,17 @@ class UndescribedReader:
         if len(best) > 1 and (writers or holds_classes or min(drops)):
             names = " and ".join(each.name for _, each in best)
             raise MessageError(f"{where}: the value fits {names}, and its class is not stored")
-        return best[0][0]
+        valid = (read for read, each in best if len(best) > 1 and self._is_valid(read, each))
+        return next(valid, best[0][0])
+
+    def _is_valid(self, read: object, kind: FieldKind) -> bool:
+        """Pydantic has skipped a class whose constraints refused the value."""
+        if kind.form != "class":
+            return False
+        with contextlib.suppress(MessageError):
+            whole = self.field.of_class(kind.record)
+            return whole.validate(whole.dump(read)) is not None
+        return False
 
     def _unknown(self, value: Any, kind: FieldKind) -> set[str]:
         if kind.form != "class" or type(value) is not dict or is_root_model(kind.types[0]):

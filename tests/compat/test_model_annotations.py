@@ -15,7 +15,7 @@ from tests.node.serialization.model_cases import CASES, content, load, restored,
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
 # Its data names no class, so the other twin fits, and an extra value may be a renamed field.
-UNDECIDABLE = {("twins", "undeclared"), ("has extras", "added")}
+UNDECIDABLE = {("twins", "undeclared"), ("lookalikes", "undeclared"), ("has extras", "added")}
 
 
 @pytest.fixture(scope="module")

@@ -120,7 +120,7 @@ CASES = {
     "forbids extras": Case(body="model_config = ConfigDict(extra='forbid')"),
     "has extras": Case(body="model_config = ConfigDict(extra='allow')", value="card(tip=[1])"),
     "twins": Case(invoice="credit_left: int = 0"),
-    "lookalikes": Case(invoice="credit_left: int = Field(0, lt=9)"),
+    "lookalikes": Case("Invoice | Card", invoice="credit_left: int = Field(0, lt=9)"),
     "scalars": Case(body=_SCALARS, value=_THEIR_VALUES),
     "naive datetime": field("datetime | None", "datetime(2027, 1, 2)"),
     "date before text": field(
