@@ -9,7 +9,7 @@ import contextlib
 import json
 from collections import abc
 from collections.abc import Callable
-from typing import Any
+from typing import Any, get_args
 
 from node.errors import MessageError
 from node.serialization.class_fields import fields_of, is_record
@@ -99,11 +99,16 @@ def _from_fields(
 
 def _is_parsed(cls: Any, name: str) -> bool:
     validators = cls.__pydantic_decorators__.field_validators.values()
+    info = infos_of(cls)[name]
     return (
         any(e.info.mode in _SEES_INPUT and {name, "*"} & {*e.info.fields} for e in validators)
-        or any(type(each).__name__ in _PARSERS for each in infos_of(cls)[name].metadata)
+        or any(map(_has_parser, [info.annotation, *info.metadata]))
         or config_of(cls).get("val_json_bytes", "utf8") != "utf8"
     )
+
+
+def _has_parser(part: object) -> bool:
+    return type(part).__name__ in _PARSERS or any(map(_has_parser, get_args(part)))
 
 
 def _reads_input(cls: Any) -> bool:

@@ -83,8 +83,9 @@ class Case:
         return _CLASSES.format(**vars(self), **usual | VERSIONS[version])
 
 
-def field(annotation, value, **others):
-    return Case(body=f"x: {annotation} = None", value=f"card(x={value})", **others)
+def field(annotation, value):
+    # Before 2.8, pydantic would prefer a member that needs no field.
+    return Case(body=f"x: {annotation} = None", value=f"card(x={value})", invoice="due_days: int")
 
 
 _SCALARS = """a: Color; b: bytes; c: timedelta; d: datetime; e: date; f: UUID; g: Decimal; h: time
@@ -134,7 +135,7 @@ CASES = {
         body="model_config = ConfigDict(use_enum_values=True); x: Color = 'r'", value="card(x='b')"
     ),
     "text or blocks": Case("str | list[Card | Invoice]", "[card()]"),
-    "lists of each": Case("list[Invoice] | list[Card]", "[card()]"),
+    "lists of each": Case("list[Invoice] | list[Card]", "[card()]", invoice="due_days: int"),
     "beside a URL": Case("HttpUrl | Card"),
     "beside a dict": Case("Card | Invoice | dict[str, int]"),
     "TypedDict": Case("Sequence[Row]", "[{'c': card()}]", more="class Row(TypedDict): c: Card"),
