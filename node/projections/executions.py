@@ -36,10 +36,10 @@ class Executions:
         self.generation: bytes | None = None
         self.limit: asyncio.Timeout | None = None  # of the current page
 
-    async def load(self) -> None:
-        """Read the generation, unless it is known."""
+    async def load(self) -> bytes:
+        """Return the generation, which is read unless it is known."""
         if self.generation is not None:
-            return
+            return self.generation
         claim = self.executor.writer.claim
         assert claim is not None
         wanted = Range(claim.head, _GENERATION, _GENERATION + b"\0")
@@ -47,17 +47,15 @@ class Executions:
         if isinstance(rows, JournalDamagedError):
             raise rows
         self.generation = rows[0][1] if rows else b""
+        return self.generation
 
     async def renew(self) -> None:
         """Store a new generation, before the projection starts from its first entry."""
         transaction = Transaction(self.executor.cell)
         generation = transaction.runtime.rng.randbytes(16)
-        stored: asyncio.Future[bool] = transaction.runtime.loop.create_future()
         transaction.extend(len(generation)).values[_GENERATION] = generation
-        transaction.emit(lambda: stored.set_result(True), lambda: stored.set_result(False))
         self.generation = None
-        self.executor.writer.submit(transaction)
-        if not await asyncio.shield(stored):
+        if not await asyncio.shield(self.executor.writer.confirm(transaction)):
             raise ProjectionError("another instance has claimed its stream")
         self.generation = generation
 
@@ -69,8 +67,8 @@ class Executions:
         page._visit = execution.visit
         try:
             yield
-        except Exception:
-            execution.raised()
+        except Exception as error:
+            execution.raised(error)
             raise
         finally:
             page._visit = None
@@ -131,9 +129,9 @@ class _PageExecution(Execution):
             self._entries[identity] = _EntryExecution(owner, self, origin)
         return self._entries[identity]
 
-    def raised(self) -> None:
+    def raised(self, error: Exception) -> None:
         """Only the entry that has raised may have undone its calls."""
-        if self._unfinished is not None:
+        if self._unfinished is not None and not self._unfinished.is_left_in_doubt(error):
             self._unfinished.end_round(is_retried=True)
 
     def end(self) -> None:

@@ -9,7 +9,8 @@ from typing import Any, cast
 from node.errors import MessageError
 from node.journal.store import Reminder
 from node.persistence.work import payloads
-from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.begun import BegunEntry
+from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
@@ -25,6 +26,7 @@ _CLASSES: dict[bytes, tuple[Any, str]] = {
     QueueEntry.PREFIX: (QueueEntry, "job"),
     OutboxEntry.PREFIX: (OutboxEntry, "outbox"),
     RefusedEntry.PREFIX: (RefusedEntry, "outbox"),
+    BegunEntry.PREFIX: (BegunEntry, "command"),
 }
 
 
@@ -45,7 +47,7 @@ class UnknownItem(WorkItem):
 
 
 def kind_of(key: bytes) -> str:
-    """Return which of `KINDS` a row is, or "unknown"."""
+    """Return which of `KINDS` a row is, or else "command" or "unknown"."""
     return _CLASSES.get(prefix_of(key), (None, "unknown"))[1]
 
 
@@ -66,12 +68,17 @@ def load_work(work: PendingWork, rows: Mapping[bytes, Reminder], loaded_at: floa
     work.load([read_row(work, key, row, loaded_at + row.delay_s) for key, row in rows.items()])
 
 
+def is_resumable(key: bytes, row: Reminder) -> bool:
+    """Return whether a stored row is that of a job that has failed."""
+    return isinstance(read_row(cast(PendingWork, None), key, row, 0.0), FailedJob)
+
+
 def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     """Describe one stored row without an actor.
 
     `kind` is one of `KINDS`, `key` the user's key or the recipient's path, and `state` "pending",
-    a job's outcome, "refused" or "queue". `message` is None if `error` says why it cannot be read.
-    A queue has no message, and `waiting` counts its jobs.
+    a job's outcome, "resumable", "refused", "begun" or "queue". `message` is None if `error` says
+    why it cannot be read. A queue has no message, and `waiting` counts its jobs.
     """
     entry = read_row(cast(PendingWork, None), key, row, 0.0)
     found: dict[str, Any] = {"kind": kind_of(key), "key": entry.label, "state": "pending"}
@@ -79,6 +86,12 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
     try:
         if isinstance(entry, EndedEntry | RefusedEntry):
             found["state"] = entry.outcome if isinstance(entry, EndedEntry) else "refused"
+        if isinstance(entry, FailedJob):
+            found["state"] = "resumable"
+        if isinstance(entry, BegunEntry):
+            found["state"] = "begun"
+            if entry.begun is not None and entry.begun.own_key:
+                return found  # that row has its message
         if isinstance(entry, ReminderEntry | QueueEntry | UnknownItem):
             entry.check()
         if isinstance(entry, ReminderEntry):
@@ -87,6 +100,8 @@ def describe_row(key: bytes, row: Reminder) -> dict[str, Any]:
             found |= {"state": "queue", "waiting": entry.count}
         else:
             found["message"] = payloads.decode_message(row.kind, payloads.last_part(row.data))
+        if isinstance(entry, EndedEntry):
+            entry.content()  # its result
     except MessageError as error:
         found["error"] = str(error)
     return found
@@ -96,20 +111,24 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
     """Return the totals of a member's running actors by kind, and some of the failing rows.
 
     A reminder counts as pending only while it fails. Parked work counts as failing. `oldest_s` is
-    the time since a row was due, or began to fail.
+    the time since a row was due, or began to fail. A job that has ended does not count.
     """
     totals = {kind: {"pending": 0, "failing": 0, "oldest_s": 0.0} for kind in KINDS}
     failing: list[dict[str, Any]] = []
     for work in works:
-        failed = list(work.failing.values())
+        failed = [each for each in work.failing.values() if not isinstance(each, FailedJob)]
         outbox, now = queues_of(work), work.now()
         queues = {} if outbox is None else outbox.by_path
         for prefix, (_, kind) in _CLASSES.items():
+            if kind not in totals:
+                continue
             rows = (
                 work.rows(prefix).values()
                 if prefix
                 else [e for e in failed if not prefix_of(e.key)]
             )
+            if prefix == JobEntry.PREFIX:
+                rows = [each for each in rows if not isinstance(each, FailedJob)]
             total = totals[kind]
             if prefix == QueueEntry.PREFIX:
                 total["pending"] += sum(cast(QueueEntry, each).count for each in rows)
