@@ -133,15 +133,18 @@ def check_keys(given: Any, built: Any) -> None:
         check_keys(given, built.root)
     elif type(given) is dict and is_record(cls):
         unused = given.keys() - {TYPE_KEY, *(getattr(built, EXTRA, None) or ())}
+        taken = {}
         for name in _names(cls):
             if path := next((each for each in _paths(cls, name) if each[0] in given), None):
                 unused.discard(path[0])
-                if len(path) == 1 and not (is_model(cls) and _is_parsed(cls, name)):
-                    check_keys(given[path[0]], getattr(built, name, None))
+                taken[name] = path
         if ignored := [key for key in sorted(unused) if not _has_effect(key, given, built)]:
             raise _no_field(cls, ignored)
         if TYPE_KEY in given and given[TYPE_KEY] not in (cls.__name__, wire_name(cls)):
             raise MessageError(f"it is not a valid {given[TYPE_KEY]!r:.100}")
+        for name, path in taken.items():
+            if len(path) == 1 and not (is_model(cls) and _is_parsed(cls, name)):
+                check_keys(given[path[0]], getattr(built, name, None))
     elif type(given) is dict and isinstance(built, abc.Mapping):
         if len(built) < len(given):  # a `TypedDict`
             raise MessageError(f"the key {min(given.keys() - built.keys())!r:.100} is unknown")
