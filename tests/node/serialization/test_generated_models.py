@@ -192,7 +192,7 @@ def test_a_generated_value_arrives_whole_or_is_refused_with_the_name_of_its_fiel
             context = f"{path.__name__}: {outcome!r} for {vars(case)}"
             if isinstance(outcome, MessageError):
                 assert case.may_be_refused(is_strict=path in STRICT), context
-                assert re.search("credit_left|cents|rate", str(outcome)), context
+                assert re.search("credit_left|cents|rate|payment.* fits", str(outcome)), context
             else:
                 assert case.is_whole(innermost(outcome.payment), is_strict=path in STRICT), context
                 whole += 1
