@@ -4,7 +4,7 @@ A value is packed in pydantic's JSON form, if validating that form gives the val
 as with a validator that is not idempotent or an alias in a nested model, it is packed in the *exact
 form*: the bytes of `[shape, packed value]`, in which pydantic handles only the innermost unknown
 types, without validators. No JSON form is bytes, and no type accepts these as text. A union whose
-classes differ only in their validators or constraints takes the exact form too.
+classes differ only in what JSON does not show, such as constraints, takes the exact form too.
 
 Earlier releases read both forms with pydantic, which drops what it does not know. This one uses the
 field's *native* kind: what tenure would use outside a model, with classes told apart by name. The
@@ -214,7 +214,7 @@ class Adapted:
 
     @functools.cached_property
     def needs_class_names(self) -> bool:
-        """Whether the JSON would name its class only for as long as the validators stay."""
+        """Whether the JSON would name its class only for as long as the classes stay the same."""
         schema_of = self._compilers.schema_of
         has_any = any(has_lookalikes(each, schema_of) for each in self._kinds)
         return has_any and not self._needs_validators and self.exact[0].kind.form != "adapted"

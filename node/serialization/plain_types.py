@@ -14,6 +14,7 @@ _JSON_TYPES = {
     **dict.fromkeys(("class", "keys", "map", "pairs"), dict),
     **dict.fromkeys(("list", "tuple", "set", "frozenset", "fixed"), list),
 }
+_TEXTS = ("str", "bytes", "datetime", "date", "timedelta", "uuid", "decimal")
 
 
 def kinds_within(root: FieldKind, schema_of: SchemaOf) -> Iterator[FieldKind]:
@@ -49,11 +50,12 @@ def is_determined(kind: FieldKind, schema_of: SchemaOf) -> bool:
 
 
 def has_lookalikes(kind: FieldKind, schema_of: SchemaOf) -> bool:
-    """Return whether only validators or constraints tell two classes of a union apart."""
+    """Return whether the same JSON may be valid for two classes of a union that differ."""
     classes = [part for part in kind.parts if part.form == "class" and kind.form == "tagged"]
 
     def layout(of: FieldKind) -> dict[str, str]:
-        return {field.name: part.name for field, part in schema_of(of.record).fields}
+        fields = schema_of(of.record).fields
+        return {field.name: "str" if part.form in _TEXTS else part.name for field, part in fields}
 
     pairs = itertools.combinations(classes, 2)
     return any(layout(a) == layout(b) and not _are_distinct(a, b, schema_of) for a, b in pairs)

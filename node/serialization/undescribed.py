@@ -81,7 +81,7 @@ class UndescribedReader:
             for each in (each for each in members if each.tag == value[TYPE_KEY]):
                 fields = {key: item for key, item in value.items() if key != TYPE_KEY}
                 return self.read(fields, each, where, depth)
-        writers = {each.name for each in self._writers(value) if _keys(each) == value.keys()}
+        writers = self._possible_writers(value, members, where)
         if writers:
             others = {each.name for each in self.written.classes} - writers
             named = [each for each in members if each.form == "class" and each.name in writers]
@@ -102,10 +102,26 @@ class UndescribedReader:
         best = [pair for pair, count in zip(found, drops, strict=True) if count == min(drops)]
         holds_classes = self.written.classes and type(value) is list and any(keys_in(value))
         if len(best) > 1 and (writers or holds_classes or min(drops)):
-            names = " and ".join(each.name for _, each in best)
-            raise MessageError(f"{where}: the value fits {names}, and its class is not stored")
+            raise _undecided(where, [each.name for _, each in best])
         valid = (read for read, each in best if len(best) > 1 and self._is_valid(read, each))
         return next(valid, best[0][0])
+
+    def _possible_writers(self, value: Any, members: tuple[FieldKind, ...], where: str) -> set[str]:
+        """Return the names of the writer's classes that give this JSON."""
+        found = [each for each in self._writers(value) if _keys(each) == value.keys()]
+        if len(found) < 2 or self.field.has_serializers:
+            return {each.name for each in found}
+        fitting = []
+        for each in found:
+            with contextlib.suppress(MessageError):
+                packed_from_pydantic(value, each, where)
+                fitting.append(each)
+        # One of them may no longer hold the value, which must not hand it to the other.
+        names = {each.name for each in members}
+        certain = [e.name for e in fitting if e.name in names and "any" not in _forms(e)]
+        if len(certain) > 1:
+            raise _undecided(where, certain)
+        return {each.name for each in fitting or found}
 
     def _is_valid(self, read: object, kind: FieldKind) -> bool:
         """Pydantic has skipped a class whose constraints refused the value."""
@@ -229,6 +245,17 @@ def _check_type(known: Definition | None, name: str, kind: FieldKind, where: str
         forms = {known.parts[known.field_names.index(name)].form, kind.form}
         if len(forms) > 1 and forms <= SCALAR_WIRES.keys() and forms != {"int", "float"}:
             raise MessageError(f"{where}: it was stored with another type")
+
+
+def _undecided(where: str, names: list[str]) -> MessageError:
+    return MessageError(
+        f"{where}: the value fits {' and '.join(names)}, and its class is not stored; keep these "
+        f"classes as they were, and convert the value in a migration"
+    )
+
+
+def _forms(written: Definition) -> set[str]:
+    return {part.form for part in written.parts}
 
 
 def _keys(written: Definition) -> set[str]:

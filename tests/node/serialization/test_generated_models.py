@@ -148,8 +148,9 @@ class Generated:
 
     def may_be_refused(self, *, is_strict):
         has_only_json = re.search("deque|OrderedDict|Alias", self.writer.annotation)
-        if "validator" in self.change and self.invoice == self.writer.fields and has_only_json:
-            return not self.is_tagged  # only that validator tells the two classes apart
+        are_alike = self.invoice.keys() == self.writer.fields.keys() and not self.is_tagged
+        if are_alike and has_only_json and ("validator" in self.change or self.change == "retype"):
+            return True  # JSON does not tell the two classes apart
         if self.change == "add" or self.change == "undeclared remove":
             return is_strict and self.is_rollback == (self.change == "add") and self.cls == "Card"
         return self.change not in ALLOWED and self.cls == "Card"

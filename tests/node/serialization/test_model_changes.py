@@ -100,6 +100,16 @@ def test_text_does_not_become_a_number(body):
         changed(source, "x: str = '12'", "x: Decimal = 0")
 
 
+@pytest.mark.parametrize("around", ["list", "deque"])
+def test_a_member_that_no_longer_holds_its_value_does_not_hand_it_to_another(around):
+    invoice = "credit_left: int; x: Decimal"
+    case = Case(
+        f"{around}[Invoice | Card]", f"{around}([card(x='12')])", "x: str = ''", "", invoice
+    )
+    with pytest.raises(MessageError, match=r"Card\.x|payment.* fits"):
+        changed(case.source(), "x: str = ''", "x: Decimal = 0")
+
+
 def test_a_removed_member_is_not_taken_for_another():
     more = "class Gift(BaseModel):\n    note: str = ''"
     case = Case("Card | Invoice | Gift", invoice="credit_left: int = 0; days: int = 0", more=more)
