@@ -26,6 +26,7 @@ LARGE_BYTES_MIN = 32 * 1024
 INT_MIN = -(2**63)
 INT_MAX = 2**64 - 1
 ANY_NAME = "any plain value"
+TYPE_KEY = "$type"  # names a class in JSON; not an identifier, so no field has this name
 TUPLE_MARK = msgpack.ExtType(21, b"")
 """In an untyped value, a tuple is packed as a list that starts with this."""
 
@@ -72,6 +73,7 @@ class FieldKind:
       first, because it binds `x`; `{f}` is the function.
     - `exact`: a type whose direct instances are all valid as they are (ints: within 64 bits).
     - `record`: of a nested class, what `schema_of` takes: the class with its type arguments.
+    - `adapted`: the `adapted.Adapted` of a type that pydantic serializes.
     - `tag`: distinguishes this kind from other list-valued members of a union.
     - `form`, `parts` (items, keys or union members), `values` (of a literal; the record
       classes in an adapted type): used by `shapes` and fingerprints.
@@ -93,6 +95,7 @@ class FieldKind:
     parts: tuple[FieldKind, ...] = ()
     values: tuple[Any, ...] = ()
     record: Any = None
+    adapted: Any = None
 
     def packing(self, *, large: bool) -> Convert | None:
         """Return `pack_large` if it is requested and exists, otherwise `pack`."""

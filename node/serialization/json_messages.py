@@ -9,12 +9,14 @@ from collections.abc import Callable
 from typing import Any, get_origin
 
 from node.errors import MessageError
+from node.serialization.adapted import Adapted
 from node.serialization.building import arguments_of
 from node.serialization.class_fields import is_named_tuple, is_pydantic_dataclass
 from node.serialization.fields import DEPTH_MAX, Field, FieldKind, too_deep, wrong
 from node.serialization.json_form import TYPE_KEY
-from node.serialization.messages import message_class
-from node.serialization.models import by_alias
+from node.serialization.messages import message_class, wire_name
+from node.serialization.model_input import check_keys, model_from_json
+from node.serialization.models import by_alias, is_model, is_root_model
 from node.serialization.schema import CHECKS, schema_of
 
 _NOT_FINITE = ("NaN", "Infinity", "-Infinity")
@@ -40,16 +42,15 @@ def message_from_json(name: str, text: str) -> object:
     return message
 
 
-def _record(value: object, record: Any, depth: int) -> object:
+def _record(value: Any, record: Any, depth: int) -> object:
     cls = get_origin(record) or record
-    if type(value) is not dict:
+    if type(value) is not dict and not is_root_model(cls):
         wrong(cls.__name__, "a JSON object", value)
-    if hasattr(cls, "model_validate_json"):  # pydantic has its own JSON forms and validators
-        try:
-            untagged = {key: item for key, item in value.items() if key != TYPE_KEY}
-            return cls.model_validate_json(json.dumps(untagged))
-        except Exception as error:
-            raise MessageError(f"{cls.__name__}: {error}") from error
+    if is_model(cls):
+        kinds = {field.name: kind for field, kind in schema_of(record).fields}
+        return model_from_json(
+            cls, value, lambda n, item: _convert(item, kinds[n], f"{cls.__name__}.{n}", depth + 1)
+        )
     fields = [(field, kind) for field, kind in schema_of(record).fields if field.is_argument]
     names = [field.name for field, _ in fields]
     if unknown := sorted(value.keys() - {*names, TYPE_KEY}):
@@ -85,6 +86,8 @@ def _construct(cls: Any, fields: list[Field], given: dict[str, Any]) -> object:
 def _convert(value: Any, kind: FieldKind, where: str, depth: int) -> object:
     if depth > DEPTH_MAX:
         too_deep(where)
+    if kind.form == "adapted":
+        return _adapted(value, kind.adapted, where, depth)
     try:
         result = _convert_form(value, kind, where, depth)
     except MessageError:
@@ -93,6 +96,16 @@ def _convert(value: Any, kind: FieldKind, where: str, depth: int) -> object:
         raise MessageError(f"{where}: invalid {kind.name} ({str(error)[:200]})") from None
     kind.check(result, 0)
     return result
+
+
+def _adapted(value: Any, adapted: Adapted, where: str, depth: int) -> object:
+    """Convert a part of a model. The model validates it, so `AfterValidator`s must not run here."""
+    if adapted.native is not None:
+        return _convert(value, adapted.native, where, depth)
+    if adapted.has_validators or adapted.has_serializers:
+        raise MessageError(f"{where}: only its model can read it")
+    check_keys(value, built := adapted.validate(value))
+    return built
 
 
 def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object:
@@ -140,6 +153,9 @@ def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> obje
     tag = value.get(TYPE_KEY) if isinstance(value, dict) else None
     parts = [part for part in kind.parts if tag is None or part.tag in (tag, None)]
     if kind.form == "tagged" and isinstance(value, dict) and tag is None:
+        classes = [part for part in parts if part.form == "class"]
+        if classes and not any(wire_name(each.types[0]) for each in classes):
+            return _only_class(value, classes, where, depth)
         parts = [part for part in parts if part.form != "class"]
     parts.sort(key=lambda part: type(value) not in part.types)  # a string stays one if it can
     errors = []
@@ -147,9 +163,27 @@ def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> obje
         try:
             return _convert(value, part, where, depth)
         except MessageError as error:
-            errors.append(error)
-    is_optional = len(parts) == 2 and any(part.form == "none" for part in parts)
-    if is_optional:
-        raise errors[parts[0].form == "none"]
+            errors += [] if part.form == "none" else [error]
+    if len(errors) == 1 and (len(parts) == 2 or isinstance(value, dict)):
+        raise errors[0]
+    if errors and isinstance(value, list) and type(value) in parts[0].types:
+        raise errors[0]
     hint = f", with its wire name in {TYPE_KEY!r}" if isinstance(value, dict) else ""
     return wrong(where, kind.name + hint, value)
+
+
+def _only_class(value: dict[str, Any], classes: list[FieldKind], where: str, depth: int) -> object:
+    """Classes without wire names are in a model, whose own JSON form names none of them."""
+    found, errors = [], []
+    for each in classes:
+        tags = [(f.name, k) for f, k in schema_of(each.record).fields if k.form == "literal"]
+        try:
+            for name, literal in (tag for tag in tags if tag[0] in value):  # they fail fast
+                _convert(value[name], literal, f"{each.name}.{name}", depth)
+            found.append(_convert(value, each, where, depth))
+        except MessageError as error:
+            errors.append(str(error))
+    if len(found) != 1:
+        why = f"it fits several classes; name one in {TYPE_KEY!r}" if found else "; ".join(errors)
+        raise MessageError(f"{where}: {why}")
+    return found[0]
