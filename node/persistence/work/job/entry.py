@@ -78,6 +78,7 @@ class JobEntry(WorkItem):
     deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
     has_bug: bool = False  # in its code, which another attempt would repeat
     slot: Slot | None = None  # under `running_max`, until its attempt takes it over
+    may_repeat_unstorable: bool = False  # an operator has retried it; see `Attempt.hold`
     form: str = PLAIN  # of its stored row
     durable_form: str = PLAIN  # as far as that is confirmed
     rest: Rest = field(init=False)

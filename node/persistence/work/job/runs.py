@@ -22,6 +22,7 @@ from node.persistence.work.pending import encode_key
 from node.serialization.freezing import frozen
 from node.serialization.messages import Ask, wire_name
 from node.serialization.schema import ANSWERS, CHECKS, ValueSchema
+from node.serialization.signatures import signature_of
 
 A = TypeVar("A")
 M = TypeVar("M")
@@ -100,7 +101,7 @@ def job(
                 f"{method.__qualname__} is a generator; use run.commit instead of yield"
             )
         try:
-            inspect.signature(method, follow_wrapped=False).bind(None, None, None)
+            signature_of(method, follow_wrapped=False).bind(None, None, None)
         except TypeError:
             raise TypeError(
                 f"{method.__qualname__} has the wrong signature for a job: write "
