@@ -68,6 +68,9 @@ class UndescribedReader:
         return self.reader.read_as(packed_from_pydantic(value, own, where), own, kind, where, depth)
 
     def _key(self, key: str, kind: FieldKind, where: str) -> Any:
+        enum: Any = kind.types[0] if kind.form == "enum" else ()
+        for member in (each for each in enum if each.value == key):  # it may be packed by name
+            return member
         own = self.field.type_of(kind)
         return self.reader.read_as(packed_key(key, own, where), own, kind, f"{where} key", 0)
 
@@ -90,7 +93,10 @@ class UndescribedReader:
             ]
             members = tuple(named or renamed)
         found, errors = [], []
-        for each in sorted(members, key=lambda m: (m.form != "class", m.exact is not type(value))):
+        own = type(value)  # like pydantic, keep a list a list
+        for each in sorted(
+            members, key=lambda m: (m.form != "class", m.exact is not own, own not in m.types)
+        ):
             try:
                 found.append((self.read(value, each, where, depth), each))
             except MessageError as error:

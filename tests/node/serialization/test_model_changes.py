@@ -156,3 +156,14 @@ def test_a_sample_stands_for_all_events_only_if_their_nested_classes_fit():
     first, added = (load(Case().source(each)).State for each in ("first", "added"))
     assert reads_all(Shape(describe(first), strict=True), added)
     assert not reads_all(Shape(describe(added), strict=True), first)
+
+
+@pytest.mark.parametrize(
+    "body",
+    ["x: set[int] | list[int] = [2, 1]", "x: dict[Mixed, int] = {Mixed.A: 1}"],
+    ids=["list", "enum key"],
+)
+def test_a_changed_class_keeps_a_value_that_has_two_readings(body):
+    source = "class Mixed(enum.Enum): A = 'B'; B = 2" + Case(body=f"{body}; pass").source()
+    read, reader = changed(source, "; pass", "; added: int = 0")
+    assert content(read) == content(reader.value.payment)
