@@ -27,6 +27,7 @@ The shape of a stored event or a call has a note (`shape_notes`) with its defaul
 from __future__ import annotations
 
 import enum
+import functools
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, get_origin
@@ -385,7 +386,15 @@ def _parse_type(
     raise ValueError("invalid type")
 
 
-def outline(root: WrittenType) -> list[object]:
+@functools.lru_cache(maxsize=1024)
+def adds_only_descriptions(old: bytes, new: bytes) -> bool:
+    """Return whether `old` is the shape that release 0.5 has for the classes of `new`."""
+    if _JSON_FIELDS.encode() in old or _JSON_FIELDS.encode() not in new:
+        return False
+    return outline(parse_shape(old)) == outline(parse_shape(new), with_inner=False)
+
+
+def outline(root: WrittenType, *, with_inner: bool = True) -> list[object]:
     """Return something that is equal for two types if they have the same names and structure."""
     found: list[object] = []
     pending, seen = [root], set()
@@ -398,7 +407,8 @@ def outline(root: WrittenType) -> list[object]:
             seen.add(each)
         else:
             pending += [*each.parts, *choices.values()]
-            pending += [each.inner] if isinstance(each, Untyped) and each.inner else []
+            if with_inner and isinstance(each, Untyped) and each.inner:
+                pending.append(each.inner)
     return found
 
 

@@ -1,5 +1,6 @@
 """Rewrites and the records of a projection, across an upgrade from the latest release and back."""
 
+import functools
 import os
 import subprocess
 import sys
@@ -53,17 +54,76 @@ asyncio.run(main())
 """
 
 
-def test_the_latest_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(tmp_path):
-    old = os.environ | release.environment(release.extract(tmp_path, release.LATEST))
+MODELS = """
+import asyncio, sys, uuid
+from pydantic import BaseModel, Field
+from node import ActorSystem, DurableMap, Entity, command
 
-    def run(variables, migrations, paid, read):
-        journal = f"sqlite://{tmp_path}/journal.db"
-        command = sys.executable, "-c", PROGRAM, journal, str(migrations), paid, read
-        return subprocess.check_output(
-            command, env=variables, text=True, timeout=PATIENCE_S
-        ).strip()
+journal, version = sys.argv[1:]
 
+class Card(BaseModel):
+    id: uuid.UUID = Field(default_factory=uuid.uuid4)
+    tags: set[str] = set("abcdefgh")
+
+class Invoice(BaseModel):
+    due_days: int = Field(alias="dueDays")
+
+class Cash(BaseModel):
+    cents: int
+    if version == "wider":
+        receipt: uuid.UUID = Field(default_factory=uuid.uuid4)
+
+class Details(BaseModel):
+    payment: Card | Invoice | Cash | None = None
+
+PAYMENTS = {"card": Card, "invoice": lambda: Invoice(dueDays=3), "cash": lambda: Cash(cents=1)}
+
+class Order(Entity[Details], name="order", shard_count=1):
+    past = DurableMap[int, Details]()
+
+    @command
+    def pay(self, how: str, in_map: bool) -> None:
+        if in_map and not self.past:
+            self.past[0] = Details(payment=Card())
+            self.past[1] = Details(payment=PAYMENTS[how]())
+        self.state.payment = self.state.payment or PAYMENTS["card" if in_map else how]()
+
+async def main():
+    async with ActorSystem(port=0, found=True, journal=journal) as system:
+        orders, seen = system.host(Order), []
+        for how in PAYMENTS:
+            await orders[how].pay(how, False)
+            await orders[f"{how}-map"].pay(how, True)
+        view = system.cluster.projections.start(name=version, source=Order, handler=seen.extend)
+        await view.caught_up(60)
+        print(sorted(entry.entity_id for entry in seen if entry.seq > 1))
+
+asyncio.run(main())
+"""
+
+
+@pytest.fixture(scope="module")
+def old(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("release")
+    return os.environ | release.environment(release.extract(folder, release.LATEST))
+
+
+def output(program, folder, variables, *arguments):
+    command = sys.executable, "-c", program, f"sqlite://{folder}/journal.db", *map(str, arguments)
+    return subprocess.check_output(command, env=variables, text=True, timeout=PATIENCE_S).strip()
+
+
+def test_the_latest_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, tmp_path):
+    run = functools.partial(output, PROGRAM, tmp_path)
     assert run(old, 0, "ab", "") == "['a', 'b'] []"
     assert run(None, 1, "", "a") == "[] ['2 red']"
     assert run(old, 1, "c", "a") == "['c'] ['2 red']"
     assert run(None, 2, "", "abc") == "[] ['4 red', '4 red', '2 red']"
+
+
+def test_an_upgrade_of_tenure_rewrites_a_state_only_if_a_default_was_filled_in(old, tmp_path):
+    """A projection on a member of the earlier release would repeat its effects."""
+    run = functools.partial(output, MODELS, tmp_path)
+    assert run(old, "first") == "[]"
+    assert run(None, "same") == "[]"
+    assert run(None, "wider").startswith("['cash', 'cash-map'")  # the alias stores all classes

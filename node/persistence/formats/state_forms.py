@@ -11,6 +11,7 @@ import dataclasses
 import functools
 import typing
 import weakref
+from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
@@ -29,6 +30,7 @@ from node.serialization.plain_types import with_native
 from node.serialization.restorable import Flaw, check_restorable
 from node.serialization.schema import Schema, schema_of, value_schema
 from node.serialization.shape_coverage import hides_classes, reads_all
+from node.serialization.shape_format import adds_only_descriptions
 from node.serialization.shapes import describe_stored, strict_shape
 from node.serialization.value_paths import path_of_mismatch
 
@@ -121,6 +123,15 @@ class StateForm:
             stored = {(raw[1], name) for raw in classes for name, _ in raw[3]}
             self._lacks_varying[kind] = not _varying_fields(self.field_kind) <= stored
         return self._lacks_varying[kind]
+
+    def is_as_good(self, event: Event) -> bool:
+        """Return whether release 0.5 has stored a value with these classes and all their fields.
+
+        A rewrite would only describe its models, and a projection may take that for a change.
+        """
+        if not adds_only_descriptions(event[0].shape, self.kind.shape):
+            return False
+        return Counter(self.dump(self.load(event))) == Counter(event[1])  # a set has no order
 
     def check_default(self) -> None:
         """Raise unless `default` is valid. No factory runs that could use up a number."""

@@ -184,7 +184,7 @@ async def _rewrite(
     """Store what another recovery could read differently, before any handler sees it."""
     form = instance_form(actor)
     is_current = version_of(stored[0]) == form.version and not form.needs_rewrite(stored[0])
-    if is_current and not (entries and entries.needs_rewrite):
+    if (is_current or form.is_as_good(stored)) and not (entries and entries.needs_rewrite):
         return None
     if (after := await rewriting.migrate(client, head, type(actor), form, stored)) is None:
         raise StreamErasedError

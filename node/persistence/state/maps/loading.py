@@ -50,12 +50,13 @@ class MapLoad:
         contents, form, tag = self._contents, self._contents.form, record[:TAG_BYTES]
         try:
             stored = self._scan.format_of(record)
-            if form.values.needs_rewrite(form.kind_of(stored)):
+            may_lack = form.values.needs_rewrite(kind := form.kind_of(stored))
+            if may_lack and not form.values.is_as_good((kind, record[TAG_BYTES:])):
                 self.needs_rewrite = True
                 return
             if tag not in self._readable:
                 contents.readers[tag] = form.reader(stored)
-                self._readable[tag] = form.reads_all(stored)
+                self._readable[tag] = not may_lack and form.reads_all(stored)
             contents.readers[tag](record)
         except MessageError as error:
             self._problem = f"entry {len(contents.table.records)} cannot be read: {error}"
