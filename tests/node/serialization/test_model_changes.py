@@ -167,3 +167,9 @@ def test_a_changed_class_keeps_a_value_that_has_two_readings(body):
     source = "class Mixed(enum.Enum): A = 'B'; B = 2" + Case(body=f"{body}; pass").source()
     read, reader = changed(source, "; pass", "; added: int = 0")
     assert content(read) == content(reader.value.payment)
+
+
+def test_a_value_that_pydantic_would_convert_is_refused_where_only_it_can_read():
+    case = Case("defaultdict[str, list[Card]]", "defaultdict(list, a=[card()])", "x: str = '007'")
+    with pytest.raises(MessageError, match="change x"):
+        changed(case.source(), "x: str = '007'", "x: int = 0")

@@ -68,6 +68,15 @@ def test_two_entities_that_were_refused_apart_are_written_together(monkeypatch):
         assert (world.seats(), world.error()) == ({"a": "2", "b": "1"}, "")
 
 
+def test_the_previous_map_entries_of_a_refused_entity_give_way():
+    with Seating() as world:
+        world.rows("CREATE UNIQUE INDEX invoices ON tenants_map (value)")
+        for entity_id, value in ("a1", "b2", "b1", "c2"):
+            world.do(entity_id, f"self.invoices['k'] = {value!r}")
+            world.catch_up()
+        assert world.maps() == {"a": {"k": "1"}, "b": {}, "c": {"k": "2"}}
+
+
 def test_a_real_conflict_is_reported_until_the_other_entity_ends_it():
     """Covers I-991."""
     with Seating(a="1", b="2") as world:
