@@ -221,8 +221,7 @@ class Adapted:
 
     @functools.cached_property
     def _kinds(self) -> list[FieldKind]:
-        roots = self.alternatives
-        return [each for root in roots for each in kinds_within(root, self._compilers.schema_of)]
+        return list(kinds_within(self.alternatives, self._compilers.schema_of))
 
     @functools.cached_property
     def _needs_validators(self) -> bool:
@@ -261,7 +260,7 @@ class Adapted:
 
     def has_records(self, kind: FieldKind) -> bool:
         """Return whether one of its parts has a class."""
-        kinds = kinds_within(kind, self._compilers.schema_of)
+        kinds = kinds_within([kind], self._compilers.schema_of)
         return any(each.record or (each.adapted and each.values) for each in kinds)
 
     def of_class(self, cls: Any) -> Adapted:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import itertools
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from node.serialization.fields import FieldKind
@@ -17,9 +17,9 @@ _JSON_TYPES = {
 _TEXTS = ("str", "bytes", "datetime", "date", "timedelta", "uuid", "decimal")
 
 
-def kinds_within(root: FieldKind, schema_of: SchemaOf) -> Iterator[FieldKind]:
-    """Yield a kind and all that it consists of, with each class only once."""
-    pending, seen = [root], {None}
+def kinds_within(roots: Iterable[FieldKind], schema_of: SchemaOf) -> Iterator[FieldKind]:
+    """Yield some kinds and all that they consist of, with each class only once."""
+    pending, seen = list(roots), {None}
     for kind in pending:  # which grows meanwhile
         yield kind
         pending += kind.parts

@@ -20,7 +20,7 @@ from node.persistence.formats.state_forms import (
     state_annotation,
 )
 from node.serialization.fields import FieldKind
-from node.serialization.plain_types import with_native
+from node.serialization.plain_types import kinds_within, with_native
 from node.serialization.schema import ValueSchema, schema_of
 from node.serialization.shape_notes import split_note, with_note
 from node.serialization.shape_reader import members_of
@@ -176,14 +176,8 @@ def classes_of(target: Target) -> tuple[Any, ...]:
 
 
 def _classes_in(kinds: Iterable[FieldKind]) -> tuple[Any, ...]:
-    pending = list(kinds)
-    found: dict[Any, None] = {}
-    for kind in pending:  # which grows meanwhile
-        pending += kind.parts
-        if kind.form == "class" and kind.record not in found:
-            found[kind.record] = None
-            pending += [e for _, part in schema_of(kind.record).fields for e in with_native(part)]
-    return tuple(found)
+    within = kinds_within(kinds, schema_of)
+    return tuple(dict.fromkeys(kind.record for kind in within if kind.form == "class"))
 
 
 def _with_stamps(shape: bytes, stamps: list[Stamp]) -> bytes:

@@ -12,7 +12,7 @@ import functools
 import typing
 import weakref
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
@@ -26,7 +26,7 @@ from node.serialization.fields import FieldKind
 from node.serialization.freezing import IMMUTABLE
 from node.serialization.json_form import json_form
 from node.serialization.models import is_model
-from node.serialization.plain_types import with_native
+from node.serialization.plain_types import kinds_within
 from node.serialization.restorable import Flaw, check_restorable
 from node.serialization.schema import Schema, schema_of, value_schema
 from node.serialization.shape_coverage import hides_classes, reads_all
@@ -96,7 +96,7 @@ class StateForm:
     @functools.cached_property
     def accepts_any_scalar(self) -> bool:
         """Whether a scalar may be replaced by any other of its class, unlike in a `Literal`."""
-        return all(map(_ignores_values, _kinds_in(self.field_kind)))
+        return all(map(_ignores_values, kinds_within([self.field_kind], schema_of)))
 
     @functools.cached_property
     def default_varies(self) -> bool:
@@ -232,17 +232,6 @@ def version_of(kind: Kind) -> int:
     return int(version)
 
 
-def _kinds_in(root: FieldKind) -> Iterator[FieldKind]:
-    """Yield a kind and all that it consists of, with each class only once."""
-    pending, seen = [root], {None}
-    for kind in pending:  # which grows meanwhile
-        yield kind
-        pending += kind.parts
-        if kind.record not in seen:
-            seen.add(kind.record)
-            pending += [e for _, part in schema_of(kind.record).fields for e in with_native(part)]
-
-
 def _ignores_values(kind: FieldKind) -> bool:
     """Return whether a kind, apart from its parts, judges a scalar by its class alone."""
     takes_none = IMMUTABLE.isdisjoint(kind.types)
@@ -253,7 +242,7 @@ def _varying_fields(root: FieldKind) -> set[tuple[str, str]]:
     """Return the class and name of each field whose default is not evidently constant."""
     return {
         (kind.record.__name__, field.name)
-        for kind in _kinds_in(root)
+        for kind in kinds_within([root], schema_of)
         if kind.record is not None
         for field, _ in schema_of(kind.record).fields
         if field.has_default and not field.is_default_constant
