@@ -5,4 +5,5 @@
 
 Then open port 8000. The web server needs `fastapi` and `uvicorn`. See `models` for a real model.
 Without the timeout, uvicorn does not stop while a page has its event stream open.
+A question of more than 500 characters waits up to a day for its approval.
 """

@@ -1,6 +1,7 @@
 """The agent's sessions, which run on the members."""
 
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Literal
 
 from node import (
@@ -21,11 +22,12 @@ from node import (
 from . import models
 
 PAGE_TURNS = 50  # the most that the model or one reply gets
+COSTLY_CHARACTERS = 500  # a longer question needs an approval
 
 
 @dataclass
 class Turn:
-    """A question with its answer so far."""
+    """A question with its answer so far. A costly one is "held" until it is approved."""
 
     question: str
     answer: str = ""
@@ -36,7 +38,7 @@ class Turn:
 class Step:
     """A change of the conversation, and an item of the feed."""
 
-    kind: Literal["asked", "token", "restarted", "ended"]
+    kind: Literal["asked", "held", "approved", "token", "restarted", "ended"]
     text: str = ""
 
 
@@ -63,20 +65,35 @@ class Session(Entity[int], name="conversation", shard_count=30):
     def __init__(self, _session_id: str, model: models.Model) -> None:
         self.model = model
 
+    def outcome(self) -> str:
+        """Return that of the last turn."""
+        return self.history[self.state].outcome if self.state else "done"
+
     @command
     def prompt(self, text: str) -> None:
         """The reply means that the answer will end, whichever member fails."""
-        if self.state and self.history[self.state].outcome == "running":
+        if self.outcome() in ("held", "running"):
             raise BusyError
         self.state += 1
         self.history[self.state] = Turn(text)
         self.steps.publish(Step("asked", text))
+        if len(text) > COSTLY_CHARACTERS:
+            self.record(Step("held"))
         self.answer.start("answer")
 
+    @command
+    def approve(self) -> None:
+        """Let a held question go to the model."""
+        if self.outcome() == "held":
+            self.record(Step("approved"))
+
     @job(attempts=3, drain_s=10)
-    async def answer(self, run: Run) -> None:
+    async def answer(self, run: Run) -> str:
         """After a crash this starts again, and finds the half-finished answer in the history."""
+        if not await run.wait("approval", lambda: self.outcome() != "held", timedelta(days=1)):
+            return "expired"
         await run.step("answer", self.stream, run)  # a finished answer is not requested again
+        return "done"
 
     async def stream(self, run: Run) -> None:
         """The feed's offset tells a token from an equal one of an earlier attempt."""
@@ -84,7 +101,8 @@ class Session(Entity[int], name="conversation", shard_count=30):
             await run.commit(self.add.message(self.steps.offset, Step("restarted")))
         messages = [
             {"role": role, "content": text}
-            for _, turn in self.history.range(self.state - PAGE_TURNS + 1)
+            for number, turn in self.history.range(self.state - PAGE_TURNS + 1)
+            if turn.answer or number == self.state  # no question that was never approved
             for role, text in (("user", turn.question), ("assistant", turn.answer))
             if text
         ]
@@ -102,6 +120,8 @@ class Session(Entity[int], name="conversation", shard_count=30):
         turn = self.history[self.state]
         if step.kind == "ended":
             turn.outcome = step.text
+        elif step.kind in ("held", "approved"):
+            turn.outcome = "held" if step.kind == "held" else "running"
         else:
             turn.answer = turn.answer + step.text if step.kind == "token" else ""
         self.history[self.state] = turn
@@ -109,8 +129,8 @@ class Session(Entity[int], name="conversation", shard_count=30):
 
     @on(JobEnded)
     def ended(self, ended: JobEnded) -> None:
-        """The outcome is "done", "cancelled" or "failed"."""
-        self.record(Step("ended", ended.outcome))
+        """The outcome is "done", "expired", "cancelled" or "failed"."""
+        self.record(Step("ended", ended.result or ended.outcome))
 
     @command
     def cancel(self) -> bool:

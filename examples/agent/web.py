@@ -55,6 +55,12 @@ async def prompt(
         raise HTTPException(409, "wait for the answer, or cancel it") from None
 
 
+@app.post("/sessions/{session}/approve")
+async def approve(session: Id) -> None:
+    """Approve a costly question. A real application would check who may do that."""
+    await sessions[session].approve()
+
+
 @app.post("/sessions/{session}/cancel")
 async def cancel(session: Id) -> bool:
     """Stop the answer."""

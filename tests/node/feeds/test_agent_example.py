@@ -10,7 +10,7 @@ from aiohttp import web
 from aiohttp.test_utils import TestServer as Server
 
 from examples.agent.models import OpenAiCompatible, StandIn
-from examples.agent.sessions import PAGE_TURNS, BusyError, Session
+from examples.agent.sessions import COSTLY_CHARACTERS, PAGE_TURNS, BusyError, Session
 from node import Settings
 from node.testkit import World
 from tests.support.marks import slow_after_first
@@ -90,6 +90,43 @@ def test_no_token_follows_a_cancellation():
     with cluster(True, []) as world:
         steps, turn = talk(world, 10, cancel)
     assert (len(steps), turn.outcome) == (11, "cancelled")
+
+
+@pytest.mark.parametrize("outcome", slow_after_first(["done", "cancelled", "expired"]))
+def test_a_costly_question_reaches_the_model_only_after_its_approval(outcome):
+    class Recording(StandIn):
+        def stream(self, messages):
+            asked.append([each["content"] for each in messages if each["role"] == "user"])
+            return super().stream(messages)
+
+    def call(method, *args):
+        async def calling():
+            return await method(*args)
+
+        return world.run(calling(), node="client")
+
+    def outcomes_after(seconds):
+        world.run_for(s=seconds)
+        return [turn.outcome for turn in call(session.status).turns]
+
+    asked, question = [], "?" * (COSTLY_CHARACTERS + 1)
+    with World(
+        1, "a", setup=lambda system: system.host(Session, Recording(count=1), idle_s=1)
+    ) as world:
+        session = world.until_all_up().client().entities(Session)["one"]
+        call(session.approve)  # approves nothing in advance
+        call(session.prompt, question)
+        assert (outcomes_after(5), asked) == (["held"], [])
+        with pytest.raises(BusyError):
+            call(session.prompt, "again?")
+        if outcome == "expired":
+            world.skip(s=86_400)
+        else:
+            call(session.approve if outcome == "done" else session.cancel)
+        assert outcomes_after(5) == [outcome]
+        call(session.prompt, "why?")
+        assert outcomes_after(5) == [outcome, "done"]
+    assert asked == ([[question], [question, "why?"]] if outcome == "done" else [["why?"]])
 
 
 @pytest.mark.slow
