@@ -1,5 +1,6 @@
 """Method calls. A type checker must reject exactly the lines that end in `error`."""
 
+from datetime import timedelta
 from typing import assert_type
 
 from node import (
@@ -24,6 +25,10 @@ class Rates(Singleton[float], name="typed-rates"):
     @query(name="get")
     def rate(self) -> float:
         return self.state
+
+    @job
+    def fetch(self, run: Run) -> bytes:
+        return b""
 
 
 class Account(Entity[int], name="typed-account"):
@@ -58,6 +63,33 @@ class Account(Entity[int], name="typed-account"):
 
     @job
     def tidy(self, run: Run) -> None: ...
+
+    def note(self) -> str | None:
+        return None
+
+    @job
+    async def settle(self, run: Run) -> list[str]:
+        bob = self.context.entities(Account)["bob"]
+        assert_type(await run.wait("funds", lambda: self.state), int | None)
+        assert_type(await run.wait("more", lambda: self.state > 5, timedelta(days=3)), bool | None)
+        assert_type(await run.wait("note", self.note, timeout_s=5), str | None)
+        (await run.wait("unchecked", lambda: self.state)).bit_length()  # error
+        await run.wait("value", self.state > 5)  # error
+        await run.wait("late", self.note, "5")  # error
+        run.wait("forgotten", self.note)  # error
+        assert_type(await run.sleep("pause", timedelta(hours=1)), None)
+        await run.sleep("seconds", 5)
+        await run.sleep(5)  # error
+        run.sleep("forgotten", 5)  # error
+        assert_type(await run.result("moved", bob.move, "key"), float)
+        assert_type(await run.result("tidied", bob.tidy, "key"), None)
+        assert_type(await run.result("settled", bob.settle, "key"), list[str])
+        rates = self.context.singleton(Rates)
+        assert_type(await run.result("fetched", rates.fetch, "key"), bytes)
+        await run.result("command", bob.deposit, "key")  # error
+        await run.result("class", Account.move, "key")  # error
+        await run.result("keyless", bob.move)  # error
+        return []
 
 
 class Savings(Account):

@@ -1,0 +1,52 @@
+"""Jobs with waits through a rollback to release 0.5, which has none, and the next upgrade."""
+
+import contextlib
+import json
+import os
+import sqlite3
+import subprocess
+import sys
+
+import pytest
+
+from tests.compat import release
+
+ROWS = "tenure_journal_reminders"
+
+
+@pytest.mark.slow
+@pytest.mark.core
+def test_release_0_5_parks_jobs_with_waits_and_finishes_their_children(tmp_path):
+    def run(source, stage):
+        command = [sys.executable, "-m", "tests.compat.waits_app", journal, stage]
+        environment = os.environ | release.environment(source)
+        found = json.loads(subprocess.check_output(command, env=environment, timeout=200))
+        assert found["notes"] == notes
+        return found["done"]
+
+    def execute(statement):
+        with contextlib.closing(sqlite3.connect(tmp_path / "journal.db")) as database, database:
+            return database.execute(statement).fetchall()
+
+    journal = f"sqlite:///{tmp_path}/journal.db"
+    notes = {"waiting": [], "past": ["early"], "parent": [], "watched": [], "unwatched": []}
+    assert run(release.ROOT, "before") == [
+        *("past: blocked", "past: first", "past: second"),
+        *("unwatched: blocked", "unwatched: first"),
+        "waiting: first",
+        *("watched: blocked", "watched: first"),
+    ]
+
+    for name in ("waiting", "past", "parent"):
+        notes[name].append("approved")
+    for name in ("watched", "unwatched"):
+        notes[name].append(f"done: {name} in rollback")
+    assert run(release.extract(tmp_path, "0.5"), "rollback") == ["unwatched: last", "watched: last"]
+
+    # Release 0.5 wakes no job, so those that rest go on at their daily replay.
+    execute(f"UPDATE {ROWS} SET due_us = due_us - 86400 * 1000000")
+    notes["waiting"].append("done: approved")
+    notes["past"].append("done: saw early")
+    notes["parent"].append("done: watched in rollback, unwatched in rollback")
+    assert run(release.ROOT, "upgrade") == ["past: last", "waiting: last"]
+    assert execute(f"SELECT key FROM {ROWS}") == []  # not even the watcher
