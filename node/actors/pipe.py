@@ -173,6 +173,7 @@ class Pipe(Signal):
         if not isinstance(outcome, Failed):
             pass
         elif isinstance(outcome.error, asyncio.CancelledError) and not is_lost:
+            outcome.error.__traceback__ = None  # its frames refer to it, and to the actor
             outcome = Failed(cancelled_by_others())
         elif is_lost and is_loss(outcome.error):
             self._cell.runtime.count("authority: losses")

@@ -16,7 +16,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from hashlib import blake2b
 from typing import Any, Protocol, cast, get_args
-from weakref import WeakValueDictionary
+from weakref import WeakValueDictionary, ref
 
 from node.actors.authority import is_loss
 from node.actors.calls.execution import EXECUTION
@@ -64,7 +64,7 @@ class Queue(Protocol):
     def unblock(self, transaction: Transaction) -> None: ...
 
 
-@dataclass(slots=True, eq=False)
+@dataclass(slots=True, eq=False, weakref_slot=True)
 class JobEntry(WorkItem):
     """A job that has not ended. Its row's key is random, and `name` is the user's key."""
 
@@ -85,7 +85,7 @@ class JobEntry(WorkItem):
     log: StepLog = field(kw_only=True)
 
     def __post_init__(self) -> None:
-        self.rest = Rest(self)
+        self.rest = Rest(ref(self))
 
     @classmethod
     def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
@@ -387,6 +387,7 @@ class JobEntry(WorkItem):
         finally:
             attempt.decide(Fate.SUPERSEDED)
             attempt.has_ended = True
+            attempt.waits.end()
             if not needs_thread:
                 end()
 

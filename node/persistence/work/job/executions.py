@@ -358,6 +358,7 @@ class Attempt(Execution):
             raise
         finally:
             del self.running[step.label]
+            step.own = Started()  # its tasks and timers refer to the step
             if self.waits.open:
                 self.waits.review_soon()
         await self.waits.continued()

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import weakref
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, cast
 
@@ -24,8 +25,12 @@ _SLACK_S = 1.0  # between the clocks of a member and the journal
 class Rest:
     """One part of a `JobEntry`."""
 
-    _job: JobEntry
+    _owner: weakref.ref[JobEntry]  # a cycle would keep a passivated actor in memory
     waiting: tuple[Waiting, ...] = ()  # from a rest until the next attempt has a record
+
+    @property
+    def _job(self) -> JobEntry:
+        return cast("JobEntry", self._owner())
 
     def begin(self, waiting: tuple[Waiting, ...], left_s: float) -> None:
         """Let an attempt that only waits give up its record and its slot, for at most `left_s`."""

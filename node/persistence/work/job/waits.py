@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import asyncio
 import inspect
+import weakref
 from collections.abc import Callable
 from dataclasses import dataclass
 from math import inf
@@ -61,7 +62,7 @@ class Waits:
         self.is_resting = False
         self.has_arrived = False  # at its waits, or at something that no replay does
         self.open: dict[str, Wait] = {}  # by the label of their step
-        self._attempt = attempt
+        self._owner = weakref.ref(attempt)  # a cycle would keep a passivated actor in memory
         self._entry = attempt.entry
         self._runtime = attempt.entry.work.cell.runtime
         self._root: dict[Task, object] = {}
@@ -72,6 +73,10 @@ class Waits:
         self._review_s = 0.0
         self._changed_at = self._runtime.loop.time()
 
+    @property
+    def _attempt(self) -> Attempt:
+        return cast("Attempt", self._owner())
+
     def begin(self) -> None:
         """Note that the current task runs the job's method."""
         task, pipe = asyncio.current_task(), self._entry.pipe
@@ -79,6 +84,11 @@ class Waits:
         self._root = {task: pipe and pipe.driven}
         for label in self._entry.log.open_waits() if self._entry.form == WITH_WAITS else ():
             self._note_outer(label)
+
+    def end(self) -> None:
+        """Forget the tasks and timers of a method that has ended. They refer to its attempt."""
+        self._root = {}
+        self._started = Started()
 
     def close(self, *, is_cancelled: bool) -> None:
         """End the waits of an attempt that no longer counts.
@@ -223,11 +233,12 @@ class Waits:
         if self._review is not None:
             self._review.cancel()
         runtime, self._review_s = self._runtime, delay_s
-        self._review = runtime.loop.call_later(delay_s, self._check, context=runtime.context.copy())
+        context = runtime.context.copy()
+        self._review = runtime.loop.call_later(delay_s, self._check, self._attempt, context=context)
 
-    def _check(self) -> None:
+    def _check(self, attempt: Attempt) -> None:
         self._review = None
-        attempt, now = self._attempt, self._runtime.loop.time()
+        now = self._runtime.loop.time()
         if attempt.has_ended or not attempt.is_current:
             self._arrive()
             return
