@@ -3,9 +3,10 @@
 import asyncio
 import contextlib
 import time
+from datetime import timedelta
 
 from examples.bank import actors as bank
-from node import Actor, TenureError, command
+from node import Actor, Entity, Run, TenureError, command, job
 
 ODD_IDS = ("x" * 255 + "y", "evil\u202egnp.exe", "<img src=x onerror=window.attacked=1>")
 
@@ -15,6 +16,18 @@ class Account(bank.Account):
     def post(self, cents: int) -> None:
         self.share = cents // self.state.cents
         super().post.inline(cents)
+
+
+class Loan(Entity[bool], name="loan", shard_count=2):
+    """Healthy: nothing ever approves it."""
+
+    @command
+    def request(self) -> None:
+        self.grant.start("grant")
+
+    @job
+    async def grant(self, run: Run) -> None:
+        await run.wait("approval", lambda: self.state, timedelta(days=3))
 
 
 class Auditor(Actor):
@@ -34,11 +47,13 @@ async def open_accounts(system):
             await accounts[name].ask(bank.Account.open.message(cents), 300)
     for number, target in enumerate(("bob", *ODD_IDS)):
         await transfers[str(number)].ask(bank.Transfer.send.message("alice", target, 20), 300)
+    await system.entities(Loan)["car"].request.options(timeout_s=300)()
 
 
 def setup(system):
     bank.Account = Account
     bank.setup(system)
+    system.host(Loan)
     if system.settings.http:
         system.spawn(Auditor, name="auditor")
         system.opening = asyncio.create_task(open_accounts(system))

@@ -17,6 +17,7 @@ import pytest
 from websockets.sync.client import connect
 
 from bench.harness.ports import free_port
+from examples.agent.sessions import COSTLY_CHARACTERS
 from tests.support.browser import chromium
 
 pytestmark = [pytest.mark.slow, pytest.mark.chromium]
@@ -131,6 +132,16 @@ def test_the_agents_answer_survives_a_reload_and_a_crash(members, tmp_path):
         url, headers = f"http://{address}/sessions/one/steps?after=0", {"Last-Event-ID": "40"}
         with httpx.stream("GET", url, headers=headers, trust_env=False, timeout=LONG_S) as events:
             assert next(events.iter_lines()).startswith("id: 41-")
+
+        assert page.evaluate("document.querySelector('#approve').hidden")
+        submit(members, page, "?" * (COSTLY_CHARACTERS + 1))
+        outcomes_are("done", "held")
+        for url in ("about:blank", f"http://{address}/#one"):
+            page.call("Page.navigate", url=url)
+        outcomes_are("done", "held")
+        page.screenshot(tmp_path / "held.png")
+        page.evaluate("document.querySelector('#approve:not([hidden])').click()")
+        outcomes_are("done", "done")
         assert page.seen("Runtime.exceptionThrown") == []
 
 
