@@ -24,6 +24,7 @@ from bench.persistence import command as persistence
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing
 from bench.persistence.migration import command as migration
+from bench.persistence.waits import command as waits
 from bench.scale import command as scale
 from bench.sharding import command as sharding
 from bench.size import command as size
@@ -46,6 +47,7 @@ BENCHMARKS = {
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
     "sizing": (sizing, "CPU time, storage and WAL per call, memory per entity, and connections"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),
+    "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),

@@ -148,7 +148,7 @@ class Shop(PersistentEntity[int], name=SHOP, shard_count=SHARDS):
         await run.step("send", supplier.send.options(timeout_s=NEVER_S), order)
         answered = run.wait("answer", lambda: self.state > seen)
         parcel = run.result("parcel", supplier.deliver, f"{order} parcel")
-        return (await asyncio.gather(answered, parcel))[1]
+        return str((await asyncio.gather(answered, parcel))[1])
 
     @job(attempts=None, drain_s=0.2, backoff_s=0.3)
     async def trade(self, run: Run, order: str) -> list[str]:

@@ -47,6 +47,18 @@ def test_sizing_finds_the_resources_of_a_write_and_of_an_entity(tmp_path):
     assert medians["connections"] >= 3
 
 
+@pytest.mark.postgresql
+def test_waiting_jobs_are_replayed_and_woken_and_survive_a_kill(tmp_path):
+    medians = medians_of(tmp_path, "waits")
+
+    expected = medians["cold_command"] / medians["cold_write"]
+    assert medians["cold_command_ratio"] == pytest.approx(expected, rel=0.02)
+    assert medians["cold_command_requests"] > medians["cold_write_requests"] >= 2
+    assert medians["spread_replay_requests"] > medians["burst_replay_requests"] > 0
+    assert medians["long_loop_replay"] > 0
+    assert (medians["sleeps_lost"], medians["sleeps_doubled"]) == (0, 0)
+
+
 @pytest.mark.slow
 def test_imports_are_divided_by_those_of_the_dependencies(tmp_path):
     medians = medians_of(tmp_path, "imports")

@@ -90,7 +90,9 @@ async def main(journal, stage):
     def rests(name):
         """Whether its job has stored a wait. A stage that ends earlier would test nothing."""
         running = system.runtime.persistence().executors
-        works = [each.loaded_work for key, each in running.items() if key.entity_id == name.encode()]
+        works = [
+            each.loaded_work for key, each in running.items() if key.entity_id == name.encode()
+        ]
         return any(each.rest.waiting for work in works if work for each in work.with_waits)
 
     async def await_ends(names):

@@ -1,0 +1,1 @@
+"""Jobs that wait: their cost at rest, their wake-ups and their replays."""
