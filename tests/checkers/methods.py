@@ -1,5 +1,6 @@
 """Method calls. A type checker must reject exactly the lines that end in `error`."""
 
+import asyncio
 from datetime import timedelta
 from typing import assert_type
 
@@ -89,6 +90,11 @@ class Account(Entity[int], name="typed-account"):
         await run.result("command", bob.deposit, "key")  # error
         await run.result("class", Account.move, "key")  # error
         await run.result("keyless", bob.move)  # error
+        both = asyncio.gather(run.wait("a", self.note), run.result("b", bob.move, "key"))
+        assert_type(await both, tuple[str | None, float])
+        both_steps = asyncio.gather(run.step("c", hex, 1), run.sleep("d", 1))
+        assert_type(await both_steps, tuple[str, None])
+        assert_type(await asyncio.create_task(run.result("e", bob.move, "key")), float)
         return []
 
 

@@ -190,11 +190,11 @@ class Run:
     @overload
     def step(
         self, name: str, function: Callable[P, Awaitable[T]], /, *args: P.args, **kwargs: P.kwargs
-    ) -> Coroutine[Any, Any, T]: ...
+    ) -> Coroutine[object, None, T]: ...
     @overload
     def step(
         self, name: str, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
-    ) -> Coroutine[Any, Any, T]: ...
+    ) -> Coroutine[object, None, T]: ...
     def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> Any:
         """Call `function`, and store its result or `DomainError` under `name` before returning it.
 
@@ -224,7 +224,7 @@ class Run:
 
     def wait(
         self, name: str, condition: Callable[[], T], timeout_s: Delay | None = None
-    ) -> Coroutine[Any, Any, T | None]:
+    ) -> Coroutine[object, None, T | None]:
         """A step that returns the first true value of `condition`, or None after `timeout_s`.
 
         The condition reads the actor's state or map, and is checked with each commit. The timeout
@@ -239,12 +239,12 @@ class Run:
         call = functools.partial(self._execution.waits.until, condition, limit_s)
         return self._waiting(name, call, results.schema_of_result(condition))
 
-    def sleep(self, name: str, delay_s: Delay) -> Coroutine[Any, Any, None]:
+    def sleep(self, name: str, delay_s: Delay) -> Coroutine[object, None, None]:
         """A step that ends `delay_s` after its first start. Its job can leave memory meanwhile."""
         call = functools.partial(self._execution.waits.until, None, _wait_s("delay_s", delay_s))
         return self._waiting(name, call, None)
 
-    def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[Any, Any, T]:
+    def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[object, None, T]:
         """A step that waits for the job under `key`, or for the last one of its queue.
 
         `job` is `PROXY.JOB`. It returns that job's result, however long that takes. It raises the
@@ -270,7 +270,7 @@ class Run:
     @overload
     def commit(
         self, message: Ask[T], *, progress: bool | None = None
-    ) -> Coroutine[Any, Any, T]: ...
+    ) -> Coroutine[object, None, T]: ...
     @overload
     def commit(
         self, message: object, *, progress: bool | None = None
