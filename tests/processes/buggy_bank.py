@@ -53,7 +53,7 @@ async def open_accounts(system):
 def setup(system):
     bank.Account = Account
     bank.setup(system)
-    system.host(Loan)
+    system.host(Loan, idle_s=1)  # so it is out of memory, whether or not its shard moves
     if system.settings.http:
         system.spawn(Auditor, name="auditor")
         system.opening = asyncio.create_task(open_accounts(system))

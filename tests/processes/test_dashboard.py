@@ -162,7 +162,7 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         shop.shows("#sharded .legend", server.address, other.address)
         shop.shows("#failures tr", "ZeroDivisionError in Account.post", "/ min", "account/")
         shop.shows("#blocks tr", "start", "auditor", " s")
-        shop.shows("#work", "5 jobs", "4 failing", "transfer/0", "job move")
+        shop.shows("#work", "4 jobs", "4 failing", "transfer/0", "job move")
         shop.shows("#projections tr", "balances of account")
         shop.shows("#traceback", "Hidden")
         submit("unlock", "guess")
