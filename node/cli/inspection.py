@@ -147,7 +147,7 @@ def _work(row: Json) -> str:
 def step_text(step: Json) -> str:
     """Say which step a job is in, since when and until when."""
     name = "a step" if step["name"] is None else json.dumps(step["name"], ensure_ascii=False)
-    left = "" if step["left_s"] is None else f", at most {span(max(0, step['left_s']))} more"
+    left = "" if step["left_s"] is None else f", {span(max(0, step['left_s']))} left"
     return f"in {name} for {span(step['for_s'])}{left}"
 
 

@@ -179,6 +179,15 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         page.evaluate("location.hash = 'work='")
         shop.shows("#page tr", "transfer/0", "job move", "ActorFailedError: ZeroDivisionError")
         assert_fits()
+        assert "loan/car" not in page.texts("#page")[0]
+        page.evaluate("location.hash = 'work=waiting'")
+        shop.shows("#page tr", "loan/car", "job grant", "waiting", "in approval for", "at most")
+        assert_fits()
+        page.screenshot(tmp_path / "waiting-jobs.png")
+        submit("search", "loan/car")
+        shop.shows("#page tr", "loan.grant", "waiting", "in approval for", "at most")
+        assert_fits()
+        page.screenshot(tmp_path / "waiting-entity.png")
         submit("search", "nobody")
         shop.shows("#page", "No running, stored or failed entity")
         for text in ("bob", f"account/{buggy_bank.ODD_IDS[0]}", *buggy_bank.ODD_IDS[1:]):

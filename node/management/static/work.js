@@ -6,7 +6,7 @@ const TONES = { failing: "bad", parked: "bad", postponed: "bad", waiting: "" };
 const OUTCOMES = { job: "JobEnded", outbox: "Undeliverable" };
 
 function step({ name, for_s, left_s }) {
-  const left = left_s == null ? "" : `, at most ${age(Math.max(0, left_s))} more`;
+  const left = left_s == null ? "" : `, ${age(Math.max(0, left_s))} left`;
   return element("div", "", muted("in "), name == null ? "a step" : code(name), muted(` for ${age(for_s)}${left}`));
 }
 

@@ -7,6 +7,7 @@ import inspect
 import math
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any, Literal, NamedTuple, ParamSpec, Protocol, TypeVar, overload
 
 from node.actors.calls.addressed import Addressed, Uncalled, check_work
@@ -16,6 +17,7 @@ from node.errors import TenureError
 from node.persistence.errors import PersistError
 from node.persistence.work.job import results
 from node.persistence.work.job.executions import Attempt, Kind
+from node.persistence.work.job.waits import Deadline
 from node.persistence.work.job.watching import await_job
 from node.persistence.work.life_cycle import DELAYS_S, Rules
 from node.persistence.work.pending import encode_key
@@ -152,17 +154,6 @@ def collect_jobs(cls: type) -> dict[type, Declared]:
     return found
 
 
-def _wait_s(name: str, given: Any) -> float:
-    """One that is negative has passed, which the difference of two times may well be."""
-    value_s = seconds(given)
-    if type(value_s) not in (int, float) or not value_s <= SECONDS_MAX:
-        raise ValueError(
-            f"invalid {name}={given!r:.80}: expected at most {SECONDS_MAX:g} seconds, as a number "
-            f"or a timedelta"
-        )
-    return max(0.0, float(value_s))
-
-
 class _Awaited(Protocol[T_co]):
     """A job on a proxy."""
 
@@ -191,11 +182,11 @@ class Run:
     @overload
     def step(
         self, name: str, function: Callable[P, Awaitable[T]], /, *args: P.args, **kwargs: P.kwargs
-    ) -> Coroutine[Any, Any, T]: ...
+    ) -> Coroutine[object, None, T]: ...
     @overload
     def step(
         self, name: str, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
-    ) -> Coroutine[Any, Any, T]: ...
+    ) -> Coroutine[object, None, T]: ...
     def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> Any:
         """Call `function`, and store its result or `DomainError` under `name` before returning it.
 
@@ -224,28 +215,34 @@ class Run:
         return self._execution.step(name, call, ANSWERS[asked], Kind.CALL)
 
     def wait(
-        self, name: str, condition: Callable[[], T], timeout_s: Delay | None = None
-    ) -> Coroutine[Any, Any, T | None]:
+        self, name: str, condition: Callable[[], T], timeout_s: Delay | datetime | None = None
+    ) -> Coroutine[object, None, T | None]:
         """A step that returns the first true value of `condition`, or None after `timeout_s`.
 
         The condition reads the actor's state or map, and is checked with each commit. The timeout
-        counts from the step's first start. A job that only waits can leave memory with its entity.
+        counts from the step's first start, or is a `datetime`. A job that only waits can leave
+        memory with its entity.
         """
         if not callable(condition) or inspect.iscoroutinefunction(condition):
             raise TypeError(
                 f"the wait {name!r:.80} needs a plain function that reads the actor's state: write "
                 f"run.wait(NAME, lambda: self.state.FIELD)"
             )
-        limit_s = None if timeout_s is None else _wait_s("timeout_s", timeout_s)
-        call = functools.partial(self._execution.waits.until, condition, limit_s)
+        deadline = None if timeout_s is None else self._deadline("timeout_s", timeout_s)
+        call = functools.partial(self._execution.waits.until, condition, deadline)
         return self._waiting(name, call, results.schema_of_result(condition))
 
-    def sleep(self, name: str, delay_s: Delay) -> Coroutine[Any, Any, None]:
-        """A step that ends `delay_s` after its first start. Its job can leave memory meanwhile."""
-        call = functools.partial(self._execution.waits.until, None, _wait_s("delay_s", delay_s))
+    def sleep(self, name: str, delay_s: Delay | datetime) -> Coroutine[object, None, None]:
+        """A step that ends `delay_s` after its first start, or at a `datetime`.
+
+        Its job can leave memory meanwhile.
+        """
+        call = functools.partial(
+            self._execution.waits.until, None, self._deadline("delay_s", delay_s)
+        )
         return self._waiting(name, call, None)
 
-    def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[Any, Any, T]:
+    def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[object, None, T]:
         """A step that waits for the job under `key`, or for the last one of its queue.
 
         `job` is `PROXY.JOB`. It returns that job's result, however long that takes. It raises the
@@ -262,6 +259,19 @@ class Run:
         call = functools.partial(await_job, self._execution, ref, *awaited)
         return self._waiting(name, call, ANSWERS[query])
 
+    def _deadline(self, name: str, given: Any) -> Deadline:
+        """A negative delay has passed, which the difference of two times may well be."""
+        if isinstance(given, datetime) and given.utcoffset() is not None:
+            return Deadline(given.timestamp(), None)
+        delay_s = seconds(given)
+        if type(delay_s) not in (int, float) or not delay_s <= SECONDS_MAX:
+            raise ValueError(
+                f"invalid {name}={given!r:.80}: expected at most {SECONDS_MAX:g} seconds as a "
+                f"number or a timedelta, or a datetime with a time zone"
+            )
+        delay_s = max(0.0, delay_s)
+        return Deadline(self._execution.entry.work.cell.runtime.wall_clock() + delay_s, delay_s)
+
     def _waiting(
         self, name: str, call: Callable[[], Any], schema: ValueSchema | None
     ) -> Coroutine[Any, Any, Any]:
@@ -271,7 +281,7 @@ class Run:
     @overload
     def commit(
         self, message: Ask[T], *, progress: bool | None = None
-    ) -> Coroutine[Any, Any, T]: ...
+    ) -> Coroutine[object, None, T]: ...
     @overload
     def commit(
         self, message: object, *, progress: bool | None = None

@@ -4,7 +4,7 @@ They are values of the actor's stream, and part of the journal's format. A key i
 id and a descending position, so the newest comes first. A value is `[label, outcome, Unix time,
 number of steps so far]`. The label of a step is its name, and that of a call is a digest in bytes.
 A step's failures have the label `FAILURE` and its name in bytes. Only that value is overwritten.
-The start of a wait has the label `WAIT` and its name, and the Unix time as its outcome.
+The start of a wait has the label `WAIT` and its name, and `[Unix time, first deadline]`.
 `LOST` and a name mark a wait that the job has cancelled before it rested.
 """
 

@@ -14,10 +14,11 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import inspect
+import weakref
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from math import inf
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import msgpack
 
@@ -35,9 +36,17 @@ REPLAY_S = 86_400.0  # a deploy may have changed the condition or the timeout
 ARRIVAL_S = 1.0  # for which commands wait while a job is replayed
 REVIEW_S, REVIEW_MAX_S = 0.001, 10.0  # between two looks at an attempt that cannot rest yet
 WARN_AFTER_S = 30.0
+SAME_TIME_S = 2.0  # allows for a delay that the job has rounded
 LISTED_MAX = 8  # waits in a row
 
 Condition = Callable[[], Any]
+
+
+class Deadline(NamedTuple):
+    """`at` is the Unix time that the job has asked for: as such, or as `delay_s` from then."""
+
+    at: float
+    delay_s: float | None
 
 
 @dataclass(slots=True, eq=False)
@@ -65,7 +74,7 @@ class Waits:
         self.cancelled: set[str] = set()  # the labels of waits, until they are tried again
         self._tried: set[str] = set()  # of the waits that have lost a race
         self._held: set[str] = set()  # those of them that are in `hold`
-        self._attempt = attempt
+        self._owner = weakref.ref(attempt)  # a cycle would keep a passivated actor in memory
         self._entry = attempt.entry
         self._runtime = attempt.entry.work.cell.runtime
         self._root: dict[Task, object] = {}
@@ -78,6 +87,10 @@ class Waits:
         self._woken_at = -inf
         self._changed_at = self._runtime.loop.time()
 
+    @property
+    def _attempt(self) -> Attempt:
+        return cast("Attempt", self._owner())
+
     def begin(self) -> None:
         """Note that the current task runs the job's method."""
         task, pipe = asyncio.current_task(), self._entry.pipe
@@ -85,6 +98,11 @@ class Waits:
         self._root = {task: pipe and pipe.driven}
         for label in self._entry.log.open_waits() if self._entry.form == WITH_WAITS else ():
             self._note_outer(label)
+
+    def end(self) -> None:
+        """Forget the tasks and timers of a method that has ended. They refer to its attempt."""
+        self._root = {}
+        self._started = Started()
 
     def close(self, *, is_cancelled: bool) -> None:
         """End the waits of an attempt that no longer counts.
@@ -118,14 +136,14 @@ class Waits:
 
     # The function of a step
 
-    async def until(self, condition: Condition | None, timeout_s: float | None) -> Any:
-        """Return the first true value of `condition`, or None once `timeout_s` have passed."""
+    async def until(self, condition: Condition | None, deadline: Deadline | None) -> Any:
+        """Return the first true value of `condition`, or None at the deadline."""
         label = cast("Step", EXECUTION.get()).label
         while self._entry.log.get(label) is None:  # a commit stores the value that it has caused
             if condition is not None and (value := _evaluate(condition)):
                 return value
-            since = self.since(label)
-            until = None if timeout_s is None else since + timeout_s
+            since, first_at = self._start_of(label, deadline and deadline.at)
+            until = deadline and _time_of(deadline, since, first_at)
             if until is not None and until <= self._runtime.wall_clock():
                 break
             listed = Waiting(label, condition is not None, since, until)
@@ -133,17 +151,22 @@ class Waits:
         return None
 
     def since(self, label: str) -> float:
-        """Return when a wait first began. Later commits follow the one that stores this."""
+        """Return when a wait without a deadline first began."""
+        return self._start_of(label, None)[0]
+
+    def _start_of(self, label: str, at: float | None) -> tuple[float, float | None]:
+        """Return a wait's first start and deadline. Later commits follow the one with these."""
         key, work = WAIT + label.encode(), self._entry.work
         if (logged := self._entry.log.get(key)) is not None:
-            return float(msgpack.unpackb(logged.outcome))
+            since, first_at = msgpack.unpackb(logged.outcome)
+            return since, first_at
         now = self._runtime.wall_clock()
         self._note_outer(label)
         if self._attempt.is_current:
             transaction = Transaction(work.cell)
-            self._entry.log.add(transaction, key, msgpack.packb(now))
+            self._entry.log.add(transaction, key, msgpack.packb([now, at]))
             work.writer.submit(transaction)
-        return now
+        return now, at
 
     async def pause(self, listed: Waiting, at: float, condition: Condition | None = None) -> None:
         """Keep a wait open until the Unix time `at`, or until something else may have ended it."""
@@ -271,11 +294,12 @@ class Waits:
         if self._review is not None:
             self._review.cancel()
         runtime, self._review_s = self._runtime, delay_s
-        self._review = runtime.loop.call_later(delay_s, self._check, context=runtime.context.copy())
+        context = runtime.context.copy()
+        self._review = runtime.loop.call_later(delay_s, self._check, self._attempt, context=context)
 
-    def _check(self) -> None:
+    def _check(self, attempt: Attempt) -> None:
         self._review = None
-        attempt, now = self._attempt, self._runtime.loop.time()
+        now = self._runtime.loop.time()
         if attempt.has_ended or not attempt.is_current:
             self._arrive()
             return
@@ -328,6 +352,14 @@ class Waits:
         self._attempt.warn(
             f"stays in memory while it waits, where a crash uses an attempt, because {why}"
         )
+
+
+def _time_of(deadline: Deadline, since: float, first_at: float | None) -> float:
+    """A delay counts from the first start, unless it is the time left until the first deadline."""
+    if deadline.delay_s is None:
+        return deadline.at
+    is_time_left = first_at is not None and abs(deadline.at - first_at) <= SAME_TIME_S
+    return cast(float, first_at) if is_time_left else since + deadline.delay_s
 
 
 def _evaluate(condition: Condition) -> Any:

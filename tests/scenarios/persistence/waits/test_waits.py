@@ -262,6 +262,20 @@ def test_sleeps_and_timeouts_count_from_their_first_start():
         assert (rig.result(), rig.warned()) == (None, 0)
 
 
+@pytest.mark.parametrize("form", ["datetime", "time left"])
+def test_a_sleep_until_a_fixed_time_does_not_end_early(form):
+    async def script(desk, run):
+        now = desk.context.wall_time
+        end = await run.step("end", lambda: now() + timedelta(days=3))
+        await run.sleep("pause", end if form == "datetime" else int((end - now()).total_seconds()))
+        return round((now() - end).total_seconds() / 10)
+
+    with desks(script) as rig:
+        rig.begin()
+        rig.world.skip(s=3 * DAY + 10)
+        assert rig.result() == 0
+
+
 def test_a_command_after_the_deadline_is_too_late():
     async def script(desk, run):
         return await run.wait("approval", lambda: list(desk.state), 10)
@@ -688,7 +702,7 @@ def test_operators_see_the_step_and_no_trouble(where, tmp_path, monkeypatch, cap
         assert (round(row["for_s"]), round(row["step"]["left_s"])) == (60, 3 * DAY - 60)
         for command_line in ("inspect", "waits-desk/x"), ("work", "list", "--status", "waiting"):
             text = operator.run(*command_line)
-            assert all(each in text for each in ("waiting", 'in "approval" for', "more"))
+            assert all(each in text for each in ("waiting", 'in "approval" for', "left"))
             assert "approval" not in operator.run(*command_line, token=False)
         operator.act("retry", row)
         operator.act("cancel", row)
