@@ -181,11 +181,11 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         assert_fits()
         assert "loan/car" not in page.texts("#page")[0]
         page.evaluate("location.hash = 'work=waiting'")
-        shop.shows("#page tr", "loan/car", "job grant", "waiting", "in approval for", "at most")
+        shop.shows("#page tr", "loan/car", "job grant", "waiting", "in approval for", " left")
         assert_fits()
         page.screenshot(tmp_path / "waiting-jobs.png")
         submit("search", "loan/car")
-        shop.shows("#page tr", "loan.grant", "waiting", "in approval for", "at most")
+        shop.shows("#page tr", "loan.grant", "waiting", "in approval for", " left")
         assert_fits()
         page.screenshot(tmp_path / "waiting-entity.png")
         submit("search", "nobody")
