@@ -7,11 +7,8 @@ cannot recognize as waiting counts as work, so a doubt keeps the job in memory.
 from __future__ import annotations
 
 import asyncio
-import gc
-import weakref
 from collections.abc import Collection, Container, Iterable
-from itertools import islice
-from types import CoroutineType, FrameType, FunctionType, ModuleType
+from types import FrameType
 from typing import Any
 
 from node.actors.calls.execution import EXECUTION
@@ -21,9 +18,6 @@ from node.actors.gating.hook import TaskHook
 
 _INSTALLED = "_tenure_notes_timers"
 _AWAITS_TASKS = ("asyncio.tasks", "asyncio.taskgroups")
-_AWAITS_OBJECT = ("asyncio.locks", "asyncio.queues")
-_OPAQUE = (type, ModuleType, FrameType, CoroutineType)
-_HOLDERS_MAX = 1000  # that are searched for a lock, so that a review stays quick
 
 Task = asyncio.Task[Any]
 
@@ -89,9 +83,10 @@ class Started:
 def all_wait(tasks: dict[Task, object], waits: Container[object], actor: object) -> bool:
     """Return whether only the futures of `waits` can resume any of these tasks.
 
-    `tasks` has the coroutine of each. `actor` holds objects that other code can reach.
+    `tasks` has the coroutine of each. A semaphore in a local variable is taken to limit these tasks
+    only. Nothing shows who else may release a lock, set an event or fill a queue.
     """
-    shared: list[object] = []  # locks, events and queues
+    semaphores: list[object] = []
     for task, coroutine in tasks.items():
         awaited = getattr(task, "_fut_waiter", None)
         if awaited is None or awaited.done():
@@ -102,13 +97,13 @@ def all_wait(tasks: dict[Task, object], waits: Container[object], actor: object)
             return False
         frame = stack[-1]
         module = frame.f_globals.get("__name__")
-        if module in _AWAITS_OBJECT:
-            shared.append(frame.f_locals.get("self"))
+        if frame.f_code is asyncio.Semaphore.acquire.__code__:
+            semaphores.append(frame.f_locals.get("self"))
         elif module not in _AWAITS_TASKS or frame.f_code is asyncio.sleep.__code__:
             return False
         elif not all(_is_among(each, tasks) for each in frame.f_locals.get("fs", ())):
             return False  # `asyncio.wait` has a future that other code completes
-    return not shared or _own_objects(tasks.values(), actor) >= set(map(id, shared))
+    return not semaphores or _own_objects(tasks.values(), actor) >= set(map(id, semaphores))
 
 
 def _is_among(future: Any, tasks: Collection[Task]) -> bool:
@@ -123,33 +118,10 @@ def _frames_of(coroutine: object) -> list[FrameType]:
 
 
 def _own_objects(coroutines: Iterable[object], actor: object) -> set[int]:
-    """Return the ids of the job's local variables, unless its actor or module can reach them."""
+    """Return the ids of the job's local variables, unless its actor or module has them too."""
     stacks = (frame for each in coroutines for frame in _frames_of(each))
     own = [frame for frame in stacks if frames.package_of(frame) != "asyncio"]
     modules = {id(frame.f_globals): frame.f_globals for frame in own}
-    holders = [vars(actor) | {"state": None}, vars(type(actor)), *modules.values()]
-    named = (item for each in holders for item in each.items())
-    reachable = _reachable(value for name, value in named if not name.startswith("__"))
-    return {id(value) for frame in own for value in frame.f_locals.values()} - reachable
-
-
-def _reachable(roots: Iterable[object]) -> set[int]:
-    """Return the ids of the objects that are nearest to these, in containers and attributes."""
-    found = list(roots)
-    seen = set(map(id, found))
-    for holder in islice(found, _HOLDERS_MAX):  # the list grows meanwhile
-        contents = {id(each): each for each in _contents(holder) if id(each) not in seen}
-        seen.update(contents)
-        found += filter(gc.is_tracked, contents.values())
-    return seen
-
-
-def _contents(holder: Any) -> Iterable[object]:
-    """It runs no user code, and stays out of the runtime, which can reach the job itself."""
-    cls = type(holder)
-    if issubclass(cls, weakref.ref):
-        return [weakref.ref.__call__(holder)]
-    if cls is FunctionType:
-        return holder.__closure__ or ()
-    is_runtime = str(cls.__module__).partition(".")[0] in ("node", "asyncio", "_asyncio", "uvloop")
-    return () if is_runtime or issubclass(cls, _OPAQUE) else gc.get_referents(holder)
+    holders = [vars(actor), vars(type(actor)), *modules.values()]
+    shared = {id(value) for each in holders for value in each.values()}
+    return {id(value) for frame in own for value in frame.f_locals.values()} - shared

@@ -442,6 +442,14 @@ async def beside_a_shared_event(desk, run):
     await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
 
 
+async def beside_a_shared_semaphore(desk, run):
+    waiting = asyncio.ensure_future(approval(desk, run))
+    limit = desk.limit = asyncio.Semaphore(0)
+    asyncio.get_running_loop().call_later(40, limit.release, context=contextvars.Context())
+    async with limit:
+        waiting.cancel()
+
+
 async def beside_a_future(desk, run):
     loop = asyncio.get_running_loop()
     future, waiting = loop.create_future(), asyncio.ensure_future(approval(desk, run))
@@ -485,6 +493,7 @@ async def beside_a_subscription(desk, run):
         in_a_timeout,
         slow(in_wait_for),
         beside_a_shared_event,
+        beside_a_shared_semaphore,
         beside_a_future,
         in_a_race_with_a_future,
         beside_a_lock_of_its_module,
@@ -504,9 +513,9 @@ def test_a_job_with_code_beside_its_wait_stays_in_memory_and_says_why(script):
 
 def test_a_resting_job_that_other_code_wakes_stays_in_memory_for_its_work():
     async def script(desk, run):
-        waiting, event = asyncio.ensure_future(approval(desk, run)), asyncio.Event()
-        asyncio.get_running_loop().call_later(2, event.set, context=contextvars.Context())
-        await event.wait()
+        waiting, limit = asyncio.ensure_future(approval(desk, run)), asyncio.Semaphore(0)
+        asyncio.get_running_loop().call_later(2, limit.release, context=contextvars.Context())
+        await limit.acquire()
         await asyncio.sleep(20)
         waiting.cancel()
 
