@@ -8,14 +8,16 @@ import enum
 import functools
 import inspect
 import sys
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Coroutine
 from dataclasses import replace
+from datetime import datetime
 from typing import TYPE_CHECKING, Any, NoReturn, cast
 
 from node.actors.calls.addressed import Addressed
 from node.actors.calls.digests import call_digest
 from node.actors.calls.execution import EXECUTION, Execution, Send, cancel_caller, hash_of
 from node.actors.calls.retrying import job_request, step_request
+from node.actors.ref import ActorRef
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
@@ -31,11 +33,12 @@ from node.persistence.work.job.failures import Failures, Scope
 from node.persistence.work.job.progress import Progress
 from node.persistence.work.job.step_log import WITHIN
 from node.persistence.work.job.step_warnings import StepWarnings
-from node.persistence.work.job.waits import Waits
+from node.persistence.work.job.waits import Condition, Deadline, Waits
+from node.persistence.work.job.watching import await_job
 from node.persistence.work.pending import encode_key
 from node.serialization.calls import KEY_FIELD
 from node.serialization.domain_errors import DomainError, is_misread
-from node.serialization.messages import KEYED, READ_ONLY
+from node.serialization.messages import KEYED, READ_ONLY, wire_name
 from node.serialization.schema import ANSWERS, ValueSchema
 
 if TYPE_CHECKING:
@@ -44,6 +47,8 @@ if TYPE_CHECKING:
 _KNOWN = "known"  # ends a step's refusal whose class the job had; part of the journal's format
 RECALLED_AFTER_S = 3600.0  # until then a call is sent again, for a recipient without receipts
 _UNSTORABLE = b"unstorable "  # its hash with a step's name is a label; part of the journal's format
+
+Stepping = Coroutine[Any, Any, Any]
 
 
 class Fate(enum.Enum):
@@ -291,10 +296,33 @@ class Attempt(Execution):
 
     # Steps
 
-    async def step(
+    def call(self, name: str, call: Callable[[], Any], asked: type | None) -> Stepping:
+        """See `Run.step`. `asked` is the class of the message, if the step is just that call."""
+        if asked is None:
+            return self._step(name, call, results.schema_of_result(call), Kind.FUNCTION)
+        return self._step(name, call, ANSWERS[asked], Kind.CALL)
+
+    def wait(
+        self, name: str, condition: Condition | None, limit: datetime | float | None
+    ) -> Stepping:
+        """See `Run.wait` and `Run.sleep`. `limit` is a time, or a delay in seconds."""
+        deadline = None
+        if isinstance(limit, datetime):
+            deadline = Deadline(limit.timestamp(), None)
+        elif limit is not None:
+            deadline = Deadline(self._runtime.wall_clock() + limit, limit)
+        call = functools.partial(self.waits.until, condition, deadline)
+        return self._step(name, call, results.schema_of_result(condition), Kind.WAIT)
+
+    def await_result(self, name: str, ref: ActorRef[Any], query: Any, key: str) -> Stepping:
+        """See `Run.result`. `query` is the class of the job's query for its result."""
+        awaited = str(wire_name(query._tenure_job)), encode_key(key, "job")
+        call = functools.partial(await_job, self, ref, *awaited)
+        return self._step(name, call, ANSWERS[query], Kind.WAIT)
+
+    async def _step(
         self, name: str, call: Callable[[], Any], schema: ValueSchema | None, kind: Kind
     ) -> Any:
-        """See `Run.step`."""
         self._runtime.check_thread()
         name = encode_key(name, "step", "name").decode(errors="backslashreplace")
         name = name.replace(WITHIN, 2 * WITHIN)  # so that no two labels are equal

@@ -8,23 +8,21 @@ import math
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Literal, NamedTuple, ParamSpec, Protocol, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, ParamSpec, Protocol, TypeVar, overload
 
 from node.actors.calls.addressed import Addressed, Uncalled, check_work
 from node.actors.delays import Delay, seconds
 from node.actors.ref import ActorRef
 from node.errors import TenureError
 from node.persistence.errors import PersistError
-from node.persistence.work.job import results
-from node.persistence.work.job.executions import Attempt, Kind
-from node.persistence.work.job.waits import Deadline
-from node.persistence.work.job.watching import await_job
 from node.persistence.work.life_cycle import DELAYS_S, Rules
-from node.persistence.work.pending import encode_key
 from node.serialization.freezing import frozen
-from node.serialization.messages import Ask, wire_name
-from node.serialization.schema import ANSWERS, CHECKS, ValueSchema
+from node.serialization.messages import Ask
+from node.serialization.schema import CHECKS
 from node.serialization.signatures import signature_of
+
+if TYPE_CHECKING:  # a client that declares jobs must not load what runs them
+    from node.persistence.work.job.executions import Attempt
 
 A = TypeVar("A")
 M = TypeVar("M")
@@ -154,6 +152,19 @@ def collect_jobs(cls: type) -> dict[type, Declared]:
     return found
 
 
+def _time_limit(name: str, given: Any) -> datetime | float:
+    """A negative delay has passed, which the difference of two times may well be."""
+    if isinstance(given, datetime) and given.utcoffset() is not None:
+        return given
+    delay_s = seconds(given)
+    if type(delay_s) not in (int, float) or not delay_s <= SECONDS_MAX:
+        raise ValueError(
+            f"invalid {name}={given!r:.80}: expected at most {SECONDS_MAX:g} seconds as a number "
+            f"or a timedelta, or a datetime with a time zone"
+        )
+    return max(0.0, delay_s)
+
+
 class _Awaited(Protocol[T_co]):
     """A job on a proxy."""
 
@@ -210,9 +221,7 @@ class Run:
         asked = call.func._message_class if isinstance(call.func, Uncalled) else None
         if call.args and call.func == self.commit:
             asked = type(call.args[0])
-        if asked is None:
-            return self._execution.step(name, call, results.schema_of_result(call), Kind.FUNCTION)
-        return self._execution.step(name, call, ANSWERS[asked], Kind.CALL)
+        return self._execution.call(name, call, asked)
 
     def wait(
         self, name: str, condition: Callable[[], T], timeout_s: Delay | datetime | None = None
@@ -228,19 +237,17 @@ class Run:
                 f"the wait {name!r:.80} needs a plain function that reads the actor's state: write "
                 f"run.wait(NAME, lambda: self.state.FIELD)"
             )
-        deadline = None if timeout_s is None else self._deadline("timeout_s", timeout_s)
-        call = functools.partial(self._execution.waits.until, condition, deadline)
-        return self._waiting(name, call, results.schema_of_result(condition))
+        self._check_async("wait")
+        limit = None if timeout_s is None else _time_limit("timeout_s", timeout_s)
+        return self._execution.wait(name, condition, limit)
 
     def sleep(self, name: str, delay_s: Delay | datetime) -> Coroutine[object, None, None]:
         """A step that ends `delay_s` after its first start, or at a `datetime`.
 
         Its job can leave memory meanwhile.
         """
-        call = functools.partial(
-            self._execution.waits.until, None, self._deadline("delay_s", delay_s)
-        )
-        return self._waiting(name, call, None)
+        self._check_async("wait")
+        return self._execution.wait(name, None, _time_limit("delay_s", delay_s))
 
     def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[object, None, T]:
         """A step that waits for the job under `key`, or for the last one of its queue.
@@ -255,28 +262,8 @@ class Run:
                 f"the step {name!r:.80} needs the job of a proxy: write "
                 f"run.result(NAME, self.context.entities(TYPE)[id].JOB, key)"
             )
-        awaited = str(wire_name(query._tenure_job)), encode_key(key, "job")
-        call = functools.partial(await_job, self._execution, ref, *awaited)
-        return self._waiting(name, call, ANSWERS[query])
-
-    def _deadline(self, name: str, given: Any) -> Deadline:
-        """A negative delay has passed, which the difference of two times may well be."""
-        if isinstance(given, datetime) and given.utcoffset() is not None:
-            return Deadline(given.timestamp(), None)
-        delay_s = seconds(given)
-        if type(delay_s) not in (int, float) or not delay_s <= SECONDS_MAX:
-            raise ValueError(
-                f"invalid {name}={given!r:.80}: expected at most {SECONDS_MAX:g} seconds as a "
-                f"number or a timedelta, or a datetime with a time zone"
-            )
-        delay_s = max(0.0, delay_s)
-        return Deadline(self._execution.entry.work.cell.runtime.wall_clock() + delay_s, delay_s)
-
-    def _waiting(
-        self, name: str, call: Callable[[], Any], schema: ValueSchema | None
-    ) -> Coroutine[Any, Any, Any]:
         self._check_async("wait")
-        return self._execution.step(name, call, schema, Kind.WAIT)
+        return self._execution.await_result(name, ref, query, key)
 
     @overload
     def commit(

@@ -122,6 +122,8 @@ def serve_watch(work: PendingWork, watch: Watch, asker: Asker, *, is_pending: bo
     if earlier is not None and (outcome := earlier.watched.outcome):
         _reply_after(work, Transaction(work.cell), asker, outcome)
     elif not is_pending:
+        if earlier is not None:  # release 0.5 has ended the job, and tells no watcher
+            work.write({earlier.key: None})
         read_outcome(work, watch.name, found, lambda: _send_away(asker))
     elif earlier is None and len(work.rows(WatcherEntry.PREFIX)) >= WATCHERS_MAX:
         asker.fail(failure_for_asker(PersistError(f"{WATCHERS_MAX} steps await its jobs already")))
