@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+import asyncio
 import operator
 import types
 from collections.abc import Callable, Coroutine, Generator
 from contextvars import Context
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
+
+from node.actors.gating.guard import hold_timeouts
+
+if TYPE_CHECKING:
+    from node.actors.steps import Place
 
 Driven = Coroutine[Any, Any, object]  # a coroutine of user code
 CANCELS_MAX = 3  # a coroutine that survives this many cancellations is abandoned
@@ -28,6 +34,19 @@ class Owner(Protocol):
     """The `HandlerTask` or `Pipe` that runs a coroutine."""
 
     driven: Driven | None  # replacing the coroutine abandons it
+
+    def wait_for_turn(self) -> Generator[Any, Any, None] | None:
+        """Return the wait for `driven` to be resumed, if it must not be now."""
+
+
+@types.coroutine
+def in_run_queue(place: Place, coroutine: Driven) -> Generator[Any, Any, None]:
+    """Await a place, while the timeouts of the coroutine stand still."""
+    restart = hold_timeouts(coroutine, place.get_loop())
+    try:
+        yield from place
+    finally:
+        restart()
 
 
 @types.coroutine
@@ -58,13 +77,20 @@ def drive(
             return Failed(error)
         on_yield()
         try:
-            value = yield awaited
-            resume = coroutine.send
+            try:
+                value = yield awaited
+                resume = coroutine.send
+            except GeneratorExit:
+                raise
+            except BaseException as thrown:  # noqa: BLE001 - mostly a cancellation
+                resume, value = coroutine.throw, thrown
+            if owner.driven is coroutine and (turn := owner.wait_for_turn()) is not None:
+                yield from turn
         except GeneratorExit:  # the task is being destroyed with its loop
             run(coroutine.close)
             raise
-        except BaseException as thrown:  # noqa: BLE001 - mostly a cancellation
-            resume, value = coroutine.throw, thrown
+        except asyncio.CancelledError as cancellation:
+            resume, value = coroutine.throw, cancellation
         if owner.driven is not coroutine:
             raise Abandoned
         on_resume()

@@ -5,16 +5,26 @@ from __future__ import annotations
 import asyncio
 import contextvars
 import inspect
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Generator
 from typing import Any, cast
 
 from node.actors.authority import Authority, is_loss
+from node.actors.calls.execution import EXECUTION
 from node.actors.cell import Cell
 from node.actors.context_vars import start_task
-from node.actors.driving import CANCELS_MAX, Abandoned, Driven, Failed, cancelled_by_others, drive
+from node.actors.driving import (
+    CANCELS_MAX,
+    Abandoned,
+    Driven,
+    Failed,
+    cancelled_by_others,
+    drive,
+    in_run_queue,
+)
 from node.actors.gating.guard import Guard, runs_tasks
 from node.actors.gating.scope import LOST_AUTHORITY
 from node.actors.mailbox import Signal
+from node.actors.steps import Place
 from node.errors import RETRY_ADVICE, AuthorityLostError
 
 
@@ -103,6 +113,21 @@ class Pipe(Signal):
             handler = f"{getattr(self._awaited, '__qualname__', '')} (pipe_to_self)"
             runtime.loop_blocked(self._cell.path, handler, took_s, 1)
 
+    def wait_for_turn(self) -> Generator[Any, Any, None] | None:
+        """See `Owner`."""
+        if self.driven is None or self._is_urgent() or (place := self._place()) is None:
+            return None
+        return in_run_queue(place, self.driven)
+
+    def _place(self) -> Place | None:
+        execution = EXECUTION.get()
+        lane = None if execution is None else execution.lane
+        return self._cell.runtime.steps.place(self._cell, lane, self._is_urgent)
+
+    def _is_urgent(self) -> bool:
+        driven = self.driven
+        return driven is None or self._cancels > 0 or (type(driven) is Guard and driven.is_doomed)
+
     def end(self) -> None:
         """Cancel the awaitable and discard its outcome. It gets some time to clean up."""
         if self.is_done:
@@ -157,6 +182,10 @@ class Pipe(Signal):
         if self._task is None:  # an eager task factory
             await asyncio.sleep(0)
         coroutine = self._awaited
+        if self._authority is not None:
+            await self._wait_for_authority(self._authority)
+        if (place := self._place()) is not None:
+            await place
         if self._authority is not None:
             await self._wait_for_authority(self._authority)
             coroutine = self._guard()

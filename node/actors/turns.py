@@ -2,6 +2,10 @@
 
 A *turn* is a callback in which one actor handles some messages. Turns run in order, never inside
 each other, and give way to the event loop after `PUMP_S`.
+
+The queue has two priorities. Turns for which no caller waits run in the *background*: when there
+are no others, and for a share of the time however many there are. Each kind of them has a *lane*,
+and the lanes take turns.
 """
 
 from __future__ import annotations
@@ -10,7 +14,7 @@ import asyncio
 import contextvars
 import logging
 import math
-from collections import deque
+from collections import OrderedDict, deque
 from collections.abc import Callable
 from threading import get_ident
 
@@ -20,6 +24,8 @@ from node.errors import WrongProcessError, WrongThreadError
 
 PUMP_S = 0.001  # how long actors may run before the event loop gets control back
 ITERATION_S = 0.016  # the same for all slices of one iteration
+BACKGROUND_SHARE = 0.25  # of the time that other turns get
+CREDIT_MAX_S = 0.25  # for which the background may then run without a break
 THREAD_CHECKS_UNCACHED = 4
 SENDS_TOGETHER = 32  # calls of `send` before other tasks get a turn
 FORKED = (
@@ -27,14 +33,21 @@ FORKED = (
     "its parent; start child processes with spawn or forkserver, and a new system in each"
 )
 
+Lane = str | tuple[type, type] | None
+"""The name of a job, or the classes of an actor and its message. None is the foreground."""
+
 
 class TurnQueue:
     """Knows nothing of actors. `Runtime` extends it rather than holding one, because every message
     reads these fields, and would pay for a second lookup."""
 
     __slots__ = (
+        "_credit_s",
+        "_credited_at",
         "_is_forked",
         "_is_pumping",
+        "_is_spent",
+        "_lanes",
         "_pump_context",
         "_send_count",
         "_slices",
@@ -43,6 +56,7 @@ class TurnQueue:
         "clock",
         "diagnostics",
         "is_idle",
+        "is_in_background",
         "looked_at",
         "loop",
         "output",
@@ -60,7 +74,13 @@ class TurnQueue:
         self.until = 0.0  # when the event loop must get control back
         self.turns: deque[Callable[[], None]] = deque()  # the run queue
         self.is_idle = True  # the pump is neither running nor scheduled
+        self.is_in_background = False  # the running turn is
+        # While there are any, `turns` has one `_background_turn`, or that is running.
+        self._lanes = OrderedDict[Lane, deque[Callable[[], None]]]()
+        self._credit_s = 0.0  # how long the background may run although other turns wait
+        self._credited_at = 0.0
         self._is_pumping = False
+        self._is_spent = False  # one slice has taken the time of a whole iteration
         self._thread = 0  # the loop's thread while it is cached; see `check_thread`
         self._thread_checks = 0
         self._is_forked = False
@@ -79,13 +99,45 @@ class TurnQueue:
             self.pump_soon()
         self.turns.append(turn)
 
+    def ready_in_background(self, lane: Lane, turn: Callable[[], None]) -> None:
+        """Append a turn to a lane."""
+        if not (self._lanes or self.is_in_background):
+            self.ready(self._background_turn)
+            self._credited_at = self.clock()
+            self._credit_s = min(self._credit_s, 0.0)
+        self._lanes.setdefault(lane, deque()).append(turn)
+
+    def _background_turn(self) -> None:
+        began_at = self.clock()
+        earned_s = BACKGROUND_SHARE * (began_at - self._credited_at)
+        self._credit_s = min(self._credit_s + earned_s, CREDIT_MAX_S)
+        try:
+            if self._credit_s >= 0 or not self.turns:
+                self._credit_s = max(self._credit_s, 0.0)  # idle time is free
+                self.is_in_background = True
+                self._next_in_background()()
+        finally:
+            self.is_in_background = False
+            self.looked_at = self._credited_at = self.clock()
+            self._credit_s -= self._credited_at - began_at
+            if self._lanes and self._credit_s > 0:
+                self.turns.appendleft(self._background_turn)
+            elif self._lanes:
+                self.turns.append(self._background_turn)
+
+    def _next_in_background(self) -> Callable[[], None]:
+        lane, turns = self._lanes.popitem(last=False)
+        if len(turns) > 1:
+            self._lanes[lane] = turns
+        return turns.popleft()
+
     def pump(self) -> None:
         """Run queued turns in order until the queue is empty or `PUMP_S` has passed.
 
         Remaining turns run in a later loop iteration, after sockets and timers. The transport also
         calls this after a batch of frames. A call from inside a turn does nothing.
         """
-        if self._is_pumping:
+        if self._is_pumping or self._is_spent:
             return
         turns = self.turns
         if not turns:  # the frames held only replies
@@ -111,7 +163,11 @@ class TurnQueue:
                     break
         finally:
             self._is_pumping = False
-            if not turns:
+            if self.looked_at - now >= ITERATION_S:
+                # Otherwise each frame would run a handler, and hide the backlog from admission.
+                self._is_spent = True
+                self.loop.call_soon(self._next_iteration, context=self._pump_context)
+            elif not turns:
                 self.is_idle = True
             # Each call by the transport adds a slice to all later iterations. A few let the actors
             # keep up with a flood, and more would starve the timers and the journal.
@@ -121,6 +177,10 @@ class TurnQueue:
 
     def _next_slice(self) -> None:
         self._slices -= 1
+        self.pump()
+
+    def _next_iteration(self) -> None:
+        self._is_spent = False
         self.pump()
 
     def turn_failed(self, turn: Callable[[], None], error: Exception) -> None:
@@ -217,3 +277,4 @@ class TurnQueue:
         self.is_idle = True
         self._thread = 0
         self.turns.clear()
+        self._lanes.clear()

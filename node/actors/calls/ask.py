@@ -9,7 +9,7 @@ reply, because the caller then expects the other copies of a broadcast to be han
 `request`: the id that all copies of a keyed ask share, followed by a random tag of the copy.
 
 A copy has a `ticket` until a host admits it, and is then counted in that host's `tallies` until it
-ends; see `node.actors.overload`.
+ends; see `node.actors.overload`. A call of stored work has none, and `is_background` instead.
 """
 
 from __future__ import annotations
@@ -57,7 +57,8 @@ class LocalAsk:
     """An ask that a local coroutine awaits in `ActorRef.ask`."""
 
     is_remote: ClassVar[bool] = False  # whether the reply is serialized
-    # Only calls have these two, so a plain ask does not pay for them.
+    # Only calls have these three, so a plain ask does not pay for them.
+    is_background = False
     ticket = 0
     tallies = NO_TALLIES
     is_held_back = False  # from stand-ins, because an earlier copy may have ended a process
@@ -139,6 +140,7 @@ class RemoteAsk:
     trace: bytes | None = None
     request: bytes | None = None
     ticket: int = 0
+    is_background: bool = False
     tallies: Tallies = ()
     is_done: bool = False
 
@@ -181,6 +183,7 @@ class RemoteAsk:
             self.trace,
             self.request,
             self.ticket,
+            self.is_background,
         )
 
 

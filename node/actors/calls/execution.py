@@ -14,10 +14,12 @@ from contextvars import ContextVar
 from hashlib import blake2b
 from typing import TYPE_CHECKING, Any, NoReturn, Protocol
 
+from node.actors.calls.line import Line
 from node.serialization.messages import READ_ONLY
 
 if TYPE_CHECKING:
     from node.actors.diagnostics import Diagnostics
+    from node.actors.turns import Lane
 
 EXECUTION: ContextVar[Execution | None] = ContextVar("tenure_execution", default=None)
 
@@ -39,12 +41,13 @@ class Interrupter(Protocol):
 class Execution:
     """`name` is that of the running method, for warnings."""
 
-    __slots__ = ("_callers", "_diagnostics", "_equal_calls", "name", "pending_calls")
+    __slots__ = ("_callers", "_diagnostics", "_equal_calls", "_line", "name", "pending_calls")
 
     def __init__(self, diagnostics: Diagnostics, name: str) -> None:
         self.name = name
         self.pending_calls = 0
         self._diagnostics = diagnostics
+        self._line: Line | None = None
         self._equal_calls: dict[bytes, int] | None = None
         self._callers: dict[bytes, object] | None = None  # the task or thread of each first call
 
@@ -54,6 +57,11 @@ class Execution:
         raise NotImplementedError
 
     @property
+    def lane(self) -> Lane:
+        """Where its steps wait in the run queue. The calls of background work are such work too."""
+        return None
+
+    @property
     def is_superseded(self) -> bool:
         """Whether another execution has taken its place, or will. Its calls are not sent again."""
         return False
@@ -61,6 +69,15 @@ class Execution:
     def counts(self, *, is_keyed: bool) -> bool:
         """Return whether the calling task may still change another actor with such a message."""
         return not self.is_superseded
+
+    def is_first_call(self, path: str) -> bool:
+        """Note a handler's call, and return whether none of its earlier ones can hold that up."""
+        return False
+
+    def in_line(self, preparation: Awaitable[None]) -> Awaitable[None]:
+        """Await what must precede a call, without letting the call overtake an earlier one."""
+        self._line = self._line or Line()
+        return self._line.after(preparation)
 
     def automatic_key(self, path: str, message: object) -> str | None:
         """Return the idempotency key of a command that has none, or None for a random one."""

@@ -42,8 +42,10 @@ from node.actors.calls.ask import (
 )
 from node.actors.calls.dated_keys import UNASSIGNED, new_key
 from node.actors.calls.execution import EXECUTION, Execution, cancel_caller
+from node.actors.calls.posts import Post
 from node.actors.calls.slow_replies import CHECK_S
 from node.actors.gating.hook import GATED_CELL
+from node.actors.mailbox import Delivery
 from node.actors.overload.limit import BURST, STALL_S
 from node.actors.overload.tickets import (
     FIRST_SERIES,
@@ -123,6 +125,7 @@ class _Copy(LocalAsk):
     link: object = None  # the connection that carried it, once that is known
     is_diverted: bool = False  # to a stand-in
     is_held_back: bool = False
+    is_background: bool = False
     ticket: int = 0
     tallies: Tallies = ()
     series: int = 0  # of its ticket; 0 if it cannot be refused
@@ -197,27 +200,37 @@ class PendingCall(_Copy):
     is_measured: ClassVar[bool] = True
     execution: Execution | None = None  # of the caller
     own_trace: bytes | None = None  # a local handler replaces `trace`
+    outer: Delivery | None = None  # whose handler makes it, if its wait is a sign of load
     number: int = 0  # among the calls of this process
+    # These are set once it is subject to `WaitingCalls`, by `prepare_to_wait`.
+    recipient: Recipient = ("", False)  # what it shares with the calls that it must not overtake
+    deadline: float = inf
+    held_by: NotAdmittedError | None = None  # while its first copy has not been sent
+    held_s: float = -1.0  # for how long that was, if it was
 
-    @property
-    def recipient(self) -> Recipient:
-        """What it shares with the calls that it must not overtake."""
+    def prepare_to_wait(self, began_at: float) -> None:
+        """Set `recipient` and `deadline`."""
         assert self.asked is not None
-        return self.asked.path, type(self.message) in READ_ONLY
+        self.recipient = self.asked.path, type(self.message) in READ_ONLY
+        self.deadline = began_at + self.timeout_s
 
     @property
     def route(self) -> tuple[NodeId | None, type, str]:
         """What it shares with the calls that meet the same limit of a member."""
-        assert self.asked is not None
-        path = self.asked.path
-        router = self.runtime.router(path, self.asked.uid)
-        host = None if router is None else router.host_of(path)
-        return host, type(self.message), path[: path.rfind("/")]
+        ref = self.asked
+        assert ref is not None
+        return ref.destination(), type(self.message), ref.path[: ref.path.rfind("/")]
+
+    @property
+    def began_at(self) -> float:
+        """When its caller made it."""
+        return self.sent_at - self.held_s if self.held_s > 0 else self.sent_at
 
     @property
     def was_refused(self) -> bool:
         """Whether it waits for admission, or has just done so."""
-        return self.retries is not None and isinstance(self.retries.last_error, NotAdmittedError)
+        error = self.held_by if self.retries is None else self.retries.last_error
+        return isinstance(error, NotAdmittedError)
 
     def start(self, runtime: Runtime, message: object, request: bytes) -> None:
         """Send the first copy. The caller must `close`, also after a `MessageError`."""
@@ -227,26 +240,73 @@ class PendingCall(_Copy):
         size = COPY_BYTES if request else _ID_BYTES
         self.request = request + runtime.rng.getrandbits(8 * size).to_bytes(size, "little")
         runtime.backlog.pending += 1
-        check_s = runtime.backlog.check_s()
-        now = runtime.ask_timers.add(self, check_s if check_s < timeout_s else timeout_s)
         waiting = runtime.waiting
         self.number = waiting.started = waiting.started + 1
         if not waiting.caller:
             waiting.caller = int.from_bytes(self.request[-COPY_BYTES:]) << SERIES_BITS
-        if waiting.queues and self.series == FIRST_SERIES:
-            self._send_or_wait(now)
-        else:
-            self.send(now, timeout_s)
+        if waiting.queues and self.series == FIRST_SERIES and self._hold():
+            return
+        check_s = runtime.backlog.check_s()
+        now = runtime.ask_timers.add(self, check_s if check_s < timeout_s else timeout_s)
+        self.send(now, timeout_s)
 
-    def _send_or_wait(self, now: float) -> None:
-        waiting, recipient = self.runtime.waiting, self.recipient
-        if refusal := waiting.expected_refusal(recipient, self.route):
-            CHECKS[type(self.message)](self.message)
-            self.sent_at = now
+    def _hold(self) -> bool:
+        """Wait without being sent if calls like it wait. Most then never need `Retries`."""
+        runtime, now = self.runtime, self.runtime.clock()
+        self.prepare_to_wait(now)
+        if (refusal := runtime.waiting.expected_refusal(self)) is None:
+            self.series = runtime.waiting.series_of(self.recipient)
+            return False
+        CHECKS[type(self.message)](self.message)
+        self.sent_at = now
+        if self.execution is not None or runtime.interrupter:  # these need checks before a send
             self.fail(refusal)
-        else:
-            self.series = waiting.series_of(recipient)
-            self.send(now, float(self.timeout_s))
+            return True
+        self.held_by = refusal
+        self.held_s = 0.0
+        runtime.ask_timers.add(self, self.timeout_s)
+        runtime.waiting.hold(self, refusal)
+        return True
+
+    def resume(self, series: int, now: float) -> None:
+        """Send a waiting call."""
+        if self.retries is not None:
+            self.retries.send_at = -inf
+            self.retries.check()
+            return
+        timers, left_s = self.runtime.ask_timers, self.deadline - now
+        self.held_by = None
+        self.held_s = now - self.sent_at
+        self.series = series
+        timers.remove(self)
+        timers.add(self, min(self.runtime.backlog.check_s(), left_s))
+        try:
+            self.send(now, left_s)
+        except MessageError as error:  # the caller has modified a field since
+            self.fail(error)
+
+    def has_time(self, latest_deadline: float, now: float) -> bool:
+        """Return whether a waiting call is worth sending, beside one with `latest_deadline`."""
+        if self.retries is not None:
+            self.retries.stretch(now)
+        needed_s = min(SPARE_S, self.timeout_s / 2)
+        if latest_deadline < self.deadline + needed_s / 2:
+            needed_s = min(NEEDED_S, needed_s)
+        return now + needed_s < self.deadline and not self.future.done()
+
+    def recall(self, refusal: NotAdmittedError) -> None:
+        """Take back a copy that is buffered here. Its next host would not know its series."""
+        copy = self if self.retries is None else self.retries.latest
+        if copy is not None and copy.ticket and not copy.corr:
+            copy.late_at = WITHDRAWN
+            copy.fail(refusal)
+
+    def abort(self) -> None:
+        """End a waiting call, because its runtime closes."""
+        assert self.asked is not None
+        if not self.future.done():
+            error = DeadActorError(f"{self.asked.address}: this client or system was closed")
+            self.ensure_retries().end(error)
 
     def expire(self) -> None:
         """Handle the call's only timer."""
@@ -256,15 +316,19 @@ class PendingCall(_Copy):
     def close(self) -> None:
         """Stop waiting. After a timeout or a cancellation, the copies go on like plain asks,
         except those of a cancelled query."""
-        runtime = self.runtime
+        runtime, is_cancelled = self.runtime, self.future.cancelled()
         runtime.backlog.pending -= 1
         if self.bucket is not None:
             self.bucket.pop(self, None)
-        if self.future.cancelled() and type(self.message) in READ_ONLY:
+        if is_cancelled and type(self.message) in READ_ONLY:
             self.ensure_retries().withdraw()
-        self.future.cancel()
-        if runtime.waiting.queues and not self.future.cancelled():
-            runtime.waiting.made_room(self.number, self.recipient, self.route)
+        is_cancelled |= self.future.cancel()
+        if not runtime.waiting.queues:
+            pass
+        elif self.held_s >= 0 and self.retries is None:
+            runtime.waiting.remove(self, has_given_up=is_cancelled)
+        elif not is_cancelled:
+            runtime.waiting.made_room(self)
         if self.retries is not None:
             self.retries.release()
             self.retries = None  # which would be a cycle for the garbage collector
@@ -277,7 +341,6 @@ class Retries:
 
     __slots__ = (
         "call",
-        "deadline",
         "delay_s",
         "is_in_doubt",
         "last_error",
@@ -285,9 +348,7 @@ class Retries:
         "lost",
         "message",
         "node",
-        "number",
         "pending",
-        "recipient",
         "ref",
         "refused_at",
         "runtime",
@@ -301,9 +362,7 @@ class Retries:
         self.runtime = call.runtime
         self.ref = call.asked
         self.message = call.message
-        self.number = call.number
-        self.recipient = call.recipient
-        self.deadline = call.sent_at + call.timeout_s
+        call.prepare_to_wait(call.began_at)
         self.pending: list[_Copy] = [call]  # the copies that may still get an outcome
         self.latest: _Copy | None = call  # the one that is expected to; None during a backoff
         self.send_at = call.sent_at + SILENCE_S  # when the backoff or that copy's silence ends
@@ -314,14 +373,19 @@ class Retries:
         self.last_error: TenureError | None = None
         self.lost: tuple[HostLostError, ...] = ()
         self.node: NodeId | None = None  # that had the last copy to end
+        if call.held_by is not None:
+            self.pending.clear()
+            self.latest = None
+            self.send_at = inf
+            self.last_error = call.held_by
 
     def check(self) -> None:
         """Check the route, send the next copy if it is due, or time out."""
         now, copy, execution = self.runtime.clock(), self.latest, self.call.execution
         if self._gives_up():
             return
-        self._stretch(now)
-        if now >= self.deadline:
+        self.stretch(now)
+        if now >= self.call.deadline:
             self._time_out()
         elif self.runtime.interrupter and copy and now >= copy.sent_at + copy.life_s:
             self.back_off(copy.timeout_error())  # it may have expired in its mailbox
@@ -338,11 +402,11 @@ class Retries:
             self.silence_s = SILENCE_S if copy is None else 2 * self.silence_s
             self._send(now)
 
-    def _stretch(self, now: float) -> None:
+    def stretch(self, now: float) -> None:
         """Move the deadline by the time that `World(interrupt=True)` has spent on repeats."""
         call, interrupter = self.call, self.runtime.interrupter
         if interrupter and (left_s := interrupter.left_s(now - call.sent_at, call.timeout_s)):
-            self.deadline = max(self.deadline, now + left_s)
+            self.call.deadline = max(self.call.deadline, now + left_s)
 
     def _send(self, now: float) -> None:
         call, runtime = self.call, self.runtime
@@ -355,23 +419,24 @@ class Retries:
             request=request_id(call) + runtime.rng.randbytes(COPY_BYTES),
             retries=self,
             is_held_back=any(each._has_closed for each in self.lost),
+            is_background=call.is_background,
         )
         copy.runtime = runtime
         copy.message = self.message
         copy.series = call.series
         if call.series >= FIRST_SERIES:
-            copy.series = runtime.waiting.series_of(self.recipient)
+            copy.series = runtime.waiting.series_of(call.recipient)
         self.pending.append(copy)
         self.send_at = now + self.silence_s
         self._wait(runtime.backlog.check_s(), now)
         try:
-            copy.send(now, self.deadline - now)
+            copy.send(now, self.call.deadline - now)
         except MessageError as error:  # the caller has modified a field since
             copy.fail(error)
 
     def _wait(self, delay_s: float, now: float) -> None:
         self.runtime.ask_timers.remove(self.call)
-        self.runtime.ask_timers.add(self.call, max(0.0, min(delay_s, self.deadline - now)))
+        self.runtime.ask_timers.add(self.call, max(0.0, min(delay_s, self.call.deadline - now)))
 
     def _is_queued(self, copy: _Copy | None, now: float) -> bool:
         """Return whether a copy waits in this process, or probably in its recipient's."""
@@ -447,38 +512,13 @@ class Retries:
         else:
             self.send_at = inf
             self._wait(inf, self.runtime.clock())
-            waiting.add(self, refusal, copy.series, self.call.route)
-
-    def has_time(self, latest_deadline: float, now: float) -> bool:
-        """Return whether a waiting call is worth sending, beside one with `latest_deadline`."""
-        self._stretch(now)
-        needed_s = min(SPARE_S, self.call.timeout_s / 2)
-        if latest_deadline < self.deadline + needed_s / 2:
-            needed_s = min(NEEDED_S, needed_s)
-        return now + needed_s < self.deadline and not self.call.future.done()
-
-    def resume(self) -> None:
-        """Send a waiting call."""
-        self.send_at = -inf
-        self.check()
-
-    def recall(self, refusal: NotAdmittedError) -> None:
-        """Take back a copy that is buffered here. Its next host would not know its series."""
-        copy = self.latest
-        if copy is not None and copy.ticket and not copy.corr:
-            copy.late_at = WITHDRAWN
-            copy.fail(refusal)
+            waiting.add(self.call, refusal, copy.series)
 
     def give_up(self, refusal: NotAdmittedError) -> None:
         """End a call of which no copy was admitted."""
-        waited_s = self.runtime.clock() - self.call.sent_at
+        waited_s = self.runtime.clock() - self.call.began_at
         text = f"{self.ref.address}: the call was not handled after {waited_s:.1f} s, because"
         self._finish(None, OverloadedError(f"{text} {refusal}; it is safe to try again later"))
-
-    def abort(self) -> None:
-        """End a waiting call, because its runtime closes."""
-        if not self.call.future.done():
-            self._end(DeadActorError(f"{self.ref.address}: this client or system was closed"))
 
     # Lost members
 
@@ -501,7 +541,7 @@ class Retries:
             f"sent again, because it may be the cause; check their logs for a handler that blocks "
             f"or crashes. It may have taken effect"
         )
-        self._end(HostLostError(text))
+        self.end(HostLostError(text))
         return True
 
     def _must_hold(self) -> bool:
@@ -551,7 +591,7 @@ class Retries:
         else:
             is_final = _is_outcome(error) or not (self.is_in_doubt or self.pending)
         if is_final:
-            self._end(error)
+            self.end(error)
         elif not self._gives_up() and copy is self.latest:
             self.back_off(error)
 
@@ -564,7 +604,7 @@ class Retries:
             object.__setattr__(self.message, KEY_FIELD, new_key(self.runtime.rng))
             self.back_off(error)
         else:
-            self._end(AskTimeoutError(f"no answer from {error.text}"))
+            self.end(AskTimeoutError(f"no answer from {error.text}"))
 
     def _remove(self, copy: _Copy) -> None:
         self.pending.remove(copy)
@@ -573,7 +613,7 @@ class Retries:
         if copy is not self.call:
             LocalAsk.complete(copy, None)
 
-    def _end(self, error: TenureError) -> None:
+    def end(self, error: TenureError) -> None:
         self.withdraw()
         self._finish(None, error)
 
@@ -595,7 +635,9 @@ class Retries:
         self.latest = None
         if self.runtime.waiting.queues:
             is_late = isinstance(self.call.error, AskTimeoutError) and self.call.series != UNORDERED
-            self.runtime.waiting.remove(self, has_given_up=is_late or self.call.future.cancelled())
+            self.runtime.waiting.remove(
+                self.call, has_given_up=is_late or self.call.future.cancelled()
+            )
         for copy in self.pending[::-1]:
             if self.call.error is None:
                 copy.future.cancel()
@@ -644,15 +686,17 @@ async def ask_with_retries(
         call.execution = execution
         execution.pending_calls += 1
         call.series = FIRST_SERIES if execution.pending_calls > BURST else 0
+        call.is_background = not call.series and execution.lane is not None
     elif cell is None:
         call.series = UNORDERED if FAILS_FAST.get() else FIRST_SERIES
+    is_inner = cell is not None and type(cell.current) is Delivery
+    if is_inner and (execution is None or execution.is_first_call(ref.path)):
+        call.outer = cell.current
     if runtime.tracer is not None:
         runtime.tracer.ask(call, message)
         call.own_trace = call.trace
     try:
         call.start(runtime, message, request)
-        if cell is not None and call.node is not None and runtime.self_id:  # not a client
-            cell.runtime.admission.queues.calls_peer(cell.current, call.node)
         await future
     finally:
         call.close()
@@ -660,7 +704,7 @@ async def ask_with_retries(
             execution.pending_calls -= 1
     if call.is_measured:
         asks = runtime.meters.local_asks if call.node is None else runtime.meters.remote_asks
-        asks.observe(runtime.clock() - call.sent_at)
+        asks.observe(runtime.clock() - call.sent_at + max(call.held_s, 0.0))
     if call.error is not None:
         runtime.meters.ask_failed(call.error)
         if isinstance(call.error, OverloadedError):
@@ -694,6 +738,7 @@ def start_ask(
     """
     future, schema = runtime.loop.create_future(), ANSWERS[type(message)]
     ask = ref._call_class(future, schema, ref, timeout_s)
+    ask.is_background = type(message) is Post
 
     def done(future: asyncio.Future[None]) -> None:
         ask.close()
@@ -706,6 +751,14 @@ def start_ask(
     except TenureError as error:
         LocalAsk.fail(ask, error)
     return ask
+
+
+def outer_call(copy: LocalAsk) -> Delivery | None:
+    """Return the message whose handler waits for this copy of a call."""
+    if not isinstance(copy, _Copy) or copy.future.done():
+        return None
+    call = copy if copy.retries is None else copy.retries.call
+    return call.outer if isinstance(call, PendingCall) else None
 
 
 def send_again(copy: LocalAsk | None, why: str) -> None:

@@ -1,18 +1,23 @@
 """Decide whether this member admits a call to one of its entities, singletons or stand-ins.
 
 A call must fit the limit of the member's shared queues, and that of its recipient if the mailbox is
-long. The routers ask just before the mailbox, so nothing has been started for a refused call.
+long, and that of its method if its inner calls are late. The routers ask just before the mailbox,
+so nothing has been started for a refused call.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import islice
 from sys import maxsize
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from node.actors.calls.ask import WITHDRAWN, time_left_s
+from gossip.membership import NodeId
+from node.actors.calls.ask import WITHDRAWN, Asker, RemoteAsk, time_left_s
+from node.actors.calls.retrying import outer_call
 from node.actors.cell import Cell
 from node.actors.mailbox import Delivery
+from node.actors.overload.chains import QUEUED_MIN, MethodLimit
 from node.actors.overload.limit import BURST, CALLS_MIN, ConcurrencyLimit
 from node.actors.overload.queues import WAIT_S, SharedQueues
 from node.actors.overload.tickets import (
@@ -34,6 +39,7 @@ CAUSES = {
     "cpu": "its CPU is saturated",
     "database": "its database is saturated",
     "recipient": "this recipient gets more calls than it can handle",
+    "inner calls": "the calls that this method makes wait too long",
 }
 
 
@@ -49,6 +55,8 @@ class AdmissionControl:
 
     def __init__(self, runtime: Runtime) -> None:
         self.queues = SharedQueues(runtime, lambda: runtime.gate.is_open_now)
+        self.notify: Callable[[NodeId, int, float], None] = lambda _node, _corr, _waited_s: None
+        self._methods: dict[type, MethodLimit] = {}
         self._runtime = runtime
         self._clock = runtime.clock
         self._recipients: dict[Recipient, ConcurrencyLimit] = {}
@@ -70,7 +78,7 @@ class AdmissionControl:
             queues.start_round()
         is_crowded = count >= shared.checked_from or now < shared.overloaded_until
         is_queued = cell is not None and cell.mailbox and len(cell.mailbox) >= BURST
-        is_doubtful = is_crowded or is_queued or self._recipients or self._refused
+        is_doubtful = is_crowded or is_queued or self._recipients or self._refused or self._methods
         if is_doubtful and (refusal := self._check(delivery, shared, cell, now)):
             asker.fail(refusal)
             return False
@@ -87,7 +95,7 @@ class AdmissionControl:
         caller, life_s = asker.ticket >> SERIES_BITS, time_left_s(asker, now)
         recipient = delivery.path, cls in READ_ONLY
         depth = 0 if cell is None else cell.waiting_count
-        own = self._recipients.get(recipient)
+        own, method = self._recipients.get(recipient), self._methods.get(cls)
         is_long = depth >= (CALLS_MIN if now < shared.overloaded_until else BURST)
         if own is None and cell is not None and is_long:
             own = self._limit_for(recipient, cell, shared, now)
@@ -100,6 +108,9 @@ class AdmissionControl:
             is_overload = self._refuse(own, shared, caller, now)
             cause = "recipient" if is_overload else ""
             refusal = self._refusal(f"{delivery.path} {cls in READ_ONLY}", cause, delivery.path)
+        elif method is not None and not method.has_room(caller, cls, life_s, now):
+            cause = "inner calls" if self._refuse(method, shared, caller, now) else ""
+            refusal = self._refusal(f"{self._runtime.here.address} {cls.__qualname__}", cause, "")
         elif not shared.has_room(caller, cls, life_s, now):
             is_overload = self._refuse(shared, shared, caller, now)
             cause = queues.cause(shared, now) if is_overload else ""
@@ -109,6 +120,8 @@ class AdmissionControl:
         else:
             if own is not None:
                 own.add(asker, caller, cls, now)
+            if method is not None:
+                method.add(asker, caller, cls, now)
             return None
         if is_ordered:
             self._refused[caller, recipient] = _Refused(asker.ticket, refusal, cause, now)
@@ -137,6 +150,31 @@ class AdmissionControl:
             own = self._recipients.get(recipient) or self._limit_for(recipient, cell, shared, now)
             if own is not None:
                 own.expired(asker, cell.waiting_count + 1, now)
+
+    def began_late(self, asker: Asker, cell: Cell, waited_s: float) -> None:
+        """Take an inner call that has waited long for its handler, and report it if it queued."""
+        queues, now = self.queues, self._clock()
+        is_queued = queues.explains(WAIT_S, now) or cell.waiting_count >= QUEUED_MIN
+        if is_queued and waited_s >= queues.stored.wait_s:
+            self.report_late(asker, waited_s)
+
+    def report_late(self, inner: Asker, waited_s: float) -> None:
+        """Take the notice of a late call one step towards the admitted call that has caused it."""
+        if isinstance(inner, RemoteAsk):
+            self.notify(inner.node, inner.corr, waited_s)
+            return
+        outer = outer_call(inner)
+        if outer is None or outer.asker is None:
+            return
+        if not outer.asker.tallies:
+            self.report_late(outer.asker, waited_s)
+            return
+        cls, queues, now = type(outer.message), self.queues, self._clock()
+        if cls not in self._methods:
+            self._methods[cls] = MethodLimit(now)
+            self._runtime.sweeper.watch(self)
+        ended = queues.stored.ended(cls, now) + queues.unstored.ended(cls, now)
+        self._methods[cls].notice(outer.asker, waited_s, ended, now)
 
     def _refusal(self, scope: str, cause: str, path: str) -> NotAdmittedError:
         if cause:
@@ -170,6 +208,7 @@ class AdmissionControl:
         """Return the used part of the fullest limit, by cause. It is 1 during an overload."""
         now, queues, found = self._clock(), self.queues, dict.fromkeys(CAUSES, 0.0)
         limits = [(queues.cause(each, now), each) for each in (queues.stored, queues.unstored)]
+        limits += [("inner calls", each) for each in self._methods.values()]
         for cause, limit in limits + [("recipient", each) for each in self._recipients.values()]:
             limit.age(now)
             part = 1.0 if now < limit.overloaded_until else len(limit.calls) / limit.size(now)
@@ -185,7 +224,8 @@ class AdmissionControl:
             for recipient, limit in self._recipients.items()
             if limit.is_needed(now) or (limit.calls and self._is_busy(recipient[0]))
         }
-        return len(self._refused) + len(self._recipients)
+        self._methods = {cls: each for cls, each in self._methods.items() if each.is_needed(now)}
+        return len(self._refused) + len(self._recipients) + len(self._methods)
 
     def _is_busy(self, path: str) -> bool:
         cell = self._runtime.cell_at(path, 0)

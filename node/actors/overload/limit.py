@@ -10,7 +10,6 @@ the queue shorter than any limit. An expired call therefore shows how many *fit*
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container
 from itertools import islice, takewhile
 from math import exp, inf
 from typing import Any
@@ -115,6 +114,11 @@ class ConcurrencyLimit:
         part = min(self.wait_s, life_s / 2) / max(self.wait_s, self._waited_s)
         return min(CALLS_MAX, max(floor, self.calls.ended * part))
 
+    def ended(self, cls: type, now: float) -> float:
+        """Return how many calls of a method have recently ended or stopped counting."""
+        self.age(now)
+        return self._classes[cls].ended
+
     def has_room(self, caller: int, cls: type, life_s: float, now: float) -> bool:
         """Return whether a call may be admitted."""
         self.age(now)
@@ -163,10 +167,10 @@ class ConcurrencyLimit:
             self.overloaded_until = now + min(max(CALM_S, behind_s), CALM_MAX_S)
         return now < self.overloaded_until
 
-    def dismiss(self, before: float, most: int, kept: Container[Asker]) -> int:
+    def dismiss(self, before: float, most: int) -> int:
         """Count up to `most` calls that were admitted `before` as ended. Return their number."""
         calls = takewhile(lambda each: each[1] < before, self.calls.items())
-        old = list(islice((asker for asker, _ in calls if asker not in kept), most))
+        old = list(islice((asker for asker, _ in calls), most))
         for asker in old:
             first = [each is self.calls for each in asker.tallies].index(True)
             for tally in asker.tallies[first : first + TALLIES]:

@@ -3,9 +3,6 @@
 A call that sleeps, or waits for its own recipient, must not count as load. So while many calls are
 pending, a probe goes through the shared queues in *rounds*. A call that has outlasted `ROUNDS` of
 them waits for something else. Under overload, rounds are so slow that calls end first.
-
-Inner calls are always admitted, so their hosts cannot protect themselves. While one of those is far
-behind, the calls whose handlers have called other members therefore keep counting here.
 """
 
 from __future__ import annotations
@@ -15,10 +12,8 @@ from collections.abc import Callable
 from contextvars import Context
 from math import inf
 
-from gossip.membership import NodeId
 from node.actors.calls.ask import Asker
-from node.actors.mailbox import Delivery
-from node.actors.overload.limit import CALLS_MIN, STALL_S, ConcurrencyLimit
+from node.actors.overload.limit import STALL_S, ConcurrencyLimit
 from node.actors.turns import TurnQueue
 
 WAIT_S = 0.6  # how long an admitted call takes during an overload
@@ -28,7 +23,6 @@ LAG_S = 0.002  # a probe that is later has waited for the CPU
 PACE_MIN_PER_S, DOUBLING_S, DOUBLINGS_MAX = 25.0, 3.0, 12
 EXCUSED_MAX_S = 10.0  # a backlog is no overload for as long as its outage has lasted, up to this
 FAILOVER_MAX_S = 120.0  # from a member's removal to the start of its actors elsewhere
-PEER_PAUSE_S, PEER_BEHIND_S = 0.1, 1.25 * WAIT_S
 # A distant database is slow without any queue, so calls get the time of several small commits.
 SMALL_BATCH, ROUND_TRIPS, WAIT_MAX_S = 4, 6, 10.0
 
@@ -43,10 +37,6 @@ class SharedQueues:
         # The journal's client enters since when each kind of request has waited for a success.
         self.unanswered: dict[str, float] = {}
         self.is_probing = False
-        self.probe_peer: Callable[[NodeId], None] = lambda _node: None
-        self._calling: dict[Asker, float] = {}  # a tally of the calls that wait for other members
-        self._peers: dict[NodeId, float] = {}  # when each was last probed
-        self._behind_until = -inf  # one of them counts as far behind
         self._dismissed_at = -inf
         self._round_s = 0.0
         self._runtime = runtime
@@ -83,11 +73,16 @@ class SharedQueues:
 
     def expired(self, limit: ConcurrencyLimit, asker: Asker, now: float) -> None:
         """Take a call that has expired. The probe shows whether it has waited for these queues."""
-        if ROUNDS * self._lag_s(now) > asker.life_s / 2:
+        if self.explains(asker.life_s / 2, now):
             limit.expired(asker, len(limit.calls) + 1, now)
-        self._probes_until = now + min(asker.life_s, WAIT_MAX_S)
+
+    def explains(self, waited_s: float, now: float) -> bool:
+        """Return whether the run queue can have caused a wait, and go on probing for a while."""
+        is_behind = ROUNDS * self._lag_s(now) > waited_s
+        self._probes_until = max(self._probes_until, now + min(2 * waited_s, WAIT_MAX_S))
         if not self.is_probing:
             self.start_round()
+        return is_behind
 
     def _lag_s(self, now: float) -> float:
         """Return how long the probe waits for its turn, or 0 if none is sent."""
@@ -120,30 +115,6 @@ class SharedQueues:
 
     def _excuse(self, limit: ConcurrencyLimit, until: float) -> None:
         self._excused_until[limit] = max(self._excused_until[limit], until)
-
-    def calls_peer(self, item: object, node: NodeId) -> None:
-        """Note that the handler of a mailbox item has sent a call to another member."""
-        asker = item.asker if type(item) is Delivery else None
-        if asker is None or not any(asker in e.calls for e in self._rounds):
-            return
-        now = self._runtime.clock()
-        if asker not in self._calling:
-            self._calling[asker] = now
-            asker.tallies = (self._calling, *asker.tallies)
-        if (
-            len(self._calling) >= CALLS_MIN // 2
-            and now >= self._peers.get(node, -inf) + PEER_PAUSE_S
-        ):
-            self._peers[node] = now
-            self.probe_peer(node)
-
-    def peer_replied(self, sent_at: float) -> None:
-        """Take the echo of a probe. A silent member sends none, so a failover holds up nothing."""
-        now = self._runtime.clock()
-        if now - sent_at > PEER_BEHIND_S:
-            # A call passes that queue several times, and some passes are quick.
-            until = now + min(ROUNDS / 2 * (now - sent_at), WAIT_MAX_S)
-            self._behind_until = max(self._behind_until, until)
 
     def committed(self, count: int, took_s: float) -> None:
         """Learn the distance to the journal from a batch of `count` commits."""
@@ -186,15 +157,12 @@ class SharedQueues:
         self._sampled_s = min(self._sampled_s, WAIT_S) + took_s
         self._busy_part += (is_busy - self._busy_part) * took_s / self._sampled_s
         self._pace(took_s, now)
-        kept = self._calling if now < self._behind_until else ()
         for limit, ends in self._rounds.items():
             limit.age(now)
             self._note_outage(limit, now)  # its backlog may reach a limit only afterwards
             if not ends or self.stalled_since(limit) >= ends[-1]:
                 ends.append(now)
-            if len(ends) == ROUNDS and (
-                count := limit.dismiss(ends[0], int(self._allowance), kept)
-            ):
+            if len(ends) == ROUNDS and (count := limit.dismiss(ends[0], int(self._allowance))):
                 self._allowance -= count
                 self._dismissed_at = now
         self.is_probing = False
@@ -206,6 +174,3 @@ class SharedQueues:
         else:
             self._sampled_s = self._round_s = 0.0
             self._slowed_at = -inf
-            for asker in self._calling.keys() - self.stored.calls - self.unstored.calls.keys():
-                del self._calling[asker]
-            self._peers.clear()

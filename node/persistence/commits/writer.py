@@ -238,6 +238,11 @@ class StreamWriter:
             self._is_paused = False
             self._client.runtime.ready(self.cell.turn)
 
+    def end_pause(self) -> bool:
+        """Return whether the actor was paused. The caller then owes it a turn."""
+        was_paused, self._is_paused = self._is_paused, False
+        return was_paused
+
     def when_settled(self, callback: Callable[[], None]) -> None:
         """Call back once no commit is unconfirmed. This cancels a pause and any earlier
         callback."""

@@ -3,6 +3,9 @@
 It waits in the mailbox for a begun command, for the replay of resting jobs, for backpressure, for
 its receipt, or because an async handler must not act on events that are not durable yet. A fenced
 instance is replaced at its next message.
+
+Stored work, and the calls that it makes, wait in the background of the run queue, unless a caller
+waits behind them.
 """
 
 from __future__ import annotations
@@ -26,6 +29,7 @@ from node.actors.mailbox import (
 )
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, StopReason
+from node.actors.turns import Lane
 from node.persistence.commits.transaction import StoredMessage
 from node.persistence.instance.queries import QueryLane
 from node.persistence.receipts.keys import Receipts, valid_key_of
@@ -36,6 +40,7 @@ from node.persistence.work.job.progress import Progress
 from node.persistence.work.job.queues import Promotion
 from node.persistence.work.job.resting import replay_jobs
 from node.persistence.work.job.state_watch import WatchedPipe
+from node.persistence.work.pending import MessageEntry
 from node.persistence.work.reminders import ReminderEntry
 from node.serialization.messages import KEYED, READ_ONLY
 
@@ -53,6 +58,9 @@ class Admission:
     _executor: PersistentExecutor
     receipts: Receipts | None = None  # of this instance, from its first keyed message
     begun: BegunEntry | None = None  # while the actor has that row
+    lane: Lane = None  # of the item that was last considered
+    is_awaited: bool = False  # a caller has found the actor busy, and it has been since
+    _has_background_turn: bool = False
     _queries: QueryLane | None = None
     _is_held: bool = False
 
@@ -78,6 +86,14 @@ class Admission:
         if executor.reads is not None and executor.reads.serves(item):
             return True
         message = item.message if kind is Delivery or kind is TimerTick else item
+        if kind is not Delivery:
+            is_background = kind is Progress or isinstance(item, MessageEntry)
+        else:
+            is_background = item.asker is not None and item.asker.is_background
+        self.lane = (executor.cell.cls, type(message)) if is_background else None
+        if is_background and self._yields():
+            writer.pause()
+            return False
         is_waiting = self._is_held
         if (work := executor.loaded_work) is not None and work.must_replay and not is_waiting:
             is_waiting = _may_change(item, message) and not replay_jobs(work)
@@ -110,6 +126,28 @@ class Admission:
             writer.pause()
             self.wake_queries()
         return not is_waiting
+
+    def _yields(self) -> bool:
+        """Return whether the next item must wait for a turn in the background, and ask for one."""
+        cell = self._executor.cell
+        runtime = cell.runtime
+        if self.is_awaited or runtime.is_in_background or not runtime.turns:
+            return False
+        if not self._has_background_turn:
+            self._has_background_turn = True
+            runtime.steps.add(cell, self.lane, self._take_background_turn)
+        return True
+
+    def _take_background_turn(self) -> None:
+        self._has_background_turn = False
+        if self._executor.writer.end_pause():
+            self._executor.cell.turn()
+
+    def hurry(self) -> None:
+        """Leave the background until the mailbox is empty."""
+        self.is_awaited = True
+        if self.lane is not None:
+            self._executor.cell.runtime.steps.hurry(self._executor.cell, self.lane)
 
     def _choose(self, begun: BegunEntry) -> bool:
         """Let only a begun command or a query start, and bring it to the head of the mailbox."""
@@ -163,7 +201,9 @@ class Admission:
         return _is_async(executor.cell.handler_for(kind))
 
     def ask_waits(self, delivery: Delivery) -> None:
-        """Let a query overtake a message that waits."""
+        """Serve a caller first, and let its query overtake a message that waits."""
+        if not (self.is_awaited or delivery.asker is None or delivery.asker.is_background):
+            self.hurry()
         if type(delivery.message) in READ_ONLY:
             queries = self._queries = self._queries or QueryLane(self._executor)
             queries.add(type(delivery.message))
@@ -174,6 +214,7 @@ class Admission:
         """Free the receipts that were looked up."""
         if self.begun is not None:
             self.begun.end_if_passed()
+        self.is_awaited = False
         self._queries = self._executor.writer.returned = None
         if self.receipts is not None:
             self.receipts.trim()

@@ -20,6 +20,7 @@ from node.actors.calls.addressed import Addressed
 from node.actors.calls.digests import call_digest
 from node.actors.calls.execution import Execution, Send, cancel_caller, hash_of
 from node.actors.mailbox import message_of
+from node.actors.turns import Lane
 from node.errors import AskTimeoutError, HostLostError, MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
@@ -107,9 +108,10 @@ class Repeatable(Execution):
         is_derived = bool(self._key) and type(key) is str and key.startswith(self._key + DERIVED)
         if is_command:
             self._is_in_doubt = False  # this call may undo something
-            await self._on_loop(self._prepare(path, kind, is_derived=is_derived))
+            preparation = self._prepare(path, kind, is_derived=is_derived)
+            await (self.in_line if self._is_on_loop() else self._on_loop)(preparation)
         elif self._is_on_loop():
-            await self._follow_earlier_calls()
+            await self.in_line(self._follow_earlier_calls())
         if is_derived:
             key = f"{key}{self._suffix()}"
             message = dataclasses.replace(message, **{field: key})
@@ -215,8 +217,10 @@ class HandlerExecution(Repeatable):
         "_began_at",
         "_is_interrupted",
         "_is_stored",
+        "_lane",
         "_may_repeat",
         "_message",
+        "_paths",
         "_transaction",
         "inline",
         "item",
@@ -240,6 +244,20 @@ class HandlerExecution(Repeatable):
         self._began_at = transaction.runtime.looked_at
         self._message: object = None  # what runs it again, until it is stored as begun
         self._is_stored: asyncio.Future[bool] | None = None  # the last commit of that row
+        self._lane = executor.admission.lane
+        self._paths: set[str] | None = None  # that it has called
+
+    @property
+    def lane(self) -> Lane:
+        """It leaves the background when its actor does."""
+        return None if self.has_ended or self._executor.admission.is_awaited else self._lane
+
+    def is_first_call(self, path: str) -> bool:
+        paths = self._paths = self._paths or set()
+        if self.has_ended or path in paths:
+            return False
+        paths.add(path)
+        return True
 
     def keep(self, message: object) -> None:
         """Keep the message of an async handler as it is before the handler can change it."""
@@ -334,4 +352,4 @@ class HandlerExecution(Repeatable):
             self.has_ended = True
             self._is_interrupted = is_interrupted
             self._transaction = self.item = self._message = None
-            self._equal_calls = self._callers = None
+            self._equal_calls = self._callers = self._paths = None

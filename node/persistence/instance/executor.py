@@ -21,6 +21,7 @@ from node.actors.mailbox import (
 )
 from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.supervision import StopMode, StopReason
+from node.actors.turns import Lane
 from node.journal.store import Journal, Name, RowKind
 from node.persistence.commits.transaction import (
     AWAIT_AFTER_PERSIST,
@@ -109,6 +110,11 @@ class PersistentExecutor:
         return self.reads is not None and self.reads.is_ready
 
     @property
+    def lane(self) -> Lane:
+        execution = None if self.transaction is None else self.transaction.execution
+        return None if execution is None else execution.lane
+
+    @property
     def visible_sequence_number(self) -> int:
         """That of the state that the actor's code sees now."""
         transaction = self.transaction
@@ -126,6 +132,8 @@ class PersistentExecutor:
         cell, location = self.cell, self.persistence.client.journal.location
         if (begun := self.admission.begun) is not None and self.writer.is_settled:
             return f"it has begun {begun.label}, which must end before any other command"
+        if self.admission.lane is not None and cell.runtime.steps.has(cell):
+            return "it is background work, and its member is busy"
         if self.writer.is_blocked:
             return f"it is waiting for the journal {location}"
         if cell.state is State.STARTING and self.writer.claim is None and cell.actor is not None:
@@ -294,6 +302,7 @@ class PersistentExecutor:
 
     def stop(self, reason: StopReason, mode: StopMode) -> None:
         """Wait for the journal for at most the stop timeout, and from `KILL` on not at all."""
+        self.admission.hurry()
         if mode is not StopMode.ABANDON:
             self.writer.limit_waits(functools.partial(self.cell.stop, reason, StopMode.FINISH))
         if mode >= StopMode.KILL:

@@ -7,7 +7,7 @@ import pytest
 
 from node import Ask, DurableActor, JobEnded, Settings, job, message, on
 from node.entities import waking
-from node.persistence.work.due import backlog, poller, turns
+from node.persistence.work.due import poller, turns
 from node.testkit import World
 from tests.support.marks import slow_after_first
 
@@ -168,7 +168,7 @@ def test_a_backlog_stays_within_the_limit_and_starts_each_entity_once(kind, how_
 @pytest.mark.slow
 @pytest.mark.parametrize(("type_name", "limit"), [("cart", None), ("subscription", LIMIT)])
 def test_a_query_waits_for_one_window_at_most(type_name, limit, monkeypatch):
-    monkeypatch.setattr(backlog, "WINDOW", 16)
+    monkeypatch.setattr(turns, "WINDOW", 16)
     with Herd("reminder", 200, limit=limit) as herd:
         herd.run_until(lambda: herd.done)
         assert herd.run(herd.query(type_name)) <= 16

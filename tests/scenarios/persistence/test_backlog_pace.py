@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node.journal.store import Name
-from node.persistence.work.due import backlog, poller
+from node.persistence.work.due import poller, turns
 from tests.scenarios.persistence.test_backlog import Herd, Subscription
 
 WINDOW, PAGE = 4, 10
@@ -13,7 +13,7 @@ WINDOW, PAGE = 4, 10
 
 @pytest.fixture(autouse=True)
 def _small_limits(monkeypatch):
-    monkeypatch.setattr(backlog, "WINDOW", WINDOW)
+    monkeypatch.setattr(turns, "WINDOW", WINDOW)
     monkeypatch.setattr(poller, "PAGE", PAGE)
 
 

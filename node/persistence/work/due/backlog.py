@@ -1,8 +1,7 @@
 """Start the entities that have due work at a pace that leaves room for callers.
 
-At most `WINDOW` entities of a type are being started at once. A caller's requests to the journal
-then share their batches with that many at most, however long the backlog is. The window does not
-depend on the callers' load, so they cannot starve it.
+A `Window` limits how many entities of a type are being started at once. A caller's requests to the
+journal then share their batches with that many at most, however long the backlog is.
 
 Each kind of work waits in a `Lane` of its own. The next place goes to the lane with the fewest busy
 entities, and throttled jobs start only shortly before their turn.
@@ -10,7 +9,6 @@ entities, and throttled jobs start only shortly before their turn.
 
 from __future__ import annotations
 
-import asyncio
 import functools
 import itertools
 from collections.abc import Callable, Mapping
@@ -22,11 +20,10 @@ from node.actors.routing import Starter
 from node.actors.runtime import Runtime
 from node.journal.store import Name, RowKind
 from node.persistence.work.due.lanes import DueRow, Lane
+from node.persistence.work.due.turns import Turns, Window
 
-WINDOW = 64
+REVIEWED_MAX = 64  # entities of a lane per check
 ASSURED_PART = 10  # a lane may have a tenth as many busy entities as the largest, even without room
-SLOW_S = 0.5  # an entity that takes longer waits for something other than its recovery
-CHECK_S, CHECK_MAX_S = 0.002, 0.064
 
 
 class Wakeable(Protocol):
@@ -55,6 +52,7 @@ class Backlog:
     def __init__(
         self,
         runtime: Runtime,
+        turns: Turns,
         starter: Starter,
         executors: Mapping[Name, Wakeable],
         *,
@@ -63,63 +61,48 @@ class Backlog:
         hurry: Callable[[], None],
     ) -> None:
         self.lanes: dict[RowKind, Lane] = {}  # the one that was served last is at the end
-        self._runtime = runtime
+        self._turns = turns
+        self._window = Window(runtime)
         self._starter = starter
         self._executors = executors
         self._started = started
         self._served = served
         self._hurry = hurry
-        self._starting: dict[Name, float] = {}  # with the time of the start
-        self._timer: asyncio.TimerHandle | None = None
-        self._check_s = CHECK_S
+        self._starting: set[Name] = set()
 
     def advance(self) -> None:
         """Start as many waiting entities as there is room for, and the others later."""
-        self._pause()
-        now, starting = self._runtime.loop.time(), self._starting
-        for name in [name for name, at in starting.items() if self._is_started(name, now - at)]:
-            del starting[name]
+        places, starting = self._window.room(), self._starting
         lanes, before = self.lanes.values(), len(starting)
         for lane in list(lanes):
             self._review(lane)
-        room = self._starter.make_room(min(WINDOW - before, sum(each.wanted for each in lanes)))
-        while len(starting) < WINDOW and (ready := [each for each in lanes if each.wanted]):
+        room = self._starter.make_room(min(places, sum(each.wanted for each in lanes)))
+        while len(starting) - before < places and (
+            ready := [each for each in lanes if each.wanted]
+        ):
             lane = min(ready, key=lambda each: len(each.busy))
             if len(starting) - before >= room and not self._is_assured(lane):
                 break
             self._take(lane)
             self._take_running(lane)
-        self._check_s = CHECK_S if len(starting) > before else min(2 * self._check_s, CHECK_MAX_S)
         # An entity that was called may turn out to need no slot, which only a check shows.
         if any(
-            lane.wanted or (lane.waiting and not starting.keys().isdisjoint(lane.called))
-            for lane in lanes
+            lane.wanted or (lane.waiting and not starting.isdisjoint(lane.called)) for lane in lanes
         ):
-            self._advance_in(self._check_s)
+            self._turns.check_again(self.advance, has_advanced=len(starting) > before)
 
     def clear(self) -> None:
         """Forget the entities that wait."""
-        self._pause()
         for lane in self.lanes.values():
             lane.clear()
 
-    def _pause(self) -> None:
-        if self._timer is not None:
-            self._timer.cancel()
-            self._timer = None
-
-    def _advance_in(self, delay_s: float) -> None:
-        self._pause()
-        context = self._runtime.context.copy()  # not that of the job that has freed a slot
-        self._timer = self._runtime.loop.call_later(delay_s, self.advance, context=context)
-
     def _review(self, lane: Lane) -> None:
-        for name in list(itertools.islice(lane.busy, WINDOW)):
+        for name in list(itertools.islice(lane.busy, REVIEWED_MAX)):
             if self._is_busy(name):
                 lane.busy.move_to_end(name)
             else:
                 del lane.busy[name]
-        for name, row in list(itertools.islice(lane.called.items(), WINDOW)):
+        for name, row in list(itertools.islice(lane.called.items(), REVIEWED_MAX)):
             del lane.called[name]
             if self._may_need_slot(row):
                 lane.called[name] = row
@@ -143,7 +126,8 @@ class Backlog:
             for each in rows:
                 self._started(each)
         if name not in self._executors:
-            self._starting[name] = self._runtime.loop.time()
+            self._starting.add(name)
+            self._window.add(functools.partial(self._is_started, name))
             lane.busy[name] = None
             self._starter.start(name.entity_id.decode(errors="replace"))
         if lane.slots is not None and self._may_need_slot(row):
@@ -162,8 +146,8 @@ class Backlog:
         lane.called.pop(rows[0].name, None)
         for row in rows:
             self._served(row)
-        if lane.waiting and self._timer is None:
-            self._advance_in(CHECK_S)
+        if lane.waiting:
+            self._turns.check_again(self.advance, has_advanced=True)
 
     def _is_busy(self, name: Name) -> bool:
         executor = self._executors.get(name)
@@ -171,11 +155,13 @@ class Backlog:
             return False
         return name in self._starting or not executor.cell.is_idle
 
-    def _is_started(self, name: Name, age_s: float) -> bool:
+    def _is_started(self, name: Name, is_slow: bool) -> bool:
         executor = self._executors.get(name)
-        if executor is None:
-            return True
-        is_recovering = not executor.is_reliable and not executor.cell.closed
-        if is_recovering and executor.cell.state is State.STARTING:
-            return False  # a slow journal must slow the backlog down
-        return age_s > SLOW_S or (not is_recovering and executor.is_settled)
+        if executor is not None:
+            is_recovering = not executor.is_reliable and not executor.cell.closed
+            if is_recovering and executor.cell.state is State.STARTING:
+                return False  # a slow journal must slow the backlog down
+            if not is_slow and (is_recovering or not executor.is_settled):
+                return False
+        self._starting.discard(name)
+        return True

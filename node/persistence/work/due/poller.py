@@ -28,6 +28,7 @@ from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.due.backlog import Backlog, Wakeable
 from node.persistence.work.due.lanes import DueRow, Lane
 from node.persistence.work.due.slots import Slots
+from node.persistence.work.due.turns import Turns
 from node.persistence.work.job.entry import longest_drain_s
 from node.persistence.work.pending import PendingWork
 
@@ -102,6 +103,7 @@ class DuePoller:
     def __init__(
         self,
         client: JournalClient,
+        turns: Turns,
         cluster: str,
         executors: Mapping[Name, Wakeable],
         working: Iterable[PendingWork],
@@ -114,6 +116,7 @@ class DuePoller:
         self.suspects: set[Name] = set()
         self._for_others: dict[str, PolledType] = {}
         self._client = client
+        self._turns = turns
         self._cluster = cluster
         self._executors = executors
         self._working = working
@@ -210,6 +213,7 @@ class DuePoller:
         if source.backlog is None and source.start is not None:
             source.backlog = Backlog(
                 self._client.runtime,
+                self._turns,
                 source.start,
                 self._executors,
                 started=functools.partial(self._started, source),

@@ -15,6 +15,7 @@ from node.actors.calls.execution import EXECUTION
 from node.actors.gating import frames
 from node.actors.gating.guard import Guard, gathered
 from node.actors.gating.hook import TaskHook
+from node.actors.steps import Place
 
 _INSTALLED = "_tenure_notes_timers"
 _AWAITS_TASKS = ("asyncio.tasks", "asyncio.taskgroups")
@@ -89,7 +90,7 @@ def all_wait(tasks: dict[Task, object], waits: Container[object], actor: object)
     semaphores: list[object] = []
     for task, coroutine in tasks.items():
         awaited = getattr(task, "_fut_waiter", None)
-        if awaited is None or awaited.done():
+        if awaited is None or awaited.done() or type(awaited) is Place:
             return False
         if awaited in waits or _is_among(awaited, tasks):
             continue

@@ -18,6 +18,7 @@ from node.actors.calls.digests import call_digest
 from node.actors.calls.execution import EXECUTION, Execution, Send, cancel_caller, hash_of
 from node.actors.calls.retrying import job_request, step_request
 from node.actors.ref import ActorRef
+from node.actors.turns import Lane
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
@@ -102,6 +103,11 @@ class Attempt(Execution):
     @property
     def key(self) -> str:
         return self._key
+
+    @property
+    def lane(self) -> Lane:
+        """A command may be waiting for a replay."""
+        return None if self.is_catching_up else self.name
 
     @property
     def is_current(self) -> bool:
@@ -371,7 +377,7 @@ class Attempt(Execution):
         earlier_failures = failures.count
         self.running[step.label] = step
         try:
-            await self._begin_step(step, scope)
+            await self.in_line(self._begin_step(step, scope))
             outcome = await self._try_step(step, scope, call, schema)
             if isinstance(outcome, Exception):
                 failures.raised(scope, step.label)
@@ -539,6 +545,10 @@ class Step(Execution):
     @property
     def key(self) -> str:
         return f"{self.attempt.key}-{hash_of(self.label.encode())[:10].hex()}"
+
+    @property
+    def lane(self) -> Lane:
+        return self.attempt.lane
 
     @property
     def is_superseded(self) -> bool:

@@ -1,6 +1,8 @@
 """Find the job that changes `self.state`, by comparing the state around each resumption.
 
-No other task runs during a resumption, so a change that appears within one is the job's own.
+No other task runs during a resumption, so a change that appears within one is the job's own. Only
+the top level of a large state is compared, except in `World(interrupt=True)`. The next handler
+finds and undoes a deeper change.
 """
 
 from __future__ import annotations
@@ -10,9 +12,6 @@ from typing import Any, Protocol, cast
 
 from node.actors.cell import Cell
 from node.actors.pipe import Pipe
-
-THOROUGH_CHECKS_MAX = 16
-"""Later checks see only the top level of a large state, because a job may stream many items."""
 
 
 class StateOwner(Protocol):
@@ -25,7 +24,7 @@ class StateOwner(Protocol):
 class WatchedPipe(Pipe):
     """Calls `on_change` after a resumption that changed the state, unless it is being cancelled."""
 
-    __slots__ = ("_on_change", "_resumptions", "_state", "_was_unchanged")
+    __slots__ = ("_on_change", "_state", "_was_unchanged")
 
     def __init__(
         self,
@@ -36,16 +35,14 @@ class WatchedPipe(Pipe):
     ) -> None:
         self._on_change = on_change
         self._state = cast(StateOwner, cell.executor)
-        self._resumptions = 0
         self._was_unchanged = False
         super().__init__(cell, awaitable, on_end, on_end)
 
     def _is_changed(self) -> bool:
-        return self._state.is_state_changed(is_thorough=self._resumptions <= THOROUGH_CHECKS_MAX)
+        return self._state.is_state_changed(is_thorough=self._cell.runtime.interrupter is not None)
 
     def _on_resume(self) -> None:
         super()._on_resume()
-        self._resumptions += 1
         self._was_unchanged = not (self._cancels or self._is_changed())
 
     def _on_yield(self) -> None:

@@ -1,0 +1,137 @@
+"""Make actors' coroutines share the time of the run queue, so that no burst blocks the event loop.
+
+A *step* is the code between two awaits. It runs at once while the loop's iteration has time left,
+and otherwise waits in the run queue. The steps of an actor keep their order, and take turns with
+other actors like its messages do.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import functools
+from collections import deque
+from collections.abc import Callable
+from contextvars import Context
+from dataclasses import dataclass, field
+from math import inf
+from typing import Any
+
+from node.actors.turns import ITERATION_S, Lane, TurnQueue
+
+
+class Place(asyncio.Future[None]):
+    """What a task awaits in the run queue.
+
+    A cancellation waits for its turn too, because the code that catches it may be costly. Only one
+    that `is_urgent` passes, since the runtime gives its clean-up a deadline.
+    """
+
+    def __init__(self, loop: asyncio.AbstractEventLoop, is_urgent: Callable[[], bool]) -> None:
+        super().__init__(loop=loop)
+        self._is_urgent = is_urgent
+        self._wake: tuple[Callable[[Any], object], Context] | None = None
+
+    def cancel(self, msg: object = None) -> bool:
+        """After False, the task raises the cancellation when it is resumed."""
+        return self._is_urgent() and super().cancel(msg)
+
+    def add_done_callback(self, fn: Any, /, *, context: Any = None) -> None:
+        self._wake = fn, context
+        super().add_done_callback(fn, context=context)
+
+    def resume(self) -> None:
+        """Run the task's step within this call, so that the run queue can time it."""
+        waking, self._wake = self._wake, None
+        if self.done():
+            return
+        if waking is None or asyncio.current_task(self.get_loop()) is not None:  # tasks do not nest
+            self.set_result(None)
+            return
+        wake, context = waking
+        self.remove_done_callback(wake)
+        self.set_result(None)
+        context.run(wake, self)
+
+
+@dataclass(slots=True, eq=False)
+class _Queue:
+    actor: object
+    lane: Lane
+    is_hurried: bool = False
+    steps: deque[Callable[[], None]] = field(default_factory=deque)
+
+
+class Steps:
+    """One per runtime. Before `until`, no step waits unless the run queue has turns."""
+
+    __slots__ = ("_is_same_iteration", "_runtime", "_waiting", "until")
+
+    def __init__(self, runtime: TurnQueue) -> None:
+        self.until = -inf
+        self._runtime = runtime
+        self._waiting: dict[object, dict[Lane, _Queue]] = {}  # by actor
+        self._is_same_iteration = False  # as the one in which `until` was set
+
+    def place(self, actor: object, lane: Lane, is_urgent: Callable[[], bool]) -> Place | None:
+        """Return what the running task must await before its step, or None if it may go on."""
+        if lane not in self._waiting.get(actor, ()) and self._has_time(lane):
+            return None
+        place = Place(self._runtime.loop, is_urgent)
+        self.add(actor, lane, place.resume)
+        return place
+
+    def add(self, actor: object, lane: Lane, step: Callable[[], None]) -> None:
+        """Queue a step behind the actor's others."""
+        queues = self._waiting.setdefault(actor, {})
+        if lane not in queues:
+            queues[lane] = _Queue(actor, lane)
+            self._schedule(queues[lane])
+        queues[lane].steps.append(step)
+
+    def has(self, actor: object) -> bool:
+        """Return whether any of an actor's steps wait."""
+        return actor in self._waiting
+
+    def hurry(self, actor: object, lane: Lane) -> None:
+        """Move an actor's steps out of the background, because a caller waits for them."""
+        queue = self._waiting.get(actor, {}).get(lane)
+        if queue is not None and not queue.is_hurried:
+            queue.is_hurried = True
+            self._schedule(queue)
+
+    def _has_time(self, lane: Lane) -> bool:
+        runtime = self._runtime
+        if lane is not None and runtime.turns:
+            return False
+        now = runtime.clock()
+        if now >= self.until and not self._is_same_iteration:
+            self.until = now + ITERATION_S
+            self._is_same_iteration = True
+            runtime.loop.call_soon(setattr, self, "_is_same_iteration", False, context=Context())
+        return now < self.until
+
+    def _schedule(self, queue: _Queue) -> None:
+        turn = functools.partial(self._run, queue)
+        if queue.lane is None or queue.is_hurried:
+            self._runtime.ready(turn)
+        else:
+            self._runtime.ready_in_background(queue.lane, turn)
+
+    def _run(self, queue: _Queue) -> None:
+        if not queue.steps:  # `hurry` has left this turn behind
+            return
+        runtime, until = self._runtime, self._runtime.until
+        try:
+            for _ in range(len(queue.steps)):
+                queue.steps.popleft()()
+                runtime.looked_at = runtime.clock()
+                runtime.until = min(runtime.until, until)  # a resumed handler starts a new slice
+                if runtime.looked_at >= runtime.until:
+                    break
+        finally:
+            if queue.steps:
+                self._schedule(queue)
+            elif len(self._waiting[queue.actor]) > 1:
+                del self._waiting[queue.actor][queue.lane]
+            else:
+                del self._waiting[queue.actor]
