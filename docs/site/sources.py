@@ -15,7 +15,7 @@ from pathlib import Path
 from docs.site import reference
 
 ROOT = Path(__file__).resolve().parent.parent.parent
-README, API = Path("README.md"), Path("docs/api.md")
+README, INDEX, API = Path("README.md"), Path("docs/README.md"), Path("docs/api.md")
 IMAGES = {".png", ".svg"}
 # Code is matched first, so that `Feed[Item](name)` is not taken for a link.
 LINK = re.compile(r"(?ms)^ *```.*?^ *```$|`[^`\n]*`|\]\((?P<path>[^):#]+)(?P<anchor>#[^)]*)?\)")
@@ -45,13 +45,16 @@ class Sources:
         return self._places[path]
 
     def add_navigation(self) -> None:
-        """Make a group of each row of the README's table of pages, and one of all other pages."""
-        table = (self.root / README).read_text().partition("\n## Documentation\n")[2]
+        """Make a group of each row of the manual's index, and one of all other pages."""
+        index = (self.root / INDEX).read_text()
         groups = {
-            caption: [Path(path) for path in re.findall(r"\]\(([^)#]+)\)", links)]
-            for caption, links in re.findall(r"(?m)^\| (.+?) \| (.*\]\(.*) \|$", table)
+            caption: [
+                Path(os.path.normpath(INDEX.parent / path))
+                for path in re.findall(r"\]\(([^)#]+)\)", links)
+            ]
+            for caption, links in re.findall(r"(?m)^\| (.+?) \| (.*\]\(.*) \|$", index)
         }
-        listed = {path for paths in groups.values() for path in paths}
+        listed = {INDEX, *(path for paths in groups.values() for path in paths)}
         manual = [path.relative_to(self.root) for path in sorted(self.root.glob("docs/**/*.md"))]
         groups["More"] = [path for path in manual if listed.isdisjoint((path, *path.parents))]
         home = self.add(README)

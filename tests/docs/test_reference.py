@@ -85,9 +85,10 @@ def test_released_gauges_and_history_events_are_documented() -> None:
 
 def test_headline_figures_are_those_of_the_benchmarks_page() -> None:
     figure = r"\d[\d.,]*\d(?: (?:µs|ms|s)\b)?"
-    headlines = set(re.findall(figure, section("README.md", "Performance")))
-    assert headlines
-    assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
+    for heading in ("Protection levels", "Performance"):
+        headlines = set(re.findall(figure, section("README.md", heading)))
+        assert headlines
+        assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
 
 
 def test_the_benchmarks_page_has_no_targets() -> None:

@@ -10,13 +10,14 @@ from docs.site import reference
 from docs.site.sources import Sources
 from tests.docs.pages import page
 
-README = (
-    "# x\n\n## Documentation\n\n| Topic | Pages |\n| --- | --- |\n| Guides | [a](docs/a.md) |\n"
-)
+FRONT = {
+    "README.md": "# x\n",
+    "docs/README.md": "| Topic | Pages |\n| --- | --- |\n| Guides | [a](a.md) |\n",
+}
 
 
 def sources_of(root: Path, files: dict[str, str]) -> dict[str, str]:
-    for name, text in {"README.md": README, **files}.items():
+    for name, text in (FRONT | files).items():
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         (root / name).write_text(text)
     sources = Sources(root)
@@ -24,7 +25,7 @@ def sources_of(root: Path, files: dict[str, str]) -> dict[str, str]:
     return {str(place): text for place, text in sources.files.items()}
 
 
-def test_a_page_that_the_readme_omits_is_in_the_navigation(tmp_path: Path) -> None:
+def test_a_page_that_the_index_omits_is_in_the_navigation(tmp_path: Path) -> None:
     home = sources_of(tmp_path, {"docs/a.md": "# A\n", "docs/new/b.md": "# B\n"})["index.md"]
     guides, more = home.split(":caption: More")
     assert "/docs/a\n" in guides
