@@ -23,8 +23,7 @@ DOCUMENTS = sorted([*ROOT.glob("*.md"), ROOT / "bench/README.md", *(ROOT / "docs
 PYTHON_BLOCKS = {
     "README.md": ["actor"],
     "docs/getting-started.md": ["app", "client"],
-    "docs/observability.md": ["registry", "events"],
-    "docs/tracing.md": ["tracing"],
+    "docs/observability.md": ["registry", "events", "tracing"],
 }
 
 
@@ -140,8 +139,8 @@ def test_the_event_example_prints_what_is_shown() -> None:
 
 @pytest.mark.slow
 def test_the_registry_and_tracing_examples_print_what_is_shown() -> None:
-    assert output_of(block("docs/observability.md", "registry")) == "1.0\n"
-    path = "docs/tracing.md"
+    path = "docs/observability.md"
+    assert output_of(block(path, "registry")) == "1.0\n"
     assert output_of(block(path, "tracing")) == block(path, "tracing-output")
 
 
