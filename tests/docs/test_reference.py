@@ -23,8 +23,7 @@ DOCUMENTS = sorted([*ROOT.glob("*.md"), ROOT / "bench/README.md", *(ROOT / "docs
 PYTHON_BLOCKS = {
     "README.md": ["actor"],
     "docs/getting-started.md": ["app", "client"],
-    "docs/observability.md": ["registry", "events"],
-    "docs/tracing.md": ["tracing"],
+    "docs/observability.md": ["registry", "events", "tracing"],
 }
 
 
@@ -85,9 +84,10 @@ def test_released_gauges_and_history_events_are_documented() -> None:
 
 def test_headline_figures_are_those_of_the_benchmarks_page() -> None:
     figure = r"\d[\d.,]*\d(?: (?:µs|ms|s)\b)?"
-    headlines = set(re.findall(figure, section("README.md", "Performance")))
-    assert headlines
-    assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
+    for heading in ("Protection levels", "Performance"):
+        headlines = set(re.findall(figure, section("README.md", heading)))
+        assert headlines
+        assert headlines - set(re.findall(figure, page("docs/benchmarks.md"))) == set()
 
 
 def test_the_benchmarks_page_has_no_targets() -> None:
@@ -139,8 +139,8 @@ def test_the_event_example_prints_what_is_shown() -> None:
 
 @pytest.mark.slow
 def test_the_registry_and_tracing_examples_print_what_is_shown() -> None:
-    assert output_of(block("docs/observability.md", "registry")) == "1.0\n"
-    path = "docs/tracing.md"
+    path = "docs/observability.md"
+    assert output_of(block(path, "registry")) == "1.0\n"
     assert output_of(block(path, "tracing")) == block(path, "tracing-output")
 
 
