@@ -13,7 +13,6 @@ from collections import deque
 from collections.abc import Callable
 from contextvars import Context
 from dataclasses import dataclass, field
-from math import inf
 from typing import Any
 
 from node.actors.turns import ITERATION_S, Lane, TurnQueue
@@ -62,15 +61,14 @@ class _Queue:
 
 
 class Steps:
-    """One per runtime. Before `until`, no step waits unless the run queue has turns."""
+    """One per runtime. Before its `steps_until`, no step waits unless the run queue has turns."""
 
-    __slots__ = ("_is_same_iteration", "_runtime", "_waiting", "until")
+    __slots__ = ("_is_same_iteration", "_runtime", "_waiting")
 
     def __init__(self, runtime: TurnQueue) -> None:
-        self.until = -inf
         self._runtime = runtime
         self._waiting: dict[object, dict[Lane, _Queue]] = {}  # by actor
-        self._is_same_iteration = False  # as the one in which `until` was set
+        self._is_same_iteration = False  # as the one in which the slice began
 
     def place(self, actor: object, lane: Lane, is_urgent: Callable[[], bool]) -> Place | None:
         """Return what the running task must await before its step, or None if it may go on."""
@@ -104,11 +102,11 @@ class Steps:
         if lane is not None and runtime.turns:
             return False
         now = runtime.clock()
-        if now >= self.until and not self._is_same_iteration:
-            self.until = now + ITERATION_S
+        if now >= runtime.steps_until and not self._is_same_iteration:
+            runtime.steps_until = now + ITERATION_S
             self._is_same_iteration = True
             runtime.loop.call_soon(setattr, self, "_is_same_iteration", False, context=Context())
-        return now < self.until
+        return now < runtime.steps_until
 
     def _schedule(self, queue: _Queue) -> None:
         turn = functools.partial(self._run, queue)

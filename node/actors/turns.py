@@ -60,6 +60,7 @@ class TurnQueue:
         "looked_at",
         "loop",
         "output",
+        "steps_until",
         "turns",
         "until",
     )
@@ -72,6 +73,7 @@ class TurnQueue:
         self.output: OutputGate | None = None
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
+        self.steps_until = -math.inf  # the same for coroutines that the loop resumes; see `Steps`
         self.turns: deque[Callable[[], None]] = deque()  # the run queue
         self.is_idle = True  # the pump is neither running nor scheduled
         self.is_in_background = False  # the running turn is
@@ -163,6 +165,7 @@ class TurnQueue:
                     break
         finally:
             self._is_pumping = False
+            self.steps_until += self.looked_at - now  # or a cheap step would queue behind each turn
             if self.looked_at - now >= ITERATION_S:
                 # Otherwise each frame would run a handler, and hide the backlog from admission.
                 self._is_spent = True

@@ -98,15 +98,20 @@ class Rig:
         totals = await asyncio.gather(*(baskets[str(each)].total() for each in range(ENTITIES)))
         return sum(not self._answered[n] <= v <= self._possible[n] for n, v in enumerate(totals))
 
-    async def metric(self, pattern: str) -> float:
-        """Return the sum of the first member's metrics whose names match."""
+    def losses(self) -> int:
+        """Return how often a member has lost its authority."""
+        return sum(len(member.seen("authority_lost")) for member in self.members)
 
-        def read() -> str:
+    async def metric(self, pattern: str) -> float:
+        """Return the sum of the running members' metrics whose names match."""
+
+        def read(member: Member) -> str:
             opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-            with opener.open(f"http://{self.members[0].http}/metrics", timeout=30) as response:
+            with opener.open(f"http://{member.http}/metrics", timeout=30) as response:
                 return str(response.read().decode())
 
-        text = await asyncio.to_thread(read)
+        reads = (asyncio.to_thread(read, each) for each in self.members if each.running)
+        text = "".join(await asyncio.gather(*reads))
         return sum(map(float, re.findall(rf"(?m)^(?:{pattern}) (\S+)$", text)))
 
 

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import functools
+import random
 import signal
 import statistics
 import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from unittest import mock
 
 from bench.overload.calls.app import Basket
 from bench.overload.calls.loops import Call, closed_loop, impatient, open_loop
-from bench.overload.calls.rig import COST_S, Rig
+from bench.overload.calls.rig import COST_S, ENTITIES, Rig
 from bench.reporting.report import Metric
-from node import fail_fast
+from node import Client, fail_fast
 
 Figures = AsyncIterator[tuple[Metric, float]]
 
@@ -24,6 +26,9 @@ DATABASE_BYTES_PER_S = 25_000
 NORMAL_S = 0.5  # a slower call shows that an overload is not over
 CALM_S = 3.0
 BULK_CALLS = 20_000
+BURST, LIGHT_PER_S = 3000, 10
+CHAIN_CALM_S = 10.0
+WORK = "tenure_bench_work_total"
 NOT_ADMITTED = r"tenure_calls_(?:deferred|refused_\w+)_total"
 CAPACITY = Metric("capacity", "/s", "of a closed loop")
 
@@ -92,9 +97,8 @@ async def fairness(rig: Rig, scale: float) -> Figures:
 
 
 async def loss(rig: Rig, scale: float) -> Figures:
-    client = await rig.start(3)
+    client = await _three(rig, scale)
     lost, *survivors = rig.members
-    await _capacity(rig.adder(client), 2 * scale, 96)  # while the shards are balanced
     capacity = await _capacity(rig.adder(client), scale, 96)
     yield CAPACITY, capacity
     asyncio.get_running_loop().call_later(5, lost.signal, signal.SIGSTOP)
@@ -146,12 +150,79 @@ async def cost(rig: Rig, scale: float) -> Figures:
     yield _goodput("gather", f"{count:,} such calls at once"), statistics.median(bulk)
 
 
+async def _three(rig: Rig, scale: float) -> Client:
+    client = await rig.start(3)
+    await _capacity(rig.adder(client), 2 * scale, 96)  # while the shards are balanced
+    return client
+
+
+async def bursts(rig: Rig, scale: float) -> Figures:
+    client, count = await _three(rig, scale), int(BURST * scale)
+    baskets, light = client.entities(Basket), rig.adder(client, 0.0)
+
+    async def burst(kind: str, calls_per_s: float) -> tuple[float, float]:
+        """Return the rate of the burst, and the p99 of the calls beside it."""
+        due_at = time.time() + 5 + 10 * scale
+        await asyncio.gather(*(baskets[f"due{n}"].at(due_at, kind, COST_S) for n in range(count)))
+        goal, for_s = await rig.metric(WORK) + count, count * COST_S / 3
+        await asyncio.sleep(due_at - time.time())
+        calls = asyncio.create_task(open_loop(light, (for_s, calls_per_s)))
+        async with asyncio.timeout(60 + 10 * for_s):
+            while await rig.metric(WORK) < goal:  # noqa: ASYNC110 - other processes count
+                await asyncio.sleep(0.25)
+        return count / (time.time() - due_at), (await calls).p99_s()
+
+    for kind in ("jobs", "reminders"):
+        alone, _ = await burst(kind, 0)
+        rate, p99_s = await burst(kind, LIGHT_PER_S)
+        yield Metric(f"{kind}_alone", "/s", f"{count:,} are due at once"), alone
+        note = f"of that rate, beside {LIGHT_PER_S} empty calls per second"
+        yield Metric(f"{kind}_rate", "×", note, 0.85, at_least=True), rate / alone
+        yield Metric(f"{kind}_p99", "s", "of those calls", 2.0), p99_s
+    losses = rig.losses()
+    yield Metric("losses", "", "of authority, in these bursts", 0), losses
+    back_at = time.time() + 30 * scale
+    waiting = (baskets[f"due{n}"].fetch_until.options(timeout_s=120) for n in range(count))
+    await asyncio.gather(*(call(back_at, COST_S) for call in waiting))
+    note = f"of authority, when {count:,} handlers resume after {30 * scale:g} s"
+    yield Metric("losses_after_hang", "", note, 0), rig.losses() - losses
+
+
+async def chains(rig: Rig, scale: float) -> Figures:
+    baskets, rng = (await _three(rig, scale)).entities(Basket), random.Random(1)
+    items: dict[str, Callable[[], list[str]]] = {
+        "ten": lambda: [f"item{each}" for each in rng.sample(range(ENTITIES), 10)],
+        "popular": lambda: ["popular"],
+    }
+
+    def buy(name: str, timeout_s: float, number: int) -> Awaitable[None]:
+        basket = baskets[str(number % ENTITIES)]
+        return basket.buy.options(timeout_s=timeout_s)(items[name](), COST_S)
+
+    for name in items:
+        call, for_s = functools.partial(buy, name, 5.0), 30 * scale
+        capacity = await _capacity(functools.partial(buy, name, 60.0), 2 * scale, 16)
+        yield Metric(f"{name}_capacity", "/s", "of a closed loop"), capacity
+        await asyncio.sleep(CHAIN_CALM_S * scale)
+        with fail_fast():
+            found = await open_loop(call, (for_s, 0.7 * capacity))
+        yield Metric(f"{name}_failed", "", "callers fail fast at 70 % load", 0), len(found.errors())
+        for way, block in (("fast", fail_fast), ("waiting", contextlib.nullcontext)):
+            with block():
+                found = await open_loop(call, (for_s, 2 * capacity))
+            note = f"callers {'fail fast' if way == 'fast' else 'wait for 5 s'}, at twice that"
+            yield _goodput(f"{name}_{way}", note, 0.8), found.goodput(for_s / 4, for_s) / capacity
+            await asyncio.sleep(CHAIN_CALM_S * scale)
+
+
 SCENARIOS: dict[str, tuple[str, Callable[[Rig, float], Figures]]] = {
     "cpu": ("The CPU is the limit", functools.partial(goodput, is_database=False)),
     "database": ("The database is the limit", functools.partial(goodput, is_database=True)),
     "outage": ("A database outage at 60 % load", outage),
     "fairness": ("A greedy client and a hung entity", fairness),
     "loss": ("Three members at 80 % load lose one", loss),
+    "bursts": ("Bursts of background work on three members", bursts),
+    "chains": ("Calls with ten inner calls, or one to a popular entity", chains),
     "memory": ("Five minutes at five times the capacity", memory),
     "cost": ("The cost of admission", cost),
 }

@@ -14,10 +14,10 @@ from node.actors.calls.ask import Asker
 from node.actors.overload.limit import CALLS_MAX, FITTING_MIN, ConcurrencyLimit
 
 QUEUED_MIN = 4  # with fewer messages behind it, a late call has waited for one slow handler
-FIRST_WAIT_S = 1.5  # a shorter wait lowers a limit that is reached, but does not begin one
+FIRST_WAIT_S = 1.5  # a shorter wait lowers a limit, but does not begin one
 LATE_MIN = 1.5  # one late call proves nothing
 MEMORY_S = 1.0  # for which late and ended calls count
-DOUBLING_S = 4.0  # from the last cut; later doublings are ever faster
+DOUBLING_S = 6.0  # from the last cut; later doublings are ever faster
 COUNTED_S = 3.0  # without cuts, an older call waits for something outside
 
 
@@ -45,9 +45,10 @@ class MethodLimit(ConcurrencyLimit):
             self._noticed[outer] = now
             self._late += 1
         is_deep = waited_s >= FIRST_WAIT_S and now >= self._began_at + MEMORY_S
-        is_reached = now < self.refused_at + COUNTED_S
-        if (is_deep or is_reached) and self._late > max(LATE_MIN, self.calls.ended / 2):
-            self._cut_to, self._cut_at = max(FITTING_MIN, min(self.size(now), ended)), now
+        is_limited = self.size(now) < CALLS_MAX
+        if (is_deep or is_limited) and self._late > max(LATE_MIN, self.calls.ended / 2):
+            self._cut_to = max(FITTING_MIN, min(self.size(now), ended))
+            self._cut_at = now
 
     def is_needed(self, now: float) -> bool:
         return self.size(now) < CALLS_MAX or now < self._noticed_at + COUNTED_S

@@ -52,7 +52,7 @@ function drawNotices(state) {
     return ["bad", [bold(`${name} is unavailable`), " to ", where, `. ${effect} `, code(problem)]];
   };
   const overload = (row) => {
-    const limit = { cpu: "its CPU", database: "its database", recipient: "one entity or singleton" }[row.saturated_by];
+    const limit = { cpu: "its CPU", database: "its database", recipient: "one entity or singleton", "inner calls": "the calls that one method makes" }[row.saturated_by];
     return ["warn", [bold(member(row.address)), ` is overloaded, and refuses ${rate(row.rates.refused)} calls per second.`, limit && ` The limit is ${limit}.`]];
   };
   const notices = [
