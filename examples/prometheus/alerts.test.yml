@@ -287,3 +287,92 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "Entities with due work do not start on a. Its log has the error."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_method_calls_total{job="shop",type="cart",method="pay",kind="command",outcome="ok"}'
+        values: 0+100x30
+      - series: 'tenure_method_calls_total{job="shop",type="cart",method="pay",kind="command",outcome="refused"}'
+        values: 0+100x30
+      - series: 'tenure_method_calls_total{job="shop",type="cart",method="pay",kind="command",outcome="failed"}'
+        values: 0+1x15 65+50x14
+      - series: 'tenure_method_calls_total{job="shop",type="cart",method="ship",kind="job",outcome="failed"}'
+        values: 0+50x30
+    alert_rule_test:
+      - {alertname: TenureCommandsFailing, eval_time: 18m}
+      - alertname: TenureCommandsFailing
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, type: cart, method: pay}
+            exp_annotations:
+              summary: "More than 1 % of the calls of cart.pay raise."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_jobs_gave_up_total{instance="a"}'
+        values: 0x20 1x30
+      - series: 'tenure_jobs_gave_up_total{instance="new"}'
+        values: _x21 3x30
+    alert_rule_test:
+      - {alertname: TenureJobsFailed, eval_time: 19m}
+      - {alertname: TenureJobsFailed, eval_time: 45m}
+      - alertname: TenureJobsFailed
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "A job has used all its attempts on a."
+          - exp_labels: {severity: warning, instance: new}
+            exp_annotations:
+              summary: "A job has used all its attempts on new."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_journal_failed_recoveries_total{instance="a"}'
+        values: 0x20 1x30
+      - series: 'tenure_journal_failed_recoveries_total{instance="new"}'
+        values: _x21 3x30
+    alert_rule_test:
+      - {alertname: TenureRecoveriesFailing, eval_time: 19m}
+      - {alertname: TenureRecoveriesFailing, eval_time: 45m}
+      - alertname: TenureRecoveriesFailing
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "An actor on a cannot read its stored data, and does not start."
+          - exp_labels: {severity: critical, instance: new}
+            exp_annotations:
+              summary: "An actor on new cannot read its stored data, and does not start."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_projection_row_errors_total{instance="a"}'
+        values: 0x20 1x30
+      - series: 'tenure_projection_row_errors_total{instance="new"}'
+        values: _x21 3x30
+    alert_rule_test:
+      - {alertname: TenureTableRowsRefused, eval_time: 19m}
+      - {alertname: TenureTableRowsRefused, eval_time: 45m}
+      - alertname: TenureTableRowsRefused
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "A table on a cannot follow an entity. Its error column says why."
+          - exp_labels: {severity: warning, instance: new}
+            exp_annotations:
+              summary: "A table on new cannot follow an entity. Its error column says why."
+
+  - interval: 1m
+    input_series:
+      - series: 'tenure_job_step_seconds{instance="a"}'
+        values: 0+60x10 0+60x20
+    alert_rule_test:
+      - {alertname: TenureJobStuck, eval_time: 25m}
+      - alertname: TenureJobStuck
+        eval_time: 28m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "A job on a has been in one step for more than 15 minutes."

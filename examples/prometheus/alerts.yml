@@ -148,3 +148,47 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Entities with due work do not start on {{ $labels.instance }}. Its log has the error."
+
+      - alert: TenureCommandsFailing
+        # A DomainError has the outcome "refused", so it does not count.
+        expr: >
+          sum by (job, type, method) (rate(tenure_method_calls_total{kind="command",outcome="failed"}[5m]))
+          / sum by (job, type, method) (rate(tenure_method_calls_total{kind="command"}[5m])) > 0.01
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than 1 % of the calls of {{ $labels.type }}.{{ $labels.method }} raise."
+
+      # In the next three, the second term catches what a member counts before its first scrape.
+      - alert: TenureJobsFailed
+        expr: >
+          increase(tenure_jobs_gave_up_total[15m]) > 0
+          or (tenure_jobs_gave_up_total > 0 unless last_over_time(tenure_jobs_gave_up_total[1d] offset 15m))
+        labels: {severity: warning}
+        annotations:
+          summary: "A job has used all its attempts on {{ $labels.instance }}."
+
+      - alert: TenureRecoveriesFailing
+        expr: >
+          increase(tenure_journal_failed_recoveries_total[15m]) > 0
+          or (tenure_journal_failed_recoveries_total > 0
+          unless last_over_time(tenure_journal_failed_recoveries_total[1d] offset 15m))
+        labels: {severity: critical}
+        annotations:
+          summary: "An actor on {{ $labels.instance }} cannot read its stored data, and does not start."
+
+      - alert: TenureTableRowsRefused
+        expr: >
+          increase(tenure_projection_row_errors_total[15m]) > 0
+          or (tenure_projection_row_errors_total > 0
+          unless last_over_time(tenure_projection_row_errors_total[1d] offset 15m))
+        labels: {severity: warning}
+        annotations:
+          summary: "A table on {{ $labels.instance }} cannot follow an entity. Its error column says why."
+
+      - alert: TenureJobStuck
+        # The time in run.sleep, run.wait and run.result does not count.
+        expr: tenure_job_step_seconds > 900
+        labels: {severity: warning}
+        annotations:
+          summary: "A job on {{ $labels.instance }} has been in one step for more than 15 minutes."

@@ -20,6 +20,7 @@ def print_status(
     shards: list[dict[str, Any]],
     leases: list[dict[str, Any]],
     journal: dict[str, Any] | None = None,
+    busy: dict[str, Any] | None = None,
 ) -> None:
     """Print the output of `status`, in colour on a terminal."""
     names = MemberNames()
@@ -50,6 +51,13 @@ def print_status(
     for table in _tables(*(_with_names(rows, named) for rows in (singletons, shards, leases))):
         if table.row_count:
             console.print(table)
+    if busy is not None and busy["methods"]:
+        console.print(*_busy_tables(busy, named))
+        if busy["omitted"]:
+            line = (
+                f"these figures omit {', '.join(busy['omitted'])}: no report, or an older release"
+            )
+            console.print(_text(named(line), "yellow"))
     if journal is not None:
         console.print(_journal_line(journal), soft_wrap=True)
         for name, why in journal.get("waiting", {}).items():  # older members omit both keys
@@ -142,6 +150,42 @@ def _tables(
             for row in leases
         ],
     )
+
+
+def _busy_tables(busy: dict[str, Any], named: Callable[[str], str]) -> Iterator[Table]:
+    yield _table(
+        "methods by time spent, in the last one to two minutes",
+        ("method", "kind", "time / min", "mean", "calls / min", "failures / min"),
+        [
+            (
+                f"{row['type']}.{row['method']}",
+                row["kind"],
+                _duration(row["spent_s"]),
+                _duration(row["spent_s"] / row["calls"]),
+                f"{row['calls']:,.1f}",
+                _text(f"{row['failures']:,.1f}", "bold red" if row["failures"] else ""),
+            )
+            for row in busy["methods"]
+        ],
+    )
+    yield _table(
+        "busiest entities",
+        ("name", "member", "calls / min", "of its member's", "time / min"),
+        [
+            (
+                row["name"],
+                named(row["member"]),
+                f"{row['calls']:,.1f}",
+                f"{100 * row['share']:.0f} %",
+                _duration(row["spent_s"]),
+            )
+            for row in busy["entities"]
+        ],
+    )
+
+
+def _duration(seconds: float) -> str:
+    return f"{1000 * seconds:.2f} ms" if seconds < 1 else f"{seconds:,.1f} s"
 
 
 def _table(title: str, headings: Sequence[str], rows: Sequence[Sequence[object]]) -> Table:

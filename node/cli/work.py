@@ -1,4 +1,4 @@
-"""`tenure work`: list the stored work that needs attention, and act on one item."""
+"""`tenure work`: list the stored work that needs attention, and act on its items."""
 
 from __future__ import annotations
 
@@ -11,11 +11,14 @@ from typing import Any
 from lease.terminal import note, printable
 from node.cli.inspection import Get, gaps, route, span, step_text, times
 from node.cli.usage import fail
+from node.cli.work_bulk import DONE, GONE, UNCONFIRMED, Sweep
+from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 
 ACTIONS = ("list", "retry", "cancel", "discard")
 LIST_S = 35.0  # a member waits for the others, and for two searches of the journal
 COMMAND_S = 15.0  # beyond its own timeout, for finding the host and for its reply
+LIMIT_MAX = 1_000  # of a list
 _FILTERS = ("kind", "status", "long_s", "limit")
 
 Json = dict[str, Any]
@@ -30,18 +33,21 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
         "the application react; discard removes it without running a handler or hook"
     )
     add("action", metavar="|".join(ACTIONS), choices=ACTIONS, help=text)
-    text = "TYPE/ID of an entity, TYPE of a singleton, or a /path; for list, TYPE or TYPE/ID (all)"
+    text = "TYPE/ID of an entity, TYPE of a singleton, or a /path; for list or --all, also a TYPE"
     add("name", metavar="NAME", nargs="?", help=text)
     add("item", metavar="ITEM", nargs="?", help="the item, as list shows it with the token")
-    add("--kind", help="for list: job, reminder, outbox or command (all)")
+    add("--kind", help="job, reminder, outbox or command (all)")
     add(
         "--status",
-        help="for list: failing, parked, postponed, running, overdue or failed (all), or waiting",
+        help="failing, parked, postponed, running, overdue or failed (all), or waiting",
     )
-    add("--long-s", metavar="S", help="for list: running or overdue for this many seconds (30)")
+    add("--long-s", metavar="S", help="running or overdue for this many seconds (30)")
     add("--limit", metavar="N", help="for list: print the oldest N items, at most 1000 (100)")
     text = "cancel an outbox message that may still be handled, or discard a whole job queue"
     add("--force", action="store_true", help=text)
+    text = "act on every item that list shows for NAME, --status, --kind and --long-s"
+    add("--all", action="store_true", help=text)
+    add("--dry-run", action="store_true", help="with --all: print the items, and change nothing")
 
 
 def run_work(arguments: argparse.Namespace, get: Get, post: Post) -> int:
@@ -49,12 +55,15 @@ def run_work(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     action = arguments.action
     if arguments.force and action not in ("cancel", "discard"):
         return fail(f"{action} takes no --force, which is for cancel and discard", USAGE)
-    if action == "list":
-        if arguments.item is not None:
-            return fail("list takes no ITEM: pass only TYPE or TYPE/ID", USAGE)
-        return _list(arguments, get)
-    if arguments.item is None or any(getattr(arguments, each) is not None for each in _FILTERS):
-        return fail(f"{action} acts on one item: pass NAME ITEM, as `work list` shows them", USAGE)
+    if action == "list" or arguments.all:
+        if problem := _why_no_selection(arguments):
+            return fail(problem, USAGE)
+        is_listing = action == "list" or arguments.dry_run
+        return _list(arguments, get) if is_listing else _act_on_all(arguments, get, post)
+    has_filter = any(getattr(arguments, each) is not None for each in _FILTERS)
+    if arguments.item is None or has_filter or arguments.dry_run:
+        text = "pass NAME ITEM, as `work list` shows them, or TYPE --status STATUS --all"
+        return fail(f"{action} acts on one item or on all: {text}", USAGE)
     order = {"name": arguments.name, "item": arguments.item, "force": arguments.force}
     done = post(f"/work/{action}", order | {"timeout_s": arguments.timeout_s}, COMMAND_S)
     line = f"{action} of {done['kind']} {done['key']!r} of {done['name']}: {done['explain']}"
@@ -62,23 +71,78 @@ def run_work(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     return OK
 
 
+def _why_no_selection(arguments: argparse.Namespace) -> str:
+    name, what = arguments.name, "--all" if arguments.all else "list"
+    if arguments.action == "list" and (arguments.all or arguments.dry_run):
+        return "list takes no --all or --dry-run, which are for retry, cancel and discard"
+    if arguments.item is not None:
+        return f"{what} takes no ITEM: pass only TYPE or TYPE/ID"
+    type_name = (name or "").partition("/")[0]
+    if name is not None and (not type_name or name == f"{type_name}/"):
+        return f"invalid name {name!r:.80}: expected TYPE or TYPE/ID"
+    if arguments.all and not (name and arguments.status):
+        return "--all needs a TYPE and a --status, so that it hits no other work"
+    if arguments.all and arguments.limit is not None:
+        return "--all takes no --limit: select fewer items with TYPE/ID or --kind"
+    return ""
+
+
+def _search(arguments: argparse.Namespace, get: Get) -> Json:
+    type_name, _, entity_id = (arguments.name or "").partition("/")
+    query = {each: getattr(arguments, each) or "" for each in _FILTERS}
+    query |= {"limit": str(LIMIT_MAX)} if arguments.all else {}
+    found: Json = get(route("/work", type=type_name, id=entity_id, **query), LIST_S)
+    return found
+
+
+def _act_on_all(arguments: argparse.Namespace, get: Get, post: Post) -> int:
+    """Return 1 if an item was not changed, or may not have been found."""
+    action = arguments.action
+
+    def search() -> Json:
+        found = _search(arguments, get)
+        if found["restricted"]:
+            raise SettingsError(f"{action} needs the token: {found['restricted']}")
+        return found
+
+    def act(row: Json) -> str:
+        what = {"name": row["name"], "item": row["item"]}
+        order = what | {"force": arguments.force, "timeout_s": arguments.timeout_s}
+        reply = post(f"/work/{action}", order, COMMAND_S)
+        outcome = {200: DONE, 404: GONE}.get(reply.get("status", 200), UNCONFIRMED)
+        line = f"{action} of {row['kind']} {row['key']!r} of {row['name']}: {reply['explain']}"
+        document = what | {"outcome": outcome, "explain": reply["explain"]}
+        print(json.dumps(document) if arguments.json else printable(line), flush=True)
+        return outcome
+
+    sweep = Sweep(search, act)
+    found = sweep.run(follows_queues=action != "retry")
+    done, gone, failed = (sweep.outcomes[each] for each in (DONE, GONE, UNCONFIRMED))
+    note(f"{action}: {done} done, {gone} had already ended, {failed} refused or not confirmed")
+    if unlisted := found["count"] - len(found["items"]):
+        note(f"up to {unlisted} items were not reached, because older ones keep their status")
+    for gap in gaps(found):
+        note(gap)
+    return FAILED if failed or unlisted or found["incomplete"] else OK
+
+
 def _list(arguments: argparse.Namespace, get: Get) -> int:
     """Return 1 if some of the cluster was not searched."""
-    type_name, _, entity_id = (arguments.name or "").partition("/")
-    if arguments.name is not None and (not type_name or arguments.name == f"{type_name}/"):
-        return fail(f"invalid name {arguments.name!r:.80}: expected TYPE or TYPE/ID", USAGE)
-    query = {each: getattr(arguments, each) or "" for each in _FILTERS}
-    found = get(route("/work", type=type_name, id=entity_id, **query), LIST_S)
+    found = _search(arguments, get)
     items = found["items"]
     if items and not arguments.json:
         print(f"{'NAME':<28} {'ITEM':<12} {'STATUS':<9} {'FOR':>7}  WORK")
     for row in items:
         print(json.dumps(row) if arguments.json else "\n".join(map(printable, _lines(row))))
     sys.stdout.flush()
-    if found["count"] > len(items):
+    if arguments.dry_run:
+        follows = arguments.action != "retry" and any(row["pending"] > 1 for row in items)
+        behind = f", and each behind them that becomes {arguments.status}" if follows else ""
+        note(f"dry run: it would {arguments.action} {found['count']} items{behind}")
+    elif found["count"] > len(items):
         note(f"these are {len(items)} of {found['count']} items: raise --limit, or filter them")
     elif not items and not found["incomplete"]:
-        is_filtered = arguments.name or any(query[each] for each in _FILTERS if each != "limit")
+        is_filtered = arguments.name or arguments.kind or arguments.status or arguments.long_s
         note(f"no {'such ' if is_filtered else ''}work needs attention")
     if items and found["restricted"]:
         note(f"items and the text of errors are hidden; {found['restricted']}")

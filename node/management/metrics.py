@@ -13,6 +13,7 @@ from itertools import accumulate
 from typing import TYPE_CHECKING, Any
 
 from gossip.membership import Status
+from node.actors.figures import FAILED, Method
 from node.entities.entity import PREFIX as ENTITIES
 from node.feeds.host.service import FeedHost
 from node.singletons.proxy import PREFIX as SINGLETONS
@@ -45,6 +46,7 @@ def exposition(system: ActorSystem) -> bytes:
 def families(system: ActorSystem) -> list[Metric]:
     """Read the metrics of a cluster member or a local system, on its event loop's thread."""
     found = [*_counters(system.counters()), *_messages(system), *_leases(system), *_own(system)]
+    found += _methods(system)
     found += _feeds(system)
     found += _stand_ins(system)
     if system.reporter is not None:
@@ -136,6 +138,23 @@ def _messages(system: ActorSystem) -> Iterable[Metric]:
     yield _gauge("actors", "actors on this member, including entities", runtime.actor_count)
 
 
+def _methods(system: ActorSystem) -> Iterable[Metric]:
+    from prometheus_client.core import CounterMetricFamily
+
+    labels, methods = [*Method._fields, "outcome"], system.runtime.figures.methods
+    text = "runs of the methods of persistent actors"
+    calls = CounterMetricFamily("tenure_method_calls", text, labels=labels)
+    durations = {}
+    for method, outcomes in sorted(methods.items()):
+        if FAILED not in outcomes:  # an alert on its increase needs the zero
+            calls.add_metric([*method, FAILED], 0)
+        for outcome, histogram in outcomes.items():
+            calls.add_metric([*method, outcome], sum(histogram.counts))
+            durations[(*method, outcome)] = histogram
+    yield calls
+    yield _histogram("method_duration_seconds", "time that a method has run", labels, durations)
+
+
 def _failovers(system: ActorSystem) -> Metric:
     text = "time from the first sign of a host's loss until this member took over"
     durations = system.monitor.failovers.durations
@@ -173,6 +192,8 @@ def _own(system: ActorSystem) -> Iterable[Metric]:
             values = {kind: totals[key] for kind, totals in work["totals"].items()}
             yield _gauges(name, text, "kind", values)
         yield _gauge("work_stalled", "due work of entities that do not start", work["stalled"])
+        text = "the longest time that a running job has been in one step, other than a wait"
+        yield _gauge("job_step_seconds", text, work["step_s"])
 
 
 def _feeds(system: ActorSystem) -> Iterable[Metric]:

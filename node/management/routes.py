@@ -101,6 +101,9 @@ class Routes:
         state, troubles = await asyncio.gather(overview.read(), desk.summary())
         return json_answer(state | {"work_list": troubles})
 
+    async def _methods(self, request: Request) -> Answer:
+        return json_answer((await self._monitoring()[0].read())["busy"])
+
     async def _entities(self, request: Request) -> Answer:
         query = parse_query(request, "type", "after", "limit", "failing")
         limit = parse_count("limit", query["limit"], PAGE_DEFAULT, range(1, PAGE_MAX + 1))
@@ -283,6 +286,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/cluster": ("GET", Routes._cluster),
     "/singletons": ("GET", Routes._singletons),
     "/shards": ("GET", Routes._shards),
+    "/methods": ("GET", Routes._methods),
     "/entities": ("GET", Routes._entities),
     "/entities/find": ("GET", Routes._find),
     "/entities/inspect": ("GET", Routes._inspect),

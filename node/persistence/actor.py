@@ -69,8 +69,8 @@ class StoredActor(Actor, Generic[S]):
     """This actor's jobs."""
     outbox = cast("_Handle[Outbox]", _Handle(lambda its: _handle_class("Outbox")(its)))
     """This actor's outbox."""
-    # `Any`, so that a class with its own `exists` or `erase` still passes a type checker.
-    exists: Any = _Handle(lambda its: its.life.exists)
+    # With `Any`, a class with its own `exists` or `erase` still passes a type checker.
+    exists: bool | Any = _Handle(lambda its: its.life.exists)
     """Whether an earlier commit has stored a state, an event, a map entry or a feed item, and no
     erasure has followed."""
     erase: Any = _Handle(lambda its: its.life.erase)
@@ -83,8 +83,17 @@ class StoredActor(Actor, Generic[S]):
     _tenure_jobs: ClassVar[dict[type, Declared]] = {}
 
     def __init_subclass__(cls, **kwargs: Any) -> None:
-        super().__init_subclass__(**kwargs)
         name = cls.__qualname__
+        try:
+            super().__init_subclass__(**kwargs)
+        except TypeError as error:
+            if not kwargs:
+                raise
+            options = ", ".join(f"{key}={value!r:.40}" for key, value in kwargs.items())
+            raise TypeError(
+                f"{error}. An option of the host, such as table= or idle_s=, does not belong in "
+                f"the class statement: write system.host({cls.__name__}, {options}) in setup"
+            ) from error
         cls._tenure_jobs = collect_jobs(cls)
         if getattr(type(vars(cls).get("state")), "__hash__", None) is None:
             raise TypeError(

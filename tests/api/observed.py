@@ -24,7 +24,7 @@ def setup(system):
 def setup_with_journal(system):
     """The same, and one persistent actor."""
     setup(system)
-    system.spawn(_Persistent, persistence_id="observed", name="observed")
+    system.spawn(_Persistent, persistence_id="observed", name="observed").tell("a first call")
     # No member has this role, so the projection adds its metrics but no instance.
     system.cluster.projections.start(name="view", source="observed", handler=len, role="absent")
 
@@ -35,6 +35,9 @@ class _Persistent(PersistentActor[int]):
 
     def apply(self, _event):
         self.state += 1
+
+    def receive(self, _message):
+        pass
 
 
 def request(member, route):

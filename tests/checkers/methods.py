@@ -44,6 +44,7 @@ class Account(Entity[int], name="typed-account"):
         self.reminders.once("key", 1, self.deposit.message(1))
         self.reminders.once("key", 1, self.deposit.message("1"))  # error
         self.outbox.send(self.context.entities(Account)["bob"], Account.deposit.message(1))
+        self.exists()  # error
         return note  # error
 
     @command(former={"old": None})
@@ -148,3 +149,9 @@ async def on_a_member(system: ActorSystem) -> None:
 
 def a_blocking_result(client: BlockingClient) -> None:
     assert_type(client.entities(Account)["alice"].move.result("key"), float)
+
+
+class Listed(Entity[int], name="typed-listed"):
+    @query
+    def exists(self) -> bool:
+        return self.state > 0

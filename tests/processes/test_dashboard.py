@@ -13,7 +13,7 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node.cli.entry import main
 from tests.compat import release
-from tests.processes import buggy_bank, dashboard_app
+from tests.processes import buggy_bank, dashboard_app, parcels
 from tests.processes.dashboard_app import MARKUP
 from tests.support.browser import chromium
 
@@ -200,6 +200,32 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         assert page.evaluate("'attacked' in window") is False
         assert page.seen("Runtime.exceptionThrown") == []
         assert [e for e in page.seen("Log.entryAdded") if e["entry"]["source"] != "network"] == []
+
+
+@pytest.mark.chromium
+def test_slow_method_and_hot_entity_are_on_the_first_page(tmp_path):
+    flags = ["--journal", f"sqlite://{tmp_path}/journal.db"]
+    with Members(tmp_path) as members, chromium(tmp_path) as page:
+        shop, app = Shop(members, page), f"{parcels.__name__}:setup_with_load"
+        server = members.start("a", port=shop.ports[0], app=app, http=True, arguments=flags)
+        members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
+        page.call("Page.navigate", url=f"http://{server.http}/")
+        shop.shows("#methods tbody tr:first-child", "parcel.redirect command")
+        shop.shows("#methods tr", "parcel.lose")
+        shop.shows("#methods .badge.bad")
+        shop.shows("#busiest tbody tr:first-child", f"parcel/{parcels.HOT}", "%")
+        shop.shows("#busiest tr", "parcel/evil\\u202egnp.exe")
+        shop.shows("#busiest tr", "xx…xx", "xy")
+        for width in (390, 1280):
+            page.resize(width, 800)
+            assert page.evaluate("document.documentElement.scrollWidth") == width
+        page.screenshot(tmp_path / "busy.png")
+        assert "\u202e" not in page.texts("body")[0]
+        page.evaluate("document.querySelector('#busiest a').click()")
+        shop.shows("#page", f"parcel/{parcels.HOT}", "running")
+        assert page.texts("main img") == []
+        assert page.evaluate("'attacked' in window") is False
+        assert page.seen("Runtime.exceptionThrown") == []
 
 
 def test_a_command_that_release_0_2_lacks_says_so(tmp_path, capsys):

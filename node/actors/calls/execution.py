@@ -91,6 +91,9 @@ class Execution:
     def started(self, item: Any, when: float | None) -> None:
         """Note a task, or a timer and its loop time, that was started with its context."""
 
+    def expect(self, call: Any, name: str) -> None:
+        """Note the coroutine of a command or a step, which has no effect unless it is awaited."""
+
     def warn(self, text: str) -> None:
         """Report a risk of this method, once per member."""
         self._diagnostics.warn(self.name, text)

@@ -248,6 +248,29 @@ function drawFailures({ failures }) {
   if (failures.length && isOverview()) drawLatestTraceback(failures[0].examples[0]);
 }
 
+function drawBusy({ busy: { methods, entities, omitted } }) {
+  const spent = ["Time / min", "number", (row) => duration(row.spent_s)];
+  const calls = ["Calls / min", "number", (row) => rate(row.calls)];
+  const ofMethods = [
+    ["Method", "wrap", (row) => [code(`${row.type}.${row.method}`), muted(` ${row.kind}`)]],
+    spent,
+    ["Mean", "number", (row) => duration(row.spent_s / row.calls)],
+    calls,
+    ["Failures / min", "number", (row) => (row.failures > 0 ? badge(rate(row.failures), "bad") : "0")],
+  ];
+  const ofEntities = [
+    ["Entity", "wrap", (row) => actor(row.path, row.member)],
+    calls,
+    ["Of its member's", "wrap", (row) => [`${Math.round(100 * row.share)} % `, member(row.member)]],
+    spent,
+  ];
+  if (methods.length) byId("busy-panels").hidden = false;
+  const gap = omitted.length > 0 && empty(`This omits ${plural(omitted.length, "member")} without a report, or of an older release.`);
+  const idle = () => empty("There has been no call in the last minute.");
+  show("methods", methods.length ? table(ofMethods, methods) : idle(), gap);
+  show("busiest", entities.length ? table(ofEntities, entities) : idle());
+}
+
 function drawWarnings({ warnings = [], has_more_warnings: hasMore }) {
   const columns = [
     ["Method or class", "", (row) => code(row.subject)],
@@ -334,7 +357,7 @@ function drawDeadLetters({ dead_letters: rows }) {
 
 function draw(state) {
   learnMembers(state.members);
-  const panels = [drawHeader, drawNotices, drawSummary, drawFailures, drawWarnings, drawBlocks, drawWork,
+  const panels = [drawHeader, drawNotices, drawSummary, drawFailures, drawWarnings, drawBlocks, drawBusy, drawWork,
     drawProjections, drawMembers, drawSingletons, drawMailboxes, drawDeadLetters];
   for (const panel of panels) panel(state);
   show("sharded", state.sharded.length ? state.sharded.map(shardedType) : empty("No member has started a sharded type."));

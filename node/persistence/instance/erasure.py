@@ -100,6 +100,24 @@ class Life:
         except JournalUnsupportedError as error:
             raise PersistError(str(error)) from None
         transaction.extend(1).erases = True
+        check = functools.partial(self._warn_if_written, transaction, self._written(transaction))
+        transaction.deferred = [*(transaction.deferred or ()), check]
+
+    def _written(self, transaction: Transaction) -> object:
+        """Describe what a handler has written so far. That must not count as a use of the state."""
+        policy, attributes = transaction.policy, vars(self._executor.cell.actor)
+        if not isinstance(policy, DurableState):
+            return len(transaction.events)
+        data = policy.form.dump(attributes["state"]) if "state" in attributes else policy.data
+        return data, policy.changed_entries()
+
+    def _warn_if_written(self, transaction: Transaction, at_erasure: object) -> None:
+        if self._written(transaction) != at_erasure:
+            transaction.runtime.diagnostics.warn(
+                self._executor.cell.cls.__name__,
+                "has written to its state or map after self.erase(), which deletes that too; to "
+                "start again, reset the state instead, or write in a later command",
+            )
 
     def end(self, transaction: Transaction) -> None:
         """Add the deletions to an erasing transaction that is certain to be submitted."""

@@ -57,6 +57,7 @@ class PersistentExecutor:
     lifecycle: Lifecycle
     persistence: Persistence
     name: Name
+    type_label: str  # in the figures per method
     cell: Cell = field(init=False)  # a weak proxy once it has stopped
     writer: StreamWriter = field(init=False)
     # Of the running handler or hook, until it is submitted or rolled back. While there is one, it

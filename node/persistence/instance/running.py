@@ -17,6 +17,7 @@ from node.actors.calls.posts import Post
 from node.actors.calls.retrying import is_from_job
 from node.actors.driving import Abandoned, Driven, Failed, Owner, drive
 from node.actors.events import Terminated
+from node.actors.figures import INTERRUPTED, OK, outcome_of
 from node.actors.mailbox import (
     Delivery,
     SiblingFailed,
@@ -126,6 +127,7 @@ class Running:
                 transaction.stored = stored
                 stored.begin(transaction)
             if is_query or self._begin_command(transaction, message, handler, queued):
+                transaction.began_at = runtime.clock()
                 result = handler(cell.actor, message)
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
             transaction.error = error
@@ -148,9 +150,27 @@ class Running:
             # `drive` awaits the lookup.
             returning = transaction.coroutine = _returning(result)
             return returning
-        if (failure := self.commit(transaction, message, result)) is not None:
+        failure = self.commit(transaction, message, result)
+        if failure is not None or transaction.failure or (execution and execution.must_repeat):
+            self._count_run(transaction, failure)
+        elif transaction.began_at is not None:  # the same, inlined to save two calls
+            label, began_at = executor.type_label, transaction.began_at
+            runtime.figures.handled(label, type(message), cell.path, OK, began_at, runtime.clock())
+        if failure is not None:
             executor.lifecycle.fail(failure, message)
         return None
+
+    def _count_run(self, transaction: Transaction, failure: BaseException | None) -> None:
+        """Add a handler that has ended to the figures. Hooks and repeated keys have none."""
+        if transaction.began_at is None:
+            return
+        executor, runtime, execution = self._executor, transaction.runtime, transaction.execution
+        outcome = outcome_of(failure or transaction.failure)
+        if execution and execution.must_repeat:
+            outcome = INTERRUPTED
+        label, kind = executor.type_label, type(message_of(transaction.item))
+        path, now = executor.cell.path, runtime.clock()
+        runtime.figures.handled(label, kind, path, outcome, transaction.began_at, now)
 
     def _is_own_repeat(self, transaction: Transaction, message: object) -> bool:
         """Skip a repeated key. A reminder or a timer has one only in the call of a method."""
@@ -218,6 +238,8 @@ class Running:
                 lambda: None if settled.done() else settled.set_result(None)
             )
             await settled
+            if executor.transaction is not None:
+                executor.transaction.began_at = executor.cell.runtime.clock()
             claim = executor.writer.claim
             return None if claim is None or claim.is_fenced else await coroutine
         finally:
@@ -273,6 +295,7 @@ class Running:
             transaction.error = transaction.error or result.error
         message = message_of(transaction.item)
         failure = self.commit(transaction, message, result) if is_open else transaction.error
+        self._count_run(transaction, failure)
         if failure is not None:
             return Failed(failure)
         return None if is_open else result

@@ -14,6 +14,13 @@ def check_stand_ins(runtime: Runtime, actor: type[Actor], *, remembers: bool = F
     if is_persistent(actor) and type(value) in (int, float, str):
         raise SettingsError(f"invalid {name}.stand_in={value!r}: expected True or False")
     if not has_stand_ins(actor):
+        for declared in getattr(actor, "_tenure_jobs", {}).values():
+            if declared.stand_in:
+                runtime.diagnostics.warn(
+                    f"{actor.__name__}.{getattr(actor, declared.name).__name__}",
+                    "has stand_in=True, which has no effect because its class has no stand-ins: "
+                    "also set stand_in = True in the class",
+                )
         return
     if not is_persistent(actor):
         why = "only a journal can fence a second instance"

@@ -369,3 +369,21 @@ def test_it_is_refused_in_a_query_and_by_an_earlier_journal(method, text, monkey
         call = getattr(world.system().entities(Misplaced)["x"], method)
         with pytest.raises(ActorFailedError, match=text):
             world.run(call())
+
+
+@pytest.mark.parametrize(
+    ("code", "is_lost"),
+    [
+        ("self.erase(); self.state = 7", True),
+        ("self.erase(); self.invoices[99] = 'x'", True),
+        ("self.state = 7; self.invoices[99] = 'x'; self.erase()", False),
+        ("self.exists; self.erase(); self.state", False),
+    ],
+)
+def test_a_write_after_the_erasure_is_dropped_with_a_warning(code, is_lost, caplog):
+    with Shop() as shop:
+        shop.do(shop.ann.fill())
+        shop.do(shop.ann.run(code))
+        shop.run_for(s=2)
+        assert shop.stored() == NOTHING
+        assert ("after self.erase()" in caplog.text) == is_lost

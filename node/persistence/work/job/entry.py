@@ -20,6 +20,7 @@ from weakref import WeakValueDictionary, ref
 
 from node.actors.authority import is_loss
 from node.actors.calls.execution import EXECUTION
+from node.actors.figures import INTERRUPTED, outcome_of
 from node.actors.parts import State
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, describe, failure_for_asker
@@ -36,6 +37,7 @@ from node.persistence.work.job import results
 from node.persistence.work.job.awaiting import schema_of_job, store_outcome
 from node.persistence.work.job.beside import note_timers
 from node.persistence.work.job.executions import Attempt, Fate, sole_refusal
+from node.persistence.work.job.executions import Kind as StepKind
 from node.persistence.work.job.resting import Rest
 from node.persistence.work.job.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
 from node.persistence.work.job.state_watch import StateOwner, WatchedPipe
@@ -74,7 +76,8 @@ class JobEntry(WorkItem):
     name: bytes
     attempt: Attempt | None = None  # the attempt that counts
     pipe: Pipe | None = None
-    started_at: float = 0.0  # of that attempt
+    started_at: float = 0.0  # of that attempt, or when it last ended a rest
+    stored_at: float = 0.0  # of its last step or commit
     deadline: asyncio.TimerHandle | None = None  # of its `timeout_s`
     has_bug: bool = False  # in its code, which another attempt would repeat
     slot: Slot | None = None  # under `running_max`, until its attempt takes it over
@@ -264,10 +267,35 @@ class JobEntry(WorkItem):
         if self.deadline is not None:
             self.deadline.cancel()
         if self.attempt is not None:
+            self._count_end(self.attempt)
             self.attempt.decide(Fate.SUPERSEDED)
             self.attempt.waits.close(is_cancelled=self.attempt.fate is Fate.CANCELLED)
             self.work.must_replay |= bool(self.rest.waiting)
         self.attempt = self.pipe = self.deadline = None
+
+    def _count_end(self, attempt: Attempt) -> None:
+        if attempt.outcome is not None:
+            error = attempt.outcome[1]
+            self.count_run(attempt, outcome_of(error and sole_refusal(error)))
+        elif not attempt.waits.is_resting:
+            self.count_run(attempt, INTERRUPTED)
+
+    def count_run(self, attempt: Attempt, outcome: str) -> None:
+        """Add the time since the attempt began or last rested to the figures."""
+        cell, name = self.work.cell, attempt.name.rpartition(".")[2]
+        took_s = 0.0 if attempt.waits.is_resting else self.work.now() - self.started_at
+        label = cast(Any, cell.executor).type_label
+        cell.runtime.figures.worked(label, name, outcome, took_s, cell.runtime.clock())
+
+    @property
+    def step_s(self) -> float:
+        """For how long it has run without storing a step or a commit. Waiting counts as 0."""
+        if self.attempt is None or self.attempt.waits.is_resting:
+            return 0.0
+        steps = self.attempt.running.values()
+        if any(each.kind is StepKind.WAIT for each in steps) and all(s.has_waited for s in steps):
+            return 0.0
+        return self.work.now() - max(self.started_at, self.stored_at)
 
     def restart(self) -> None:
         """Cancel the running attempt without counting it, and begin another."""
@@ -395,6 +423,7 @@ class JobEntry(WorkItem):
     def _returned(self, attempt: Attempt, result: object) -> None:
         attempt.outcome = attempt.outcome or (result, None)
         if attempt.fate is Fate.RUNNING:
+            attempt.warn_of_unawaited()
             attempt.decide(Fate.RETURNED)
             if self.work.returned is None:
                 self.work.returned = WeakValueDictionary()
@@ -526,6 +555,7 @@ class JobEntry(WorkItem):
     def _end_resumably(self, error: TenureError, *, is_urgent: bool) -> None:
         work, notice = self.work, self.notice("failed", payloads.encode_error(error))
         notice.is_urgent = is_urgent
+        work.cell.runtime.count("jobs: gave up")
         # The handler of its next `JobEnded` needs another `current_key`.
         notice.key += work.cell.runtime.rng.randbytes(RUN_ID_BYTES)
         surplus = failed_jobs(work, None)[: 1 - RESUMABLE_MAX]
@@ -550,6 +580,7 @@ class JobEntry(WorkItem):
         self, transaction: Transaction, change: int, *, is_progress: bool = True
     ) -> None:
         """Note a change, in the transaction of a step or of a `Run.commit`."""
+        self.stored_at = self.work.now()
         status = self.status.changed(change)
         if is_progress:
             status = status.progressed(self.work.now() - self.started_at)
@@ -851,6 +882,12 @@ def longest_drain_s(work: PendingWork) -> float:
     """Return how long a leave should wait for the actor's running jobs."""
     jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
     return max((each.drain_s for each in jobs if each.has_record), default=0.0)
+
+
+def longest_step_s(work: PendingWork) -> float:
+    """Return the greatest `step_s` of the actor's jobs."""
+    jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
+    return max((each.step_s for each in jobs), default=0.0)
 
 
 def is_exclusive_row(cls: type, key: bytes, kind: Kind | RowKind) -> bool:

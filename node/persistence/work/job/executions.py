@@ -134,6 +134,16 @@ class Attempt(Execution):
     def started(self, item: Any, when: float | None) -> None:
         self.waits.started(item, when, None)
 
+    def expect(self, call: Any, name: str) -> None:
+        if not self.is_blocking and not self.has_ended:
+            self._warnings.expect(call, name)
+
+    def warn_of_unawaited(self) -> None:
+        """For a method that has returned. A task that it has just created gets to begin first."""
+        self._runtime.loop.call_soon(
+            self._warnings.check_awaited, context=self._runtime.context.copy()
+        )
+
     def decide(self, fate: Fate) -> None:
         """Give a running attempt its fate."""
         if self.fate is Fate.RUNNING:
@@ -555,6 +565,9 @@ class Step(Execution):
 
     def started(self, item: Any, when: float | None) -> None:
         self.attempt.waits.started(item, when, self)
+
+    def expect(self, call: Any, name: str) -> None:
+        self.attempt.expect(call, name)
 
     @property
     def has_waited(self) -> bool:

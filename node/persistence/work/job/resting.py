@@ -9,6 +9,7 @@ import weakref
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, cast
 
+from node.actors.figures import WAITING
 from node.persistence.commits.transaction import Transaction
 from node.persistence.formats.job_rows import JobRow, Waiting
 from node.persistence.work.life_cycle import Phase
@@ -42,6 +43,8 @@ class Rest:
         is_stored = waiting == self.waiting and job.due <= work.now() + left_s + _SLACK_S
         if was_resting and (is_stored or job.due <= work.now()):
             return
+        if not was_resting:
+            job.count_run(attempt, WAITING)
         self.waiting = waiting
         job.set_request(job.kind, job.payload)
         job.due = work.now() + left_s

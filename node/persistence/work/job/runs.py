@@ -221,7 +221,7 @@ class Run:
         asked = call.func._message_class if isinstance(call.func, Uncalled) else None
         if call.args and call.func == self.commit:
             asked = type(call.args[0])
-        return self._execution.call(name, call, asked)
+        return self._expected("run.step", self._execution.call(name, call, asked))
 
     def wait(
         self, name: str, condition: Callable[[], T], timeout_s: Delay | datetime | None = None
@@ -239,7 +239,7 @@ class Run:
             )
         self._check_async("wait")
         limit = None if timeout_s is None else _time_limit("timeout_s", timeout_s)
-        return self._execution.wait(name, condition, limit)
+        return self._expected("run.wait", self._execution.wait(name, condition, limit))
 
     def sleep(self, name: str, delay_s: Delay | datetime) -> Coroutine[object, None, None]:
         """A step that ends `delay_s` after its first start, or at a `datetime`.
@@ -247,7 +247,8 @@ class Run:
         Its job can leave memory meanwhile.
         """
         self._check_async("wait")
-        return self._execution.wait(name, None, _time_limit("delay_s", delay_s))
+        limit = _time_limit("delay_s", delay_s)
+        return self._expected("run.sleep", self._execution.wait(name, None, limit))
 
     def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[object, None, T]:
         """A step that waits for the job under `key`, or for the last one of its queue.
@@ -263,7 +264,7 @@ class Run:
                 f"run.result(NAME, self.context.entities(TYPE)[id].JOB, key)"
             )
         self._check_async("wait")
-        return self._execution.await_result(name, ref, query, key)
+        return self._expected("run.result", self._execution.await_result(name, ref, query, key))
 
     @overload
     def commit(
@@ -285,8 +286,12 @@ class Run:
         self._check_async("commit")
         check_work(message, self._execution.entry.work.cell.path)
         CHECKS[type(message)](message)
-        is_call = isinstance(message, Addressed)
-        return self._execution.commit(frozen(message) if is_call else message, progress)
+        message = frozen(message) if isinstance(message, Addressed) else message
+        return self._expected("run.commit", self._execution.commit(message, progress))
+
+    def _expected(self, name: str, call: T) -> T:
+        self._execution.expect(call, name)
+        return call
 
     def _check_async(self, what: str) -> None:
         if self._execution.is_blocking:

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from inspect import CORO_CREATED, getcoroutinestate
+from typing import Any
+
 from node.actors.diagnostics import Diagnostics
 from node.persistence.work.job.step_log import WITHIN, StepLog
 
@@ -14,6 +17,24 @@ class StepWarnings:
         self.tried: set[str] = set()  # the steps whose functions it has called
         self._diagnostics = diagnostics
         self._method = method
+        self._expected: list[tuple[Any, str]] = []  # coroutines, with the name of their function
+
+    def expect(self, call: Any, name: str) -> None:
+        """Note a coroutine that it must await, and forget the last ones that it has."""
+        while self._expected and getcoroutinestate(self._expected[-1][0]) != CORO_CREATED:
+            self._expected.pop()
+        self._expected.append((call, name))
+
+    def check_awaited(self) -> None:
+        """For an attempt that has returned."""
+        expected, self._expected = self._expected, []
+        for call, name in expected:
+            if getcoroutinestate(call) == CORO_CREATED:
+                self._diagnostics.warn(
+                    self._method,
+                    f"has ended as done without awaiting {name}(…), which has therefore not run; "
+                    f"put `await` before it",
+                )
 
     def check_skipped(self, log: StepLog) -> None:
         """For a failed attempt. One that has stored nothing may just have failed earlier."""

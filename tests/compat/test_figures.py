@@ -1,0 +1,43 @@
+"""`tenure status` in a cluster whose other member runs release 0.5."""
+
+import json
+import os
+from unittest import mock
+
+import pytest
+
+from bench.harness.ports import free_ports
+from bench.harness.processes import Members
+from node.cli.entry import main
+from tests.compat import release
+from tests.processes.test_dashboard import WAIT_S, get
+
+pytestmark = [pytest.mark.slow, pytest.mark.core]
+
+
+def test_both_releases_show_a_status_and_read_the_reports_of_the_other(tmp_path, capsys):
+    (tmp_path / "release").mkdir()
+    source, ports = release.extract(tmp_path / "release", "0.5"), free_ports(2)
+    options = {"seeds": ports[:1], "app": "tests.processes.parcels:setup_with_load", "http": True}
+    options["arguments"] = ["--journal", f"sqlite://{tmp_path}/journal.db"]
+
+    def status(member, *more):
+        assert main(["status", "--http", member.http, "--timeout-s", str(WAIT_S), *more]) == 0
+        return capsys.readouterr().out
+
+    def reports(member):
+        found = get(member, "/dashboard/state")
+        return found and [row["report"] for row in json.loads(found[1])["members"]]
+
+    with Members(tmp_path) as members:
+        members.poll_s = 0.3
+        new = members.start("new", port=ports[0], **options)
+        members.wait("it has figures", lambda: "parcel.scan" in status(new), WAIT_S)
+        with mock.patch.dict(os.environ, release.environment(source)):
+            old = members.start("old", port=ports[1], **options)
+        for member in (old, new):
+            members.wait("both report", lambda it=member: reports(it) == ["fresh"] * 2, WAIT_S)
+        assert old.address in json.loads(status(new, "--json"))["busy"]["omitted"]
+        assert "an older release" in status(new)
+        assert json.loads(status(old, "--json"))["busy"] is None
+        assert new.address in status(old)
