@@ -6,11 +6,10 @@ they need no earlier report.
 
 from __future__ import annotations
 
-from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Container
 from dataclasses import dataclass, field
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from node.actors.meters import Histogram
 from node.serialization.domain_errors import DomainError
@@ -18,6 +17,7 @@ from node.serialization.messages import READ_ONLY
 
 BOUNDS_S = (0.0001, 0.001, 0.005, 0.025, 0.1, 0.25, 1.0, 2.5, 10.0, 60.0, 600.0)
 PERIOD_S = 60.0
+RUN_ITEMS_MAX = 5 * 256
 ACTORS_MAX = 2_000  # per period. Beyond that, only the busiest are kept.
 ACTORS_KEPT = 100  # by calls, and as many by time
 OK, REFUSED, FAILED, INTERRUPTED, WAITING = "ok", "refused", "failed", "interrupted", "waiting"
@@ -59,55 +59,65 @@ class Figures:
     """Those of one runtime. Handlers of the `internal` message classes are left out."""
 
     def __init__(self, now: float, internal: Container[type]) -> None:
-        self.methods: dict[Method, dict[str, Histogram]] = {}  # by outcome
         self._internal = internal
-        self._handlers: dict[tuple[str, type], dict[str, Histogram]] = {}
+        self._methods: dict[Method, dict[str, Histogram]] = {}  # by outcome
+        # Five items per run of this period. Keeping tuples would cause garbage collections.
+        self._runs: list[Any] = []
         self._current = Period(now)
         self._previous = Period(now)
+        self._period_end = now + PERIOD_S
 
     def handled(
-        self, type_name: str, kind: type, path: str, outcome: str, began_at: float, now: float
+        self, type_name: str, kind: type, outcome: str, path: str, took_s: float, now: float
     ) -> None:
-        """Count a handler's run. Every call passes through this, so it calls no Python code."""
-        if now - self._current.began_at >= PERIOD_S:
+        """Note a handler's run. Every call passes through this, and a batch is cheaper to count."""
+        if now >= self._period_end or len(self._runs) >= RUN_ITEMS_MAX:
             self._advance(now)
-        outcomes = self._handlers.get((type_name, kind))
-        if outcomes is None:
-            if kind in self._internal:
-                return
-            name = kind.__name__.rpartition(".")[2]  # a method's message is `Class.method`
-            method = Method(type_name, name, "query" if kind in READ_ONLY else "command")
-            outcomes = self._handlers[type_name, kind] = self._outcomes_of(method)
-        histogram, period, took_s = outcomes[outcome], self._current, now - began_at
-        histogram.counts[bisect_left(BOUNDS_S, took_s)] += 1
-        histogram.sum += took_s
-        if path in period.calls:
-            period.calls[path] += 1
-            period.spent_s[path] += took_s
-            return
-        if len(period.calls) >= ACTORS_MAX:
-            kept = period.busiest(ACTORS_KEPT)
-            period.calls = {each: period.calls[each] for each in kept}
-            period.spent_s = {each: period.spent_s[each] for each in kept}
-        period.calls[path] = 1
-        period.spent_s[path] = took_s
+        self._runs += (type_name, kind, outcome, path, took_s)
 
     def worked(self, type_name: str, job: str, outcome: str, took_s: float, now: float) -> None:
         """Count a job's run. It does not make its actor busy, which goes on answering."""
         self._advance(now)
-        self._outcomes_of(Method(type_name, job, "job"))[outcome].observe(took_s)
+        self._histogram(Method(type_name, job, "job"), outcome).observe(took_s)
 
-    def _outcomes_of(self, method: Method) -> dict[str, Histogram]:
-        if method not in self.methods:
-            self.methods[method] = defaultdict(lambda: Histogram(BOUNDS_S))
-        return self.methods[method]
+    def methods(self) -> dict[Method, dict[str, Histogram]]:
+        """Return the durations of all runs, by method and outcome."""
+        self._count_runs()
+        return self._methods
+
+    def _count_runs(self) -> None:
+        items, self._runs = iter(self._runs), []
+        calls, spent_s = self._current.calls, self._current.spent_s
+        durations: dict[tuple[str, type, str], list[float]] = defaultdict(list)
+        for type_name, kind, outcome, path, took_s in zip(*[items] * 5, strict=True):
+            if kind not in self._internal:
+                durations[type_name, kind, outcome].append(took_s)
+                calls[path] = calls.get(path, 0) + 1
+                spent_s[path] = spent_s.get(path, 0.0) + took_s
+        for (type_name, kind, outcome), values in durations.items():
+            name = kind.__name__.rpartition(".")[2]  # a method's message is `Class.method`
+            method = Method(type_name, name, "query" if kind in READ_ONLY else "command")
+            self._histogram(method, outcome).observe_all(values)
+        if len(calls) > ACTORS_MAX:
+            kept = self._current.busiest(ACTORS_KEPT)
+            self._current.calls = {each: calls[each] for each in kept}
+            self._current.spent_s = {each: spent_s[each] for each in kept}
+
+    def _histogram(self, method: Method, outcome: str) -> Histogram:
+        outcomes = self._methods.setdefault(method, {})
+        if outcome not in outcomes:
+            outcomes[outcome] = Histogram(BOUNDS_S)
+        return outcomes[outcome]
 
     def _advance(self, now: float) -> None:
         """Periods have a fixed length, so all that `_current` holds has happened within it."""
-        if periods := (now - self._current.began_at) // PERIOD_S:
-            began_at, totals = self._current.began_at + periods * PERIOD_S, self._totals()
-            self._previous = self._current if periods == 1 else Period(began_at - PERIOD_S, totals)
+        self._count_runs()
+        if now >= self._period_end:
+            skipped = (now - self._period_end) // PERIOD_S
+            began_at, totals = self._period_end + skipped * PERIOD_S, self._totals()
+            self._previous = Period(began_at - PERIOD_S, totals) if skipped else self._current
             self._current = Period(began_at, totals)
+            self._period_end = began_at + PERIOD_S
 
     def _totals(self) -> dict[Method, Totals]:
         return {
@@ -116,7 +126,7 @@ class Figures:
                 sum(outcomes[FAILED].counts) if FAILED in outcomes else 0,
                 sum(each.sum for each in outcomes.values()),
             )
-            for method, outcomes in self.methods.items()
+            for method, outcomes in self._methods.items()
         }
 
     def recent(self, now: float) -> tuple[dict[Method, Totals], Period]:

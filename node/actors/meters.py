@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left
+import math
+from bisect import bisect_left, bisect_right
 
 from node.errors import AskTimeoutError
 from node.serialization.domain_errors import DomainError
@@ -27,6 +28,15 @@ class Histogram:
         """Count one value."""
         self.counts[bisect_left(self.bounds, value)] += 1
         self.sum += value
+
+    def observe_all(self, values: list[float]) -> None:
+        """Count many values, at little cost for each."""
+        values, below = sorted(values), 0
+        for at, bound in enumerate((*self.bounds, math.inf)):
+            within = bisect_right(values, bound)
+            self.counts[at] += within - below
+            below = within
+        self.sum += sum(values)
 
 
 class Meters:

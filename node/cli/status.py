@@ -170,7 +170,7 @@ def _busy_tables(busy: dict[str, Any], named: Callable[[str], str]) -> Iterator[
     )
     yield _table(
         "busiest entities",
-        ("name", "member", "calls / min", "of its member's", "time / min"),
+        ("name", "member", "calls / min", "share of member", "time / min"),
         [
             (
                 row["name"],

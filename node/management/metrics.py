@@ -141,7 +141,7 @@ def _messages(system: ActorSystem) -> Iterable[Metric]:
 def _methods(system: ActorSystem) -> Iterable[Metric]:
     from prometheus_client.core import CounterMetricFamily
 
-    labels, methods = [*Method._fields, "outcome"], system.runtime.figures.methods
+    labels, methods = [*Method._fields, "outcome"], system.runtime.figures.methods()
     text = "runs of the methods of persistent actors"
     calls = CounterMetricFamily("tenure_method_calls", text, labels=labels)
     durations = {}

@@ -261,7 +261,7 @@ function drawBusy({ busy: { methods, entities, omitted } }) {
   const ofEntities = [
     ["Entity", "wrap", (row) => actor(row.path, row.member)],
     calls,
-    ["Of its member's", "wrap", (row) => [`${Math.round(100 * row.share)} % `, member(row.member)]],
+    ["Share of member", "wrap", (row) => [`${Math.round(100 * row.share)} % `, member(row.member)]],
     spent,
   ];
   if (methods.length) byId("busy-panels").hidden = false;

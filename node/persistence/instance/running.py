@@ -154,8 +154,9 @@ class Running:
         if failure is not None or transaction.failure or (execution and execution.must_repeat):
             self._count_run(transaction, failure)
         elif transaction.began_at is not None:  # the same, inlined to save two calls
-            label, began_at = executor.type_label, transaction.began_at
-            runtime.figures.handled(label, type(message), cell.path, OK, began_at, runtime.clock())
+            now = runtime.clock()
+            took_s = now - transaction.began_at
+            runtime.figures.handled(executor.type_label, type(message), OK, cell.path, took_s, now)
         if failure is not None:
             executor.lifecycle.fail(failure, message)
         return None
@@ -170,7 +171,7 @@ class Running:
             outcome = INTERRUPTED
         label, kind = executor.type_label, type(message_of(transaction.item))
         path, now = executor.cell.path, runtime.clock()
-        runtime.figures.handled(label, kind, path, outcome, transaction.began_at, now)
+        runtime.figures.handled(label, kind, outcome, path, now - transaction.began_at, now)
 
     def _is_own_repeat(self, transaction: Transaction, message: object) -> bool:
         """Skip a repeated key. A reminder or a timer has one only in the call of a method."""

@@ -24,6 +24,7 @@ from node.cli.application import ApplicationError, load_application, set_up
 from node.cli.parser import HELP
 from node.cli.signals import InterruptedBySignalError, Signals
 from node.errors import SettingsError
+from node.management.routes import ROUTES
 from node.management.server import reserve, start_management
 from node.settings.model import setting_types
 from node.system.actor_system import ActorSystem
@@ -389,8 +390,9 @@ class Served:
 
 
 @pytest.fixture
-async def served() -> AsyncIterator[Served]:
-    """A stand-in without a token file."""
+async def served(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Served]:
+    """A stand-in without a token file. Like a member of release 0.5, it has no figures."""
+    monkeypatch.delitem(ROUTES, "/methods")
     system = StandInSystem()
     management = await start_management(cast(ActorSystem, system), reserve("127.0.0.1", 0))
     yield Served(system, management.address)

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 from typing import Any, ClassVar
 
 from gossip.membership import NodeId
+from node.actors.figures import Figures
 from node.actors.meters import Meters
 
 MEMBERS: list[dict[str, Any]] = [
@@ -187,6 +188,7 @@ class StandInSystem:
             admission=SimpleNamespace(saturation=dict),
             waiting=(),
             meters=Meters(),
+            figures=Figures(0.0, ()),
             actor_count=0,
             stand_ins=None,
             router=lambda *_: None,
