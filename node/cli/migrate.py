@@ -10,7 +10,7 @@ import json
 import sys
 import time
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from lease.terminal import note, printable
@@ -42,32 +42,42 @@ def run_pages(arguments: argparse.Namespace, page_after: Callable[[str | None], 
     versions = Counter[str]()
     migrated = failed = 0
     verb = "can be migrated" if arguments.dry_run else "migrated"
-    after, shown_at = None, time.monotonic()
-    while True:
-        began_at = time.monotonic()
-        page = page_after(after)
+
+    def progress() -> str:
+        return f"{versions.total()} read, {migrated} {verb}, {failed} failed"
+
+    for page in paced(page_after, progress):
         versions.update(page["versions"])
         migrated += page["migrated"]
         failed += len(page["failed"])
         for entity_id, why in sorted(page["failed"].items()):
             name = f"{arguments.type}/{entity_id}" if entity_id else arguments.type
-            _print(arguments, {"name": name, "error": why}, f"{name}: {why}")
-        if (after := page["next"]) is None:
-            break
-        if (now := time.monotonic()) >= shown_at + PROGRESS_EVERY_S:
-            shown_at = now
-            note(f"{versions.total()} read, {migrated} {verb}, {failed} failed; at {after!r}")
-        time.sleep(min(now - began_at, PAUSE_MAX_S))  # callers have the journal to themselves
+            print_line(arguments, {"name": name, "error": why}, f"{name}: {why}")
     found = {version: versions[version] for version in sorted(versions, key=int)}
     counts = ", ".join(f"{count} of version {version}" for version, count in found.items())
     totals = {"version": page["version"], "versions": found, "migrated": migrated, "failed": failed}
     line = (
         f"found {counts or 'none'}; {migrated} {verb} to version {page['version']}, {failed} failed"
     )
-    _print(arguments, totals | {"dry_run": arguments.dry_run}, f"{arguments.type}: {line}")
+    print_line(arguments, totals | {"dry_run": arguments.dry_run}, f"{arguments.type}: {line}")
     return FAILED if failed else OK
 
 
-def _print(arguments: argparse.Namespace, fields: Json, line: str) -> None:
-    print(json.dumps(fields) if arguments.json else printable(line))
+def paced(page_after: Callable[[str | None], Json], progress: Callable[[], str]) -> Iterator[Json]:
+    """Yield the pages of a type, with reports and pauses between them."""
+    after, shown_at = None, time.monotonic()
+    while True:
+        began_at = time.monotonic()
+        yield (page := page_after(after))
+        if (after := page["next"]) is None:
+            return
+        if (now := time.monotonic()) >= shown_at + PROGRESS_EVERY_S:
+            shown_at = now
+            note(f"{progress()}; at {after!r}")
+        time.sleep(min(now - began_at, PAUSE_MAX_S))  # callers have the journal to themselves
+
+
+def print_line(arguments: argparse.Namespace, fields: Json, *lines: str) -> None:
+    """Print one result, as JSON or for people."""
+    print(json.dumps(fields) if arguments.json else "\n".join(map(printable, lines)))
     sys.stdout.flush()

@@ -1,14 +1,16 @@
-"""`tenure state`: export an actor's stored state as JSON, or replace it."""
+"""`tenure state`: its arguments, and exporting or replacing an actor's stored state as JSON."""
 
 from __future__ import annotations
 
 import argparse
 import json
 import sys
+from datetime import UTC, datetime
 from typing import Any
 
 from lease.terminal import note, printable
 from node.cli.inspection import Get, route
+from node.cli.state_history import print_history
 from node.cli.usage import fail
 from node.cli.work import COMMAND_S, Post
 from node.errors import MessageError
@@ -16,30 +18,69 @@ from node.exit_codes import OK, USAGE
 
 FILE_BYTES_MAX = 64 << 20  # with its indentation
 _EXPORT = frozenset({"name", "seq", "version"})
+_USAGES = {
+    "get": ("NAME [--at TIME]; redirect its output to a file", {"at"}),
+    "set": ("NAME FILE [--if-seq N]", {"file", "if_seq"}),
+    "history": ("NAME [--limit N]", {"limit"}),
+    "repair": (
+        "TYPE MODULE:FUNCTION [--at TIME] [--dry-run] [--label TEXT]",
+        {"file", "at", "dry_run", "label"},
+    ),
+}
 
 
 def add_state_arguments(parser: argparse.ArgumentParser) -> None:
-    """Declare the arguments of both actions."""
+    """Declare the arguments of all actions."""
     add = parser.add_argument
-    add("action", metavar="get|set", choices=("get", "set"), help="print the state, or replace it")
-    add("name", metavar="NAME", help="TYPE/ID of an entity, or TYPE of a singleton")
-    add("file", metavar="FILE", nargs="?", help="for set: the edited output of get; - for stdin")
+    text = "print the state, replace it, list its changes, or run a function over a type's states"
+    add("action", metavar="|".join(_USAGES), choices=_USAGES, help=text)
+    add("name", metavar="NAME", help="TYPE/ID of an entity; TYPE for a singleton, and for repair")
+    text = "for set: the edited output of get, or - for stdin; for repair: MODULE:FUNCTION"
+    add("file", metavar="FILE", nargs="?", help=text)
     text = "for set: the seq that get has shown, if FILE is a bare state or another export"
     add("--if-seq", metavar="N", type=int, help=text)
+    text = "for get and repair: the state at this time, such as 2026-03-01T09:30:00Z"
+    add("--at", metavar="TIME", type=_time, help=text)
+    add("--limit", metavar="N", type=int, help="for history: print only the latest changes (all)")
+    text = "for repair: show counts and sample differences; change nothing"
+    add("--dry-run", action="store_true", default=None, help=text)
+    text = "for repair: each label changes an entity once (default: the function and --at)"
+    add("--label", metavar="TEXT", help=text)
+
+
+def _time(text: str) -> str:
+    """Return one spelling of each time, because it is part of a repair's name."""
+    try:
+        if (time := datetime.fromisoformat(text)).tzinfo is not None:
+            return time.astimezone(UTC).isoformat()
+    except (ValueError, OverflowError):
+        pass
+    raise argparse.ArgumentTypeError(
+        f"invalid time {text!r:.40}: expected one with Z or an offset, such as 2026-03-01T09:30:00Z"
+    )
+
+
+def misuse_of_state(arguments: argparse.Namespace) -> str:
+    """Return what is wrong with the arguments of an action; empty if nothing."""
+    usage, allowed = _USAGES[arguments.action]
+    options = {name for _, names in _USAGES.values() for name in names}
+    given = {name for name in options if getattr(arguments, name) is not None}
+    if given - allowed or ("file" in allowed - given):
+        return f"{arguments.action} takes {usage}"
+    return "--limit must be 1 or more" if "limit" in given and arguments.limit < 1 else ""
 
 
 def run_state(arguments: argparse.Namespace, get: Get, post: Post) -> int:
-    """Run an action, and return its exit code."""
+    """Run an action on one actor, and return its exit code."""
+    if arguments.action == "history":
+        return print_history(arguments, get)
     if arguments.action == "get":
-        if arguments.file is not None or arguments.if_seq is not None:
-            return fail("get takes only NAME: redirect its output to a file", USAGE)
-        found = get(route("/state", name=arguments.name), COMMAND_S)
+        time = {} if arguments.at is None else {"at": arguments.at}
+        found = get(route("/state", name=arguments.name, **time), COMMAND_S)
         print(json.dumps(found, indent=2))
         if "problem" in found:
-            note(f"its actor cannot start: {found['problem']}")
+            note(f"its actor cannot start{' with it' if time else ''}: {found['problem']}")
         return OK
-    if arguments.file is None:
-        return fail("set needs the new state: pass NAME FILE", USAGE)
     try:
         change = _change(_read(arguments.file), arguments.name, arguments.if_seq)
     except (OSError, MessageError) as error:

@@ -13,7 +13,7 @@ from node.management.connections import Connections
 from node.management.dashboard import SECURITY_HEADERS
 from node.management.messages import BODY_BYTES_MAX, BODY_TIMEOUT_S, Answer, Request, RequestError
 from node.management.routes import ROUTES, Handler, Routes, no_route
-from node.management.states import SET_BYTES_MAX, SET_PATH
+from node.management.states import LARGE_PATHS, SET_BYTES_MAX
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
@@ -26,7 +26,7 @@ def make_app(
     routes = Routes(system, token_file)
 
     async def handle(handler: Handler, request: web.Request) -> web.Response:
-        is_large = request.path == SET_PATH and has_token(_head_of(request), token_file)
+        is_large = request.path in LARGE_PATHS and has_token(_head_of(request), token_file)
         connections.allow(request.transport, SET_BYTES_MAX if is_large else 0)
         read = await _read(request, SET_BYTES_MAX if is_large else BODY_BYTES_MAX)
         connections.used(request.transport)
@@ -73,7 +73,7 @@ def _head_of(request: web.Request) -> Request:
 
 async def _read(request: web.Request, limit: int = BODY_BYTES_MAX) -> Request:
     body, hint = bytearray(), "send only the documented fields"
-    if request.path == SET_PATH:
+    if request.path in LARGE_PATHS:
         hint = f"send the token, and at most {SET_BYTES_MAX} bytes"
     try:
         async with asyncio.timeout(BODY_TIMEOUT_S):

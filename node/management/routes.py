@@ -259,6 +259,14 @@ class Routes:
         self._require_token(request)
         return json_answer(await _inspected(states.get_state(self._state_desk, request)))
 
+    async def _get_history(self, request: Request) -> Answer:
+        self._require_token(request)
+        return json_answer(await _inspected(states.get_history(self._state_desk, request)))
+
+    async def _repair(self, request: Request) -> Answer:
+        self._require_token(request)
+        return json_answer(await _inspected(states.repair(self._state_desk, request)))
+
     async def _set_state(self, request: Request) -> Answer:
         self._require_token(request)
         return json_answer(await _inspected(states.set_state(self._state_desk, request)))
@@ -288,6 +296,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/entities/inspect": ("GET", Routes._inspect),
     "/work": ("GET", Routes._work),
     "/state": ("GET", Routes._get_state),
+    "/state/history": ("GET", Routes._get_history),
     "/leases": ("GET", Routes._leases),
     "/journal": ("GET", Routes._journal),
     "/check": ("GET", Routes._check),
@@ -302,6 +311,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/work/cancel": ("POST", Routes._change_work),
     "/work/discard": ("POST", Routes._change_work),
     states.SET_PATH: ("POST", Routes._set_state),
+    states.REPAIR_PATH: ("POST", Routes._repair),
     "/migrate": ("POST", Routes._migrate),
 }
 

@@ -1,12 +1,20 @@
-"""The routes that migrate a type's stored states, and that export or replace one."""
+"""The routes that migrate or repair a type's states, and that export, replace or trace one."""
 
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
+from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from node.errors import MessageError
-from node.management.messages import DOWN_TIMEOUT_S, Request, RequestError, parse_body, parse_query
+from node.management.messages import (
+    DOWN_TIMEOUT_S,
+    Request,
+    RequestError,
+    parse_body,
+    parse_count,
+    parse_query,
+)
 
 if TYPE_CHECKING:
     from node.monitoring.inspection.state_desk import StateDesk
@@ -14,23 +22,77 @@ if TYPE_CHECKING:
 Json = dict[str, Any]
 OpenDesk = Callable[[float], "StateDesk"]  # takes the timeout of a member's part
 
-SET_PATH = "/state/set"
+SET_PATH, REPAIR_PATH = LARGE_PATHS = "/state/set", "/state/repair"
 SET_BYTES_MAX = 8 << 20
 _SET = '{"name": "TYPE/ID", "seq": 1, "version": 1, "state": …}'
 _MIGRATE = '{"type": "TYPE", "after": null, "dry_run": false}'
+_REPAIR = "what `tenure state repair` sends"
+_STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types of its fields
+    "ids": ("ids", {"after": str | None}),
+    "read": ("read", {"ids": list, "repair": str, "at": str | None}),
+    "store": (
+        "repair",
+        {"changes": dict, "repair": str, "version": int, "shape": str, "dry_run": bool},
+    ),
+}
+LABEL_MAX = 200
 _HINTS = {
     400: "correct it and retry",
     404: "`tenure entities TYPE` lists the ids",
     409: "start again from `tenure state get`",
+    410: "`tenure state history` shows which times are known",
     422: "no state can repair that; deploy a migration that accepts this entry",
+    423: "wait until that command has ended; `tenure work list` shows it",
     504: "the outcome is unknown, and `tenure state get` shows it",
 }
 
 
 async def get_state(desk: OpenDesk, request: Request) -> Json:
     """Handle `GET /state`."""
-    name = parse_query(request, "name")["name"]
-    return await _answer(name, desk(DOWN_TIMEOUT_S).state(name), _HINTS)
+    name, at = parse_query(request, "name", "at").values()
+    opened = desk(DOWN_TIMEOUT_S)
+    reply = opened.past(name, "get", at_us=_time_us(at)) if at else opened.state(name)
+    return await _answer(name, reply, _HINTS)
+
+
+async def get_history(desk: OpenDesk, request: Request) -> Json:
+    """Handle `GET /state/history`."""
+    name, before, limit = parse_query(request, "name", "before", "limit").values()
+    page = {
+        "before_us": _time_us(before) if before else None,
+        "limit": parse_count("limit", limit, 20, range(1, 101)),
+    }
+    return await _answer(name, desk(DOWN_TIMEOUT_S).past(name, "history", **page), _HINTS)
+
+
+def _time_us(text: str) -> int:
+    try:
+        since = datetime.fromisoformat(text) - datetime.fromtimestamp(0, UTC)
+    except (ValueError, TypeError, OverflowError):
+        hint = "pass one with Z or an offset, such as 2026-03-01T09:30:00Z"
+        raise RequestError(400, f"invalid time {text!r:.40}", hint) from None
+    return since // timedelta(microseconds=1)
+
+
+async def repair(desk: OpenDesk, request: Request) -> Json:
+    """Handle `POST /state/repair`."""
+    names = {name for _, fields in _STEPS.values() for name in fields}
+    body = parse_body(request, _REPAIR, "type", {"step", "repair"}, unchecked=names)
+    action, types = _STEPS.get(body.get("step", ""), ("", {}))
+    order = {name: body.get(name) for name in types}
+    if not action or not all(isinstance(order[name], kind) for name, kind in types.items()):
+        raise RequestError(400, "`step` or one of its fields is invalid", f"send {_REPAIR}")
+    if not 0 < len(label := body.get("repair") or "") <= LABEL_MAX or not label.isprintable():
+        raise RequestError(400, "invalid label", f"pass 1 to {LABEL_MAX} printable characters")
+    if action == "read":
+        at = order.pop("at")
+        order["at_us"] = _time_us(at) if at else None
+    elif action == "repair":
+        is_dry = order.pop("dry_run")
+        order |= {"ids": list(body["changes"]), "is_dry": is_dry, "by": request.remote}
+    step = desk(body["timeout_s"]).repair(body["type"], action, order)
+    hints = {400: _HINTS[400], 409: "finish the deploy, and run the same command again"}
+    return await _answer(body["type"], step, hints)
 
 
 async def set_state(desk: OpenDesk, request: Request) -> Json:

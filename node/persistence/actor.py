@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 import inspect
 from collections.abc import Callable, Sequence
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar, cast
 
 from node.actors.actor import Actor
@@ -124,19 +125,32 @@ class DurableActor(StoredActor[S]):
 
     Start it as a singleton or sharded type, or spawn it with `persistence_id=`. The initial state
     is `S()`, unless the constructor sets `self.state`. docs/state-reference.md has the exact rules.
-    The class statement takes `upgrades=`, the migrations of docs/stored-data.md.
+    The class statement takes `upgrades=`, the migrations of docs/stored-data.md, and `history=`,
+    the `timedelta` for which earlier states are kept (docs/history.md).
     """
 
     _tenure_map: ClassVar[object] = None
     _tenure_upgrades: ClassVar[Sequence[object]] = ()
+    _tenure_history: ClassVar[timedelta | None] = None
 
     def __init__(self, entity_id: str = "") -> None:
         """Accept the id that an entity is given, so that a subclass needs no constructor."""
 
     def __init_subclass__(
-        cls, *, upgrades: Sequence[Callable[[Any], object] | None] | None = None, **kwargs: Any
+        cls,
+        *,
+        upgrades: Sequence[Callable[[Any], object] | None] | None = None,
+        history: timedelta | None = None,
+        **kwargs: Any,
     ) -> None:
         super().__init_subclass__(**kwargs)
+        if history is not None:
+            if not isinstance(history, timedelta) or history <= timedelta(0):
+                raise TypeError(
+                    f"{cls.__qualname__} has an invalid history={history!r:.80}: expected a "
+                    f"positive timedelta, such as timedelta(days=7)"
+                )
+            cls._tenure_history = history
         if upgrades is not None:
             cls._tenure_upgrades = upgrades
         if issubclass(cls, PersistentActor):
@@ -174,6 +188,11 @@ class PersistentActor(StoredActor[S]):
             raise TypeError(
                 f"{cls.__qualname__} stores events, which are never migrated: remove upgrades=, "
                 f"and let apply() handle the old and the new event classes"
+            )
+        if "history" in kwargs:
+            raise TypeError(
+                f"{cls.__qualname__} stores events, which are its history: remove history=, and "
+                f"read them with `tenure journal events`"
             )
         super().__init_subclass__(**kwargs)
         collect_map(cls, is_durable=False)

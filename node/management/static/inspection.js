@@ -33,7 +33,7 @@ async function get(route, query) {
     show("refusal", "That token is wrong.");
     return get(route, query);
   }
-  if (!response.ok) throw new Error(body.error);
+  if (!response.ok) throw new Error(body.error, { cause: response.status });
   return body;
 }
 
@@ -109,6 +109,41 @@ function stateOf(found) {
   return element("p", "", "It is not in memory. ", replay, muted(", which runs the constructor and apply on a copy."));
 }
 
+// History
+
+const json = (value) => code(JSON.stringify(value));
+const side = (each, key) => (key in each ? json(each[key]) : muted("none"));
+
+function difference(each) {
+  return element("div", "", bold(each.path), ("old" in each || "new" in each) && [": ", side(each, "old"), " → ", side(each, "new")]);
+}
+
+function changed(row) {
+  if (row.gap) return [badge("gap", "warn"), " After this time, code without history has changed it."];
+  const more = row.more_entries > 0 && muted(`${plural(row.more_entries, "entry", "entries")} of its map not recorded`);
+  return [row.diff.length ? row.diff.map(difference) : muted("No visible difference. "), more];
+}
+
+const CHANGES = [
+  ["Time", "wrap", (row) => row.at],
+  ["Call", "wrap", (row) => !row.gap && [bold(row.call), "arguments" in row && [" ", json(row.arguments)]]],
+  ["Cause", "wrap", (row) => [row.cause, row.detail && [" ", code(row.detail)]]],
+  ["Change", "wrap", changed],
+];
+
+// Only the stored state of a `DurableActor` can have one.
+async function historyOf({ name, stored, events, restricted }) {
+  if (restricted || !stored || events) return null;
+  const before = view.get("before") ?? "";
+  const page = await get("state/history", { name, before }).catch((error) => ({ error }));
+  if (page.error?.cause === 404) return null;
+  if (page.error) return section("History", empty(`Not available: ${page.error.message}.`));
+  if (!page.kept_s && !page.changes.length) return null;
+  const links = element("nav", "", before && link({ inspect: name }, "Latest"), page.next && link({ inspect: name, before: page.next }, "Earlier ›"));
+  const since = page.since && empty(`Its history begins at ${page.since}.`);
+  return section("History", page.changes.length > 0 && scrolling(table(CHANGES, page.changes)), since, links);
+}
+
 // Pages
 
 async function entityPage(name) {
@@ -132,6 +167,7 @@ async function entityPage(name) {
       element("p", "", failureLine(failure), " on ", member(failure.member), " ", badge(failure.outcome, "warn")),
       failure.traceback ? element("pre", "", failure.traceback) : hidden(found)),
     element("div", "pair", section("State", stateOf(found)), lists(found)),
+    await historyOf(found),
   ];
   return { content, found, isFinal: view.has("replay") };
 }

@@ -62,7 +62,7 @@ class _Preview:
             return self._text(value.address)
         if depth >= DEPTH_MAX:
             return CUT
-        fields = value if isinstance(value, dict) else _fields(value, depth)
+        fields = value if isinstance(value, dict) else shown_fields(value, depth)
         if fields is not None:
             return self._object(fields.items(), len(fields), depth + 1)
         if isinstance(value, list | tuple | set | frozenset | deque):
@@ -88,7 +88,7 @@ class _Preview:
         return short
 
 
-def _fields(value: object, depth: int) -> dict[str, object] | None:
+def shown_fields(value: object, depth: int) -> dict[str, object] | None:
     """Return the fields of a record. Another object is opened only if it is the value itself."""
     kind = type(value)
     if dataclasses.is_dataclass(kind):

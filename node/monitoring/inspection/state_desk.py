@@ -10,7 +10,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from node.monitoring.inspection.inspector import Inspector
-from node.monitoring.inspection.target import check_id, check_type, parse_target
+from node.monitoring.inspection.target import Target, check_id, check_type, parse_target
 
 if TYPE_CHECKING:
     from gossip.membership import NodeId
@@ -41,24 +41,25 @@ class StateDesk:
         if after:
             check_id(after)
         members = await self._members(type_name, "")
-        reader = max(members, key=lambda n: (members[n]["version"], members[n]["may_write"]))
+        reader = _newest(members)
         version = members[reader]["version"]
         if not (is_dry or members[reader]["may_write"]):
             raise RefusedError(409, f"no member hosts version {version} yet; nothing was changed")
         page = await self._ask(reader, "survey", type_name, after=after, tries=is_dry)
         ids, outcomes = page.pop("outdated"), {}
         if ids and not is_dry:
-            outcomes = await self._rewrite(list(members), reader, type_name, ids, version)
+            order = {"version": version, "ids": ids}
+            outcomes = await self._rewrite(list(members), reader, "migrate", type_name, order)
         failed = {entity_id: why for entity_id, why in outcomes.items() if why}
         page["failed"] |= failed
         return page | {"version": version, "migrated": len(ids) - len(failed)}
 
     async def _rewrite(
-        self, nodes: list[NodeId], reader: NodeId, type_name: str, ids: list[str], version: int
-    ) -> dict[str, str]:
+        self, nodes: list[NodeId], reader: NodeId, action: str, type_name: str, order: Json
+    ) -> Json:
         """The reader takes the ids whose shards have no home, or an unreachable one."""
-        order = {"version": version, "ids": ids, "only_home": True}
-        asks = (self._inquire(node, "migrate", type_name, order) for node in nodes)
+        ids, order = order["ids"], order | {"only_home": True}
+        asks = (self._inquire(node, action, type_name, order) for node in nodes)
         replies = await asyncio.gather(*asks)
         for node, reply in zip(nodes, replies, strict=True):
             if reply.get("error", _UNREACHABLE) != _UNREACHABLE:  # it may still be at work
@@ -66,16 +67,53 @@ class StateDesk:
         outcomes = {k: why for each in replies for k, why in each.get("outcomes", {}).items()}
         if rest := [each for each in ids if each not in outcomes]:
             order |= {"ids": rest, "only_home": False}
-            outcomes |= (await self._ask(reader, "migrate", type_name, **order))["outcomes"]
+            outcomes |= (await self._ask(reader, action, type_name, **order))["outcomes"]
         if len(outcomes) < len(ids):
             raise RefusedError(503, f"{reader.address} has stopped hosting the type")
         return outcomes
 
+    async def repair(self, type_name: str, action: str, order: Json) -> Json:
+        """Pass one step of a repair to `Keeper.ids`, `Keeper.read` or `Keeper.repair`."""
+        check_type(type_name)
+        for entity_id in filter(None, [order.get("after"), *order.get("ids", ())]):
+            check_id(entity_id)
+        members = await self._members(type_name, "")
+        reader = _newest(members)
+        if not (members[reader]["may_write"] and all("has_history" in m for m in members.values())):
+            raise RefusedError(409, "older code hosts it, so its states cannot be repaired yet")
+        if action != "repair":
+            page = await self._ask(reader, action, type_name, **order)
+            for entity_id, row in zip(order.get("ids", ()), page.get("states", ()), strict=False):
+                if row.get("needs_host"):
+                    own = await self._ask_host(
+                        type_name, entity_id, action, order | {"ids": [entity_id]}
+                    )
+                    row.clear()
+                    row.update(own["states"][0], shape=own["shape"])
+            return page
+        if order["version"] != members[reader]["version"]:
+            raise RefusedError(409, "a deploy has changed the version of its states")
+        return {"outcomes": await self._rewrite(list(members), reader, action, type_name, order)}
+
+    async def past(self, name: str, action: str, **arguments: object) -> Json:
+        """Read an actor's history, with `Keeper.get` or `Keeper.history`."""
+        _, type_name, entity_id = target = _stored_target(name)
+        arguments["entity_id"] = entity_id
+        return {
+            "name": target.name,
+            **await self._ask_host(type_name, entity_id, action, arguments),
+        }
+
+    async def _ask_host(self, type_name: str, entity_id: str, action: str, order: Json) -> Json:
+        members = await self._members(type_name, entity_id)
+        if not (members := {node: each for node, each in members.items() if "has_history" in each}):
+            raise RefusedError(503, "only an older release, without history, hosts its type")
+        node = max(members, key=lambda n: (members[n]["may_write"], members[n]["is_home"]))
+        return await self._ask(node, action, type_name, **order)
+
     async def state(self, name: str, change: Json | None = None) -> Json:
         """Return an actor's stored state, or replace it by the arguments of `Keeper.set`."""
-        _, type_name, entity_id = target = parse_target(name)
-        if not type_name:
-            raise ValueError(f"invalid name {name!r:.80}: expected TYPE/ID, or TYPE of a singleton")
+        _, type_name, entity_id = target = _stored_target(name)
         members = await self._members(type_name, entity_id)
         node = max(members, key=lambda n: (members[n]["may_write"], members[n]["is_home"]))
         if change is None:
@@ -120,3 +158,13 @@ class StateDesk:
             return task.result()
         finally:
             task.cancel()
+
+
+def _stored_target(name: str) -> Target:
+    if not (target := parse_target(name)).type_name:
+        raise ValueError(f"invalid name {name!r:.80}: expected TYPE/ID, or TYPE of a singleton")
+    return target
+
+
+def _newest(members: dict[NodeId, Json]) -> NodeId:
+    return max(members, key=lambda n: (members[n]["version"], members[n]["may_write"]))

@@ -3,32 +3,49 @@
 from __future__ import annotations
 
 import asyncio
+import functools
+import hashlib
+import json
 import logging
-from typing import TYPE_CHECKING, Any
+from base64 import b64decode, b64encode
+from collections.abc import Awaitable, Callable
+from typing import TYPE_CHECKING, Any, cast
 
 from node.journal.errors import JournalDamagedError
-from node.journal.store import Head, Name
+from node.journal.store import Head, Kind, Loaded, Name, Span
+from node.monitoring.inspection.history import Listing
 from node.monitoring.inspection.trial import problems_of
+from node.persistence.commits.transaction import Transaction
 from node.persistence.formats.cuts import cut_values
-from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form, version_of
+from node.persistence.formats.history import REPAIRS
+from node.persistence.formats.state_forms import CHANGED, DURABLE_CLASSES, known_form, version_of
 from node.persistence.state import rewriting
+from node.persistence.state.history import GapError, History, kept_for, now_us, time_text
 from node.persistence.state.stored_states import (
     STATES_TOGETHER,
     UNREADABLE,
+    ChangingError,
+    Row,
     StoredStates,
     intact,
 )
+from node.persistence.work import payloads
+from node.persistence.work.begun import BegunEntry
 from sharding.settings import COORDINATOR_PREFIX
 
 if TYPE_CHECKING:
     from node.entities.region import Region
     from node.persistence.service import Persistence
+    from node.persistence.state.policies import DurableState
 
 logger = logging.getLogger(__name__)
 
 ATTEMPTS, PAUSE_S = 50, 0.1  # for a stream that is locked, or whose actor is starting
+AHEAD_US = 60_000_000  # by which an operator's clock may lead the journal's
+PAGE_BYTES = 256 << 10  # of a reply, before its last item
 
 Json = dict[str, Any]
+Plan = Callable[[Head, Row], Awaitable[rewriting.Rewrite]]
 
 
 def keeper_of(persistence: Persistence, type_name: str, region: Region | None) -> Keeper | None:
@@ -69,7 +86,12 @@ class Keeper:
     async def describe(self, entity_id: str) -> Json:
         """Say what this member could do for an entity."""
         version, is_home = self._states.form.version, self._is_home(entity_id)
-        return {"version": version, "may_write": self._may_write, "is_home": is_home}
+        return {
+            "version": version,
+            "may_write": self._may_write,
+            "is_home": is_home,
+            "has_history": True,
+        }
 
     async def survey(self, after: str | None, tries: bool) -> Json:
         """See `StoredStates.survey`."""
@@ -123,14 +145,69 @@ class Keeper:
             return True
         return await rewriting.migrate(client, head, self._states.actor, form, event) is not None
 
-    async def get(self, entity_id: str) -> Json:
-        """Return the `seq` of a state, and its `StoredStates.export`."""
-        if (found := await self._states.read(self._name(entity_id))) is None:
+    async def _current(self, name: Name) -> tuple[Head, Row] | None:
+        """Like `StoredStates.read`. A state that never rests comes from its instance, if here."""
+        try:
+            return await self._states.read(name)
+        except ChangingError:
+            executor = self._persistence.executors.get(name)
+            if not (executor and executor.writer.claim and executor.life.exists):
+                raise
+            head = executor.writer.claim.head._replace(seq=executor.sequence_number)
+            policy = cast("DurableState", executor.policy)
+            event = policy.form.kind, policy.data
+            if not await asyncio.shield(executor.writer.confirm(Transaction(executor.cell))):
+                raise
+            return head, event
+
+    async def get(self, entity_id: str, at_us: int | None = None) -> Json:
+        """Return the `seq` of a state, and its `StoredStates.export`, or that of an earlier one."""
+        if (found := await self._current(self._name(entity_id))) is None:
             return self._missing(entity_id)
-        return {"seq": found[0].seq, **await self._states.export(*found)}
+        if at_us is None:
+            return {"seq": found[0].seq, **await self._states.export(*found)}
+        if refusal := self._refuse_time(at_us):
+            return refusal
+        try:
+            row = await History(self._client.journal.values, found[0]).state_at(at_us, found[1])
+        except (GapError, *UNREADABLE) as error:
+            return {"status": 410, "explain": f"{error}{self._advice}"}
+        if row is None:
+            return {"status": 404, "explain": "it had no stored state at that time"}
+        return {"seq": found[0].seq, **self._states.export_state(row)}
+
+    @property
+    def _advice(self) -> str:
+        return "" if kept_for(self._states.actor) else "; its class has no history="
+
+    def _refuse_time(self, at_us: int) -> Json:
+        if at_us <= (now := now_us(self._client.runtime)) + AHEAD_US:
+            return {}
+        return {"status": 400, "explain": f"that time is in the future: it is {time_text(now)}"}
+
+    async def history(self, entity_id: str, before_us: int | None, limit: int) -> Json:
+        """Return a page of `changes`, newest first."""
+        if (found := await self._current(self._name(entity_id))) is None:
+            return self._missing(entity_id)
+        listing = Listing(self._states, History(self._client.journal.values, found[0]), PAGE_BYTES)
+        kept = kept_for(self._states.actor)
+        page = await listing.page(found[1], before_us, limit)
+        return page | {"kept_s": kept and kept.total_seconds()}
 
     async def set(self, entity_id: str, seq: int, version: int, state: object, by: str) -> Json:
-        """Replace the state that has the number `seq`. Invalid input fences no instance."""
+        """Replace the state that has the number `seq` by an edited export."""
+        plan = functools.partial(self._states.replacement, version=version, state=state)
+        reply = await self._replace(entity_id, seq, plan, ("operator", by, "state set"))
+        if reply.get("status", 504) == 504:
+            outcome = "unknown" if "status" in reply else "done"
+            extra = {"stream": str(self._name(entity_id)), "seq": seq, "by": by, "outcome": outcome}
+            logger.warning("an operator has replaced a state", extra=extra)
+        return reply
+
+    async def _replace(
+        self, entity_id: str, seq: int, plan: Plan, origin: tuple[str, str, str]
+    ) -> Json:
+        """Invalid input fences no instance."""
         name = self._name(entity_id)
         if (found := await self._states.read(name)) is None:
             return self._missing(entity_id)
@@ -138,32 +215,128 @@ class Keeper:
         if seen.seq != seq:
             return _changed(seq)
         try:
-            await self._states.replacement(seen, row, version, state)
+            await plan(seen, row)
+            if refusal := await self._refuse_begun(seen, row):
+                return refusal
             head = await self._client.claim(name)
-            if (head.id, head.seq, head.erased) != (seen.id, seq, seen.erased):
+            is_same = (head.id, head.seq, head.erased) == (seen.id, seq, seen.erased)
+            if refusal := await self._refuse_begun(head, row) if is_same else _changed(seq):
                 self._restart(name)
-                return _changed(seq)
-            rewrite = await self._states.replacement(head, row, version, state)  # with its last map
+                return refusal
+            rewrite = await plan(head, row)  # with its last map
         except rewriting.EntryError as error:
             return {"status": 422, "explain": f"its map: {error}; nothing was changed"}
         except (*UNREADABLE, RecursionError) as error:
             return {"status": 400, "explain": f"invalid state: {error}; nothing was changed"}
-        feeds = self._client.runtime.publishing
-        if feeds.first_ranges(self._states.actor):
+        feeds, actor = self._client.runtime.publishing, self._states.actor
+        if feeds.first_ranges(actor):
             rewrite.extras.values |= cut_values(head)
-        after = await rewriting.commit(self._client, head, rewrite)
+        old = None if isinstance(row, JournalDamagedError) else row
+        after = await rewriting.commit(self._client, head, actor, rewrite, origin, old)
         self._restart(name)
         feeds.close_feeds(name, is_local=self._is_home(entity_id))
-        extra = {
-            "stream": str(name),
-            "seq": seq,
-            "by": by,
-            "outcome": "done" if after else "unknown",
-        }
-        logger.warning("an operator has replaced a state", extra=extra)
         if after is None:
             return {"status": 504, "explain": "its actor has claimed the stream meanwhile"}
         return {"seq": after.seq}
+
+    async def _refuse_begun(self, head: Head, row: Row) -> Json:
+        """A begun command must meet the same state when it runs again, if that can be read."""
+        page = await self._client.loads.submit(Span(head, head.seq))
+        if not isinstance(page, Loaded) or BegunEntry.PREFIX not in page.reminders:
+            return {}
+        if "problem" in self._states.export_state(row):
+            return {}  # its actor cannot start, so nothing else could end that command
+        command = payloads.first_part(page.reminders[BegunEntry.PREFIX].data, "a command")
+        return {"status": 423, "explain": f"it has begun {command}; nothing was changed"}
+
+    # `tenure state repair`, whose function runs in the command's process
+
+    async def ids(self, after: str | None) -> Json:
+        """See `StoredStates.ids`."""
+        return await self._states.ids(self._persistence.cluster, self._type_name, after)
+
+    async def read(self, ids: list[str], repair: str, at_us: int | None) -> Json:
+        """Return the `states` of the first ids in today's form, as far as they fit a reply."""
+        if at_us is not None and (refusal := self._refuse_time(at_us)):
+            return refusal
+        reads = (self._read(each, _key_of(repair), at_us) for each in ids[:STATES_TOGETHER])
+        states: list[Json] = []
+        room = PAGE_BYTES
+        for state in await asyncio.gather(*reads):
+            room -= len(json.dumps(state))
+            if states and room < 0:
+                break
+            states.append(state)
+        form = self._states.form
+        return {"states": states, "version": form.version, "shape": _text(form.kind.shape)}
+
+    async def _read(self, entity_id: str, key: bytes, at_us: int | None) -> Json:
+        """The repair's value is read after `seq`, so it cannot appear unless that changes."""
+        try:
+            found = await self._current(self._name(entity_id))
+        except ChangingError as error:
+            return {"outcome": "skipped", "why": str(error), "needs_host": True}
+        if found is None:
+            return {"outcome": "unchanged"}
+        (head, row), form = found, self._states.form
+        history = History(self._client.values.submit_all, head)
+        try:
+            if await history.value(key) is not None:
+                return {"outcome": "already"}
+            state = {"seq": head.seq, "state": _text(form.dump(form.load(intact(row))))}
+            if at_us is not None and (earlier := await history.state_at(at_us, row)):
+                state["earlier"] = _text(form.dump(form.load(earlier)))
+        except GapError as error:
+            return {"outcome": "skipped", "why": f"{error}{self._advice}"}
+        except UNREADABLE as error:
+            return {"outcome": "failed", "why": f"{error!s:.500}"}
+        return state
+
+    async def repair(
+        self, ids: list[str], changes: Json, version: int, only_home: bool, **order: Any
+    ) -> Json:
+        """Store the `seq` and `state` of each id. Return the `outcomes` in the form of `set`."""
+        if not self._may_write or version != self._states.form.version:
+            return {"outcomes": {}}
+        wanted = [each for each in ids if not only_home or self._is_home(each)]
+        repairs = (self._repair(each, **changes[each], **order) for each in wanted)
+        outcomes = dict(zip(wanted, await asyncio.gather(*repairs), strict=True))
+        if count := sum("seq" in each for each in outcomes.values()):
+            extra = {"type": self._type_name, "repair": order["repair"], "by": order["by"]}
+            logger.warning("an operator has repaired states", extra=extra | {"count": count})
+        return {"outcomes": outcomes}
+
+    async def _repair(
+        self, entity_id: str, seq: int, state: str, shape: str, repair: str, by: str, is_dry: bool
+    ) -> Json:
+        name, holds = self._name(entity_id), self._persistence.holds
+        event = Kind(CHANGED, b64decode(shape)), b64decode(state)
+
+        async def plan(head: Head, row: Row) -> rewriting.Rewrite:
+            rewrite = await self._states.plan(head, row, event)
+            rewrite.extras.values[_key_of(repair)] = b"\1"
+            return rewrite
+
+        if is_dry:
+            return await self._try(name, plan)
+        if not await holds.take(name):
+            reply = await self._try(name, plan)
+            reply = reply or {"status": 409, "explain": "its handler has not returned"}
+        else:
+            reply = await self._replace(entity_id, seq, plan, ("operator", by, f"repair {repair}"))
+        if reply.get("status") != 409:  # otherwise the next attempt needs the state to rest
+            holds.release(name)
+        return reply
+
+    async def _try(self, name: Name, plan: Plan) -> Json:
+        """Return the refusal that a replacement would get, if any."""
+        if (found := await self._current(name)) is None:
+            return {}
+        try:
+            await plan(*found)
+        except (*UNREADABLE, RecursionError) as error:
+            return {"status": 400, "explain": f"invalid state: {error}"}
+        return await self._refuse_begun(*found)
 
     def _missing(self, entity_id: str) -> Json:
         if self._region is not None and not entity_id:
@@ -178,3 +351,11 @@ class Keeper:
 
 def _changed(seq: int) -> Json:
     return {"status": 409, "explain": f"its state no longer has seq {seq}; nothing was changed"}
+
+
+def _key_of(repair: str) -> bytes:
+    return REPAIRS + hashlib.sha256(repair.encode()).digest()[:16]
+
+
+def _text(data: bytes) -> str:
+    return b64encode(data).decode()

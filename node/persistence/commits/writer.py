@@ -41,7 +41,7 @@ class StreamWriter:
     holds_messages: bool = False  # an unconfirmed commit has effects
     has_stand_ins: bool = False  # its type has them, so a fence must lose no message
     absence: Absence | None = None  # of its host, if it is a stand-in
-    must_end: bool = False  # see `end_soon`
+    must_end: str = ""  # the reason given to `end_soon`
     repeats: Repeats | None = None  # from the first fence, with `has_stand_ins`
     # The messages that have returned to the mailbox, each with the execution that it had.
     returned: list[tuple[object, Any]] | None = None
@@ -56,7 +56,7 @@ class StreamWriter:
     def open(self, head: Head) -> None:
         """Start writing under a new claim."""
         self.claim = Stream(head, self)
-        self.must_end = False
+        self.must_end = ""
 
     @property
     def is_settled(self) -> bool:
@@ -136,10 +136,10 @@ class StreamWriter:
         self.submit(transaction)
         return is_durable
 
-    def end_soon(self) -> None:
+    def end_soon(self, why: str = "its jobs need contact, which is about to end") -> None:
         """Have the instance replaced after its current message, without losing a commit."""
         if self.claim is not None:
-            self.must_end = True
+            self.must_end = why
             self.cell.push(_WAKE)
 
     def doubt_claim(self) -> None:

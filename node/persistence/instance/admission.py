@@ -68,7 +68,7 @@ class Admission:
             self.end_instance("it was fenced", writer.reclaim_delay_s)
             return False
         if writer.must_end:
-            self.end_instance("its jobs need contact, which is about to end", lambda: 0.0)
+            self.end_instance(writer.must_end, lambda: 0.0)
             return False
         if self.begun is not None:
             if not self._choose(self.begun):

@@ -36,6 +36,7 @@ from node.persistence.instance.memory_reads import NO_WORK, MemoryReads
 from node.persistence.instance.running import Running
 from node.persistence.instance.start import Start
 from node.persistence.state.event_sourced import EventSourced
+from node.persistence.state.history import Recorder
 from node.persistence.state.policies import (
     AWAIT_AFTER_CHANGE,
     CHANGED_ELSEWHERE,
@@ -68,6 +69,7 @@ class PersistentExecutor:
     policy: StatePolicy = UNRECOVERED
     loaded_work: PendingWork | None = None
     reads: MemoryReads | None = None  # of this instance, if its class has reads from memory
+    history: Recorder | None = None  # of this instance, if its class has `history=`
     start: Start = field(init=False)
     admission: Admission = field(init=False)
     running: Running = field(init=False)

@@ -33,6 +33,7 @@ from node.persistence.commits.transaction import (
     Transaction,
 )
 from node.persistence.errors import ASYNC_QUERY, PersistError
+from node.persistence.instance import history
 from node.persistence.instance.arguments import turns_away
 from node.persistence.instance.executions import HandlerExecution
 from node.persistence.receipts.inline_calls import InlineCalls
@@ -365,6 +366,9 @@ class Running:
             executor.work.commit(transaction)
 
         # 7. The state in memory. Reads from memory follow it, so they need its new number.
+        # The history needs the state that is replaced.
+        if executor.history is not None:
+            history.record(executor.history, transaction, message)
         executor.sequence_number = state.committed(actor, transaction, executor.sequence_number)
         if executor.reads is not None and transaction.size:
             executor.reads.follow(transaction, is_start=executor.cell.state is State.STARTING)

@@ -21,6 +21,7 @@ from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.instance import erasure
 from node.persistence.instance.memory_reads import MemoryReads, has_memory_reads
 from node.persistence.receipts.keys import first_keys
+from node.persistence.state.history import Recorder, kept_for
 from node.persistence.state.ownership import own_state
 from node.persistence.state.policies import UNRECOVERED
 from node.persistence.state.recovery import StreamErasedError, recover
@@ -96,6 +97,7 @@ class Start:
         executor = self._executor
         if not executor.persistence.start_checks.has_passed:
             await executor.persistence.start_checks.admit(executor.name)
+        await executor.persistence.holds.wait(executor.name)
         async with executor.persistence.recoveries:
             found = await recover(
                 executor.persistence.client,
@@ -106,6 +108,8 @@ class Start:
                 claimed=None if self._guard is None else self._guard.head,
                 keys=first_keys(executor.cell.mailbox or ()),
             )
+        if kept_for(type(actor)):
+            executor.history = await Recorder.open(executor.persistence.client, found.head)
         executor.writer.open(found.head)
         if found.receipts:
             executor.admission.ensure_receipts().adopt(found.receipts)

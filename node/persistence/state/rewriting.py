@@ -1,6 +1,6 @@
 """Replace a stream's state, and the entries that depend on it, in one commit outside any handler.
 
-A recovery, `tenure migrate` and `tenure state set` all write through this.
+A recovery, `tenure migrate` and `tenure state` all write through this.
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from node.persistence.commits.queue import Extras, Stream
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.formats import job_rows
 from node.persistence.formats.rewrite_marks import as_rewrite
-from node.persistence.formats.state_forms import StateForm
+from node.persistence.formats.state_forms import StateForm, version_of
+from node.persistence.state.history import Recorder, kept_for
 from node.persistence.state.maps import stored
 from node.persistence.state.maps.contents import BYTES_MAX, ENTRIES_MAX, ROW_BYTES, START_BYTES_MAX
 from node.persistence.state.maps.declaration import map_form
@@ -156,11 +157,29 @@ class _Outcome:
         self.is_known.set()
 
 
-async def commit(client: JournalClient, claimed: Head, rewrite: Rewrite) -> Head | None:
-    """Return the head after the commit. None means fenced: it may have been stored or not."""
+async def commit(
+    client: JournalClient,
+    claimed: Head,
+    actor: type,
+    rewrite: Rewrite,
+    origin: tuple[str, str, str],
+    old: Event | None,
+) -> Head | None:
+    """Replace the state `old`, which is None if it is damaged. Returns like `submit`."""
+    if old is not None and kept_for(actor):
+        recorder = await Recorder.open(client, claimed)
+        entries = sum(key.startswith(stored.ENTRIES) for key in rewrite.extras.values)
+        rewrite.size += recorder.add(rewrite.extras, 1, origin, None, old, (), entries)
     # No job is running that could check its conditions against the new state.
     if isinstance(page := await client.loads.submit(Span(claimed, claimed.seq)), Loaded):
         rewrite.work_rows = job_rows.roused(page.reminders) or None
+    if after := await submit(client, claimed, rewrite):
+        client.runtime.count("journal: states rewritten")
+    return after
+
+
+async def submit(client: JournalClient, claimed: Head, rewrite: Rewrite) -> Head | None:
+    """Return the head after the commit. None means fenced: it may have been stored or not."""
     outcome = _Outcome()
     claim = Stream[Transaction, Any](claimed, outcome)
     client.commit(claim, cast(Transaction, rewrite))  # only its writer needs more than a `Change`
@@ -170,7 +189,6 @@ async def commit(client: JournalClient, claimed: Head, rewrite: Rewrite) -> Head
         client.give_up(claim)
     if not outcome.is_durable:
         return None
-    client.runtime.count("journal: states rewritten")
     return claim.head._replace(version=claim.version, seq=claim.seq)
 
 
@@ -185,7 +203,8 @@ async def migrate(
             return None  # a later claim has changed the map under the scan
         raise
     rewrite.events = [(as_rewrite(kind, event[0]), data) for kind, data in rewrite.events]
-    return await commit(client, claimed, rewrite)
+    origin = "migration", "", f"version {version_of(event[0])} to {form.version}"
+    return await commit(client, claimed, actor, rewrite, origin, event)
 
 
 def last_of(head: Head) -> Span:

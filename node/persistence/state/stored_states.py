@@ -36,6 +36,10 @@ Trial = Callable[[Journal, type, Sequence[Head]], Awaitable[dict[bytes, str]]]
 """Tries an actor class on more than the states, and returns a problem by entity id."""
 
 
+class ChangingError(JournalUnavailableError):
+    """A state is replaced faster than it can be read."""
+
+
 def intact(row: Row) -> Event:
     """Return a state. Raises one of `UNREADABLE`."""
     if isinstance(row, JournalDamagedError):
@@ -62,7 +66,11 @@ class StoredStates:
             (page,) = await self._journal.load([last_of(head)])
             if page is not None:
                 return head, page.events[0] if isinstance(page, Loaded) else page
-        raise JournalUnavailableError(f"{name} has changed during each of {READS_MAX} reads")
+        raise ChangingError(f"{name} has changed during each of {READS_MAX} reads")
+
+    async def _page(self, cluster: str, type_name: str, after: str | None) -> list[Head]:
+        start = None if after is None else Name(cluster, type_name, after.encode())
+        return await self._journal.streams(cluster, type_name, after=start, limit=PAGE_STREAMS)
 
     # Migrations
 
@@ -79,8 +87,7 @@ class StoredStates:
 
         With `tries`, also read and migrate each entity in memory.
         """
-        start = None if after is None else Name(cluster, type_name, after.encode())
-        heads = await self._journal.streams(cluster, type_name, after=start, limit=PAGE_STREAMS)
+        heads = await self._page(cluster, type_name, after)
         found: Json = {"versions": Counter(), "outdated": [], "failed": {}, "next": None}
         loop = asyncio.get_running_loop()
         until = loop.time() + PAGE_S
@@ -101,8 +108,7 @@ class StoredStates:
                 # A slow trial must not be repeated for each stream of its group.
                 if loop.time() > until and (trial is None or head is group[-1]):
                     return found | {"next": head.name.entity_id.decode()}
-        is_last = len(heads) < PAGE_STREAMS
-        return found | {"next": None if is_last else heads[-1].name.entity_id.decode()}
+        return found | {"next": _next_after(heads)}
 
     async def _note(self, found: Json, head: Head, row: Row, *, tries: bool) -> None:
         entity_id = head.name.entity_id.decode()
@@ -150,15 +156,21 @@ class StoredStates:
 
     # Repairs
 
+    async def ids(self, cluster: str, type_name: str, after: str | None) -> Json:
+        """Return the `ids` of a page that have a state. `next` continues."""
+        heads = await self._page(cluster, type_name, after)
+        ids = [head.name.entity_id.decode() for head in heads if head.seq > head.erased]
+        return {"ids": ids, "next": _next_after(heads)}
+
     async def export(self, head: Head, row: Row) -> Json:
-        """Like `_export`, and with a `problem` also if the map cannot be migrated."""
-        found = self._export(row)
+        """Like `export_state`, and with a `problem` also if the map cannot be migrated."""
+        found = self.export_state(row)
         if "problem" in found:
             return found
         problem = await self.migration_problem(head, intact(row), reads_entries=True)
         return {"problem": problem} | found if problem else found
 
-    def _export(self, row: Row) -> Json:
+    def export_state(self, row: Row) -> Json:
         """Return the `state` and its `version`. With a `problem`, that is the nearest to be had."""
         form = self.form
         try:
@@ -177,8 +189,17 @@ class StoredStates:
 
     async def replacement(self, head: Head, row: Row, version: int, state: object) -> Rewrite:
         """Plan to store an edited export. Raises one of `UNREADABLE`."""
-        form, given = self.form, self.form.at(version)
-        old, added = ABSENT, {}
+        given, old = self.form.at(version), ABSENT
+        if not isinstance(row, JournalDamagedError):
+            with contextlib.suppress(MessageError):
+                old = records.unpack(given.dump(given.load(row)))[0]
+        written = strict_shape(given.kind.shape).root().parts[0]
+        packed = [packed_from_json(state, written, "state", old), *given.suffix]
+        return await self.plan(head, row, (given.kind, msgpack.packb(packed)))
+
+    async def plan(self, head: Head, row: Row, event: Event) -> Rewrite:
+        """Plan to store a state in place of `row`. Raises one of `UNREADABLE`."""
+        form, version, added = self.form, version_of(event[0]), {}
         if not isinstance(row, JournalDamagedError):
             stored = version_of(intact(row)[0])
             if not stored <= version:
@@ -186,9 +207,9 @@ class StoredStates:
             skipped = [step for step in form.upgrades.steps if stored <= step.version < version]
             if any(step.adds_entries for step in skipped):
                 added = form.upgrade(row)[1]  # an export lacks them
-            with contextlib.suppress(MessageError):
-                old = records.unpack(given.dump(given.load(row)))[0]
-        written = strict_shape(given.kind.shape).root().parts[0]
-        packed = [packed_from_json(state, written, "state", old), *given.suffix]
-        new, more = form.upgrade((given.kind, msgpack.packb(packed)))
+        new, more = form.upgrade(event)
         return await plan(self._journal.values, head, self.actor, form, new, added | more)
+
+
+def _next_after(page: list[Head]) -> str | None:
+    return None if len(page) < PAGE_STREAMS else page[-1].name.entity_id.decode()

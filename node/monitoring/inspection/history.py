@@ -1,0 +1,123 @@
+"""List the changes in an actor's history. docs/http-api.md has the document.
+
+Values are read only through their classes, because a shape does not show which fields are hidden.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from collections.abc import Iterator
+from itertools import chain
+from typing import Any
+
+from node.errors import MessageError
+from node.journal.store import Event
+from node.monitoring.inspection.differences import differences, first_of, item_path
+from node.monitoring.inspection.preview import preview
+from node.monitoring.inspection.stored import MESSAGE_BYTES
+from node.persistence.formats import records
+from node.persistence.formats.history import RECORDS, Record, key_at
+from node.persistence.formats.migrating_reader import message_from
+from node.persistence.formats.state_forms import version_of
+from node.persistence.state.history import History, time_text
+from node.persistence.state.maps import stored
+from node.persistence.state.maps.declaration import map_form
+from node.persistence.state.stored_states import UNREADABLE, Row, StoredStates, intact
+from node.serialization.fields import ABSENT
+from node.serialization.shape_notes import split_note
+
+UNKNOWN = "<unknown>"
+NOT_READABLE = "<this code cannot read it>"
+
+Json = dict[str, Any]
+
+
+class Listing:
+    """Raises what `History` raises."""
+
+    def __init__(self, states: StoredStates, history: History, bytes_max: int) -> None:
+        self._states = states
+        self._history = history
+        self._bytes_max = bytes_max
+
+    async def page(self, current: Row, before_us: int | None, limit: int) -> Json:
+        """A change's result is what the next one has replaced, so a page starts at the `next` of
+        the previous one."""
+        history, room = self._history, self._bytes_max
+        changes: list[Json] = []
+        position, state = await history.position(), self._state(current)
+        start = RECORDS if before_us is None else key_at(before_us)
+        at_us = None
+        async for at_us, record in history.records(start, page=limit + 2):
+            if at_us == before_us:
+                position, state = record.before, await self._replaced(record)
+            if at_us == before_us or record.next_seq > position[0]:
+                continue  # it was listed, or committed after `current` was read
+            if record.next_seq != position[0] or record.next_map_writer < position[1]:
+                changes.append({"at": time_text(at_us), "gap": True})
+                state = state if record.next_seq == position[0] else UNKNOWN
+            position = record.before
+            if record.cause:
+                old = await self._replaced(record)
+                changes.append({"at": time_text(at_us)} | await self._change(record, old, state))
+                state = old
+                room -= len(json.dumps(changes[-1]))
+                if len(changes) >= limit or room < 0:
+                    return {"changes": changes, "next": time_text(at_us), "since": None}
+                await asyncio.sleep(0)
+        return {"changes": changes, "next": None, "since": at_us and time_text(at_us)}
+
+    async def _change(self, record: Record, old: object, new: object) -> Json:
+        change: Json = {"seq": record.next_seq, "cause": record.cause, "detail": record.detail}
+        change["call"] = record.name
+        if record.call is not None:
+            call = await self._history.event(record.call)
+            change |= {"call": call[0].name, "arguments": _arguments(call)}
+        found = chain(differences(old, new, "state"), await self._entries(record))
+        return change | {"diff": first_of(found), "more_entries": record.more_entries}
+
+    async def _replaced(self, record: Record) -> object:
+        return (
+            ABSENT if record.state is None else self._state(await self._history.event(record.state))
+        )
+
+    def _state(self, row: Row) -> object:
+        """Each in its own version, so that a migration shows what it has done."""
+        form = self._states.form
+        try:
+            return form.at(version_of(intact(row)[0])).load(intact(row))
+        except UNREADABLE:
+            return NOT_READABLE
+
+    async def _entries(self, record: Record) -> Iterator[Json]:
+        tags = {each[: stored.TAG_BYTES] for _, *pair in record.entries for each in pair if each}
+        formats = {tag: await self._history.value(stored.FORMATS + tag) for tag in sorted(tags)}
+        return chain.from_iterable(self._entry(formats, *entry) for entry in record.entries)
+
+    def _entry(
+        self, formats: dict[bytes, Any], key: bytes, old: bytes | None, new: bytes | None
+    ) -> Iterator[Json]:
+        form, values, path = map_form(self._states.actor), [], "map"
+        for record in (old, new):
+            value = ABSENT if record is None else NOT_READABLE
+            if record and form and (data := formats[record[: stored.TAG_BYTES]]):
+                its_format = stored.Format.decode(data)
+                path = item_path(form.name, its_format.key_of(key))
+                try:
+                    value = form.reader(its_format, migrates=False)(record)
+                except MessageError:
+                    value = NOT_READABLE
+            values.append(value)
+        return differences(values[0], values[1], path)
+
+
+def _arguments(call: Event) -> object:
+    kind, data = call
+    try:
+        message = message_from(
+            kind.name, records.unpack(data), split_note(kind.shape)[0], lenient=True
+        )
+    except MessageError:
+        return NOT_READABLE
+    return preview(message, MESSAGE_BYTES)

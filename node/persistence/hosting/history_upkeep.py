@@ -1,0 +1,202 @@
+"""Delete the expired history of one member's streams, and mark where their history begins.
+
+A state that was stored without history has no time. A mark shows that it has not changed since.
+No actor is started. As in `unused_streams`, only a shard's host knows which entities are running.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+
+from node.journal.store import PAGE_EVENTS, Head, Name, Range
+from node.persistence.commits.client import JournalClient
+from node.persistence.commits.queue import Extras
+from node.persistence.commits.transaction import Transaction
+from node.persistence.formats import history
+from node.persistence.formats.history import RECORDS, RECORDS_END, Record
+from node.persistence.hosting.catalog import Catalog
+from node.persistence.instance.executor import PersistentExecutor
+from node.persistence.state import rewriting
+from node.persistence.state.history import Recorder, kept_for, now_us
+from node.persistence.state.stored_states import STATES_TOGETHER
+from node.persistence.work.due.poller import PolledType
+from sharding.settings import shard_of
+
+CATALOG_KEY = "history"  # the seconds that each type keeps, which outlast its option
+WALKS = 8  # per retention period
+DAY_S = 86_400.0
+GATHER_S = 0.5  # in which further shards open
+
+
+@dataclass(slots=True)
+class _Walk:
+    """What has been visited of one type since `began_at`."""
+
+    began_at: float = -math.inf
+    shards: set[int] = field(default_factory=set)
+    left: set[Name] = field(default_factory=set)  # to visit singly
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class HistoryUpkeep:
+    """Visits each stream when it comes to this member, and then `WALKS` times per period."""
+
+    _client: JournalClient
+    _catalog: Catalog
+    _types: Mapping[str, PolledType]
+    _executors: Mapping[Name, PersistentExecutor]
+    _actor_of: Callable[[str], type | None]
+    _walks: dict[str, _Walk] = field(default_factory=dict)
+    _kept_s: dict[str, float] = field(default_factory=dict)  # as in the catalog
+    _read_at: float = -math.inf
+    _is_running: bool = False
+    _is_due: bool = False
+
+    def arrived(self, type_name: str, name: Name | None = None) -> None:
+        """Note a new shard, or an actor that has none. Another release may have hosted it."""
+        if kept_for(self._actor_of(type_name)) or type_name in self._kept_s:
+            walk = self._walks.setdefault(type_name, _Walk())
+            walk.left.update([name] if name else ())
+            self._start()
+
+    def sweep(self) -> None:
+        """Start what is due, without waiting for it."""
+        if self._types and (self._walks or self._must_read):
+            self._start()
+
+    @property
+    def _must_read(self) -> bool:
+        return self._client.runtime.clock() - self._read_at > DAY_S
+
+    def _start(self) -> None:
+        self._is_due = True
+        if not self._is_running:
+            self._is_running = True
+            self._client.start(self._run)
+
+    async def _run(self) -> None:
+        while self._is_due:
+            await asyncio.sleep(GATHER_S)
+            self._is_due = False
+            for type_name, polled in list(self._types.items()):
+                # The requests of actors report an outage, and the next sweep goes on.
+                with contextlib.suppress(Exception):
+                    await self._tend_type(type_name, polled)
+        self._is_running = False
+
+    async def _period_s(self, type_name: str) -> float | None:
+        if self._must_read:
+            self._kept_s = await self._catalog.read(CATALOG_KEY)
+            self._read_at = self._client.runtime.clock()
+        kept = kept_for(self._actor_of(type_name))
+        if kept and self._kept_s.get(type_name) != kept.total_seconds():
+            own = {type_name: kept.total_seconds()}
+            self._kept_s = await self._catalog.update(CATALOG_KEY, lambda stored: stored | own)
+        return self._kept_s.get(type_name)
+
+    async def _tend_type(self, type_name: str, polled: PolledType) -> None:
+        here = set(polled.shards() if polled.shards else ())
+        if not (here or polled.actors) or (kept_s := await self._period_s(type_name)) is None:
+            return
+        journal, now = self._client.journal, self._client.runtime.clock()
+        walk = self._walks.setdefault(type_name, _Walk())
+        if now - walk.began_at > min(kept_s / WALKS, DAY_S):
+            walk.began_at = now
+            walk.shards = set()
+            if polled.shards is None:
+                walk.left.update(name for name in self._executors if name.type_name == type_name)
+        for name in sorted(walk.left):
+            head = await journal.head(name)
+            walk.left.discard(name)
+            await self._visit(walk, [head] if head else [], kept_s)
+        shards, after = here - walk.shards, None
+        while shards and (
+            heads := await journal.streams(self._catalog.cluster, type_name, after=after)
+        ):
+            own = [head for head in heads if _shard(polled, head.name) in shards]
+            for first in range(0, len(own), STATES_TOGETHER):
+                await self._visit(walk, own[first : first + STATES_TOGETHER], kept_s)
+            after = heads[-1].name
+        walk.shards = here
+
+    async def _visit(self, walk: _Walk, heads: Sequence[Head], kept_s: float) -> None:
+        expired = history.key_at(now_us(self._client.runtime) - int(kept_s * 1e6))
+
+        async def visit(head: Head) -> None:
+            if await self._needs_commit(head, expired) and not await self._tend(head, expired):
+                walk.left.add(head.name)
+
+        await asyncio.gather(*(visit(head) for head in heads if head.seq > head.erased))
+
+    def _records(self, name: Name) -> bool:
+        return kept_for(self._actor_of(name.type_name)) is not None
+
+    async def _needs_commit(self, head: Head, expired: bytes) -> bool:
+        ranges = [Range(head, RECORDS, RECORDS_END, 1), Range(head, expired, RECORDS_END, 2)]
+        newest, old = await self._client.values.submit_all(ranges)
+        if not (isinstance(newest, list) and isinstance(old, list)):
+            return True
+        if not self._records(head.name):
+            return bool(old)
+        has_gap = not newest or Record.decode(newest[0][1]).next_seq < head.seq
+        return has_gap or len(old) > 1 or any(Record.decode(data).cause for _, data in old)
+
+    async def _tend(self, head: Head, expired: bytes) -> bool:
+        """Return False if the stream must be visited again."""
+        is_done = False
+        while not is_done:
+            extras, is_done = await self._expiry(head, expired)
+            if not await self._commit(head, extras):
+                return False
+        return True
+
+    async def _expiry(self, head: Head, expired: bytes) -> tuple[Extras, bool]:
+        """Plan to delete one page, and say if it is the last. A mark takes the newest's place."""
+        ranges = [Range(head, expired, RECORDS_END, PAGE_EVENTS), Range(head, RECORDS, expired, 1)]
+        (old, recent), extras = await self._client.values.submit_all(ranges), Extras()
+        if not isinstance(old, list):
+            extras.clear(expired, RECORDS_END)
+            return extras, True
+        (rest,) = await self._client.values.submit_all(
+            [Range(head, old[-1][0] + b"\0" if old else expired, RECORDS_END, 1)]
+        )
+        if old:
+            # A page may be the mark alone, or one large record. The next must make progress.
+            last = rest[0][0] if isinstance(rest, list) and rest else old[-1][0]
+            extras.clear(expired, last + b"\0")
+        if old and self._records(head.name):
+            extras.values[old[0][0]] = history.mark(Record.decode(old[0][1]).after)
+        elif not (recent or rest or self._records(head.name)):
+            extras.clear(history.KINDS, history.KINDS_END)
+        return extras, not rest
+
+    async def _commit(self, head: Head, extras: Extras) -> bool:
+        """An instance that starts here meanwhile claims later, so it is never the one fenced."""
+        client, name = self._client, head.name
+        if executor := self._executors.get(name):
+            if not (executor.is_reliable and executor.writer.claim and executor.life.exists):
+                return False
+            if executor.history is not None:
+                executor.history.close_gap(extras)
+            transaction = Transaction(executor.cell, extras=extras, size=1)
+            return await asyncio.shield(executor.writer.confirm(transaction))
+        polled = self._types.get(name.type_name)
+        if not (polled and polled.shards and _shard(polled, name) in polled.shards()):
+            return True
+        (claimed,) = await client.try_claim([name])
+        if claimed is None or claimed.erased != head.erased:
+            return False
+        if self._records(name):
+            (await Recorder.open(client, claimed)).close_gap(extras)
+        return (
+            await rewriting.submit(client, claimed, rewriting.Rewrite([], extras, 1, 0)) is not None
+        )
+
+
+def _shard(polled: PolledType, name: Name) -> int:
+    assert polled.shard_count is not None
+    return shard_of(name.entity_id.decode(errors="replace"), polled.shard_count)

@@ -1,0 +1,188 @@
+"""Write and read the undo log of one stream. `node.persistence.formats.history` has its format."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import dataclass, field
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import msgpack
+
+from node.actors.runtime import Runtime
+from node.journal.errors import JournalDamagedError
+from node.journal.store import PAGE_EVENTS, Event, Head, Kind, Range
+from node.persistence.commits.client import JournalClient
+from node.persistence.commits.queue import Extras
+from node.persistence.formats import history, records
+from node.persistence.formats.history import RECORDS, RECORDS_END, TAG_BYTES, Entry, Record, key_at
+from node.persistence.state.maps import stored
+
+_WINDOWS_US = (10**6, 10**8, 10**10)  # in which to look for the next record of a busy entity
+_pack = msgpack.Packer().pack
+
+
+class GapError(Exception):
+    """The history does not show the state at some time."""
+
+
+def kept_for(actor: type | None) -> timedelta | None:
+    """Return the `history=` of any actor class."""
+    return getattr(actor, "_tenure_history", None)
+
+
+def now_us(runtime: Runtime) -> int:
+    """Return the time on the journal's clock, or on this member's until that has been read."""
+    offset_s = runtime.journal_offset_s
+    return int((runtime.wall_clock() if offset_s is None else runtime.clock() + offset_s) * 1e6)
+
+
+def time_text(at_us: int) -> str:
+    """Return a time in the form that `--at` takes, without rounding."""
+    time = datetime.fromtimestamp(0, UTC) + timedelta(microseconds=at_us)
+    return time.isoformat(timespec="microseconds").replace("+00:00", "Z")
+
+
+def _summary_of(head: Head) -> Range:
+    return Range(head, stored.SUMMARY, stored.END, 1)
+
+
+def _map_writer(summary: Any) -> int:
+    is_stored = isinstance(summary, list) and summary
+    return int(records.unpack(summary[0][1])[0]) if is_stored else history.NO_MAP
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class Recorder:
+    """Adds records to the commits of one claim. Each of those must then be submitted."""
+
+    _runtime: Runtime
+    _seq: int
+    _has_state: bool
+    _map_writer: int = history.NO_MAP
+    _last_us: int = 0  # times ascend within a stream, even if the clocks of its writers disagree
+    _recorded_seq: int | None = None  # that the newest record has left
+    _tags: set[bytes] = field(default_factory=set)  # whose kinds are stored
+
+    @classmethod
+    async def open(cls, client: JournalClient, head: Head) -> Recorder:
+        """Continue the history of a claimed stream. A damaged record must not stop its actor."""
+        recorder = cls(client.runtime, head.seq, head.seq > head.erased)
+        if recorder._has_state:
+            bounds = (RECORDS, RECORDS_END, 1), (history.KINDS, history.KINDS_END, PAGE_EVENTS)
+            ranges = [_summary_of(head), *(Range(head, *each) for each in bounds)]
+            summary, newest, kinds = await client.values.submit_all(ranges)
+            recorder._map_writer = _map_writer(summary)
+            if isinstance(newest, list) and newest:
+                recorder._last_us = history.time_of(newest[0][0])
+                recorder._recorded_seq = Record.decode(newest[0][1]).next_seq
+            if isinstance(kinds, list):
+                recorder._tags = {key[-TAG_BYTES:] for key, _ in kinds}
+        return recorder
+
+    def add(
+        self,
+        extras: Extras,
+        events: int,
+        origin: tuple[str, str, str],
+        call: Event | None,
+        state: Event | None,
+        entries: Sequence[Entry] = (),
+        more_entries: int = 0,
+    ) -> int:
+        """Record a commit, and return the size. `origin` is a `Record`'s cause, detail and name."""
+        values, before = extras.values, (self._seq, self._map_writer)
+        if summary := values.get(stored.SUMMARY):
+            self._map_writer = records.unpack(summary)[0]
+        self._seq += events
+        parts = self._tagged(values, call), self._tagged(values, state if self._has_state else None)
+        data = _pack((*before, self._seq, self._map_writer, *origin, *parts, entries, more_entries))
+        self._has_state = True
+        self._store(values, data)
+        return len(data)
+
+    def close_gap(self, extras: Extras) -> None:
+        """Add a mark, unless the newest record leads to the current state."""
+        if self._has_state and self._recorded_seq != self._seq:
+            self._store(extras.values, history.mark((self._seq, self._map_writer)))
+
+    def _store(self, values: dict[bytes, bytes | None], record: bytes) -> None:
+        self._last_us = max(now_us(self._runtime), self._last_us + 1)
+        self._recorded_seq = self._seq
+        values[key_at(self._last_us)] = record
+
+    def _tagged(self, values: dict[bytes, bytes | None], event: Event | None) -> bytes | None:
+        if event is None:
+            return None
+        tag, kind = history.described(event[0])
+        if tag not in self._tags:
+            self._tags.add(tag)
+            values[history.KINDS + tag] = kind
+        return tag + event[1]
+
+
+@dataclass(slots=True, eq=False, repr=False)
+class History:
+    """Reads without a claim, after `head`. Raises `JournalDamagedError` and `MessageError`."""
+
+    _read: stored.ReadValues
+    _head: Head
+    _values: dict[bytes, bytes | None] = field(default_factory=dict)
+
+    async def _rows(self, start: bytes, end: bytes, limit: int) -> stored.Rows:
+        (rows,) = await self._read([Range(self._head, start, end, limit)])
+        if isinstance(rows, JournalDamagedError):
+            raise rows
+        return rows
+
+    async def value(self, key: bytes) -> bytes | None:
+        """Return a value of the stream that never changes."""
+        if key not in self._values:
+            self._values[key] = dict(await self._rows(key, key + b"\0", 1)).get(key)
+        return self._values[key]
+
+    async def position(self) -> tuple[int, int]:
+        """Return the one that the newest record should have left."""
+        return self._head.seq, _map_writer((await self._read([_summary_of(self._head)]))[0])
+
+    async def records(
+        self, start: bytes, end: bytes = RECORDS_END, page: int = PAGE_EVENTS
+    ) -> AsyncIterator[tuple[int, Record]]:
+        """Yield the records in a range of keys with their times, newest first."""
+        while rows := await self._rows(start, end, page):
+            for key, data in rows:
+                yield history.time_of(key), Record.decode(data)
+            start = rows[-1][0] + b"\0"
+
+    async def event(self, tagged: bytes) -> Event:
+        """Return the call or the state of a record."""
+        if (kind := await self.value(history.KINDS + tagged[:TAG_BYTES])) is None:
+            raise GapError("its history has just been deleted")
+        return Kind(*records.unpack(kind)), tagged[TAG_BYTES:]
+
+    async def state_at(self, at_us: int, current: Any) -> Any:
+        """Return an event, the `current` state, or None if there was none. Raises `GapError`."""
+        earlier = await self._rows(key_at(at_us), RECORDS_END, 1)
+        later_us, later = await self._first_after(at_us)
+        if later is not None and later.cause and later.state is None:
+            return None
+        until = f"until {time_text(later_us)}" if later else "so far"
+        if not earlier:
+            raise GapError(f"its history has nothing {until}: it began later, or has expired")
+        seq = self._head.seq if later is None else later.seq
+        if Record.decode(earlier[0][1]).next_seq != seq or (later and later.state is None):
+            raise GapError(
+                f"its history has a gap from {time_text(history.time_of(earlier[0][0]))} {until}, "
+                f"in which code without history= has changed it"
+            )
+        return await self.event(later.state) if later and later.state else current
+
+    async def _first_after(self, at_us: int) -> tuple[int, Record | None]:
+        """Keys can only be read towards the past, so begin as close to that time as possible."""
+        starts, end = [*(key_at(at_us + each) for each in _WINDOWS_US), RECORDS], key_at(at_us)
+        found = await self._read([Range(self._head, start, end, 1) for start in starts])
+        first: tuple[int, Record | None] = 0, None
+        if start := next((start for start, rows in zip(starts, found, strict=True) if rows), None):
+            async for each in self.records(start, end):
+                first = each
+        return first
