@@ -1,13 +1,16 @@
-"""Measure whether a query, or the change of one entry, costs more with 100 times the data.
+"""Measure whether a query, or the change of one entry, costs more with 100 times the data,
+and what `history=` costs.
 
-Each ratio is of this process's CPU time, which includes SQLite but not a PostgreSQL server.
+The former ratios are of this process's CPU time, which includes SQLite but not a PostgreSQL server.
 """
 
 from __future__ import annotations
 
 import asyncio
+import itertools
 import time
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any
 
 from bench.harness.databases import Store
@@ -20,6 +23,7 @@ FULL_LINE_BYTES = 672  # 100,000 of these are 64 MiB
 LINES_PER_COMMIT = 1000
 ASK_S = 120.0
 RATIO_MAX = 1.5
+WRITERS, HISTORY_RATIO_MAX = 64, 1.25
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,6 +100,28 @@ class InMap(DurableActor[None]):
         return len(self.lines)
 
 
+@message("bench.state.rename", idempotency_key="key")
+class Rename(Ask[None]):
+    """Change a small state, with a receipt as for a method."""
+
+    key: str
+
+
+class Small(DurableActor[Line]):
+    """Has a state of about `LINE_BYTES`."""
+
+    def __init__(self) -> None:
+        self.state = Line("user", "x" * LINE_BYTES)
+
+    @on(Rename)
+    def rename(self, msg: Rename) -> None:
+        self.state.role = msg.key
+
+
+class WithHistory(Small, history=timedelta(days=7)):
+    """Also records each change."""
+
+
 def run(store: Store, plan: Plan) -> list[Row]:
     """Run the plan on one store."""
     rows = []
@@ -107,6 +133,9 @@ def run(store: Store, plan: Plan) -> list[Row]:
         metric = Metric(name, "×", f"CPU of {what} with {LARGE:,} lines against {SMALL}", RATIO_MAX)
         ratios = asyncio.run(_ratios(store.new_url(), actor, msg, plan))
         rows.append(metric.row(ratios, plan.rounds))
+    note = f"time of writes with history= against without, by {WRITERS} callers in the member"
+    ratios = asyncio.run(_history_ratios(store.new_url(), plan))
+    rows.append(Metric("history_ratio", "×", note, HISTORY_RATIO_MAX).row(ratios, plan.rounds))
     took_s, step_s = asyncio.run(_recovery(store.new_url(), plan.entries))
     note = f"{plan.entries:,} entries of {FULL_LINE_BYTES} bytes"
     rows.append(Metric("map_recovery", "s", note).row([took_s], 1))
@@ -127,6 +156,26 @@ async def _ratios(url: str, actor: type[InState | InMap], msg: Ask[Any], plan: P
         await small.ask(Append(SMALL), ASK_S)
         await large.ask(Append(LARGE), ASK_S)
         return [await cpu_s(large) / await cpu_s(small) for _ in range(plan.rounds)]
+
+
+async def _history_ratios(url: str, plan: Plan) -> list[float]:
+    async def write(ref: ActorRef[Any]) -> None:
+        for _ in range(max(1, plan.asks // 10)):
+            await ref.ask(Rename(str(next(keys))), ASK_S)
+
+    async def took_s(refs: list[ActorRef[Any]]) -> float:
+        start = time.perf_counter()
+        await asyncio.gather(*map(write, refs))
+        return time.perf_counter() - start
+
+    keys = itertools.count()
+    async with ActorSystem(journal=url) as system:
+        plain, recorded = (
+            [system.spawn(cls, persistence_id=f"{cls.__name__}/{n}") for n in range(WRITERS)]
+            for cls in (Small, WithHistory)
+        )
+        await took_s(plain + recorded)
+        return [await took_s(recorded) / await took_s(plain) for _ in range(plan.rounds)]
 
 
 async def _recovery(url: str, entries: int) -> tuple[float, float]:

@@ -54,7 +54,7 @@ def test_applications_reports_every_figure(tmp_path):
 
 def test_state_reports_the_ratios_and_the_recovery(tmp_path):
     figures = medians(tmp_path, "state")
-    assert {"query_ratio", "entry_ratio", "map_recovery"} <= figures.keys()
+    assert {"query_ratio", "entry_ratio", "history_ratio", "map_recovery"} <= figures.keys()
     assert all(figure > 0 for figure in figures.values())
 
 

@@ -125,7 +125,7 @@ function changed(row) {
 }
 
 const CHANGES = [
-  ["Time", "wrap", (row) => row.at],
+  ["Time", "", (row) => row.at],
   ["Call", "wrap", (row) => !row.gap && [bold(row.call), "arguments" in row && [" ", json(row.arguments)]]],
   ["Cause", "wrap", (row) => [row.cause, row.detail && [" ", code(row.detail)]]],
   ["Change", "wrap", changed],

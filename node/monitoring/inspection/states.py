@@ -68,6 +68,7 @@ class Keeper:
         self._type_name = type_name
         self._region = region
         self._states = states
+        self._fetched: dict[Name, tuple[Head, Row]] = {}  # for this inquiry, in one batch
 
     def _name(self, entity_id: str) -> Name:
         return Name(self._persistence.cluster, self._type_name, entity_id.encode())
@@ -148,7 +149,7 @@ class Keeper:
     async def _current(self, name: Name) -> tuple[Head, Row] | None:
         """Like `StoredStates.read`. A state that never rests comes from its instance, if here."""
         try:
-            return await self._states.read(name)
+            return self._fetched.pop(name, None) or await self._states.read(name)
         except ChangingError:
             executor = self._persistence.executors.get(name)
             if not (executor and executor.writer.claim and executor.life.exists):
@@ -181,7 +182,7 @@ class Keeper:
         return "" if kept_for(self._states.actor) else "; its class has no history="
 
     def _refuse_time(self, at_us: int) -> Json:
-        if at_us <= (now := now_us(self._client.runtime)) + AHEAD_US:
+        if at_us <= (now := now_us(self._client)) + AHEAD_US:
             return {}
         return {"status": 400, "explain": f"that time is in the future: it is {time_text(now)}"}
 
@@ -209,7 +210,7 @@ class Keeper:
     ) -> Json:
         """Invalid input fences no instance."""
         name = self._name(entity_id)
-        if (found := await self._states.read(name)) is None:
+        if (found := await self._current(name)) is None:
             return self._missing(entity_id)
         seen, row = found
         if seen.seq != seq:
@@ -259,7 +260,9 @@ class Keeper:
         """Return the `states` of the first ids in today's form, as far as they fit a reply."""
         if at_us is not None and (refusal := self._refuse_time(at_us)):
             return refusal
-        reads = (self._read(each, _key_of(repair), at_us) for each in ids[:STATES_TOGETHER])
+        ids = ids[:STATES_TOGETHER]
+        self._fetched = await self._states.read_all(list(map(self._name, ids)))
+        reads = (self._read(each, _key_of(repair), at_us) for each in ids)
         states: list[Json] = []
         room = PAGE_BYTES
         for state in await asyncio.gather(*reads):
@@ -299,6 +302,7 @@ class Keeper:
         if not self._may_write or version != self._states.form.version:
             return {"outcomes": {}}
         wanted = [each for each in ids if not only_home or self._is_home(each)]
+        self._fetched = await self._states.read_all(list(map(self._name, wanted)))
         repairs = (self._repair(each, **changes[each], **order) for each in wanted)
         outcomes = dict(zip(wanted, await asyncio.gather(*repairs), strict=True))
         if count := sum("seq" in each for each in outcomes.values()):

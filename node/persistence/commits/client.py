@@ -76,6 +76,7 @@ class JournalClient:
         losses: LossHandler,
     ) -> None:
         self.journal = journal
+        self.clock_error_s = 0.0  # by which the runtime's `journal_offset_s` may be too large
         self.queue = CommitQueue[Transaction, Writer]()
         self._claims = _Batcher(self, "claim", self._claim_and_load)
         self.loads = _Batcher(self, "load", journal.load, PAGE_EVENTS)

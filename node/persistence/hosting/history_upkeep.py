@@ -124,7 +124,7 @@ class HistoryUpkeep:
         walk.shards = here
 
     async def _visit(self, walk: _Walk, heads: Sequence[Head], kept_s: float) -> None:
-        expired = history.key_at(now_us(self._client.runtime) - int(kept_s * 1e6))
+        expired = history.key_at(now_us(self._client) - int(kept_s * 1e6))
 
         async def visit(head: Head) -> None:
             if await self._needs_commit(head, expired) and not await self._tend(head, expired):

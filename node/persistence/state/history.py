@@ -9,7 +9,6 @@ from typing import Any
 
 import msgpack
 
-from node.actors.runtime import Runtime
 from node.journal.errors import JournalDamagedError
 from node.journal.store import PAGE_EVENTS, Event, Head, Kind, Range
 from node.persistence.commits.client import JournalClient
@@ -31,10 +30,18 @@ def kept_for(actor: type | None) -> timedelta | None:
     return getattr(actor, "_tenure_history", None)
 
 
-def now_us(runtime: Runtime) -> int:
-    """Return the time on the journal's clock, or on this member's until that has been read."""
-    offset_s = runtime.journal_offset_s
-    return int((runtime.wall_clock() if offset_s is None else runtime.clock() + offset_s) * 1e6)
+def now_us(client: JournalClient) -> int:
+    """Return this member's time, or else the journal's if that proves it wrong.
+
+    The offset alone is too late by as long as its request took, which can be seconds at a start.
+    """
+    runtime = client.runtime
+    now_s = runtime.wall_clock()
+    if runtime.journal_offset_s is not None:
+        latest_s = runtime.clock() + runtime.journal_offset_s
+        earliest_s = latest_s - client.clock_error_s
+        now_s = now_s if earliest_s <= now_s <= latest_s else earliest_s
+    return int(now_s * 1e6)
 
 
 def time_text(at_us: int) -> str:
@@ -56,7 +63,7 @@ def _map_writer(summary: Any) -> int:
 class Recorder:
     """Adds records to the commits of one claim. Each of those must then be submitted."""
 
-    _runtime: Runtime
+    _client: JournalClient
     _seq: int
     _has_state: bool
     _map_writer: int = history.NO_MAP
@@ -67,7 +74,7 @@ class Recorder:
     @classmethod
     async def open(cls, client: JournalClient, head: Head) -> Recorder:
         """Continue the history of a claimed stream. A damaged record must not stop its actor."""
-        recorder = cls(client.runtime, head.seq, head.seq > head.erased)
+        recorder = cls(client, head.seq, head.seq > head.erased)
         if recorder._has_state:
             bounds = (RECORDS, RECORDS_END, 1), (history.KINDS, history.KINDS_END, PAGE_EVENTS)
             ranges = [_summary_of(head), *(Range(head, *each) for each in bounds)]
@@ -107,7 +114,7 @@ class Recorder:
             self._store(extras.values, history.mark((self._seq, self._map_writer)))
 
     def _store(self, values: dict[bytes, bytes | None], record: bytes) -> None:
-        self._last_us = max(now_us(self._runtime), self._last_us + 1)
+        self._last_us = max(now_us(self._client), self._last_us + 1)
         self._recorded_seq = self._seq
         values[key_at(self._last_us)] = record
 

@@ -68,6 +68,16 @@ class StoredStates:
                 return head, page.events[0] if isinstance(page, Loaded) else page
         raise ChangingError(f"{name} has changed during each of {READS_MAX} reads")
 
+    async def read_all(self, names: Sequence[Name]) -> dict[Name, tuple[Head, Row]]:
+        """Return the intact states that two requests find. `read` must try the others."""
+        heads = [
+            each for each in await self._journal.heads(names) if each and each.seq > each.erased
+        ]
+        pages = zip(heads, await self._journal.load(list(map(last_of, heads))), strict=True)
+        return {
+            head.name: (head, page.events[0]) for head, page in pages if isinstance(page, Loaded)
+        }
+
     async def _page(self, cluster: str, type_name: str, after: str | None) -> list[Head]:
         start = None if after is None else Name(cluster, type_name, after.encode())
         return await self._journal.streams(cluster, type_name, after=start, limit=PAGE_STREAMS)

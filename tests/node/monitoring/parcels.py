@@ -69,6 +69,7 @@ class T(Entity[Details], name="migrated", shard_count=6, history=timedelta(days=
 
     @command
     def forget(self) -> None:
+        self.state.grams = -1
         self.erase()
 
     @query
@@ -135,7 +136,7 @@ class Depot(Site):
     def now(self):
         """Return a time that no change has."""
         self.world.run_for(s=1)
-        text = time_text(now_us(self.world.system("a")._runtime))
+        text = time_text(now_us(self.world.system("a")._runtime.persistence().client))
         self.world.run_for(s=1)
         return text
 

@@ -1,13 +1,16 @@
 """`history=`, `tenure state history` and `state get --at` in a simulated cluster."""
 
+import asyncio
 from dataclasses import dataclass
 from datetime import timedelta
 
 import pytest
 
 from node import DurableActor, PersistentActor, message, on
+from node.journal.memory import MemoryJournal
 from node.journal.store import Name, Range
 from node.monitoring.inspection.differences import differences
+from node.persistence.state.history import time_text
 from node.testkit import World
 from tests.node.monitoring.parcels import PARCELS, WITHOUT, Depot
 
@@ -135,6 +138,22 @@ def test_history_expires_for_dormant_entities_and_after_the_option_is_removed(de
     depot.world.skip(s=8 * DAY_S)
     depot.world.run_for(s=100)
     assert depot.values("ann") == depot.values("bob") == []
+
+
+def test_a_slow_reading_of_the_journals_clock_does_not_shift_the_times(depot, monkeypatch):
+    async def late(journal):
+        await asyncio.sleep(3)
+        return await read(journal)
+
+    read = MemoryJournal._clock_us
+    monkeypatch.setattr(MemoryJournal, "_clock_us", late)
+    depot.deploy(PARCELS)
+    depot.world.run_for(s=4)
+    depot.call("ann", "reweigh", 1)
+    time = time_text(depot.world.run(read(depot.world.journal)) + 1000)
+    depot.world.run_for(s=1)
+    depot.call("ann", "reweigh", 2)
+    assert depot.at("ann", time)["state"]["grams"] == 1
 
 
 def test_an_erasure_deletes_the_history(depot):

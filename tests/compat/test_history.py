@@ -1,0 +1,49 @@
+"""History across a rollback to the latest release, and across a copy of the journal."""
+
+import json
+import signal
+from datetime import UTC, datetime
+
+import pytest
+
+from bench.harness.processes import Members
+from node.cli.entry import main
+from tests.compat import release
+from tests.processes.test_history import call, start
+
+pytestmark = [pytest.mark.slow, pytest.mark.core]
+
+
+def test_a_rollback_leaves_a_gap_and_a_copy_has_the_history(tmp_path, capsys):
+    """Covers I-1010."""
+
+    def state(*arguments, code=0):
+        capsys.readouterr()
+        assert main(["state", *arguments, *flags]) == code
+        return capsys.readouterr()
+
+    (tmp_path / "release").mkdir()
+    old = release.environment(release.extract(tmp_path / "release", release.LATEST))
+    journal, copy = (f"sqlite://{tmp_path}/{name}.db" for name in ("journal", "copy"))
+    with Members(tmp_path) as members:
+        (member,), _ = start(members, journal, "a")
+        for name, grams in (("changed", 1), ("changed", 2), ("idle", 1)):
+            call(member, name, "reweigh", grams)
+        members.end(member, signal.SIGTERM)
+        (member,), _ = start(members, journal, "b", old | {"PARCELS": "plain"})
+        assert call(member, "idle", "show") == (1, 0)
+        call(member, "changed", "reweigh", 3)
+        during = datetime.now(UTC).isoformat()
+        members.end(member, signal.SIGTERM)
+        assert main(["journal", "copy", journal, copy]) == 0
+        (member,), flags = start(members, copy, "c")
+        for name in ("changed", "idle"):
+            call(member, name, "reweigh", 4)
+        lines = state("history", "parcel/changed", "--json").out.splitlines()
+        changes = [json.loads(line) for line in lines]
+        assert [each.get("arguments", "gap") for each in changes] == [
+            {"grams": 4}, "gap", {"grams": 2}, {"grams": 1},
+        ]  # fmt: skip
+        assert "has a gap" in state("get", "parcel/changed", "--at", during, code=1).err
+        assert '"grams": 1' in state("get", "parcel/changed", "--at", changes[-1]["at"]).out
+        assert '"grams": 1' in state("get", "parcel/idle", "--at", during).out
