@@ -35,6 +35,7 @@ _STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types o
         {"changes": dict, "repair": str, "version": int, "shape": str, "dry_run": bool},
     ),
 }
+_CHANGE = {"seq": int, "state": str}
 LABEL_MAX = 200
 _HINTS = {
     400: "correct it and retry",
@@ -80,7 +81,11 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
     body = parse_body(request, _REPAIR, "type", {"step", "repair"}, unchecked=names)
     action, types = _STEPS.get(body.get("step", ""), ("", {}))
     order = {name: body.get(name) for name in types}
-    if not action or not all(isinstance(order[name], kind) for name, kind in types.items()):
+    if (
+        not action
+        or not all(isinstance(order[name], kind) for name, kind in types.items())
+        or not _has_valid_items(order)
+    ):
         raise RequestError(400, "`step` or one of its fields is invalid", f"send {_REPAIR}")
     if not 0 < len(label := body.get("repair") or "") <= LABEL_MAX or not label.isprintable():
         raise RequestError(400, "invalid label", f"pass 1 to {LABEL_MAX} printable characters")
@@ -93,6 +98,14 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
     step = desk(body["timeout_s"]).repair(body["type"], action, order)
     hints = {400: _HINTS[400], 409: "finish the deploy, and run the same command again"}
     return await _answer(body["type"], step, hints)
+
+
+def _has_valid_items(order: Json) -> bool:
+    changes = order.get("changes", {}).values()
+    return all(isinstance(each, str) for each in order.get("ids", ())) and all(
+        isinstance(each, dict) and {key: type(each[key]) for key in each} == _CHANGE
+        for each in changes
+    )
 
 
 async def set_state(desk: OpenDesk, request: Request) -> Json:

@@ -82,6 +82,5 @@ def test_a_bad_deploy_is_undone_and_no_later_change_is_lost(url, tmp_path):
         command = [sys.executable, "-m", "node", "state", "repair", "parcel"]
         command += [f"{parcels_app.__name__}:undo", "--at", time, "--json", *flags]
         scans, totals = asyncio.run(repair_under_load(started, command))
-        print(totals, scans.total(), scans[0])
         assert 0 < totals["already"] == ENTITIES - totals["repaired"] < ENTITIES
         asyncio.run(for_each(started[0], check))

@@ -97,6 +97,16 @@ def test_an_entity_with_a_begun_command_is_skipped_and_reported(depot):
     assert [depot.call(name, "show") for name in ("ann", "bob")] == [(8, 1), (1, 1)]
 
 
+def test_a_singleton_is_repaired(depot):
+    source = PARCELS.replace("Entity[", "Singleton[").replace('"migrated", shard_count=6', '"one"')
+    depot.deploy(source)
+    office = depot.world.system().singleton(depot.app.T)
+    depot.world.run(office.reweigh(1))
+    assert "one: 1 repaired" in depot.run("state", "repair", "one", "undo:add")
+    assert depot.world.run(office.show()) == (2, 0)
+    assert "state.grams: 1 -> 2" in depot.run("state", "history", "one")
+
+
 def test_a_wrong_function_changes_nothing(depot):
     for function, code, error in [
         ("forgets_to_return", 1, "must return the state"),
