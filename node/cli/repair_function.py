@@ -62,7 +62,7 @@ class RepairFunction:
     def apply(self, entity_id: str, row: Json, page: Json) -> tuple[str, list[Json]] | None:
         """Return a new state and its differences, or None for no change. Raises `MessageError`."""
         form = self.form(page["version"])
-        kind = Kind(CHANGED, b64decode(row.get("shape", page["shape"])))
+        kind = Kind(CHANGED, b64decode(row.get("shape") or page["shape"]))
         stored = kind, b64decode(row["state"])
         states = [form.load(stored)]
         if "earlier" in row:

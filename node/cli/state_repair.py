@@ -36,22 +36,22 @@ class Repair:
         self._function = RepairFunction(arguments.file, has_time=arguments.at is not None)
         name = arguments.label or arguments.file + (f" at {arguments.at}" if arguments.at else "")
         self._order = {"type": arguments.name, "repair": name}
-        self._counts = Counter[str]()
+        self._tally = Counter[str]()
 
     def run(self) -> int:
         """Return 1 if an entity was skipped or has failed."""
         for page in paced(lambda after: self._ask("ids", after=after), self._progress):
             self._repair_all(page["ids"])
-        arguments, counts = self._arguments, self._counts
-        totals = {each: counts[each] for each in _OUTCOMES} | {"dry_run": bool(arguments.dry_run)}
+        arguments, tally = self._arguments, self._tally
+        totals = {each: tally[each] for each in _OUTCOMES} | {"dry_run": bool(arguments.dry_run)}
         print_line(arguments, totals, f"{arguments.name}: {self._progress()}")
-        return FAILED if counts["skipped"] or counts["failed"] else OK
+        return FAILED if tally["skipped"] or tally["failed"] else OK
 
     def _progress(self) -> str:
-        counts, verb = self._counts, "would be repaired" if self._arguments.dry_run else "repaired"
+        tally, verb = self._tally, "would be repaired" if self._arguments.dry_run else "repaired"
         return (
-            f"{counts['repaired']} {verb}, {counts['unchanged']} unchanged, {counts['already']} "
-            f"repaired before, {counts['skipped']} skipped, {counts['failed']} failed"
+            f"{tally['repaired']} {verb}, {tally['unchanged']} unchanged, {tally['already']} "
+            f"repaired before, {tally['skipped']} skipped, {tally['failed']} failed"
         )
 
     def _ask(self, step: str, **fields: object) -> Json:
@@ -113,14 +113,14 @@ class Repair:
         return f"{self._arguments.name}/{entity_id}" if entity_id else str(self._arguments.name)
 
     def _note(self, entity_id: str, outcome: str, why: str = "") -> None:
-        self._counts[outcome] += 1
+        self._tally[outcome] += 1
         if why:
             name = self._name(entity_id)
             fields = {"name": name, "outcome": outcome, "error": why}
             print_line(self._arguments, fields, f"{name}: {outcome}: {why}")
 
     def _repaired(self, entity_id: str, diff: list[Json]) -> None:
-        self._counts["repaired"] += 1
-        if self._arguments.dry_run and self._counts["repaired"] <= SAMPLES:
+        self._tally["repaired"] += 1
+        if self._arguments.dry_run and self._tally["repaired"] <= SAMPLES:
             name = self._name(entity_id)
             print_line(self._arguments, {"name": name, "diff": diff}, name, *diff_lines(diff))
