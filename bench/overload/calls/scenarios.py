@@ -172,6 +172,7 @@ async def bursts(rig: Rig, scale: float) -> Figures:
                 await asyncio.sleep(0.25)
         return count / (time.time() - due_at), (await calls).p99_s()
 
+    before = rig.losses()  # a member's contact also ends for a moment when another joins
     for kind in ("jobs", "reminders"):
         alone, _ = await burst(kind, 0)
         rate, p99_s = await burst(kind, LIGHT_PER_S)
@@ -180,7 +181,7 @@ async def bursts(rig: Rig, scale: float) -> Figures:
         yield Metric(f"{kind}_rate", "×", note, 0.85, at_least=True), rate / alone
         yield Metric(f"{kind}_p99", "s", "of those calls", 2.0), p99_s
     losses = rig.losses()
-    yield Metric("losses", "", "of authority, in these bursts", 0), losses
+    yield Metric("losses", "", "of authority, in these bursts", 0), losses - before
     back_at = time.time() + 30 * scale
     waiting = (baskets[f"due{n}"].fetch_until.options(timeout_s=120) for n in range(count))
     await asyncio.gather(*(call(back_at, COST_S) for call in waiting))
