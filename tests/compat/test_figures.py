@@ -32,7 +32,7 @@ def test_both_releases_show_a_status_and_read_the_reports_of_the_other(tmp_path,
     with Members(tmp_path) as members:
         members.poll_s = 0.3
         new = members.start("new", port=ports[0], **options)
-        members.wait("it has figures", lambda: "parcel.scan" in status(new), WAIT_S)
+        members.wait("it has figures", lambda: "packet.scan" in status(new), WAIT_S)
         with mock.patch.dict(os.environ, release.environment(source)):
             old = members.start("old", port=ports[1], **options)
         for member in (old, new):

@@ -9,7 +9,7 @@ HOT = "<img src=x onerror=window.attacked=1>"
 ODD_IDS = ("x" * 255 + "y", "evil\u202egnp.exe")
 
 
-class Parcel(Entity[int], name="parcel", shard_count=4):
+class Parcel(Entity[int], name="packet", shard_count=4):
     @command
     def scan(self) -> None:
         self.state += 1

@@ -210,11 +210,11 @@ def test_slow_method_and_hot_entity_are_on_the_first_page(tmp_path):
         server = members.start("a", port=shop.ports[0], app=app, http=True, arguments=flags)
         members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
         page.call("Page.navigate", url=f"http://{server.http}/")
-        shop.shows("#methods tbody tr:first-child", "parcel.redirect command")
-        shop.shows("#methods tr", "parcel.lose")
+        shop.shows("#methods tbody tr:first-child", "packet.redirect command")
+        shop.shows("#methods tr", "packet.lose")
         shop.shows("#methods .badge.bad")
-        shop.shows("#busiest tbody tr:first-child", f"parcel/{parcels.HOT}", "%")
-        shop.shows("#busiest tr", "parcel/evil\\u202egnp.exe")
+        shop.shows("#busiest tbody tr:first-child", f"packet/{parcels.HOT}", "%")
+        shop.shows("#busiest tr", "packet/evil\\u202egnp.exe")
         shop.shows("#busiest tr", "xx…xx", "xy")
         for width in (390, 1280):
             page.resize(width, 800)
@@ -222,7 +222,7 @@ def test_slow_method_and_hot_entity_are_on_the_first_page(tmp_path):
         page.screenshot(tmp_path / "busy.png")
         assert "\u202e" not in page.texts("body")[0]
         page.evaluate("document.querySelector('#busiest a').click()")
-        shop.shows("#page", f"parcel/{parcels.HOT}", "running")
+        shop.shows("#page", f"packet/{parcels.HOT}", "running")
         assert page.texts("main img") == []
         assert page.evaluate("'attacked' in window") is False
         assert page.seen("Runtime.exceptionThrown") == []

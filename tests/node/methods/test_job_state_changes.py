@@ -34,6 +34,8 @@ class Notebook(Entity[list[str]], name="notebook", shard_count=1):
             for _ in range(30):
                 await asyncio.sleep(0)
             self.state.insert(0, "lost")
+        elif self.state[-1]:  # only the top level of a large state is compared
+            self.state.insert(0, "lost")
         else:
             self.state[0] = "lost"
         if how in ("sleep", "commit"):

@@ -20,7 +20,7 @@ class FullError(DomainError, name="figures.full"):
     pass
 
 
-class Parcel(Entity[int], name="parcel", shard_count=4):
+class Parcel(Entity[int], name="crate", shard_count=4):
     @command
     def scan(self) -> None:
         self.state += 1
@@ -104,17 +104,17 @@ def test_each_run_counts_once_with_its_outcome_and_time(world):
         call(world, "one", "scan", key="the same")
         call(world, "one", "scans")
     assert metric(world, "method_calls_total") == {
-        **{f"parcel redirect command {outcome}": 1 for outcome in ("ok", "refused", "failed")},
-        **{f"parcel weigh command {outcome}": 1 for outcome in ("ok", "refused")},
-        "parcel weigh command failed": 2,
-        "parcel scan command ok": 1,
-        "parcel scan command failed": 0,
-        "parcel scans query ok": 2,
-        "parcel scans query failed": 0,
+        **{f"crate redirect command {outcome}": 1 for outcome in ("ok", "refused", "failed")},
+        **{f"crate weigh command {outcome}": 1 for outcome in ("ok", "refused")},
+        "crate weigh command failed": 2,
+        "crate scan command ok": 1,
+        "crate scan command failed": 0,
+        "crate scans query ok": 2,
+        "crate scans query failed": 0,
     }
     spent = metric(world, "method_duration_seconds_sum")
     assert {name: value for name, value in spent.items() if value} == {
-        f"parcel redirect command {outcome}": 1.5 for outcome in ("ok", "refused", "failed")
+        f"crate redirect command {outcome}": 1.5 for outcome in ("ok", "refused", "failed")
     }
 
 
@@ -134,7 +134,7 @@ def test_no_label_holds_an_id(world):
     world.run_for(s=1)
     assert metric(world, "method_duration_seconds_count") == {
         "Session str command ok": 3,
-        "parcel scan command ok": 3,
+        "crate scan command ok": 3,
     }
 
 
@@ -179,10 +179,10 @@ def test_status_names_the_slow_method_and_the_hot_entity(tmp_path, monkeypatch, 
         slow, fast = busy["methods"]
         assert (slow["method"], slow["spent_s"] / slow["calls"]) == ("redirect", pytest.approx(1.5))
         assert fast["calls"] / slow["calls"] == pytest.approx(30 / 12, rel=0.1)
-        assert (busy["entities"][0]["name"], busy["omitted"]) == (f"parcel/{HOT}", [])
+        assert (busy["entities"][0]["name"], busy["omitted"]) == (f"crate/{HOT}", [])
         assert busy["entities"][0]["share"] > 0.7
         text = operator.run("status")
-        assert text.index("parcel.redirect") < text.index("parcel.scan") < text.index("[bold]")
+        assert text.index("crate.redirect") < text.index("crate.scan") < text.index("[bold]")
         assert not {"\x1b", "\u202e"} & set(text)
 
         world.pause("b", s=20)

@@ -118,7 +118,7 @@ def notices(pair):
     pair.settle()
     backlogs.withdraw("/sharding/cart", 3)
     pair.settle()
-    pair.runtime.admission.queues.probe_peer(B)
+    pair.runtime.admission.notify(B, 7, 0.75)
 
 
 REQUEST = bytes(range(20))
@@ -164,8 +164,7 @@ CONVERSATIONS = {
     notices: [
         (A, [27, {"/sharding/cart": [3]}, None]),
         (A, [27, {}, None]),
-        (A, [29, 0.0, False]),
-        (B, [29, 0.0, True]),
+        (A, [29, float("inf"), True, 7, 0.75]),
     ],
 }
 
