@@ -46,7 +46,8 @@ def in_run_queue(place: Place, coroutine: Driven) -> Generator[Any, Any, None]:
     try:
         yield from place
     finally:
-        restart()
+        if not place.get_loop().is_closed():
+            restart()
 
 
 @types.coroutine

@@ -34,6 +34,10 @@ class Place(asyncio.Future[None]):
         """After False, the task raises the cancellation when it is resumed."""
         return self._is_urgent() and super().cancel(msg)
 
+    def done(self) -> bool:
+        """anyio does not cancel a task whose await has ended, and its streams rely on that."""
+        return super().done() or not self._is_urgent()
+
     def add_done_callback(self, fn: Any, /, *, context: Any = None) -> None:
         self._wake = fn, context
         super().add_done_callback(fn, context=context)
@@ -41,7 +45,7 @@ class Place(asyncio.Future[None]):
     def resume(self) -> None:
         """Run the task's step within this call, so that the run queue can time it."""
         waking, self._wake = self._wake, None
-        if self.done():
+        if self.cancelled():
             return
         if waking is None or asyncio.current_task(self.get_loop()) is not None:  # tasks do not nest
             self.set_result(None)

@@ -17,6 +17,7 @@ Restart = Callable[[], None]
 """Starts a paused timeout again, with the time that it had left."""
 
 _REPLACEMENT = "_tenure_timer"
+_DELAY_MIN_S = 0.001
 # These keep a timer that completes the future `waiter`. `wait_for` does so only in Python 3.11.
 _TIMED_WAITS = (asyncio.wait_for.__code__, vars(asyncio.tasks)["_wait"].__code__)
 
@@ -76,6 +77,8 @@ def _pause_wait(call: frames.Call, loop: asyncio.AbstractEventLoop) -> Restart |
     # The frame still refers to the first timer after an earlier pause has replaced it.
     timer = getattr(waiter, _REPLACEMENT, timer)
     left_s = timer.when() - loop.time()
+    if left_s <= _DELAY_MIN_S and hasattr(waiter, _REPLACEMENT):
+        return None  # or a task that is paused at every step would never time out
     timer.cancel()
 
     def expire() -> None:
@@ -84,7 +87,7 @@ def _pause_wait(call: frames.Call, loop: asyncio.AbstractEventLoop) -> Restart |
 
     def restart() -> None:
         if not waiter.done():
-            replacement = loop.call_later(max(left_s, 0.001), expire)
+            replacement = loop.call_later(max(left_s, _DELAY_MIN_S), expire)
             setattr(waiter, _REPLACEMENT, replacement)
             waiter.add_done_callback(lambda _waiter: replacement.cancel())
 
