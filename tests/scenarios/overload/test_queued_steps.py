@@ -6,7 +6,9 @@ import contextlib
 import anyio
 import pytest
 
-from tests.scenarios.overload.kit import SEEN, burn
+from node import Entity, Run, Settings, command, job
+from node.testkit import World
+from tests.scenarios.overload.kit import SEEN, bulk, burn
 from tests.scenarios.overload.test_background import (
     BODIES,
     DUE_S,
@@ -55,6 +57,14 @@ async def a_timeout_outlasts_the_queue():
     SEEN["right"] += 1
 
 
+async def its_own_timeout_does_too():
+    with contextlib.suppress(TimeoutError):
+        async with asyncio.timeout(DUE_S + 1):
+            await later()
+            await asyncio.sleep(1000)
+    SEEN["right"] += 1
+
+
 async def anyio_starts_a_cancelled_task():
     async def child():
         SEEN["right"] += 1
@@ -87,6 +97,7 @@ async def anyio_keeps_a_received_item():
         a_busy_task_times_out,
         busy_tasks_time_out,
         a_timeout_outlasts_the_queue,
+        its_own_timeout_does_too,
         anyio_starts_a_cancelled_task,
         anyio_keeps_a_received_item,
     ],
@@ -98,3 +109,49 @@ def test_in_a_burst_of_jobs(body, monkeypatch):
         world.run_for(s=DUE_S + 12)
         assert SEEN["right"] == COUNT
         assert world.failures == []
+
+
+class Grinder(Entity[int], name="grinder", shard_count=12):
+    @command
+    def begin(self) -> None:
+        self.grind.start("job")
+
+    @command
+    def stop(self) -> None:
+        self.jobs.cancel("job")
+
+    @job
+    async def grind(self, run: Run) -> None:
+        try:
+            await asyncio.sleep(2)
+            await asyncio.gather(self.turn(), self.turn())
+        except asyncio.CancelledError:
+            SEEN["cancelled"] += 1
+            raise
+
+    async def turn(self):
+        for _ in range(100):
+            SEEN["steps without authority"] += not self.context.authority.held
+            burn(0.05)
+            await asyncio.sleep(0)
+
+
+def test_queued_steps_do_not_run_without_authority():
+    SEEN.clear()
+    with World(seed=1, nodes=3, setup=Grinder, settings=Settings(protection="downing")) as world:
+        grinders = world.until_all_up().system().entities(Grinder)
+        world.run(bulk(lambda n: grinders[str(n)].begin(), 12))
+        world.run_for(s=3)
+        world.partition("a b | c")
+        world.run_until(lambda: SEEN["cancelled"], within_s=20)
+        assert SEEN["steps without authority"] == 0
+
+
+def test_the_cancellation_of_a_job_does_not_wait_for_its_turn():
+    SEEN.clear()
+    with World(seed=1, nodes=1, setup=Grinder) as world:
+        grinders = world.until_all_up().system().entities(Grinder)
+        world.run(bulk(lambda n: grinders[str(n)].begin(), 100))
+        world.run_for(s=3)
+        world.run(bulk(lambda n: grinders[str(25 * n)].stop(), 4))
+        world.run_until(lambda: SEEN["cancelled"] == 4, within_s=1)

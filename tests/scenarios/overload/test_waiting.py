@@ -185,6 +185,9 @@ def test_closing_a_client_ends_its_waiting_calls():
         async def close_early():
             calls = [asyncio.ensure_future(client.entities(Tab)[str(n)].add()) for n in range(200)]
             await asyncio.sleep(1)
+            # These wait without ever being sent.
+            calls += [asyncio.ensure_future(client.entities(Tab)[str(n)].add()) for n in range(200)]
+            await asyncio.sleep(0.01)
             await client.close()
             return await asyncio.wait_for(asyncio.gather(*calls, return_exceptions=True), 1)
 
