@@ -39,6 +39,7 @@ class Place(asyncio.Future[None]):
         return super().done() or not self._is_urgent()
 
     def add_done_callback(self, fn: Any, /, *, context: Any = None) -> None:
+        """Remember how to wake the task, for `resume`."""
         self._wake = fn, context
         super().add_done_callback(fn, context=context)
 

@@ -140,8 +140,11 @@ def test_queued_steps_do_not_run_without_authority():
     SEEN.clear()
     with World(seed=1, nodes=3, setup=Grinder, settings=Settings(protection="downing")) as world:
         grinders = world.until_all_up().system().entities(Grinder)
+        world.run(bulk(lambda n: grinders[str(n)].stop(), 12))
+        world.run_for(s=25)  # until the shards are balanced
         world.run(bulk(lambda n: grinders[str(n)].begin(), 12))
         world.run_for(s=3)
+        assert not SEEN["cancelled"]
         world.partition("a b | c")
         world.run_until(lambda: SEEN["cancelled"], within_s=20)
         assert SEEN["steps without authority"] == 0
