@@ -44,7 +44,7 @@ def in_run_queue(place: Place, coroutine: Driven) -> Generator[Any, Any, None]:
     """Await a place, while the timeouts of the coroutine stand still."""
     restart = hold_timeouts(coroutine, place.get_loop())
     try:
-        yield from place
+        yield from place.__await__()
     finally:
         if not place.get_loop().is_closed():
             restart()

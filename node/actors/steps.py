@@ -10,7 +10,7 @@ from __future__ import annotations
 import asyncio
 import functools
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Generator
 from contextvars import Context
 from dataclasses import dataclass, field
 from typing import Any
@@ -37,6 +37,11 @@ class Place(asyncio.Future[None]):
     def done(self) -> bool:
         """anyio does not cancel a task whose await has ended, and its streams rely on that."""
         return super().done() or not self._is_urgent()
+
+    def __await__(self) -> Generator[Any, None, None]:
+        """Suspend whatever `done` says."""
+        self._asyncio_future_blocking = True
+        yield self
 
     def add_done_callback(self, fn: Any, /, *, context: Any = None) -> None:
         """Remember how to wake the task, for `resume`."""
