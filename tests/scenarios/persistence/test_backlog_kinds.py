@@ -153,7 +153,8 @@ def test_throttled_jobs_wait_in_the_journal_and_run_in_order_at_full_speed(optio
         assert shop.in_memory() <= LIMIT
         shop.run_until(lambda: len(LOG["export"]) == COUNT, within_s=COUNT / SLOTS * JOB_S - 3)
         assert max(abs(place - each) for place, each in enumerate(done("export"))) <= 3 * SLOTS
-        assert len(LOG["start"]) <= 2 * COUNT
+        starts = [each for each, at in LOG["start"] if at > LOG["start"][0][1] + DOWN_S * restarts]
+        assert len(starts) <= (COUNT if restarts else 2 * COUNT - 1)
 
 
 @pytest.mark.parametrize(("what", "each"), [("queued", 2), ("several", 3)])
