@@ -165,8 +165,9 @@ class TurnQueue:
                     break
         finally:
             self._is_pumping = False
-            self.steps_until += self.looked_at - now  # or a cheap step would queue behind each turn
-            if self.looked_at - now >= ITERATION_S:
+            took_s = self.looked_at - now
+            self.steps_until += took_s  # or a cheap step would queue behind each turn
+            if took_s >= ITERATION_S:
                 # Otherwise each frame would run a handler, and hide the backlog from admission.
                 self._is_spent = True
                 self.loop.call_soon(self._next_iteration, context=self._pump_context)
@@ -174,7 +175,7 @@ class TurnQueue:
                 self.is_idle = True
             # Each call by the transport adds a slice to all later iterations. A few let the actors
             # keep up with a flood, and more would starve the timers and the journal.
-            elif self._slices * (self.looked_at - now) < ITERATION_S:
+            elif self._slices * took_s < ITERATION_S:
                 self._slices += 1
                 self.loop.call_soon(self._next_slice, context=self._pump_context)
 
