@@ -90,6 +90,12 @@ class StoredActor(Actor, Generic[S]):
         except TypeError as error:
             if not kwargs:
                 raise
+            for key in kwargs:
+                if hasattr(cls, key):
+                    raise TypeError(
+                        f"{error}. {key} is a class attribute: write {key} = {kwargs[key]!r:.40} "
+                        f"in the body of {name}"
+                    ) from error
             options = ", ".join(f"{key}={value!r:.40}" for key, value in kwargs.items())
             raise TypeError(
                 f"{error}. An option of the host, such as table= or idle_s=, does not belong in "

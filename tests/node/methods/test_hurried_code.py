@@ -76,6 +76,11 @@ def test_an_option_of_the_host_in_the_class_statement_is_explained():
         class Customer(Entity[int], name="hurried-customer", table="customers"):
             pass
 
+    with pytest.raises(TypeError, match="write stand_in = True in the body"):
+
+        class Mailer(Entity[int], name="hurried-mailer", stand_in=True):
+            pass
+
 
 async def test_fail_fast_works_in_async_with_and_as_a_decorator():
     @fail_fast()
