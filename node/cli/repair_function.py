@@ -75,7 +75,7 @@ class RepairFunction:
         before = form.dump(states[0])  # the function may change it in place
         try:
             new = self._function(**given, **({"entity_id": entity_id} if self._takes_id else {}))
-        except Exception as error:  # noqa: BLE001 - user code
+        except (Exception, SystemExit) as error:  # noqa: BLE001 - user code
             raise MessageError(f"the function raised {describe(error)}") from None
         data = form.dump(new)
         if new is None and data != before:

@@ -21,7 +21,8 @@ def differences(old: object, new: object, path: str) -> Iterator[Json]:
     """Yield the `path` of each difference, with its `old` and `new` value unless that is absent."""
     for where, *pair in _walk(old, new, path, 0):
         sides = zip(("old", "new"), pair, strict=True)
-        yield {"path": where} | {k: preview(v, VALUE_BYTES) for k, v in sides if v is not ABSENT}
+        shown = {k: preview(v, VALUE_BYTES, is_part=True) for k, v in sides if v is not ABSENT}
+        yield {"path": where} | shown
 
 
 def first_of(found: Iterator[Json]) -> list[Json]:
@@ -32,7 +33,7 @@ def first_of(found: Iterator[Json]) -> list[Json]:
 
 def item_path(path: str, key: object) -> str:
     """Return the path of an item of a collection."""
-    return f"{path}[{json.dumps(preview(key, KEY_BYTES), ensure_ascii=False)}]"
+    return f"{path}[{json.dumps(preview(key, KEY_BYTES, is_part=True), ensure_ascii=False)}]"
 
 
 def _walk(old: Any, new: Any, path: str, depth: int) -> Iterator[tuple[str, object, object]]:

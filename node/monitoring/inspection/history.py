@@ -14,7 +14,7 @@ from typing import Any
 from node.errors import MessageError
 from node.journal.store import Event
 from node.monitoring.inspection.differences import differences, first_of, item_path
-from node.monitoring.inspection.preview import preview
+from node.monitoring.inspection.preview import declared_fields, preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES
 from node.persistence.formats import records
 from node.persistence.formats.history import RECORDS, Record, key_at
@@ -25,8 +25,11 @@ from node.persistence.state.maps import stored
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.stored_states import UNREADABLE, Row, StoredStates, intact
 from node.serialization.fields import ABSENT
+from node.serialization.plain_types import kinds_within
+from node.serialization.schema import schema_of
 from node.serialization.shape_notes import split_note
 
+HIDDEN = "<hidden>"
 UNKNOWN = "<unknown>"
 NOT_READABLE = "<this code cannot read it>"
 
@@ -40,6 +43,7 @@ class Listing:
         self._states = states
         self._history = history
         self._bytes_max = bytes_max
+        self._hidden = _hidden_names(states)
 
     async def page(self, current: Row, before_us: int | None, limit: int) -> Json:
         """A change's result is what the next one has replaced, so a page starts at the `next` of
@@ -73,7 +77,7 @@ class Listing:
         change["call"] = record.name
         if record.call is not None:
             call = await self._history.event(record.call)
-            change |= {"call": call[0].name, "arguments": _arguments(call)}
+            change |= {"call": call[0].name, "arguments": _arguments(call, self._hidden)}
         found = chain(differences(old, new, "state"), await self._entries(record))
         return change | {"diff": first_of(found), "more_entries": record.more_entries}
 
@@ -112,7 +116,16 @@ class Listing:
         return differences(values[0], values[1], path)
 
 
-def _arguments(call: Event) -> object:
+def _hidden_names(states: StoredStates) -> set[str]:
+    entries = map_form(states.actor)
+    roots = [states.form.field_kind, *([entries.values.field_kind] if entries else ())]
+    classes = (each.record for each in kinds_within(roots, schema_of) if each.record)
+    fields = (field for cls in classes for field in (declared_fields(cls) or {}).items())
+    return {name for name, is_shown in fields if not is_shown}
+
+
+def _arguments(call: Event, hidden: set[str]) -> object:
+    """An argument cannot declare `repr=False`, so it follows the stored fields of its name."""
     kind, data = call
     try:
         message = message_from(
@@ -120,4 +133,7 @@ def _arguments(call: Event) -> object:
         )
     except MessageError:
         return NOT_READABLE
-    return preview(message, MESSAGE_BYTES)
+    shown = preview(message, MESSAGE_BYTES)
+    if isinstance(shown, dict):
+        shown |= dict.fromkeys(hidden & shown.keys(), HIDDEN)
+    return shown

@@ -10,6 +10,7 @@ import dataclasses
 import datetime
 import decimal
 import enum
+import ipaddress
 import json
 import math
 import pathlib
@@ -27,13 +28,22 @@ TEXT_MAX = 500
 DEPTH_MAX = 12
 CUT = "…"
 _AS_TEXT = (datetime.date, datetime.time, datetime.timedelta, decimal.Decimal, uuid.UUID)
+_ADDRESSES = (
+    ipaddress.IPv4Address,
+    ipaddress.IPv6Address,
+    ipaddress.IPv4Network,
+    ipaddress.IPv6Network,
+)
 _ITEM_BYTES = 8  # an upper bound for the punctuation around an item
 
 
-def preview(value: object, bytes_max: int) -> object:
-    """Return data whose JSON text has about `bytes_max` bytes at most."""
+def preview(value: object, bytes_max: int, *, is_part: bool = False) -> object:
+    """Return data whose JSON text has about `bytes_max` bytes at most.
+
+    A part of a value, which may be a `SecretStr`, is opened only if it is a record or collection.
+    """
     try:
-        return _Preview(bytes_max).of(value, 0)
+        return _Preview(bytes_max).of(value, int(is_part))
     except Exception as error:  # noqa: BLE001 - a property or a container of the application
         return f"<{type(value).__name__}: reading it raised {type(error).__name__}>"
 
@@ -56,7 +66,7 @@ class _Preview:
             return self._text(value)
         if isinstance(value, bytes | bytearray):
             return self._text(repr(bytes(value[: TEXT_MAX + 1])))
-        if isinstance(value, (*_AS_TEXT, pathlib.PurePath)):
+        if isinstance(value, (*_AS_TEXT, *_ADDRESSES, pathlib.PurePath)):
             return self._text(str(value))
         if isinstance(value, ActorRef):
             return self._text(value.address)
@@ -91,14 +101,22 @@ class _Preview:
 def shown_fields(value: object, depth: int) -> dict[str, object] | None:
     """Return the fields of a record. Another object is opened only if it is the value itself."""
     kind = type(value)
-    if dataclasses.is_dataclass(kind):
-        names = [field.name for field in dataclasses.fields(kind) if field.repr]
-    elif is_model(kind):
-        names = [name for name, field in getattr(kind, "model_fields", {}).items() if field.repr]
+    if (declared := declared_fields(kind)) is not None:
+        names = [name for name, is_shown in declared.items() if is_shown]
     elif isinstance(value, tuple) and hasattr(kind, "_fields"):
         names = list(getattr(kind, "_fields", ()))
     elif depth == 0 and not isinstance(value, list | tuple | set | frozenset | deque):
         return dict(attributes(value)) or None
     else:
         return None
-    return {name: getattr(value, name) for name in names}
+    extra = getattr(value, "model_extra", None) if is_model(kind) else None
+    return {name: getattr(value, name) for name in names} | (extra or {})
+
+
+def declared_fields(kind: type) -> dict[str, bool] | None:
+    """Return the fields of a dataclass or model, and whether each may be shown."""
+    if dataclasses.is_dataclass(kind):
+        return {field.name: field.repr for field in dataclasses.fields(kind)}
+    if is_model(kind):
+        return {name: field.repr for name, field in getattr(kind, "model_fields", {}).items()}
+    return None

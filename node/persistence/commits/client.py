@@ -134,6 +134,17 @@ class JournalClient:
             self._start_writing()
         return result
 
+    async def read_clock(self) -> int | None:
+        """Return the journal's time if it shows that, and set the runtime's `journal_offset_s`."""
+        asked_at = self.runtime.clock()
+        now_us = await self.attempt("clock", self.journal._clock_us)
+        self.forget_problem("clock")
+        if now_us is not None:
+            # The reply may have been delayed. Refusing a key errs towards a later time.
+            self.runtime.journal_offset_s = now_us / 1e6 - asked_at
+            self.clock_error_s = self.runtime.clock() - asked_at
+        return now_us
+
     async def insist(self, operation: str, call: Callable[[], Awaitable[Result]]) -> Result:
         """Repeat a request, whose result is never None, until it succeeds."""
         failures = 0

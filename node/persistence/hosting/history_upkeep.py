@@ -150,9 +150,16 @@ class HistoryUpkeep:
         is_done = False
         while not is_done:
             extras, is_done = await self._expiry(head, expired)
+            if not self._is_here(head.name):
+                break
             if not await self._commit(head, extras):
                 return False
         return True
+
+    def _is_here(self, name: Name) -> bool:
+        polled = self._types.get(name.type_name)
+        has_shard = polled and polled.shards and _shard(polled, name) in polled.shards()
+        return bool(has_shard) or name in self._executors
 
     async def _expiry(self, head: Head, expired: bytes) -> tuple[Extras, bool]:
         """Plan to delete one page, and say if it is the last. A mark takes the newest's place."""
@@ -184,9 +191,6 @@ class HistoryUpkeep:
                 executor.history.close_gap(extras)
             transaction = Transaction(executor.cell, extras=extras, size=1)
             return await asyncio.shield(executor.writer.confirm(transaction))
-        polled = self._types.get(name.type_name)
-        if not (polled and polled.shards and _shard(polled, name) in polled.shards()):
-            return True
         (claimed,) = await client.try_claim([name])
         if claimed is None or claimed.erased != head.erased:
             return False

@@ -17,7 +17,6 @@ from node.persistence.formats import history, records
 from node.persistence.formats.history import RECORDS, RECORDS_END, TAG_BYTES, Entry, Record, key_at
 from node.persistence.state.maps import stored
 
-_WINDOWS_US = (10**6, 10**8, 10**10)  # in which to look for the next record of a busy entity
 _pack = msgpack.Packer().pack
 
 
@@ -74,6 +73,8 @@ class Recorder:
     @classmethod
     async def open(cls, client: JournalClient, head: Head) -> Recorder:
         """Continue the history of a claimed stream. A damaged record must not stop its actor."""
+        if client.runtime.journal_offset_s is None:  # a wrong time would date later records too
+            await client.read_clock()
         recorder = cls(client, head.seq, head.seq > head.erased)
         if recorder._has_state:
             bounds = (RECORDS, RECORDS_END, 1), (history.KINDS, history.KINDS_END, PAGE_EVENTS)
@@ -152,11 +153,9 @@ class History:
         """Return the one that the newest record should have left."""
         return self._head.seq, _map_writer((await self._read([_summary_of(self._head)]))[0])
 
-    async def records(
-        self, start: bytes, end: bytes = RECORDS_END, page: int = PAGE_EVENTS
-    ) -> AsyncIterator[tuple[int, Record]]:
-        """Yield the records in a range of keys with their times, newest first."""
-        while rows := await self._rows(start, end, page):
+    async def records(self, start: bytes, page: int) -> AsyncIterator[tuple[int, Record]]:
+        """Yield the records from a key on with their times, newest first."""
+        while rows := await self._rows(start, RECORDS_END, page):
             for key, data in rows:
                 yield history.time_of(key), Record.decode(data)
             start = rows[-1][0] + b"\0"
@@ -185,11 +184,13 @@ class History:
         return await self.event(later.state) if later and later.state else current
 
     async def _first_after(self, at_us: int) -> tuple[int, Record | None]:
-        """Keys can only be read towards the past, so begin as close to that time as possible."""
-        starts, end = [*(key_at(at_us + each) for each in _WINDOWS_US), RECORDS], key_at(at_us)
-        found = await self._read([Range(self._head, start, end, 1) for start in starts])
+        """Keys can only be read towards the past, so halve the time that may hold an older one."""
         first: tuple[int, Record | None] = 0, None
-        if start := next((start for start, rows in zip(starts, found, strict=True) if rows), None):
-            async for each in self.records(start, end):
-                first = each
+        rows = await self._rows(RECORDS, key_at(at_us), 1)
+        while rows:
+            first = history.time_of(rows[0][0]), Record.decode(rows[0][1])
+            middle_us = (at_us + first[0]) // 2
+            if not (rows := await self._rows(key_at(middle_us), key_at(at_us), 1)):
+                at_us = middle_us
+                rows = await self._rows(key_at(first[0] - 1), key_at(at_us), 1)
         return first

@@ -114,6 +114,9 @@ def wrong_type(state: Details) -> Details:
 def raises(state: Details) -> Details:
     return Details(1 // (state.grams - 7))
 
+def exits(state: Details) -> Details:
+    raise SystemExit(0)
+
 def another_class(state: Login) -> Login:
     return Login("x")
 

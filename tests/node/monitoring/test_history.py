@@ -56,6 +56,45 @@ def test_the_listing_has_each_call_with_its_differences_and_no_hidden_field(depo
     assert ("cannot read it" in text, "sesame" in text) == (True, False)
 
 
+MODEL = """
+from datetime import timedelta
+from ipaddress import IPv4Address
+from typing import Annotated
+from pydantic import BaseModel, Field, PlainSerializer, SecretStr
+
+class Profile(BaseModel, extra="allow"):
+    token: Annotated[SecretStr, PlainSerializer(SecretStr.get_secret_value, return_type=str)]
+    address: IPv4Address
+    pin: str = Field(repr=False)
+
+@dataclass
+class Card:
+    number: str = field(repr=False)
+
+class T(Entity[Profile | None], name="migrated", history=timedelta(days=7)):
+    cards = DurableMap[str, list[Card]]()
+
+    def __init__(self, entity_id):
+        self.state = None
+
+    @command
+    def edit(self, size: int, pin: str, number: str) -> None:
+        self.state = Profile(token=f"sesame{size}", address=f"10.0.0.{size}", pin=pin, size=size)
+        self.cards["own"] = [Card(number)]
+"""
+
+
+def test_the_listing_opens_no_secret_and_hides_the_arguments_of_hidden_fields(depot):
+    """Covers I-1012."""
+    depot.deploy(MODEL)
+    for size in (1, 2):
+        depot.call("ann", "edit", size, f"sesame{size}", f"sesame{size}")
+    text = depot.run("state", "history", "migrated/ann")
+    assert "sesame" not in text
+    assert 'edit(size=2, pin="<hidden>", number="<hidden>")' in text
+    assert 'state.address: "10.0.0.1" -> "10.0.0.2"\n    state.size: 1 -> 2' in text
+
+
 def test_each_cause_is_stored(depot):
     depot.call("ann", "plan")
     depot.world.run_for(s=5)
@@ -140,7 +179,12 @@ def test_history_expires_for_dormant_entities_and_after_the_option_is_removed(de
     assert depot.values("ann") == depot.values("bob") == []
 
 
-def test_a_slow_reading_of_the_journals_clock_does_not_shift_the_times(depot, monkeypatch):
+@pytest.mark.parametrize("uptime_s", [0, 4])
+def test_a_slow_reading_of_the_journals_clock_does_not_shift_the_times(
+    depot, monkeypatch, uptime_s
+):
+    """A simulated member's own clock is decades ahead of the journal's."""
+
     async def late(journal):
         await asyncio.sleep(3)
         return await read(journal)
@@ -148,12 +192,31 @@ def test_a_slow_reading_of_the_journals_clock_does_not_shift_the_times(depot, mo
     read = MemoryJournal._clock_us
     monkeypatch.setattr(MemoryJournal, "_clock_us", late)
     depot.deploy(PARCELS)
-    depot.world.run_for(s=4)
+    depot.world.run_for(s=uptime_s)
     depot.call("ann", "reweigh", 1)
     time = time_text(depot.world.run(read(depot.world.journal)) + 1000)
     depot.world.run_for(s=1)
     depot.call("ann", "reweigh", 2)
     assert depot.at("ann", time)["state"]["grams"] == 1
+
+
+def test_finding_an_earlier_state_does_not_read_all_later_ones(depot, monkeypatch):
+    async def counted(journal, ranges):
+        pages = await read(journal, ranges)
+        rows.extend(row for page in pages for row in page)
+        return pages
+
+    depot.call("ann", "reweigh", -1)
+    time, read, rows = depot.now(), MemoryJournal.values, []
+    depot.world.skip(s=DAY_S)
+    for grams in range(200):
+        depot.call("ann", "reweigh", grams)
+    changes = depot.changes("ann")
+    monkeypatch.setattr(MemoryJournal, "values", counted)
+    assert depot.at("ann", time)["state"]["grams"] == -1
+    assert 0 < len(rows) < 50
+    for change in changes[:-1:37]:
+        assert depot.at("ann", change["at"])["state"]["grams"] == change["arguments"]["grams"]
 
 
 def test_an_erasure_deletes_the_history(depot):
@@ -202,6 +265,28 @@ def test_a_record_does_not_count_towards_the_limit_and_a_spawned_actor_expires_i
         world.skip(s=7200)
         world.run_for(s=100)
         assert len(records()[1]) < 20
+
+
+def test_the_expiry_gives_up_an_actor_that_stops_meanwhile(monkeypatch):
+    async def stopping(journal, ranges):
+        if world.now > 3600:
+            reads.append(ranges)
+            system.stop(ref)
+            await asyncio.sleep(0.1)
+        return await read(journal, ranges)
+
+    monkeypatch.setattr("node.persistence.hosting.history_upkeep.PAGE_EVENTS", 2)
+    read, reads = MemoryJournal.values, []
+    monkeypatch.setattr(MemoryJournal, "values", stopping)
+    with World(seed=1, nodes="a") as world:
+        system = world.system()
+        ref = world["a"].call(lambda: system.spawn(Large, persistence_id="large"))
+        for text in "abcdef":
+            world["a"].call(ref.tell, Append(text))
+        world.run_for(s=1)
+        world.skip(s=7200)
+        world.run_for(s=100)
+        assert 0 < len(reads) < 10
 
 
 @pytest.mark.parametrize(

@@ -112,6 +112,7 @@ def test_a_wrong_function_changes_nothing(depot):
         ("forgets_to_return", 1, "must return the state"),
         ("wrong_type", 1, "grams"),
         ("raises", 1, "migrated/ann: failed: the function raised ZeroDivisionError"),
+        ("exits", 1, "the function raised SystemExit"),
         ("another_class", 1, "1 failed"),
         ("untyped", 2, "def untyped(state: State) -> State"),
         ("undo", 2, "without --at"),
