@@ -5,6 +5,7 @@ from __future__ import annotations
 from node.actors.calls.retrying import is_from_job
 from node.actors.mailbox import TimerTick
 from node.errors import MessageError
+from node.journal.store import Event
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.formats import records
 from node.persistence.state.history import Recorder
@@ -26,21 +27,24 @@ _CAUSES: dict[type, str] = {
 }
 
 
+def call_of(message: object) -> Event | None:
+    """Return the stored form of a message, unless only its name can be kept."""
+    try:
+        call = records.encode_message(message)
+    except (MessageError, RecursionError):  # it need not be registered, and may hold a ref
+        return None
+    return call if len(call[1]) <= CALL_BYTES_MAX else None
+
+
 def record(recorder: Recorder, transaction: Transaction, message: object) -> None:
     """For a transaction that is certain to be submitted, which this must not fail."""
     policy, extras = transaction.policy, transaction.extras
     changes_map = extras is not None and SUMMARY in extras.values
     if not (transaction.events or changes_map) or (extras is not None and extras.erases):
         return
-    call, name = None, "pre_start" if message is None else type(message).__name__
-    try:
-        if (
-            message is not None
-            and len((event := records.encode_message(message))[1]) <= CALL_BYTES_MAX
-        ):
-            call, name = event, ""
-    except MessageError:
-        pass  # it need not be registered, and may hold a ref
+    call, name = transaction.call, ""
+    if call is None:
+        name = "pre_start" if message is None else type(message).__name__
     entries, more_entries, room = [], 0, COMMIT_BYTES_MAX
     for key, old, new in policy.changed_entries() if changes_map else ():
         if old == new:

@@ -120,6 +120,8 @@ class Running:
             self._save(self._savepoints, transaction, type(message))
         if executor.writer.has_stand_ins and stored is None:
             keep_message(transaction, message)
+        if executor.history is not None and not is_query:
+            transaction.call = history.call_of(message)
         cell.current = item
         cell.reply_to = executor.transaction = transaction
         thread = runtime.hold_output(transaction)

@@ -79,6 +79,11 @@ class T(Entity[Details], name="migrated", shard_count=6, history=timedelta(days=
 starts = []
 """
 WITHOUT = PARCELS.replace(", history=timedelta(days=7)", "")
+IN_KILOS = PARCELS.replace(
+    "class T(Entity[Details],",
+    "def tenfold(old: Details) -> Details:\n    return Details(10 * old.grams)\n\n"
+    "class T(Entity[Details], upgrades=[tenfold],",
+)
 UNDO = """
 from dataclasses import dataclass, field
 

@@ -12,14 +12,9 @@ from node.journal.store import Name, Range
 from node.monitoring.inspection.differences import differences
 from node.persistence.state.history import time_text
 from node.testkit import World
-from tests.node.monitoring.parcels import PARCELS, WITHOUT, Depot
+from tests.node.monitoring.parcels import IN_KILOS, PARCELS, WITHOUT, Depot
 
 DAY_S = 86_400
-IN_KILOS = PARCELS.replace(
-    "class T(Entity[Details],",
-    "def tenfold(old: Details) -> Details:\n    return Details(10 * old.grams)\n\n"
-    "class T(Entity[Details], upgrades=[tenfold],",
-)
 
 
 @pytest.fixture
@@ -95,6 +90,16 @@ def test_the_listing_opens_no_secret_and_hides_the_arguments_of_hidden_fields(de
     assert 'state.address: "10.0.0.1" -> "10.0.0.2"\n    state.size: 1 -> 2' in text
 
 
+def test_a_message_is_listed_as_it_has_arrived(depot):
+    handler = "    @on(Scans)\n    def take(self, m): self.state.scans = [m.places.pop()]\n"
+    scans = '@message("history.scans")\nclass Scans:\n    places: list[str]\n\nclass T('
+    depot.deploy(PARCELS.replace("class T(", scans).replace("    @query", handler + "    @query"))
+    parcel = depot.world.system().entities(depot.app.T)["ann"]
+    depot.world["a"].call(parcel._tenure_ref.tell, depot.app.Scans(["depot"]))
+    depot.world.run_for(s=1)
+    assert depot.changes("ann")[0]["arguments"] == {"places": ["depot"]}
+
+
 def test_each_cause_is_stored(depot):
     depot.call("ann", "plan")
     depot.world.run_for(s=5)
@@ -160,7 +165,7 @@ def test_history_expires_for_dormant_entities_and_after_the_option_is_removed(de
     for number, name in enumerate(("ann", "bob") * 5):
         depot.call(name, "sign_in", str(number), depot.app.Login("secret"))
     depot.deploy(PARCELS)
-    depot.world.skip(s=6 * DAY_S)
+    depot.world.skip(s=6.9 * DAY_S)
     depot.call("bob", "reweigh", 1)
     depot.world.run_for(s=100)
     assert len(depot.changes("ann")) == 5

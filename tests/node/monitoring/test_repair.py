@@ -5,8 +5,9 @@ import importlib
 
 import pytest
 
+from node.persistence.state.stored_states import StoredStates
 from node.testkit import World
-from tests.node.monitoring.parcels import PARCELS, WITHOUT, Depot
+from tests.node.monitoring.parcels import IN_KILOS, PARCELS, WITHOUT, Depot
 
 
 @pytest.fixture
@@ -80,6 +81,57 @@ def test_an_entity_that_never_rests_is_repaired_and_loses_no_message(depot):
     ended.append(True)
     world.run_until(task.done)
     assert depot.call("ann", "show") == (8, len(sent))
+
+
+def test_a_change_just_before_the_claim_is_not_overwritten(depot, monkeypatch):
+    """Covers I-1013."""
+
+    async def late(*arguments):
+        monkeypatch.setattr(StoredStates, "plan", plan)
+        await parcel.scan()
+        return await plan(*arguments)
+
+    parcel = depot.world.system().entities(depot.app.T)["ann"]
+    plan, export = StoredStates.plan, depot.get("ann")
+    monkeypatch.setattr(StoredStates, "plan", late)
+    assert "no longer has seq" in depot.set("ann", export, code=1)
+    assert depot.call("ann", "show") == (7, 1)
+
+
+def test_an_entity_goes_on_if_the_command_ends_while_it_is_paused(depot):
+    def interrupt():
+        raise KeyboardInterrupt
+
+    def interfere():
+        depot.call("ann", "scan")
+        undo.before_each = interrupt
+
+    undo = importlib.import_module("undo")
+    undo.before_each = interfere
+    depot.repair("add", code=130)
+    assert depot.call("ann", "show", timeout_s=4) == (7, 1)
+
+
+def test_both_states_are_migrated_for_the_function(depot):
+    time = depot.now()
+    depot.call("ann", "reweigh", 8)
+    depot.deploy(IN_KILOS)
+    assert "state.grams: 80 -> 70" in depot.repair("undo", "--at", time, "--dry-run")
+    depot.repair("undo", "--at", time)
+    assert depot.call("ann", "show") == (70, 0)
+
+
+@pytest.mark.parametrize("depot", ["a b"], indirect=True)
+def test_a_repair_waits_for_the_end_of_a_deploy(depot):
+    def same(old: depot.app.Details) -> depot.app.Details:
+        return old
+
+    depot.world.leave("b")
+    depot.world.setup = type("New", (depot.app.T,), {}, upgrades=[same])
+    depot.world.restart("b")
+    depot.world.until_all_up().run_for(s=3)
+    assert "finish the deploy" in depot.repair("add", "--timeout-s", "0.1", code=1)
+    assert depot.stored("ann") == (1, 1)
 
 
 def test_an_entity_with_a_begun_command_is_skipped_and_reported(depot):
