@@ -79,6 +79,11 @@ class T(Entity[Details], name="migrated", shard_count=6, history=timedelta(days=
 starts = []
 """
 WITHOUT = PARCELS.replace(", history=timedelta(days=7)", "")
+IN_KILOS = PARCELS.replace(
+    "class T(Entity[Details],",
+    "def tenfold(old: Details) -> Details:\n    return Details(10 * old.grams)\n\n"
+    "class T(Entity[Details], upgrades=[tenfold],",
+)
 UNDO = """
 from dataclasses import dataclass, field
 
@@ -113,6 +118,9 @@ def wrong_type(state: Details) -> Details:
 
 def raises(state: Details) -> Details:
     return Details(1 // (state.grams - 7))
+
+def exits(state: Details) -> Details:
+    raise SystemExit(0)
 
 def another_class(state: Login) -> Login:
     return Login("x")
