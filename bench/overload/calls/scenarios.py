@@ -173,6 +173,7 @@ async def bursts(rig: Rig, scale: float) -> Figures:
         return count / (time.time() - due_at), (await calls).p99_s()
 
     before = rig.losses()  # a member's contact also ends for a moment when another joins
+    await burst("jobs", 0)  # the first one is slower, because it starts the entities
     for kind in ("jobs", "reminders"):
         alone, _ = await burst(kind, 0)
         rate, p99_s = await burst(kind, LIGHT_PER_S)

@@ -21,6 +21,7 @@ from node.persistence.formats.state_forms import DURABLE_CLASSES
 from node.persistence.work import payloads
 from node.persistence.work.job import entry as jobs
 from node.persistence.work.job import queues, results, step_log
+from node.persistence.work.job.ended import QUEUE_PREFIX
 from node.persistence.work.rows import describe_row
 from node.serialization.messages import message_class
 
@@ -76,7 +77,7 @@ async def job_values(
 ) -> AsyncIterator[tuple[str, str]]:
     """Yield the kind of each value that a stream's jobs have, and why it is unreadable if so."""
     parts: list[tuple[str, Range, Callable[[type, bytes], str]]] = []
-    if any(key.startswith(jobs.QUEUE_PREFIX) for key in rows):
+    if any(key.startswith(QUEUE_PREFIX) for key in rows):
         parts.append(("queued job", Range(head, *queues.VALUES), _read_queued))
     if journal.revision >= 2:
         started = (key for key in rows if key.startswith(jobs.JobEntry.PREFIX))

@@ -21,7 +21,8 @@ from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work.begun import BegunEntry
 from node.persistence.work.commands import item_id
 from node.persistence.work.due import wait_markers
-from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry
+from node.persistence.work.job.ended import EndedEntry
+from node.persistence.work.job.entry import FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of

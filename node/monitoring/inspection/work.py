@@ -13,7 +13,8 @@ from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work.attempts import read_record, record_key
 from node.persistence.work.job import threads
-from node.persistence.work.job.entry import EndedEntry, JobEntry
+from node.persistence.work.job.ended import EndedEntry
+from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry

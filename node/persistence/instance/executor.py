@@ -45,7 +45,7 @@ from node.persistence.state.policies import (
     StatePolicy,
 )
 from node.persistence.state.recovery import is_accepted, not_accepted
-from node.persistence.work.job.entry import waiting_jobs
+from node.persistence.work.job.surveys import waiting_jobs
 from node.persistence.work.pending import PendingWork
 
 if TYPE_CHECKING:

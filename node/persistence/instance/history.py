@@ -11,7 +11,7 @@ from node.persistence.formats import records
 from node.persistence.state.history import Recorder
 from node.persistence.state.maps.stored import SUMMARY
 from node.persistence.work.inbox import Arrival
-from node.persistence.work.job.entry import EndedEntry
+from node.persistence.work.job.ended import EndedEntry
 from node.persistence.work.job.progress import Progress
 from node.persistence.work.outbox import RefusedEntry
 from node.persistence.work.pending import WorkItem

@@ -17,7 +17,8 @@ from node.errors import MessageError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.work import payloads
 from node.persistence.work.begun import BegunEntry
-from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry, is_taken, queue_key
+from node.persistence.work.job.ended import EndedEntry, is_taken, queue_key
+from node.persistence.work.job.entry import FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.job.resting import replay_jobs
 from node.persistence.work.job.waits import ARRIVAL_S

@@ -10,7 +10,8 @@ from node.errors import MessageError
 from node.journal.store import Reminder
 from node.persistence.work import payloads
 from node.persistence.work.begun import BegunEntry
-from node.persistence.work.job.entry import EndedEntry, FailedJob, JobEntry
+from node.persistence.work.job.ended import EndedEntry
+from node.persistence.work.job.entry import FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
 from node.persistence.work.job.watchers import WatcherEntry
 from node.persistence.work.life_cycle import Status

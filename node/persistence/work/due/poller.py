@@ -29,7 +29,7 @@ from node.persistence.work.due.backlog import Backlog, Wakeable
 from node.persistence.work.due.lanes import DueRow, Lane
 from node.persistence.work.due.slots import Slots
 from node.persistence.work.due.turns import Turns
-from node.persistence.work.job.entry import longest_drain_s
+from node.persistence.work.job.surveys import longest_drain_s
 from node.persistence.work.pending import PendingWork
 
 POLL_S = 1.0

@@ -14,8 +14,7 @@ import inspect
 import logging
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from hashlib import blake2b
-from typing import Any, Protocol, cast, get_args
+from typing import Any, cast
 from weakref import WeakValueDictionary, ref
 
 from node.actors.authority import is_loss
@@ -26,44 +25,37 @@ from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, describe, failure_for_asker
 from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
 from node.journal.store import Hold, Kind, Reminder, RowKind
-from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
-from node.persistence.errors import JobCancelledError, PersistError
+from node.persistence.commits.transaction import Transaction
+from node.persistence.errors import PersistError
 from node.persistence.formats import records
 from node.persistence.formats.job_rows import PLAIN, WITH_STEPS, WITH_WAITS, JobRow
 from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES, hold_of
 from node.persistence.work import payloads
 from node.persistence.work.due.slots import Slot, Slots
 from node.persistence.work.job import results
-from node.persistence.work.job.awaiting import schema_of_job, store_outcome
+from node.persistence.work.job.awaiting import schema_of_job
 from node.persistence.work.job.beside import note_timers
+from node.persistence.work.job.ended import QUEUE_PREFIX, EndedEntry, keep_outcome, unblock_queue
 from node.persistence.work.job.executions import Attempt, Fate, sole_refusal
 from node.persistence.work.job.executions import Kind as StepKind
 from node.persistence.work.job.resting import Rest
-from node.persistence.work.job.runs import JOB_RULES, Declared, JobEnded, JobOutcome, Run
+from node.persistence.work.job.runs import JOB_RULES, Declared, JobOutcome, Run
 from node.persistence.work.job.state_watch import StateOwner, WatchedPipe
 from node.persistence.work.job.step_log import StepLog
 from node.persistence.work.life_cycle import NEW, Phase, Rules
-from node.persistence.work.pending import MessageEntry, PendingWork, WorkHost, WorkItem
+from node.persistence.work.pending import PendingWork, WorkHost, WorkItem
 from node.persistence.work.withholding import bind_to_contact
 from node.serialization.definitions import nearest_base
 from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message_class
 
 JOBS_MAX = 1000
-QUEUE_PREFIX = b"\xffQ"
 RESUMABLE_S = 7 * 86_400.0
 RESUMABLE_MAX = 100  # per actor
 INTERRUPTIONS_WARNED = 3
 _FAILED = "failed"
 _STARTER = b"starter"  # in the step log: the key of the job's call that has started this one
 _HIDDEN = b"\xff"  # no UTF-8 string starts with it
-_COUNTERS = {"done": "jobs: done", "cancelled": "jobs: cancelled", "failed": "jobs: failed"}
-
-
-class Queue(Protocol):
-    """The jobs that wait for a key. `QueueEntry` implements and documents it."""
-
-    def unblock(self, transaction: Transaction) -> None: ...
 
 
 @dataclass(slots=True, eq=False, weakref_slot=True)
@@ -251,10 +243,10 @@ class JobEntry(WorkItem):
         if successor is not None:  # a `FailedJob` takes over its steps
             return
         if self._notice_key not in (transaction.work_changes or ()):  # an operator discards it
-            _keep_outcome(self, transaction, None)
+            keep_outcome(self, transaction, None)
         if self.work.persistence.client.journal.revision >= 2:
             self.log.delete(transaction)
-        _unblock_queue(self.work, transaction, self.name)
+        unblock_queue(self.work, transaction, self.name)
 
     def _release_slot(self) -> None:
         slot, self.slot = self.slot, None
@@ -679,100 +671,6 @@ class FailedJob(JobEntry):
             self.log.delete(transaction)
 
 
-@dataclass(slots=True, eq=False)
-class EndedEntry(MessageEntry):
-    """The `JobEnded` of a job, until a handler has committed it."""
-
-    PREFIX = b"\xffE"
-    WHAT = "the end of a job"
-    EXTRA_BYTES = COMMIT_BYTES_MAX  # a full state must not keep a job from ending
-
-    name: bytes
-    outcome: str
-    starter_hold: Hold | None = None  # for the commit that adds it
-    is_urgent: bool = True
-
-    @classmethod
-    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> EndedEntry:
-        """Build the entry of a stored row."""
-        try:
-            outcome = payloads.split(row.data, bytes, str, bytes, bytes)[1]
-        except MessageError:
-            outcome = "unknown"
-        return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, b""), outcome)
-
-    def check(self) -> None:
-        """Read the message, if the actor wants it."""
-        if self.work.cell.handler_for(JobEnded) is not None:
-            self.content()
-
-    @property
-    def label(self) -> str:
-        return self.name.decode(errors="replace")
-
-    def content(self) -> JobEnded:
-        _, outcome, answer, payload = payloads.split(self.data, bytes, str, bytes, bytes)
-        if outcome not in get_args(JobOutcome):
-            raise MessageError(f"unknown outcome {outcome!r}")
-        key = self.name.decode("utf-8", "surrogatepass")
-        request = payloads.decode_message(self.kind, payload)
-        return JobEnded(key, request, outcome, *results.decode(answer, schema_of_job(self.kind)))
-
-    @property
-    def _answer(self) -> bytes:
-        return cast(bytes, payloads.split(self.data, bytes, str, bytes, bytes)[2])
-
-    def added(self, transaction: Transaction | None) -> None:
-        """Go ahead of the waiting messages, so that none of them sees the job as inactive before
-        the actor knows of its end. If this ends the member, the job's own record counts that."""
-        cell = self.work.cell
-        if transaction is not None:
-            cell.runtime.count(_COUNTERS[self.outcome])
-            _keep_outcome(self, transaction, None if self.outcome == "cancelled" else self._answer)
-        if transaction is None or not self.is_urgent:
-            self.work.arm(self)
-        elif cell.state in (State.RUNNING, State.STARTING):
-            mailbox = cell.ensure_mailbox()
-            others = (at for at, item in enumerate(mailbox) if type(item) is not EndedEntry)
-            mailbox.insert(next(others, len(mailbox)), self)
-            cell.wake()
-
-    def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
-        """Let the next job under its key start."""
-        _unblock_queue(self.work, transaction, self.name)
-
-    def open(self) -> object:
-        """See `StoredMessage`. An actor need not handle `JobEnded`."""
-        if self.is_current and self.work.cell.handler_for(JobEnded) is None:
-            self.work.write({self.key: None})
-            if self.outcome == "failed":
-                self._report_refusal()
-        return MessageEntry.open(self)
-
-    def _report_refusal(self) -> None:
-        """Any other error was reported by its attempt."""
-        cell, error = self.work.cell, payloads.decode_outcome(self._answer)[1]
-        if isinstance(error, DomainError):
-            text = "a job was refused, and its actor does not handle JobEnded"
-            cell.runtime.log(
-                text, cell.path, key=self.label, type=self.kind.name, error=describe(error)
-            )
-
-
-def _keep_outcome(
-    job: JobEntry | EndedEntry, transaction: Transaction, outcome: bytes | None
-) -> None:
-    """Store the end of a job for `result`. None is a cancellation."""
-    if schema_of_job(job.kind) is None:
-        return
-    if outcome is None:
-        outcome = payloads.encode_error(JobCancelledError(f"the job {job.label!r} was cancelled"))
-    is_last = job.work.get(queue_key(job.name), transaction) is None
-    store_outcome(
-        job.work, transaction, job.name, job.kind, outcome, job.starter_hold, is_last=is_last
-    )
-
-
 def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
     """Serialize a job's request. Raises `PersistError` if the actor has no job for it."""
     encoded, cls = records.encode_message(request), work.cell.cls
@@ -828,43 +726,6 @@ def failed_jobs(
     return sorted((each for each in jobs if name in (None, each.user_key)), key=lambda j: j.due)
 
 
-def queue_key(name: bytes) -> bytes:
-    """Return the key of a queue's row. The user's key may be too long to be part of it."""
-    return QUEUE_PREFIX + blake2b(name, digest_size=16).digest()
-
-
-def is_taken(work: PendingWork, transaction: Transaction | None, name: bytes) -> bool:
-    """Return whether a user's key has a job or a `JobEnded` after the transaction."""
-    rows = work.after(JOB_PREFIX, transaction) + work.after(EndedEntry.PREFIX, transaction)
-    return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
-
-
-def _unblock_queue(work: PendingWork, transaction: Transaction, name: bytes) -> None:
-    if not work.rows(QUEUE_PREFIX):
-        return
-    key = queue_key(name)
-    queue = work.rows(QUEUE_PREFIX).get(key)
-    is_replaced = key in (transaction.work_changes or ())  # by a row that knows of this change
-    if queue is not None and not is_replaced and not is_taken(work, transaction, name):
-        cast(Queue, queue).unblock(transaction)
-
-
-def has_running_job(work: PendingWork | None) -> bool:
-    """Return whether a restart of the actor would interrupt a job."""
-    return work is not None and any(job.has_record for job in work.rows(JOB_PREFIX).values())
-
-
-def waiting_jobs(work: PendingWork) -> set[RowKind]:
-    """Return the kinds of the due jobs that wait for a slot, or may be about to ask for one."""
-    jobs, now = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values()), work.now()
-    return {
-        job.row_kind
-        for job in jobs
-        if job.is_throttled
-        or (job.slot is None and job.is_starting and job.next_at <= now and not job.is_withheld)
-    }
-
-
 def slots_of(host: WorkHost, cls: type, kind: RowKind) -> Slots | None:
     """Return the slots of an actor class's rows, if those are jobs with a `running_max`."""
     if kind.prefix != JOB_PREFIX:
@@ -876,18 +737,6 @@ def slots_of(host: WorkHost, cls: type, kind: RowKind) -> Slots | None:
     if method not in host.slots:
         host.slots[method] = Slots(declared.running_max, host.client.runtime.loop.time)
     return host.slots[method]
-
-
-def longest_drain_s(work: PendingWork) -> float:
-    """Return how long a leave should wait for the actor's running jobs."""
-    jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
-    return max((each.drain_s for each in jobs if each.has_record), default=0.0)
-
-
-def longest_step_s(work: PendingWork) -> float:
-    """Return the greatest `step_s` of the actor's jobs."""
-    jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
-    return max((each.step_s for each in jobs), default=0.0)
 
 
 def is_exclusive_row(cls: type, key: bytes, kind: Kind | RowKind) -> bool:

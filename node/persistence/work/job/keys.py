@@ -14,16 +14,14 @@ from node.persistence.errors import PersistError
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import payloads
 from node.persistence.work.job.awaiting import ResultWaiters
+from node.persistence.work.job.ended import EndedEntry, is_taken, queue_key
 from node.persistence.work.job.entry import (
-    EndedEntry,
     JobEntry,
     check_count,
     encode_request,
     failed_jobs,
     find_job,
-    is_taken,
     new_job,
-    queue_key,
     starter_of,
 )
 from node.persistence.work.job.runs import JobOutcome

@@ -19,8 +19,8 @@ from node.persistence.commits.queue import Extras
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.errors import PersistError
 from node.persistence.work import payloads
+from node.persistence.work.job import ended, watchers
 from node.persistence.work.job import entry as jobs
-from node.persistence.work.job import watchers
 from node.persistence.work.life_cycle import NEW
 from node.persistence.work.pending import PendingWork, WorkItem, encode_key
 
@@ -43,7 +43,7 @@ class Extent(NamedTuple):
 class QueueEntry(WorkItem):
     """The row of a queue. Each change replaces it, so that a rollback needs no undo."""
 
-    PREFIX = jobs.QUEUE_PREFIX
+    PREFIX = ended.QUEUE_PREFIX
     WHAT = "a job queue"
 
     name: bytes
@@ -153,7 +153,7 @@ class Promotion(StoredMessage):
         work, queue = self._work, self._queue()
         if queue is None or queue.extent is None:
             return
-        if jobs.is_taken(work, None, queue.name):  # a handler has put its `JobEnded` back
+        if ended.is_taken(work, None, queue.name):  # a handler has put its `JobEnded` back
             work.write({queue.key: _new_entry(work, queue.name, queue.extent, is_blocked=True)})
             return
         try:
@@ -178,8 +178,8 @@ def enqueue(work: PendingWork, transaction: Transaction, key: str, request: obje
         raise PersistError(str(error)) from None
     name = encode_key(key, "job")
     kind, payload = jobs.encode_request(work, request)
-    old = _entry(work, jobs.queue_key(name), transaction)
-    is_blocked = jobs.is_taken(work, transaction, name)
+    old = _entry(work, ended.queue_key(name), transaction)
+    is_blocked = ended.is_taken(work, transaction, name)
     if old is None:
         jobs.check_count(work, transaction)
         if not is_blocked:
@@ -209,7 +209,7 @@ def enqueue(work: PendingWork, transaction: Transaction, key: str, request: obje
 
 def clear(work: PendingWork, transaction: Transaction, key: str) -> int:
     """Add the deletion of the waiting jobs to the transaction, and return their number."""
-    queue = _entry(work, jobs.queue_key(encode_key(key, "job")), transaction)
+    queue = _entry(work, ended.queue_key(encode_key(key, "job")), transaction)
     if queue is None:
         return 0
     work.stage(transaction, queue.key, None)
@@ -220,14 +220,14 @@ def clear(work: PendingWork, transaction: Transaction, key: str) -> int:
 def pending(work: PendingWork, transaction: Transaction | None, key: str) -> int:
     """Return the number of jobs under `key` that have not ended."""
     name = encode_key(key, "job")
-    queue = _entry(work, jobs.queue_key(name), transaction)
+    queue = _entry(work, ended.queue_key(name), transaction)
     has_head = jobs.find_job(work, transaction, name) is not None
     return has_head + (0 if queue is None else queue.count)
 
 
-def waiting_behind(job: jobs.JobEntry | jobs.EndedEntry) -> int:
+def waiting_behind(job: jobs.JobEntry | ended.EndedEntry) -> int:
     """Return the number of jobs that wait for this one."""
-    queue = _entry(job.work, jobs.queue_key(job.name), None)
+    queue = _entry(job.work, ended.queue_key(job.name), None)
     return 0 if queue is None else queue.count
 
 
@@ -244,7 +244,7 @@ def _entry(work: PendingWork, key: bytes, transaction: Transaction | None) -> Qu
 def _new_entry(work: PendingWork, name: bytes, extent: Extent, *, is_blocked: bool) -> QueueEntry:
     due = work.now() + (DELAY_MAX_S if is_blocked else 0.0)
     data = payloads.join(name, *extent)
-    return QueueEntry(work, jobs.queue_key(name), _KIND, data, due, name, extent)
+    return QueueEntry(work, ended.queue_key(name), _KIND, data, due, name, extent)
 
 
 def _value_key(row_key: bytes, position: int) -> bytes:
