@@ -45,15 +45,17 @@ def expanded(
     bindings: Bindings,
     resolve: Callable[[Any, str], Any],
     within: tuple[Any, ...] = (),
+    *,
+    keeps_notes: bool = False,
 ) -> Any:
     """Return an equivalent annotation, or the same object if nothing in it needs expanding.
 
     `resolve(annotation, module)` evaluates forward references. Where an alias contains itself, as
-    one for JSON does, the inner value is untyped.
+    one for JSON does, the inner value is untyped. `keeps_notes` keeps those of `Annotated`.
     """
 
     def expand(part: Any) -> Any:
-        return expanded(part, bindings, resolve, within)
+        return expanded(part, bindings, resolve, within, keeps_notes=keeps_notes)
 
     if isinstance(annotation, Deferred):
         return expand(annotation.compute())
@@ -69,11 +71,12 @@ def expanded(
         given = dict(zip(origin.__type_params__, map(expand, args), strict=False))
         if len(within) >= DEPTH_MAX:
             raise MessageError(f"the alias {origin} is nested deeper than {DEPTH_MAX} levels")
-        return expanded(
-            resolve(origin.__value__, origin.__module__), given, resolve, (*within, origin)
-        )
+        value = resolve(origin.__value__, origin.__module__)
+        return expanded(value, given, resolve, (*within, origin), keeps_notes=keeps_notes)
     if isinstance(annotation, typing.NewType):
         return expand(annotation.__supertype__)
+    if origin is Annotated and keeps_notes:
+        return Annotated[(expand(args[0]), *args[1:])]
     if origin is Annotated or origin is Final:
         return expand(args[0])
     if annotation is LiteralString:

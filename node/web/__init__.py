@@ -1,0 +1,14 @@
+"""HTTP routes for entities and singletons, on FastAPI. docs/fastapi.md is the guide.
+
+Start at `routes.py`. A request reaches only an exposed operation, and only after `allow`.
+"""
+
+try:
+    import fastapi  # noqa: F401 - only to explain its absence
+except ModuleNotFoundError as error:
+    raise ImportError("node.web needs FastAPI: install tenure[fastapi]") from error
+
+from node.web.guards import Operation
+from node.web.routes import router
+
+__all__ = ["Operation", "router"]

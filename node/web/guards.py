@@ -1,0 +1,158 @@
+"""What a request passes before its operation: the limits, the parser and the dependencies."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+import typing
+from collections.abc import Callable, Coroutine, Iterator
+from decimal import Decimal
+from typing import Annotated, Any, ClassVar
+
+from fastapi import Depends, Request, Response, params
+from fastapi.exceptions import RequestValidationError
+from fastapi.routing import APIRoute
+from fastapi.security import APIKeyQuery
+from starlette.convertors import PathConvertor, register_url_convertor
+from starlette.requests import ClientDisconnect
+
+from node.entities.entity import ID_MAX
+from node.errors import TenureError
+from node.serialization.signatures import signature_of
+from node.web.problems import invalid, problem, response_to
+
+ID_SEGMENT = "/{id:tenure_id}"
+_IS_JSON = re.compile(r"application/([^;]+\+)?json\s*(;|$)", re.IGNORECASE).match
+_SURROGATE = re.compile(rb"\\u[dD][89a-fA-F]")
+
+
+class _Id(PathConvertor):
+    regex = "(?s:.*)"  # a server decodes %2F and %0A before the route is chosen
+
+
+register_url_convertor("tenure_id", _Id())
+
+
+async def _operation(request: Request) -> str:
+    return str(request.scope["route"].name)
+
+
+Operation = Annotated[str, Depends(_operation)]
+"""For a parameter of a dependency: the name of the requested method, feed or job."""
+
+
+def _number(text: str) -> float | Decimal:
+    """A float would round a number that is meant for a `Decimal`."""
+    number = float(text)
+    return number if repr(number) == text else Decimal(text)
+
+
+_decode = json.JSONDecoder(parse_float=_number).decode
+
+
+def _parsed(body: bytes) -> object:
+    try:
+        value = _decode(body.decode())
+        fields = value.items() if isinstance(value, dict) and _SURROGATE.search(body) else ()
+        texts = {name: json.dumps([name, v], ensure_ascii=False, default=str) for name, v in fields}
+    except (ValueError, ArithmeticError, RecursionError) as error:
+        raise invalid(f"invalid JSON ({error})", "body") from None
+    for name, text in texts.items():
+        if re.search("[\ud800-\udfff]", text):
+            raise invalid("invalid Unicode", "body", name.encode(errors="replace").decode())
+    return value
+
+
+class _Received(Request):
+    """A request whose body has been read within the limit."""
+
+    content = b""
+    value: object = None
+
+    async def stream(self) -> typing.AsyncGenerator[bytes, None]:
+        yield self.content
+
+    async def json(self) -> Any:
+        return self.value
+
+
+class GuardedRoute(APIRoute):
+    """Refuses what FastAPI would read without limit, round or ignore."""
+
+    body_bytes_max: ClassVar[int]
+
+    def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
+        handle, known = super().get_route_handler(), {*_query_names(self.dependant)}
+
+        async def guarded(original: Request) -> Response:
+            request = _Received(original.scope, original.receive)
+            try:
+                if request.scope["query_string"]:
+                    _check_query(request, known)
+                if not 0 < len(request.path_params.get("id", "-")) <= ID_MAX:  # `allow` may use it
+                    raise invalid(f"an id has 1 to {ID_MAX} characters", "path", "id")
+                return await self._read(original, request) or await handle(request)
+            except ClientDisconnect:
+                return problem(422, "body: it is incomplete")
+            except (RequestValidationError, TenureError) as error:
+                return response_to(error)  # any other is for the application's handlers
+
+        return guarded
+
+    async def _read(self, original: Request, request: _Received) -> Response | None:
+        """Return a refusal, or else give `request` its body."""
+        body, headers = bytearray(), request.headers
+        length = headers.get("content-length", "")
+        is_large = length.isdecimal() and float(length) > self.body_bytes_max
+        if not is_large:
+            async with contextlib.aclosing(original.stream()) as chunks:
+                async for chunk in chunks:
+                    body += chunk
+                    if is_large := len(body) > self.body_bytes_max:
+                        break
+        if is_large:
+            return problem(413, f"body: it may have at most {self.body_bytes_max} bytes")
+        if body:
+            if not _IS_JSON(headers.get("content-type", "")):
+                return problem(415)
+            request.content = bytes(body)
+            request.value = _parsed(request.content)
+        return None
+
+
+def _check_query(request: Request, known: set[str]) -> None:
+    for name, value in request.query_params.items():
+        if name == "$id" and value in (".", "..") and request.path_params.get("id") == "-":
+            request.path_params["id"] = value  # browsers remove these from a path, even if escaped
+        elif name not in known:
+            raise invalid("unknown parameter", "query", name)
+
+
+def _query_names(dependant: Any) -> Iterator[str]:
+    yield from (each.alias for each in dependant.query_params)
+    if isinstance(dependant.call, APIKeyQuery):
+        yield dependant.call.model.name
+    for inner in dependant.dependencies:
+        yield from _query_names(inner)
+
+
+def check_dependencies(dependant: Any) -> None:
+    """Raise `TypeError` if a dependency would trust a query parameter by accident.
+
+    FastAPI makes one of any plain parameter, such as `claim_id: str` where `id` was meant.
+    """
+    for inner in dependant.dependencies:
+        check_dependencies(inner)
+        for name in (each.name for each in inner.query_params):
+            parameter = signature_of(inner.call).parameters[name]
+            annotation = parameter.annotation
+            with contextlib.suppress(NameError, TypeError, KeyError):
+                annotation = typing.get_type_hints(inner.call, include_extras=True)[name]
+            marks = parameter.default, *typing.get_args(annotation)
+            if not any(isinstance(each, params.Query) for each in marks):
+                raise TypeError(
+                    f"{getattr(inner.call, '__name__', inner.call)}: any caller could set {name} "
+                    f"in the URL: write `id: str` for an entity's id, `operation: Operation` for "
+                    f"the operation, or `Annotated[str, Query()]` if that is intended"
+                )

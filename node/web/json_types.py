@@ -1,0 +1,339 @@
+"""Translate an annotation into one that pydantic reads or writes exactly, and describes truly.
+
+Left to itself, pydantic ignores unknown keys, takes `true` for 1, and knows no numpy. A record
+therefore gets a strict *mirror* with its fields. A pydantic model keeps its own JSON.
+"""
+
+from __future__ import annotations
+
+import base64
+import collections
+import datetime as dt
+import enum
+import functools
+import itertools
+import re
+import sys
+import types
+import typing
+from collections.abc import Callable, Mapping
+from decimal import Decimal
+from typing import Annotated, Any, Literal, NotRequired, Required, get_args, get_origin
+from uuid import UUID
+
+import pydantic
+from pydantic import AfterValidator, BeforeValidator, Field, WithJsonSchema
+from pydantic_core import to_json, to_jsonable_python
+from typing_extensions import TypedDict
+
+from node.serialization.annotations import bindings_by_class, expanded
+from node.serialization.class_fields import (
+    fields_of,
+    is_named_tuple,
+    is_pydantic_dataclass,
+    is_record,
+)
+from node.serialization.fields import DEPTH_MAX, INT_MAX, INT_MIN, TYPE_KEY, Extension
+from node.serialization.model_input import check_keys
+from node.serialization.models import is_model
+from node.serialization.registry import defining_scope, wire_name
+from node.serialization.signatures import own_annotations
+from node.serialization.typed_dicts import is_typed_dict, unqualified
+
+Use = Literal["body", "text", "reply"]
+"""Where a value is: in a request's JSON, in a URL or the key of an object, or in a response."""
+
+_COLLECTIONS = (list, tuple, set, frozenset, collections.deque)
+_STRING = {"type": "string"}
+# The standard formats would exclude a time without a zone, and a fraction of a second.
+_SCHEMAS: dict[type, dict[str, Any]] = {
+    bytes: _STRING | {"contentEncoding": "base64"},
+    dt.time: _STRING | {"examples": ["09:30:00"]},
+    dt.timedelta: _STRING | {"examples": ["PT1.5S"]},
+}
+
+
+def with_notes(annotation: Any, *notes: object) -> Any:
+    """Return `Annotated[annotation, *notes]`, also without any."""
+    return Annotated[(annotation, *notes)] if notes else annotation
+
+
+def after(function: Callable[[Any], object]) -> AfterValidator:
+    """Return a validator for which any error of `function` means that the input is invalid."""
+
+    def validate(value: object) -> object:
+        try:
+            return function(value)
+        except (TypeError, ArithmeticError, LookupError) as error:
+            raise ValueError(str(error)) from error
+
+    return AfterValidator(validate)
+
+
+def default_of(default: object) -> dict[str, Any]:
+    """Return the part of a schema that states a default, if that is a plain scalar."""
+    is_plain = isinstance(default, str | int | Decimal | enum.Enum) or type(default) is float
+    return {"default": to_jsonable_python(default, inf_nan_mode="null")} if is_plain else {}
+
+
+@functools.cache
+def adapter_of(annotation: Any) -> pydantic.TypeAdapter[Any]:
+    """Return an adapter whose validation turns a reply into data for `to_json`."""
+    return pydantic.TypeAdapter(json_type(annotation, "reply"))
+
+
+def encoder_of(annotation: Any) -> Callable[[object], bytes]:
+    """Return the function that writes a reply."""
+    convert = pydantic.TypeAdapter(json_type(annotation, "reply")).validator.validate_python
+    return lambda value: to_json(
+        convert(value), by_alias=True, bytes_mode="base64", inf_nan_mode="null", fallback=str
+    )
+
+
+def resolved(annotation: Any, module: str, bindings: Mapping[Any, Any] | None = None) -> Any:
+    """Expand aliases, type variables and abstract collections, and keep the constraints."""
+
+    def evaluate(part: Any, module: str) -> Any:
+        holder = type("Holder", (), {"__annotations__": {"value": part}, "__module__": module})
+        return typing.get_type_hints(holder, include_extras=True)["value"]
+
+    return expanded(evaluate(annotation, module), bindings or {}, evaluate, keeps_notes=True)
+
+
+def hints_of(record: Any) -> dict[str, Any]:
+    """Return the resolved annotations of a class, which may have type arguments."""
+    cls = get_origin(record) or record
+    hints = typing.get_type_hints(cls, localns=defining_scope(cls), include_extras=True)
+    by_class = bindings_by_class(record, lambda of, known, by: resolved(of, by.__module__, known))
+    bindings = collections.defaultdict[str, dict[Any, Any]](dict)
+    for owner, known in by_class.items():
+        for name in own_annotations(owner):
+            bindings[name] |= known
+    if is_typed_dict(cls):
+        hints = {name: unqualified(cls, name, hint)[0] for name, hint in hints.items()}
+    names = hints if is_typed_dict(cls) else [each.name for each in fields_of(cls)]
+    return {name: resolved(hints[name], cls.__module__, bindings[name]) for name in names}
+
+
+def json_type(annotation: Any, use: Use, notes: tuple[object, ...] = ()) -> Any:
+    """Translate a resolved annotation. Raises `TypeError` if it has a ref."""
+    cls, args = get_origin(annotation) or annotation, get_args(annotation)
+    if cls is Annotated:  # a reply need not meet its constraints
+        return json_type(args[0], use, () if use == "reply" else args[1:])
+    if cls in (typing.Union, types.UnionType):
+        return _union(args, use, notes)
+    if cls in (Any, object):
+        return Any if use == "reply" else Annotated[Any, BeforeValidator(_with_floats)]
+    if cls is Literal or issubclass(cls, enum.Enum):
+        return with_notes(annotation, *notes, *_by_text(args or [*cls]) * (use == "text"))
+    if issubclass(cls, Extension):
+        raise TypeError("an ActorRef has no JSON form, because callers could forge it: use an id")
+    if is_record(cls) or is_typed_dict(cls):
+        return with_notes(_record(annotation, use), *notes)
+    if issubclass(cls, Mapping):
+        return _mapping(cls, args, use, notes)
+    if cls is tuple and args and args[-1] is not ...:
+        return with_notes(types.GenericAlias(cls, tuple(json_type(e, use) for e in args)), *notes)
+    if cls in _COLLECTIONS:
+        items = types.GenericAlias(list, json_type(args[0] if args else Any, use))
+        return items if use == "reply" else with_notes(items, *notes, after(cls))
+    if cls.__module__ == "numpy":
+        return _numpy(cls, args, use)
+    return _written(cls) if use == "reply" else _read(cls, use, notes)
+
+
+def _read(cls: Any, use: Use, notes: tuple[object, ...]) -> Any:
+    strict = [pydantic.Strict()] * (use == "body")
+    if cls is int:
+        return with_notes(int, *strict, Field(ge=INT_MIN, lt=INT_MAX + 1), *notes)
+    if cls is float:
+        return with_notes(float, *strict, pydantic.AllowInfNan(False), *notes)
+    if cls in (str, bool):
+        return with_notes(cls, *strict, *notes)
+    if cls in (Decimal, types.NoneType):
+        return with_notes(cls, *notes)
+
+    def text(value: object) -> object:
+        if not isinstance(value, str):
+            raise ValueError(f"expected a {cls.__name__} as a string")
+        if issubclass(cls, dt.date) and not re.match(r"\d{4}-", value):  # or else a Unix time
+            raise ValueError(f"expected a {cls.__name__} in ISO 8601")
+        return base64.b64decode(value, validate=True) if cls is bytes else value
+
+    schema = [WithJsonSchema(_SCHEMAS[cls])] if cls in _SCHEMAS else []
+    base = pydantic.AwareDatetime if cls is dt.datetime else cls
+    return with_notes(base, *notes, BeforeValidator(text), *schema)
+
+
+def _written(cls: Any) -> Any:
+    if cls is float:
+        return float | None  # JSON has no infinity
+    if cls in (int, str, bool, types.NoneType, dt.datetime, dt.date, UUID):
+        return cls
+    encode = [after(lambda data: base64.b64encode(data).decode())] * (cls is bytes)
+    schema = WithJsonSchema(_SCHEMAS.get(cls, _STRING))
+    return with_notes(cls, pydantic.InstanceOf(), *encode, schema)  # type: ignore[misc]
+
+
+def _by_text(values: Any) -> list[object]:
+    by_text = {e if isinstance(e, str) else to_json(e).decode().strip('"'): e for e in values}
+    return [BeforeValidator(lambda text: by_text.get(text, text))]
+
+
+def _with_floats(value: Any, depth: int = 0, *, rounds: bool = True) -> Any:
+    """Undo the parser's caution: it reads a number as a `Decimal` if a float prints otherwise."""
+    if depth > 2 * DEPTH_MAX:
+        raise ValueError(f"nested deeper than {DEPTH_MAX} levels")
+    if isinstance(value, dict):
+        return {k: _with_floats(v, depth + 1, rounds=rounds) for k, v in value.items()}
+    if isinstance(value, list):
+        return [_with_floats(each, depth + 1, rounds=rounds) for each in value]
+    is_float = isinstance(value, Decimal) and (rounds or Decimal(repr(float(value))) == value)
+    return float(value) if is_float else value
+
+
+def _mapping(cls: Any, args: tuple[Any, ...], use: Use, notes: tuple[object, ...]) -> Any:
+    key, item = (*(args or [str]), int) if cls is collections.Counter else args or (str, Any)
+    build = cls if issubclass(cls, dict) else dict
+    bare = get_args(key)[0] if get_origin(key) is Annotated else key
+    if bare is Any or (get_origin(bare) or bare) is Literal or _is_scalar(bare):
+        keys = json_type(key, use if use == "reply" else "text")
+        keys = keys if bare is str else with_notes(keys, WithJsonSchema(_STRING))
+        entries = types.GenericAlias(dict, (keys, json_type(item, use)))
+        return entries if use == "reply" else with_notes(entries, *notes, after(build))
+    pairs = json_type(list[tuple[key, item]], use, notes)  # type: ignore[valid-type]
+    if use == "reply":
+        return with_notes(pairs, BeforeValidator(lambda v: [*v.items()] if _is_map(v) else v))
+    return with_notes(pairs, after(lambda given: build(dict(given))))
+
+
+def _is_map(value: object) -> bool:
+    return isinstance(value, Mapping)
+
+
+def _is_scalar(cls: Any) -> bool:
+    return get_origin(cls) is None and not is_record(cls) and cls not in _COLLECTIONS
+
+
+def _numpy(cls: Any, args: tuple[Any, ...], use: Use) -> Any:
+    numpy = sys.modules["numpy"]
+    is_array = cls is numpy.ndarray
+    plain = json_type(list[Any] if is_array else type(cls().item()), use)
+    if use == "reply":
+        return with_notes(plain, BeforeValidator(lambda v: v.tolist() if type(v) is cls else v))
+    dtype = next(iter(get_args(args[-1])), None) if is_array and args else cls
+    dtype = dtype if dtype in numpy.sctypeDict.values() else None
+
+    def build(value: object) -> object:
+        with numpy.errstate(over="raise", invalid="raise"):
+            array = numpy.array(value, dtype)
+        if array.dtype.kind not in "fc" and array.tolist() != value:
+            raise ValueError(f"{array.dtype} cannot hold it exactly")
+        return array if is_array else array[()]
+
+    return with_notes(plain, after(build))
+
+
+def _union(args: tuple[Any, ...], use: Use, notes: tuple[object, ...]) -> Any:
+    """Classes that their fields do not tell apart get a tag, or else the first would always win."""
+    members: dict[object, Any] = {}
+    for each in args:
+        is_array = get_origin(each) in _COLLECTIONS and get_args(each)[1:] in ((), (...,))
+        members.setdefault(get_args(each)[:1] if is_array else each, each)  # for `Sequence`
+    is_optional = members.pop(types.NoneType, None) and use != "text"
+    classes = [each for each in members.values() if wire_name(get_origin(each) or each)]
+    alike = [a for a, b in itertools.permutations(classes, 2) if _are_alike(a, b)]
+    parts = [_record(e, use, True) if e in alike else json_type(e, use) for e in members.values()]
+    union: Any = with_notes(typing.Union[tuple(parts)], *notes)  # noqa: UP007
+    if len(parts) == 1:
+        union = json_type(*members.values(), use, notes)  # type: ignore[call-arg]
+    return union | None if is_optional else union
+
+
+def _are_alike(*records: Any) -> bool:
+    """Return whether one object could be valid for two classes."""
+    classes = [get_origin(each) or each for each in records]
+    if any(map(_is_pydantic, classes)):
+        return False
+    one, other = map(hints_of, records)
+    shared = one.keys() & other.keys()
+    required = {f.name for cls in classes for f in fields_of(cls) if not f.has_default}
+    differ = (get_origin(one[name]) is Literal and one[name] != other[name] for name in shared)
+    return required <= shared and not any(differ)
+
+
+def _is_pydantic(cls: type) -> bool:
+    return is_model(cls) or is_pydantic_dataclass(cls)
+
+
+def _read_model(value: object, handler: Callable[[object], object]) -> object:
+    model = handler(_with_floats(value, rounds=False))
+    try:
+        check_keys(value, model)
+    except TypeError as error:
+        raise ValueError(str(error)) from None
+    return model
+
+
+def _record(record: Any, use: Use, is_tagged: bool = False) -> Any:
+    cls = get_origin(record) or record
+    if _is_pydantic(cls):
+        return record if use == "reply" else Annotated[record, pydantic.WrapValidator(_read_model)]
+
+    def schema(_source: object, handler: Any) -> Any:  # lazy, because a class may contain itself
+        return handler.generate_schema(_mirror(record, use, is_tagged))
+
+    def build(given: Any) -> object:
+        if isinstance(given, tuple):
+            return cls(*given)
+        return cls(**{name: value for name, value in given.items() if name != TYPE_KEY})
+
+    def take_apart(value: object) -> object:
+        if type(value) is not cls:
+            raise ValueError("another member of its union")
+        fields = {name: getattr(value, name) for name in names}
+        return {TYPE_KEY: wire_name(cls), **fields} if is_tagged else fields
+
+    mirror = Annotated[Any, pydantic.GetPydanticSchema(schema)]
+    if is_typed_dict(cls):
+        return mirror
+    names = [each.name for each in fields_of(cls)]
+    return with_notes(mirror, BeforeValidator(take_apart) if use == "reply" else after(build))
+
+
+@functools.cache
+def _mirror(record: Any, use: Use, is_tagged: bool) -> Any:
+    cls = get_origin(record) or record
+    parts = [re.sub(r"\w+\.|\W", "", getattr(e, "__name__", str(e))) for e in get_args(record)]
+    title = "".join([cls.__name__, *parts, "Tagged" * is_tagged, "Input" * (use != "reply")])
+    fields = {name: json_type(hint, use) for name, hint in hints_of(record).items()}
+    if is_named_tuple(cls) and not is_tagged:
+        defaults = [] if use == "reply" else cls._field_defaults.values()
+        mirror = collections.namedtuple(title, fields, defaults=defaults)  # type: ignore[misc]
+        mirror.__annotations__ = fields
+        return mirror
+    if is_typed_dict(cls):
+        hints = typing.get_type_hints(cls, localns=defining_scope(cls), include_extras=True)
+        defaults = {key: None for key in fields if not unqualified(cls, key, hints[key])[1]}
+    elif use == "reply":
+        defaults = {}
+    else:
+        given = [each for each in fields_of(cls) if each.is_argument]
+        fields = {each.name: fields[each.name] for each in given}
+        defaults = {
+            e.name: e.default() if e.is_default_constant else None for e in given if e.has_default
+        }
+    tag = {TYPE_KEY: Literal[wire_name(cls)]} if is_tagged else {}
+    return object_type(title, tag | fields, defaults, cls.__doc__)
+
+
+def object_type(title: str, fields: dict[str, Any], defaults: dict[str, Any], text: Any) -> Any:
+    """Return the type of an object with exactly these keys. One with a default may be absent."""
+    keys = {name: Required[each] for name, each in fields.items()}
+    for name, default in defaults.items():
+        note = Field(json_schema_extra=default_of(default))
+        keys[name] = NotRequired[with_notes(fields[name], note)]
+    cls: Any = TypedDict(title, keys)  # type: ignore[operator]
+    cls.__doc__ = text
+    cls.__pydantic_config__ = pydantic.ConfigDict(extra="forbid")
+    return cls

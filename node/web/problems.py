@@ -1,0 +1,95 @@
+"""The response for each failure, as a problem of RFC 9457."""
+
+from __future__ import annotations
+
+import dataclasses
+import logging
+from http import HTTPStatus
+from typing import Any
+
+from fastapi import Response
+from fastapi.exceptions import RequestValidationError
+from pydantic_core import to_json
+
+from node import errors
+from node.actors.calls.dated_keys import EXPIRED
+from node.journal.errors import JournalUnavailableError
+from node.serialization.domain_errors import DomainError
+from node.web.json_types import adapter_of
+
+logger = logging.getLogger(__name__)
+
+MEDIA_TYPE = "application/problem+json"
+ERRORS_MAX = 20
+_NOT_HANDLED = (errors.LinkFullError, errors.MailboxFullError, errors.ConnectError)
+_UNKNOWN = (TimeoutError, errors.DeadActorError, errors.AuthorityLostError, JournalUnavailableError)
+_UNKNOWN_AT_HOST = (EXPIRED, JournalUnavailableError.__name__)
+_MEANINGS = {
+    409: "The actor has refused. `type` names the error, and `fields` has its fields.",
+    413: "The body is too large.",
+    415: "The body is not JSON: set Content-Type to application/json.",
+    422: "The request is invalid. `errors` names each field.",
+    500: "The call has failed. The server's log says why.",
+    503: "The call was not handled. Repeat it after Retry-After.",
+    504: "The outcome is unknown. Repeat the request, with the same Idempotency-Key if it had one.",
+}
+_TEXT = {"type": "string"}
+_ERROR = {"loc": {"type": "array", "items": {"type": ["string", "integer"]}}, "msg": _TEXT}
+_SCHEMA = {
+    "type": "object",
+    "required": ["type", "title", "status", "detail"],
+    "properties": {
+        "type": _TEXT,
+        "title": _TEXT,
+        "status": {"type": "integer"},
+        "detail": _TEXT,
+        "fields": {"type": "object", "additionalProperties": True},
+        "errors": {"type": "array", "items": {"type": "object", "properties": _ERROR}},
+    },
+}
+
+
+def documented(body_bytes_max: int) -> dict[int | str, dict[str, Any]]:
+    """Return the failures of a route for its OpenAPI document."""
+    responses: dict[int | str, dict[str, Any]] = {
+        status: {"description": text, "content": {MEDIA_TYPE: {"schema": _SCHEMA}}}
+        for status, text in _MEANINGS.items()
+    }
+    responses[413]["description"] = f"The body has more than {body_bytes_max} bytes."
+    responses[503]["headers"] = {"Retry-After": {"schema": {"type": "integer"}}}
+    responses["4XX"] = {"description": "The application has denied the request."}
+    return responses
+
+
+def problem(status: int, detail: str = "", **members: object) -> Response:
+    """Return a response whose `detail` defaults to the meaning of its status."""
+    body = {"type": "about:blank", "title": HTTPStatus(status).phrase, "status": status}
+    content = to_json(body | {"detail": detail or _MEANINGS[status]} | members)
+    return Response(content, status, {"Retry-After": "1"} if status == 503 else None, MEDIA_TYPE)
+
+
+def invalid(why: str, *location: str) -> RequestValidationError:
+    """Return the error for one field, such as `"query", "after"`."""
+    return RequestValidationError([{"loc": location, "msg": why}])
+
+
+def response_to(error: Exception) -> Response:
+    """Only the texts of a refusal and of invalid input are meant for the caller."""
+    if isinstance(error, RequestValidationError):
+        # FastAPI's own response repeats the input, and fails if JSON cannot hold that.
+        found = [{"loc": each["loc"], "msg": each["msg"]} for each in error.errors()[:ERRORS_MAX]]
+        texts = (f"{'.'.join(map(str, each['loc']))}: {each['msg']}" for each in found)
+        return problem(422, "; ".join(texts), errors=found)
+    if isinstance(error, DomainError):
+        cls: Any = type(error)
+        fields = adapter_of(cls).validate_python(error) if dataclasses.is_dataclass(cls) else {}
+        name = error._wire_name or "about:blank"
+        return problem(
+            409, str(error) or cls.__name__, type=name, title=cls.__name__, fields=fields
+        )
+    if isinstance(error, _NOT_HANDLED):
+        return problem(503)
+    if isinstance(error, _UNKNOWN) or getattr(error, "type_name", None) in _UNKNOWN_AT_HOST:
+        return problem(504)
+    logger.error("an HTTP request failed", exc_info=error)
+    return problem(500)

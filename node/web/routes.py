@@ -1,0 +1,277 @@
+"""`router`: one FastAPI route for each exposed method, feed and job."""
+
+from __future__ import annotations
+
+import functools
+import hashlib
+import inspect
+import json
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from typing import TYPE_CHECKING, Annotated, Any, get_args
+
+from fastapi import APIRouter, Body, Depends, Header, Path, Query, Response
+from pydantic import GetPydanticSchema
+
+from node.actors.overload.waiting import fail_fast
+from node.entities.entity import ID_MAX
+from node.errors import ActorFailedError
+from node.feeds import cursors
+from node.feeds.declaration import Declaration
+from node.methods.actors import AnyEntity, MethodActor
+from node.methods.calls import BoundMethod
+from node.methods.messages import Generated
+from node.methods.proxies import declaration_of
+from node.persistence.receipts.keys import KEY_MAX
+from node.serialization.fields import FieldKind
+from node.serialization.registry import answer_annotation
+from node.serialization.schema import schema_of
+from node.web import json_types, problems, streams
+from node.web.guards import ID_SEGMENT, GuardedRoute, check_dependencies
+from node.web.json_types import json_type, resolved, with_notes
+
+if TYPE_CHECKING:
+    from node import ActorSystem, Client
+
+Dependency = Callable[..., Any]
+Handler = Callable[[Any, str | None, dict[str, Any]], Awaitable[Response]]
+"""Takes the proxy, the caller and the values of the route's parameters."""
+
+KEY_PREFIX = "tenure-caller:"
+_KEY_HEADER = "Idempotency-Key"
+_IN_URL = {"str", "int", "float", "bool", "enum", "literal", "decimal", "uuid"}
+_IN_URL |= {"datetime", "date", "timedelta"}
+
+
+def router(
+    client: Client | ActorSystem,
+    cls: type[MethodActor],
+    *,
+    expose: Iterable[object],
+    allow: Dependency,
+    fill: Mapping[str, Dependency] | None = None,
+    body_bytes_max: int = 1024 * 1024,
+) -> APIRouter:
+    """Return the routes of an `Entity` or `Singleton` class. docs/fastapi.md has the rules.
+
+    Args:
+        client: Makes the calls. It may be opened later.
+        cls: The class, whose `name` starts each path.
+        expose: Its commands, queries, feeds and jobs that get routes, such as `Cart.add`.
+        allow: The dependency that guards every route. It raises to deny a request, or else returns
+            a string that identifies the caller, or None.
+        fill: The dependency that supplies each of these parameters, which no request may set.
+        body_bytes_max: A larger body is refused.
+
+    Raises:
+        TypeError: Something cannot be exposed or filled, or a dependency is unsafe.
+    """
+    if not hasattr(client, "__aenter__"):
+        raise TypeError(f"invalid client {client!r:.80}: expected a Client or an ActorSystem")
+    if not callable(allow):
+        raise TypeError(f"invalid allow={allow!r:.80}: expected a dependency, such as a function")
+    routes = _Routes(client, cls, allow, fill or {}, body_bytes_max)
+    names = dict.fromkeys(_name_of(cls, each) for each in expose)
+    calls = [cls._tenure_calls[name] for name in names if name in cls._tenure_calls]
+    if unused := (fill or {}).keys() - {each.name for call in calls for each in call.parameters}:
+        raise TypeError(f"fill has {min(unused)!r}, which no exposed method takes: correct it")
+    for name in names:
+        method = cls._tenure_methods.get(name)
+        if method is None:
+            routes.add_feed(name)
+        elif method.options.kind == "job":
+            routes.add_job(name, method)
+        else:
+            routes.add_call(name, method)
+    return routes.router
+
+
+def _name_of(cls: type[MethodActor], exposed: object) -> str:
+    for name in dir(cls):
+        member, method = inspect.getattr_static(cls, name, None), cls._tenure_methods.get(name)
+        is_call = isinstance(exposed, BoundMethod) and exposed._generated is method
+        if is_call or (member is exposed and (method or isinstance(member, Declaration))):
+            if method is not None and method.options.internal:
+                raise TypeError(f"{cls.__name__}.{name} is internal: remove it from expose")
+            return name
+    raise TypeError(
+        f"cannot expose {exposed!r:.80}: expected a command, query, feed or job of this class, "
+        f"written as {cls.__name__}.NAME"
+    )
+
+
+def _parameter(name: str, annotation: Any, *notes: object, **default: Any) -> inspect.Parameter:
+    annotation = with_notes(annotation, *notes)
+    return inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, annotation=annotation, **default)
+
+
+async def _id(entity_id: Annotated[str, Path(alias="id", min_length=1, max_length=ID_MAX)]) -> str:
+    return entity_id
+
+
+def _fits_url(kind: FieldKind) -> bool:
+    parts = [each for each in kind.parts if each.form != "none"]
+    if kind.form == "union":
+        return len(parts) == 1 and _fits_url(parts[0])
+    return (parts[0] if kind.form in ("list", "tuple", "set") else kind).form in _IN_URL
+
+
+def _checking(kind: FieldKind, is_key: bool) -> object:
+    """Return a validator with tenure's own rules, so that their errors name the field."""
+
+    def check(value: object) -> object:
+        kind.check(value, 1)
+        if is_key and (value is None or KEY_PREFIX in str(value)):
+            raise ValueError(f"it is the key, so it cannot be null or contain {KEY_PREFIX}")
+        return value
+
+    return json_types.after(check)
+
+
+def _scoped(caller: str | None, key: str) -> str:
+    """Return a key that no other caller can produce. It is stored, so it must never change."""
+    return KEY_PREFIX + hashlib.sha256(json.dumps([caller, key]).encode()).hexdigest()
+
+
+class _Routes:
+    def __init__(
+        self, client: Any, cls: Any, allow: Dependency, fill: Mapping[str, Dependency], limit: int
+    ) -> None:
+        self._client = client
+        self._cls = cls
+        self._allow = allow
+        self._fill = fill
+        self._is_entity = issubclass(cls, AnyEntity)
+        self._entities = functools.cache(lambda: client.entities(cls))
+        name = declaration_of(cls).name
+        self.router = APIRouter(
+            prefix=f"/{name}" + ID_SEGMENT * self._is_entity,
+            tags=[name],
+            responses=problems.documented(limit),
+            route_class=type("Route", (GuardedRoute,), {"body_bytes_max": limit}),
+        )
+
+    def add_call(self, name: str, method: Generated) -> None:
+        """Add the POST of a command or query, and the GET of a query that fits into a URL."""
+        options, hints = method.options, json_types.hints_of(method.cls)
+        own_key = options.key or options.inherited_key
+        kinds = {field.name: kind for field, kind in schema_of(method.cls).fields}
+        given = [each for each in method.parameters if each.name not in self._fill]
+        defaults = {each.name: each.default for each in given if each.default is not each.empty}
+        filled = [each.name for each in method.parameters if each.name in self._fill]
+        reply = resolved(answer_annotation(method.cls), method.cls.__module__)
+        encode = json_types.encoder_of(reply)
+
+        def type_of(field: str, use: json_types.Use) -> Any:
+            return with_notes(
+                json_type(hints[field], use), _checking(kinds[field], field == own_key)
+            )
+
+        async def call(proxy: Any, caller: str | None, values: dict[str, Any]) -> Response:
+            bound, key = getattr(proxy, name), values.pop("key", None)
+            arguments = values.pop("body", None) or {}
+            # What remains is prefixed. A URL cannot hold None, so there it means an absent value.
+            arguments |= {k[2:]: v for k, v in values.items() if v is not None or k[2:] in filled}
+            if key is not None:
+                bound = bound.options(key=_scoped(caller, key))
+            try:
+                with fail_fast():
+                    result = await bound(**arguments)
+            except ActorFailedError as error:
+                if error.type_name != "IdempotencyKeyError" or not (key or own_key):
+                    raise
+                why = f"a key has 1 to {KEY_MAX} characters, and is not reused for another request"
+                place = ("body", own_key) if own_key else ("header", _KEY_HEADER)
+                raise problems.invalid(why, *place) from None
+            return Response(encode(result), media_type="application/json")
+
+        supplied = [_parameter(f"p_{each}", Any, Depends(self._fill[each])) for each in filled]
+        title = self._cls.__name__ + name.title().replace("_", "")
+        fields = {each.name: type_of(each.name, "body") for each in given}
+        body = json_types.object_type(title + "Arguments", fields, defaults, None)
+        optional = {"default": None} if len(defaults) == len(given) else {}
+        posted = [_parameter("body", body, Body(), **optional)]
+        if options.kind == "command" and own_key is None:
+            header = Header(alias=_KEY_HEADER, min_length=1, max_length=KEY_MAX)
+            posted.append(_parameter("key", str, header, default=None))
+        model = json_type(reply, "reply")
+        self._add("POST", name, call, supplied + posted, response_model=model)
+        if options.kind == "query" and all(_fits_url(kinds[each]) for each in fields):
+            for each in fields:
+                extra = json_types.default_of(defaults.get(each))
+                query = Query(alias=each, title=each, json_schema_extra=extra)
+                optional = {"default": None} if each in defaults else {}
+                supplied.append(_parameter(f"p_{each}", type_of(each, "text"), query, **optional))
+            self._add("GET", name, call, supplied, response_model=model)
+
+    def add_job(self, name: str, method: Generated) -> None:
+        """Add the GET that waits for a job's result."""
+        reply = resolved(answer_annotation(method.result), method.cls.__module__)
+        encode = json_types.encoder_of(reply)
+
+        async def wait(proxy: Any, _caller: str | None, values: dict[str, Any]) -> Response:
+            with fail_fast():
+                result = await getattr(proxy, name).result(values["key"])
+            return Response(encode(result), media_type="application/json")
+
+        key = _parameter("key", str, Query(min_length=1, max_length=KEY_MAX))
+        self._add("GET", name, wait, [key], response_model=json_type(reply, "reply"))
+
+    def add_feed(self, name: str) -> None:
+        """Add the GET that streams a feed."""
+        feed = getattr(self._cls, name)
+        (written,) = get_args(getattr(feed, "__orig_class__", None)) or (Any,)
+        item = resolved(written, feed._module)
+        encode = json_types.encoder_of(item)
+
+        async def stream(proxy: Any, _caller: str | None, values: dict[str, Any]) -> Response:
+            after = values["last_event_id"] or values["after"]
+            return await streams.opened(proxy.subscribe(feed, after=after), encode)
+
+        def start(text: str) -> str | None:
+            if text not in ("", "end"):
+                cursors.decode(text)
+            return text or None
+
+        def schema(core: Any, handler: Any) -> Any:
+            return {"type": "string", "contentSchema": handler(core)}
+
+        cursor = Annotated[str, json_types.after(start)]
+        parameters = [
+            _parameter("after", cursor, Query(description="A cursor, or `end`."), default=None),
+            _parameter("last_event_id", cursor, Header(alias="Last-Event-ID"), default=None),
+        ]
+        model = with_notes(json_type(item, "reply"), GetPydanticSchema(None, schema))
+        text = "Server-sent events. `contentSchema` describes the data of each message."
+        responses = {200: {"model": model, "description": text}}
+        self._add(
+            "GET", name, stream, parameters, response_class=streams.EventStream, responses=responses
+        )
+
+    def _add(
+        self, verb: str, name: str, handle: Handler, own: list[inspect.Parameter], **options: Any
+    ) -> None:
+        async def endpoint(caller: object, shared: Response, **values: Any) -> Response:
+            try:
+                if not isinstance(caller, str | None):  # such as False, which was meant to deny
+                    raise TypeError(
+                        f"allow returned a {type(caller).__name__}: return a string or None, and "
+                        f"raise HTTPException to deny a request"
+                    )
+                if self._is_entity:
+                    proxy = self._entities()[values.pop("id")]
+                else:
+                    proxy = self._client.singleton(self._cls)
+                response = await handle(proxy, caller, values)
+            except Exception as error:  # noqa: BLE001 - its text must not reach the caller
+                response = problems.response_to(error)
+            response.raw_headers += shared.raw_headers  # such as the cookies of dependencies
+            return response
+
+        first = [_parameter("caller", Any, Depends(self._allow)), _parameter("shared", Response)]
+        # The document shows the last dependency's declaration of a parameter, so this follows all.
+        last = [_parameter("id", str, Depends(_id))] * self._is_entity
+        vars(endpoint)["__signature__"] = inspect.Signature(first + own + last)
+        member = inspect.getattr_static(self._cls, name)
+        endpoint.__doc__ = vars(member).get("__doc__")
+        self.router.add_api_route(f"/{name}", endpoint, methods=[verb], name=name, **options)
+        check_dependencies(vars(self.router.routes[-1])["dependant"])

@@ -1,0 +1,78 @@
+"""A subscription as a stream of server-sent events."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import AsyncGenerator, Callable
+from typing import Any
+
+from fastapi.responses import StreamingResponse
+from pydantic_core import to_json
+
+from node.actors.subscribing import Subscription
+from node.errors import TenureError
+from node.feeds.errors import FeedGapError, FeedTimeoutError
+from node.feeds.events import Reset
+
+logger = logging.getLogger(__name__)
+
+KEEP_ALIVE_S = 15.0  # proxies close a connection that is silent for a minute
+_HEADERS = {"Cache-Control": "no-store", "X-Accel-Buffering": "no"}
+
+
+class EventStream(StreamingResponse):
+    """Ends its subscription when the caller leaves, which Starlette leaves to the collector."""
+
+    media_type = "text/event-stream"
+    events: AsyncGenerator[bytes, None]
+
+    async def __call__(self, *asgi: Any) -> None:
+        try:
+            await super().__call__(*asgi)
+        finally:
+            await self.events.aclose()
+
+
+async def opened(subscription: Subscription[Any], encode: Callable[[Any], bytes]) -> EventStream:
+    """Subscribe before the response starts, so that a caller misses nothing after its `open`."""
+    events = _events(subscription, encode)
+    first = await anext(events)
+
+    async def content() -> AsyncGenerator[bytes, None]:
+        yield first
+        try:
+            async for event in events:
+                yield event
+        except TenureError:
+            logger.exception("a stream of events failed")
+
+    response = EventStream(content(), headers=_HEADERS)
+    response.events = events
+    return response
+
+
+async def _events(
+    subscription: Subscription[Any], encode: Callable[[Any], bytes]
+) -> AsyncGenerator[bytes, None]:
+    try:
+        async with subscription as feed:
+            # A caller that reconnects before the first item must not start at a later "end".
+            yield b"id: %s\n\n" % feed.cursor.encode()
+            while True:
+                try:
+                    async with asyncio.timeout(KEEP_ALIVE_S):
+                        _, item = await anext(feed)
+                except TimeoutError:
+                    yield b": keep-alive\n\n"
+                    continue
+                except StopAsyncIteration:
+                    return
+                is_reset = isinstance(item, Reset)
+                data = b"event: reset\ndata: {}" if is_reset else b"data: " + encode(item)
+                yield b"id: %s\n%s\n\n" % (feed.cursor.encode(), data)
+    except FeedGapError as gap:
+        yield b"event: gap\ndata: %s\n\n" % to_json({"first": gap.first, "last": gap.last})
+    except FeedTimeoutError:
+        # A browser reconnects after the end of a stream, but never after an error status.
+        yield b": unavailable\n\n"

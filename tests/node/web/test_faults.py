@@ -1,0 +1,136 @@
+"""The router's streams, and its replies while the cluster fails."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+
+import pytest
+
+from node.testkit import World
+from node.web import router
+from tests.node.web.claims import Claim, anyone
+from tests.node.web.test_router import Site, refusal
+from tests.scenarios.overload import kit
+
+
+class Stream:
+    """An open request, whose response httpx would read to its end."""
+
+    def __init__(self, site, path, query="", last_id=None):
+        headers = [] if last_id is None else [(b"last-event-id", last_id.encode())]
+        scope = {"type": "http", "method": "GET", "path": path, "headers": headers}
+        self.status, self.text, self._world = None, "", site.world
+
+        async def start():
+            self._inbox = asyncio.Queue()
+            self._inbox.put_nowait({"type": "http.request"})
+            request = site.app(
+                scope | {"query_string": query.encode()}, self._inbox.get, self._send
+            )
+            self.task = asyncio.create_task(request)
+
+        site.world.run(start(), node="web")
+        site.world.run_until(lambda: self.text)
+
+    async def _send(self, message):
+        self.status = message.get("status", self.status)
+        self.text += message.get("body", b"").decode()
+
+    def values(self, field):
+        lines = (line.partition(": ") for line in self.text.splitlines())
+        return [value for name, _, value in lines if name == field]
+
+    def amounts(self):
+        return [int(json.loads(each)["amount"]) for each in self.values("data")]
+
+    def close(self):
+        async def leave():
+            self._inbox.put_nowait({"type": "http.disconnect"})
+            await self.task
+
+        self._world.run(leave(), node="web")
+
+
+@pytest.fixture
+def site():
+    with World(seed=1, nodes="a", setup=[Claim]) as world:
+        yield Site(world, ask_timeout_s=20)
+
+
+def test_a_stream_misses_and_repeats_nothing_through_failovers_and_reconnections():
+    with World(seed=1, nodes="a b c", setup=[Claim]) as world:
+        site = Site(world)
+        site.add("x", amount="0")
+        stream, seen = Stream(site, "/web-claim/x/news", "after=end"), []
+        for number, member in enumerate("abc"):
+            stream.close()  # the first one before any item
+            seen += stream.amounts()
+            site.add("x", amount=str(2 * number + 1))
+            stream = Stream(site, "/web-claim/x/news", "after=end", stream.values("id")[-1])
+            world.crash(member)
+            site.add("x", amount=str(2 * number + 2))
+            world.run_until(lambda stream=stream: len(stream.amounts()) >= 2)
+            world.restart(member)
+            world.until_all_up()
+        stream.close()
+        assert seen + stream.amounts() == [1, 2, 3, 4, 5, 6]
+
+
+def test_an_idle_stream_stays_open(site):
+    stream = Stream(site, "/web-claim/x/news")
+    site.world.run_until(lambda: "keep-alive" in stream.text)
+    site.add("x", amount="1")
+    site.world.run_until(lambda: stream.amounts() == [1])
+    stream.close()
+
+
+def test_a_gap_is_reported_and_ends_the_stream(site):
+    site.add("x")
+    stream = Stream(site, "/web-claim/x/news", last_id="7")
+    site.world.run_until(stream.task.done)
+    assert (stream.status, stream.values("event")) == (200, ["gap"])
+    assert json.loads(stream.values("data")[0]) == {"first": 1, "last": 1}
+
+
+def test_a_feed_that_has_started_again_says_so(site):
+    stream = Stream(site, "/web-claim/x/typing", last_id="7-1")
+    site.world.run_until(lambda: stream.values("event") == ["reset"])
+    stream.close()
+
+
+def test_a_browser_is_told_to_reconnect_while_the_cluster_is_down(site):
+    site.world.crash("a")
+    stream = Stream(site, "/web-claim/x/news")
+    site.world.run_until(stream.task.done)
+    assert (stream.status, stream.values("data")) == (200, [])
+
+
+def test_an_unknown_outcome_is_504(site):
+    assert "Idempotency-Key" in refusal(site.post("/web-claim/x/hang"), 504)
+
+
+def test_a_request_counts_once_through_an_outage_of_the_database(site):
+    site.add("x")
+    site.world.journal_faults("a").down = True
+    refusal(site.add("x", key="k"), 504)
+    site.world.journal_faults("a").down = False
+    assert [site.add("x", key="k").json() for _ in range(2)] == [2, 2]
+
+
+def test_overload_is_503_and_has_no_effect():
+    with kit.cluster() as world:
+        site = Site(world)
+        site.app.include_router(router(site.client, kit.Tab, expose=[kit.Tab.add], allow=anyone))
+
+        async def add(number):
+            await asyncio.sleep(number * 0.02)
+            return await site.request("POST", f"/overload-tab/{number}/add", json={"cost_s": 0.1})
+
+        async def load():
+            return await asyncio.gather(*map(add, range(200)))
+
+        responses = world.run(load(), node="web")
+        refused = [each for each in responses if each.status_code != 200]
+        assert {(each.status_code, each.headers["retry-after"]) for each in refused} == {(503, "1")}
+        assert kit.SEEN["added"] == len(responses) - len(refused) > 0

@@ -1,0 +1,317 @@
+"""The router's calls, in front of a simulated cluster."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+from typing import Annotated
+
+import httpx
+import pytest
+from fastapi import Depends, FastAPI, Query, Security
+from fastapi.security import APIKeyQuery
+
+from node import ActorRef, BlockingClient, Client, Entity, query
+from node.testkit import World
+from node.web import router
+from node.web.routes import _scoped
+from tests.node.web.claims import Budget, Claim, anyone, application
+
+LINE = {"amount": "19.90", "at": "2027-01-01T00:00:00+02:00", "kind": "travel"}
+JSON = {"content-type": "application/json"}
+EVERYTHING = {
+    "nothing": None,
+    "flag": True,
+    "count": 2**64 - 1,
+    "positive": 2,
+    "ratio": 0.1,
+    "name": "é😀",
+    "data": "/+8=",
+    "money": "0.12345678901234567890123456789012345670",
+    "uuid": "00000000-0000-0000-0000-000000000007",
+    "path": "/a/b",
+    "host": "127.0.0.1",
+    "network": "::1/128",
+    "day": "2027-01-31",
+    "time": "09:30:00",
+    "span": "PT1.5S",
+    "line": LINE,
+    "level": 2,
+    "choice": 2,
+    "numbers": [-(2**63)],
+    "pair": ["a", "1.0"],
+    "tags": ["a"],
+    "points": [[1, 2]],
+    "by_number": {"1": "AA=="},
+    "by_level": {"2": "high"},
+    "by_point": [[[1, 2], 3]],
+    "ordered": {"b": 1, "a": 2},
+    "counts": {"a": 2},
+    "queue": [1, 2],
+    "sequence": ["a"],
+    "label": {"text": "a"},
+    "address": {"streetName": "High", "rent": "1.10"},
+    "tree": {"children": [{"children": []}]},
+    "page": {"items": ["2027-01-31"]},
+    "entry": {"$type": "web-test.debit", "cents": 1},
+    "either": "7",
+    "array": [[1, 2], [3, 4]],
+    "small": 0.5,
+    "anything": {"a": [1.5, None]},
+}
+
+
+class Site:
+    """Sends requests to an application in the process of its client."""
+
+    def __init__(self, world, **settings):
+        self.world = world
+        self.client = world.until_all_up().client("web", **settings)
+        self.app = application(self.client, Claim.crash, Claim.hang, Claim.news, Claim.typing)
+
+    async def request(self, method, path, **options):
+        transport = httpx.ASGITransport(self.app)
+        async with httpx.AsyncClient(transport=transport, base_url="http://app") as http:
+            return await http.request(method, path, **options)
+
+    def get(self, path, **options):
+        return self.world.run(self.request("GET", path, **options), node="web")
+
+    def post(self, path, body=None, **options):
+        return self.world.run(self.request("POST", path, json=body, **options), node="web")
+
+    def add(self, claim, user="", key=None, **line):
+        headers = {"x-user": user} | ({} if key is None else {"idempotency-key": key})
+        return self.post(f"/web-claim/{claim}/add", {"line": LINE | line}, headers=headers)
+
+
+@pytest.fixture(scope="module")
+def site():
+    """Each test uses ids of its own."""
+    with World(seed=1, nodes="a", setup=[Claim, Budget]) as world:
+        yield Site(world)
+
+
+def refusal(response, status=422):
+    assert response.status_code == status, response.text
+    assert response.headers["content-type"] == "application/problem+json"
+    assert response.json()["status"] == status
+    return response.json()["detail"]
+
+
+def test_commands_queries_singletons_and_jobs_have_routes(site):
+    assert site.add("routes", "ann").json() == 1
+    assert site.add("routes", "bob", kind="food").headers["x-checked"] == "add"
+    assert site.post("/web-claim/routes/users").json() == ["ann", "bob"]
+    assert site.get("/web-claim/routes/users?skip=1&level=2").json() == ["bob"]
+    assert site.get("/web-claim/routes/users?kinds=travel").json() == ["ann"]
+    assert site.post("/web-budget/spend", {"id": 3}).json() == 3
+    assert site.post("/web-claim/routes/submit", {"key": "a/b"}).json() is None
+    assert site.get("/web-claim/routes/settle?key=a/b").json() == "0.10"
+    assert site.get("/web-claim/routes/settle?key=c").json()["type"] == "tenure.job-not-found"
+
+
+def test_a_request_reaches_only_what_is_exposed_and_allowed(site):
+    """Covers I-1030."""
+    for name in ("hidden", "audit"):
+        assert site.post(f"/web-claim/guarded/{name}").status_code == 404
+    assert site.get("/web-claim/guarded/add").status_code == 405
+    for path, methods in site.app.openapi()["paths"].items():
+        for method in methods if path.startswith("/web-claim") else ():
+            request = site.request(method, path.format(id="guarded"), headers={"x-user": "mallory"})
+            assert site.world.run(request, node="web").status_code == 403, path
+    assert site.add("closed").status_code == 403
+    assert "body.user" in refusal(site.post("/web-claim/guarded/add", {"line": LINE, "user": "b"}))
+    assert "query.user" in refusal(site.post("/web-claim/guarded/add?user=b", {"line": LINE}))
+    assert site.get("/web-claim/closed/users").json() == []
+    assert site.get("/web-claim/guarded/users").json() == []
+
+
+def test_an_allow_that_returns_false_lets_nothing_through(site, monkeypatch):
+    async def is_owner():
+        return False
+
+    monkeypatch.setitem(site.app.dependency_overrides, anyone, is_owner)
+    refusal(site.post("/web-budget/spend", {"id": 1}), 500)
+
+
+class Registry(Entity[int], name="web-registry"):
+    @query
+    def find(self) -> ActorRef[str]: ...
+
+
+def by_wrong_name(claim_id: str): ...
+def by_plain_operation(operation: str): ...
+def indirectly(user: Annotated[str, Depends(by_wrong_name)]): ...
+def by_id(id: str): ...  # noqa: A002
+
+
+@pytest.mark.parametrize(
+    ("arguments", "text"),
+    [
+        ({"expose": [Claim.audit]}, "audit is internal"),
+        ({"expose": ["add"]}, "cannot expose 'add'"),
+        ({"expose": [Budget.spend]}, "cannot expose"),
+        ({"fill": {"usr": anyone}}, "'usr'"),
+        ({"allow": None}, "allow=None"),
+        ({"allow": by_wrong_name}, "could set claim_id"),
+        ({"allow": by_plain_operation}, "could set operation"),
+        ({"fill": {"user": indirectly}}, "could set claim_id"),
+        ({"cls": Budget, "expose": [Budget.spend], "allow": by_id}, "could set id"),
+        ({"cls": Registry, "expose": [Registry.find]}, "ActorRef"),
+        ({"client": BlockingClient(seeds=["127.0.0.1:1"])}, "expected a Client"),
+    ],
+)
+def test_an_unsafe_router_is_refused(arguments, text):
+    usual = {"client": Client(seeds=["127.0.0.1:1"]), "cls": Claim, "expose": [Claim.add]}
+    with pytest.raises(TypeError, match=text):
+        router(**usual | {"allow": anyone} | arguments)
+
+
+async def by_token(
+    token: Annotated[str, Query()], key: Annotated[str, Security(APIKeyQuery(name="key"))]
+):
+    return token
+
+
+def test_a_dependency_may_declare_query_parameters(site, monkeypatch):
+    monkeypatch.setattr(site, "app", FastAPI())
+    site.app.include_router(router(site.client, Claim, expose=[Claim.own_id], allow=by_token))
+    assert site.get("/web-claim/a/own_id?token=1&key=2").json() == "a"
+
+
+@pytest.mark.parametrize("name", ["a/b", "/", "a/add", "50%2F", "a\nb", "é ?#", "x" * 256, ".."])
+def test_any_valid_id_can_be_addressed(site, name):
+    escaped = "".join(f"%{byte:02X}" for byte in name.encode())
+    assert site.get(f"/web-claim/{escaped}/own_id").json() == name
+
+
+def test_a_browser_can_address_an_id_of_dots(site):
+    assert site.get("/web-claim/-/own_id?$id=..").json() == ".."
+    assert "query.$id" in refusal(site.get("/web-claim/-/own_id?$id=closed"))
+
+
+def test_a_key_counts_once_for_each_caller(site):
+    """Covers I-1031."""
+    callers = ["ann", "ann", "bob", "", ""]
+    assert [site.add("keys", user, "k").json() for user in callers] == [1, 1, 2, 3, 3]
+    assert site.add("keys", "an", "nk").json() == 4
+    assert "header.Idempotency-Key" in refusal(site.add("keys", "ann", "k", amount="1"))
+    assert "header.Idempotency-Key" in refusal(site.add("keys", "ann", "k" * 257))
+    blocking = site.post("/web-claim/keys/pay", {"reference": _scoped("ann", "next")})
+    assert "body.reference" in refusal(blocking)
+    assert site.add("keys", "ann", "next").json() == 5
+
+
+def test_a_command_keeps_its_own_key(site):
+    assert site.post("/web-claim/own/pay", {"reference": "r", "cents": 1}).json() == 1
+    for body in ({"reference": "r", "cents": 2}, {"reference": ""}):
+        again = site.post("/web-claim/own/pay", body, headers={"idempotency-key": "k"})
+        assert "body.reference" in refusal(again)
+
+
+def test_a_refusal_has_its_name_and_fields(site):
+    response = site.add("refused", amount="101")
+    refusal(response, 409)
+    assert response.json()["type"] == "web-test.too-high"
+    assert response.json()["fields"] == {"limit": "100.00", "status": "open"}
+
+
+def test_a_failure_is_logged_and_reveals_nothing(site, caplog):
+    response = site.post("/web-claim/failing/crash")
+    refusal(response, 500)
+    assert "secret" not in response.text
+    assert "RuntimeError" not in response.text
+    assert any("secret" in str(e.exc_info) for e in caplog.records if e.name == "node.web.problems")
+
+
+def test_every_field_type_comes_back_as_it_was_sent(site):
+    tree = {"children": [{"children": [], "size": 0}], "size": 1}
+    response = site.post("/web-claim/a/echo", {"value": EVERYTHING})
+    assert response.json() == EVERYTHING | {"tree": tree}
+
+
+def test_a_number_loses_no_digit(site):
+    digits = "0.12345678901234567890123456780"
+    address = f'{{"streetName": "", "rent": {digits}}}'
+    value = f'{{"money": {digits}, "address": {address}, "ratio": 1.50, "anything": [1e2]}}'
+    echo = site.post("/web-claim/a/echo", content=f'{{"value": {value}}}', headers=JSON).json()
+    assert (echo["money"], echo["address"]["rent"]) == (digits, digits)
+    assert (echo["ratio"], echo["anything"]) == (1.5, [100.0])
+
+
+@pytest.mark.parametrize(
+    ("value", "field"),
+    [
+        ({"cuont": 1}, "cuont"),
+        ({"count": True}, "count"),
+        ({"count": 2**64}, "count"),
+        ({"positive": 0}, "positive"),
+        ({"ratio": float("nan")}, "ratio"),
+        ({"name": "\ud800"}, "value"),
+        ({"data": "é"}, "data"),
+        ({"money": "1e9999999"}, "money"),
+        ({"line": LINE | {"at": "2027-01-01T00:00:00"}}, "line.at"),
+        ({"line": LINE | {"at": "2027"}}, "line.at"),
+        ({"line": LINE | {"knid": "food"}}, "line.knid"),
+        ({"label": {"text": "", "wieght": 1}}, "label.wieght"),
+        ({"address": {"streetName": "", "rnet": 1}}, "rnet"),
+        ({"tree": {"size": 1}}, "tree.size"),
+        ({"entry": {"cents": 1}}, "$type"),
+        ({"by_number": {"x": ""}}, "by_number"),
+        ({"array": [1.5]}, "array"),
+        ({"array": [70_000]}, "array"),
+        ({"small": 1e300}, "small"),
+        ({"anything": [2**70]}, "anything"),
+        ({"anything": json.loads("[" * 200 + "]" * 200)}, "anything"),
+    ],
+)
+def test_an_invalid_value_is_refused_by_name(site, value, field):
+    content = json.dumps({"value": value})
+    assert field in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
+
+
+def test_an_invalid_request_is_refused_by_name(site):
+    for content in (b"{", b"\xff", b"[" * 100_000, b"1" * 5000, b"1e" + b"9" * 30, b"[]"):
+        assert "body" in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
+    assert "Content-Type" in refusal(site.post("/web-claim/a/users", content=b"{}"), 415)
+    assert "query.skpi" in refusal(site.get("/web-claim/a/users?skpi=1"))
+    assert "query.after" in refusal(site.get("/web-claim/a/news?after=x"))
+    for name in ("", "x" * 257):
+        assert "path.id" in refusal(site.get(f"/web-claim/{name}/users"))
+
+
+@pytest.mark.parametrize(("headers", "read"), [({}, 3), ({"content-length": "50000000"}, 0)])
+def test_a_large_body_is_refused_before_it_is_read(site, headers, read):
+    sent = []
+
+    async def chunks():
+        for number in range(100):
+            sent.append(number)
+            yield b" " * 500_000
+
+    response = site.post("/web-claim/a/users", content=chunks(), headers=JSON | headers)
+    assert "1048576 bytes" in refusal(response, 413)
+    assert len(sent) == read
+
+
+def test_the_document_has_the_docstrings_and_no_filled_parameter(site):
+    document = site.app.openapi()
+    paths, schemas = document["paths"], document["components"]["schemas"]
+    assert paths["/web-claim/{id}/add"]["post"]["description"] == "Add a line to the claim."
+    assert schemas["LineInput"]["description"] == "One expense."
+    assert [*schemas["ClaimAddArguments"]["properties"]] == ["line"]
+    assert schemas["LineInput"]["required"] == ["amount", "at"]
+    assert schemas["Line"]["required"] == ["amount", "at", "kind"]
+    assert [*paths["/web-claim/{id}/echo"]] == ["post"]
+    (path,) = (e for e in paths["/web-claim/{id}/add"]["post"]["parameters"] if e["in"] == "path")
+    assert path["schema"]["maxLength"] == 256
+    stream = paths["/web-claim/{id}/news"]["get"]["responses"]["200"]["content"]
+    assert stream["text/event-stream"]["schema"]["contentSchema"]["$ref"].endswith("/Line")
+
+
+def test_fastapi_is_needed_only_for_the_router():
+    code = "import sys; sys.modules['fastapi'] = None; import node; import node.web"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=120)
+    assert done.stderr.endswith("install tenure[fastapi]\n")
