@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import argparse
 
-from bench import imports, inspection, smoke, tracing
+from bench import imports, inspection, smoke, tracing, web
 from bench.client import command as client
 from bench.failover import command as failover
 from bench.feeds import command as feeds
@@ -52,6 +52,7 @@ BENCHMARKS = {
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),
     "tracing": (tracing, "instructions that tracing adds to an ask while it is off"),
+    "web": (web, "the rate of the router's routes, as a ratio to a hand-written one"),
 }
 
 

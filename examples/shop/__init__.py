@@ -6,9 +6,9 @@ scaled, restarted or killed without any effect on the cluster. In the directory 
     tenure --processes 3 --app shop.actors &
     TENURE_SEEDS=127.0.0.1:25520 uvicorn shop.web:app --workers 3 &
 
-    curl localhost:8000/carts/alice/items --json '{"item": "tea", "count": 2}'
-    curl -X POST localhost:8000/carts/alice/checkout
-    curl localhost:8000/orders/alice:1
+    curl localhost:8000/cart/alice/add_item --json '{"item": "tea", "count": 2}'
+    curl -X POST localhost:8000/cart/alice/check_out
+    curl localhost:8000/payment/alice:1/number
 
 Across machines, start the members with --cluster-key, and give the workers only a client key, as
 TENURE_CLIENT_KEY. docs/security.md shows how to create both.

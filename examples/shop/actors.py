@@ -8,6 +8,9 @@ from __future__ import annotations
 
 import os
 from dataclasses import dataclass, field
+from typing import Annotated
+
+from pydantic import Field
 
 from node import (
     ActorSystem,
@@ -96,8 +99,8 @@ class Cart(PersistentEntity[CartState], name="cart", shard_count=30):
         return Contents(self.state.items, self.state.cents)
 
     @command
-    def add_item(self, item: str, count: int) -> Contents:
-        """A `DomainError` reaches the caller by class, and does not restart the cart."""
+    def add_item(self, item: str, count: Annotated[int, Field(ge=1, le=1000)] = 1) -> Contents:
+        """Add an item that the shop sells."""
         if item not in PRICES:
             raise UnknownItemError(item)
         self.persist(ItemAdded(item, count, count * PRICES[item]))

@@ -45,7 +45,7 @@ def listed(heading: str) -> list[str]:
     return sorted(re.findall(r"`(?:await )?(\w+)[^`]*`", "".join(cells)))
 
 
-@pytest.mark.parametrize("module", ["node", "node.testkit", "lease", "gossip"])
+@pytest.mark.parametrize("module", ["node", "node.web", "node.testkit", "lease", "gossip"])
 def test_the_exported_names_are_listed(module: str) -> None:
     assert listed(f"`{module}`") == sorted(importlib.import_module(module).__all__)
 

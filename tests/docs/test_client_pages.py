@@ -28,7 +28,7 @@ STEPS = ("start", "fill", "kill", "stop")
 
 def test_every_block_and_setting_is_covered():
     assert markers(CLIENT, "python") == ["polls", "blocking"]
-    assert markers(TUTORIAL, "python") == ["carts", "web"]
+    assert markers(TUTORIAL, "python") == ["web", "carts", "test"]
     assert markers(TUTORIAL, "sh") == [*STEPS]
     listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
     assert listed == [each.name for each in dataclasses.fields(ClientSettings)]
@@ -90,6 +90,16 @@ def test_the_tutorial_prints_what_it_shows(tmp_path):
     assert shell.returncode == 0, logs
     for step in ("fill", "kill"):
         assert (tmp_path / f"{step}.txt").read_text() == text(f"{step}-output"), logs
+
+
+@pytest.mark.slow
+def test_the_routes_are_tested_without_a_cluster(tmp_path):
+    for name, marker in (FILES | {"test_web.py": "test"}).items():
+        (tmp_path / name).write_text(block(TUTORIAL, marker))
+    environment = clean_environment() | {"PYTHONPATH": str(ROOT)}
+    command = [sys.executable, "-m", "pytest"]
+    done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, timeout=250)
+    assert b"1 passed" in done.stdout, done.stdout.decode()
 
 
 @pytest.mark.slow

@@ -26,11 +26,15 @@ def is_ready(http):
         return http.get("/ready").is_success
 
 
+def is_paid(http, order):
+    return isinstance(http.get(f"/payment/{order}/number").json(), int)
+
+
 def post(http, path, key, body=None):
     """Repeat a request only if the shop asks for that, which a very slow machine can cause."""
     for _ in range(3):
         response = http.post(path, json=body, headers={"Idempotency-Key": key})
-        if response.status_code != 503:
+        if response.status_code not in (503, 504):
             break
     return response
 
@@ -40,11 +44,11 @@ def buy(http, customer, orders, stop):
     for number in range(1, 2000):
         for item, count in (("tea", 2), ("cup", 1)):
             body = {"item": item, "count": count}
-            added = post(http, f"/carts/{customer}/items", f"{item}-{number}", body)
+            added = post(http, f"/cart/{customer}/add_item", f"{item}-{number}", body)
         cents = 2 * PRICES["tea"] + PRICES["cup"]
         assert added.json() == {"items": {"tea": 2, "cup": 1}, "cents": cents}
         for _ in range(2):
-            order = post(http, f"/carts/{customer}/checkout", f"order-{number}").json()
+            order = post(http, f"/cart/{customer}/check_out", f"order-{number}").json()
             assert order == {"order_id": f"{customer}:{number}", "cents": cents}
         orders.append(order["order_id"])
         if stop.wait(0.1):
@@ -77,10 +81,10 @@ def test_every_order_is_charged_once_although_a_member_is_killed(members, tmp_pa
         members.wait("3 workers", lambda: uvicorn.log().count("startup complete") == 3, LONG_S)
         members.wait_all_up(started)
         members.wait("the shop is ready", lambda: is_ready(http), LONG_S)
-        assert post(http, "/carts/eve/items", "1", {"item": "gold"}).status_code == 404
-        assert post(http, "/carts/eve/checkout", "2").status_code == 409
-        assert post(http, "/carts/eve/items", "3", {"item": "book"}).status_code == 200
-        assert post(http, "/carts/eve/items", "3", {"item": "tea"}).status_code == 422
+        assert post(http, "/cart/eve/add_item", "1", {"item": "gold"}).status_code == 409
+        assert post(http, "/cart/eve/check_out", "2").status_code == 409
+        assert post(http, "/cart/eve/add_item", "3", {"item": "book"}).status_code == 200
+        assert post(http, "/cart/eve/add_item", "3", {"item": "tea"}).status_code == 422
 
         buyers = [pool.submit(buy, http, name, orders, stop) for name in CUSTOMERS]
 
@@ -97,8 +101,11 @@ def test_every_order_is_charged_once_although_a_member_is_killed(members, tmp_pa
         for buyer in buyers:
             buyer.result()
         for order in orders:
-            members.wait(order, lambda o=order: http.get(f"/orders/{o}").json().get("payment"), 200)
-        assert http.get("/carts/eve").json() == {"items": {"book": 1}, "cents": PRICES["book"]}
+            members.wait(order, lambda o=order: is_paid(http, o), 200)
+        assert http.get("/cart/eve/contents").json() == {
+            "items": {"book": 1},
+            "cents": PRICES["book"],
+        }
         uvicorn.signal(signal.SIGTERM)
         members.wait_end(uvicorn, LONG_S)
     finally:

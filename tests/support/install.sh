@@ -4,7 +4,7 @@
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), helm, docker-compose, postgresql,
 #         pgbouncer, iproute2, tini, systemd-analyze, chromium, promtool, node, uwsgi,
-#         python3.11 to python3.14
+#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.14
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -13,7 +13,7 @@ set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14'
-known+=' chromium promtool node uwsgi'
+known+=' chromium promtool node uwsgi openapi-typescript'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -23,6 +23,7 @@ fail() {
 candidates() {
   case $1 in
     etcd | kube-apiserver | helm | docker-compose | promtool | uwsgi) command -v "$1" || echo "$programs/$1/bin/$1" ;;
+    openapi-typescript) echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
     iproute2) command -v ip ;;
@@ -86,6 +87,14 @@ build_uwsgi() {
   UWSGI_PROFILE=pyonly CFLAGS=-O0 "$build/bin/pip" install --quiet --no-cache-dir 'uwsgi>=2.0.27,<3'
 }
 
+from_npm() {
+  command -v npm >/dev/null || from_debian npm
+  local folder=$programs/$1
+  mkdir -p "$folder"
+  npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund "${@:2}"
+  ln -sfn node_modules/.bin "$folder/bin"
+}
+
 install() {
   echo "install.sh: installing $1"
   case $1 in
@@ -96,6 +105,7 @@ install() {
     systemd-analyze) from_debian systemd ;;
     uwsgi) build_uwsgi ;;
     node) from_debian nodejs ;;
+    openapi-typescript) from_npm "$1" openapi-typescript@7 openapi-fetch@0.17 typescript@5 ;;
     promtool) unpack_promtool ;;
     python3.*) from_conda_forge "$1" "python=${1#python}" ;;
     postgresql | pgbouncer | iproute2 | tini | chromium) from_debian "$1" ;;

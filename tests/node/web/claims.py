@@ -209,6 +209,11 @@ class Budget(Singleton[int], name="web-budget"):
         return self.state
 
 
+def setup(system):
+    system.host(Claim)
+    system.host(Budget)
+
+
 async def current_user(x_user: Annotated[str, Header()] = "") -> str:
     return x_user
 

@@ -112,9 +112,9 @@ def test_an_unknown_outcome_is_504(site):
 
 def test_a_request_counts_once_through_an_outage_of_the_database(site):
     site.add("x")
-    site.world.journal_faults("a").down = True
+    site.world.journal_faults("a").unavailable = True
     refusal(site.add("x", key="k"), 504)
-    site.world.journal_faults("a").down = False
+    site.world.journal_faults("a").unavailable = False
     assert [site.add("x", key="k").json() for _ in range(2)] == [2, 2]
 
 

@@ -9,7 +9,7 @@ from tests.support.servers import pgbouncer, postgresql
 PROGRAMS = {
     "chromium": ("chromium",),
     "promtool": ("promtool",),
-    "nodejs": ("node",),
+    "nodejs": ("node", "openapi-typescript"),
     "uwsgi": ("uwsgi",),
     "etcd": ("etcd",),
     "kubernetes": ("etcd", "kube-apiserver"),

@@ -1,0 +1,88 @@
+"""`node.web.router` under uvicorn, with outside clients: a fuzzer, TypeScript and a browser."""
+
+from __future__ import annotations
+
+import contextlib
+import shutil
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import httpx
+import pytest
+
+from bench.harness import programs
+from tests.processes.test_feed_examples import LONG_S, host_of, served
+from tests.support.browser import chromium
+
+LINE = {"at": "2027-01-01T00:00:00Z"}
+CHECKS = (
+    "not_a_server_error",
+    "status_code_conformance",
+    "content_type_conformance",
+    "response_headers_conformance",
+    "response_schema_conformance",
+    "negative_data_rejection",
+)
+
+
+@pytest.fixture
+def site(members, tmp_path):
+    module = "tests.node.web.claims"
+    with served(members, tmp_path, module, f"{module}:served", 1) as found:
+        yield found
+
+
+def output_of(*command, cwd):
+    done = subprocess.run(command, cwd=cwd, capture_output=True, text=True, timeout=500)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+@pytest.mark.dev_extra
+def test_schemathesis_finds_no_failure_and_no_contradiction(site, tmp_path, monkeypatch):
+    """It leaves out the feed, because a stream has no end."""
+    monkeypatch.setenv("no_proxy", "127.0.0.1")
+    command = [Path(sys.executable).with_name("schemathesis"), "run", "--seed=1"]
+    command += [f"http://{site[1]}/openapi.json", f"--checks={','.join(CHECKS)}"]
+    command += ["--exclude-path-regex=/news$", "--max-examples=100", "--request-timeout=120"]
+    command += ["--suppress-health-check=all", "--continue-on-failure", "--no-shrink"]
+    assert "Tested: 10" in output_of(*command, cwd=tmp_path)
+
+
+@pytest.mark.nodejs
+def test_a_generated_typescript_client_type_checks_and_calls(site, tmp_path):
+    tools = Path(programs.find("openapi-typescript")).resolve().parents[2]
+    (tmp_path / "node_modules").symlink_to(tools)
+    shutil.copy(Path(__file__).with_name("router_client.mts"), tmp_path)
+    url = f"http://{site[1]}"
+    (tmp_path / "api.json").write_text(httpx.get(f"{url}/openapi.json", trust_env=False).text)
+    generate = ["api.json", "--output=api.d.ts", "--default-non-nullable=false"]
+    output_of(tools / ".bin/openapi-typescript", *generate, cwd=tmp_path)
+    options = ["--strict", "--module", "nodenext", "--target", "es2022", "router_client.mts"]
+    output_of(tools / ".bin/tsc", *options, cwd=tmp_path)
+    printed = output_of(programs.find("node"), "router_client.mjs", url, cwd=tmp_path)
+    assert printed == '[1,1,"web-test.too-high",["ann"],"0.10","0.12345678901234567890"]\n'
+
+
+@pytest.mark.chromium
+@pytest.mark.linux("the kernel must prove a crash")
+def test_a_browser_misses_and_repeats_nothing_although_the_host_is_killed(site, members, tmp_path):
+    started, address = site
+    http = httpx.Client(base_url=f"http://{address}", trust_env=False, timeout=LONG_S)
+    with contextlib.closing(http), chromium(tmp_path) as page:
+        page.call("Page.navigate", url=f"http://{address}/")
+        members.wait("the page", lambda: page.evaluate("location.host") == address, LONG_S)
+        page.evaluate("""
+            var seen = [], source = new EventSource("/web-claim/x/news?after=end");
+            source.onmessage = event => seen.push(Number(JSON.parse(event.data).amount));
+        """)
+        members.wait("the stream", lambda: page.evaluate("source.readyState") == 1, LONG_S)
+        for number in range(40):
+            response = http.post("/web-claim/x/add", json={"line": LINE | {"amount": number}})
+            assert response.json() == number + 1
+            if number == 20:
+                host_of(started, "web-claim/x").signal(signal.SIGKILL)
+        members.wait("the last item", lambda: 39 in page.evaluate("seen"), LONG_S)
+        assert page.evaluate("seen") == list(range(40))
