@@ -154,5 +154,5 @@ def check_dependencies(dependant: Any) -> None:
                 raise TypeError(
                     f"{getattr(inner.call, '__name__', inner.call)}: any caller could set {name} "
                     f"in the URL: write `id: str` for an entity's id, `operation: Operation` for "
-                    f"the operation, or `Annotated[str, Query()]` if that is intended"
+                    f"the operation, or annotate it with Query() or Path()"
                 )

@@ -18,7 +18,7 @@ import types
 import typing
 from collections.abc import Callable, Mapping
 from decimal import Decimal
-from typing import Annotated, Any, Literal, NotRequired, Required, get_args, get_origin
+from typing import Annotated, Any, Literal, NotRequired, Required, cast, get_args, get_origin
 from uuid import UUID
 
 import pydantic
@@ -37,6 +37,7 @@ from node.serialization.fields import DEPTH_MAX, INT_MAX, INT_MIN, TYPE_KEY, Ext
 from node.serialization.model_input import check_keys
 from node.serialization.models import is_model
 from node.serialization.registry import defining_scope, wire_name
+from node.serialization.schema import schema_of
 from node.serialization.signatures import own_annotations
 from node.serialization.typed_dicts import is_typed_dict, unqualified
 
@@ -172,7 +173,7 @@ def _written(cls: Any) -> Any:
         return cls
     encode = [after(lambda data: base64.b64encode(data).decode())] * (cls is bytes)
     schema = WithJsonSchema(_SCHEMAS.get(cls, _STRING))
-    return with_notes(cls, pydantic.InstanceOf(), *encode, schema)  # type: ignore[misc]
+    return with_notes(cast(Any, pydantic.InstanceOf)[cls], *encode, schema)
 
 
 def _by_text(values: Any) -> list[object]:
@@ -180,14 +181,14 @@ def _by_text(values: Any) -> list[object]:
     return [BeforeValidator(lambda text: by_text.get(text, text))]
 
 
-def _with_floats(value: Any, depth: int = 0, *, rounds: bool = True) -> Any:
+def _with_floats(value: Any, *, depth: int = 0, rounds: bool = True) -> Any:
     """Undo the parser's caution: it reads a number as a `Decimal` if a float prints otherwise."""
     if depth > 2 * DEPTH_MAX:
         raise ValueError(f"nested deeper than {DEPTH_MAX} levels")
     if isinstance(value, dict):
-        return {k: _with_floats(v, depth + 1, rounds=rounds) for k, v in value.items()}
+        return {k: _with_floats(v, depth=depth + 1, rounds=rounds) for k, v in value.items()}
     if isinstance(value, list):
-        return [_with_floats(each, depth + 1, rounds=rounds) for each in value]
+        return [_with_floats(each, depth=depth + 1, rounds=rounds) for each in value]
     is_float = isinstance(value, Decimal) and (rounds or Decimal(repr(float(value))) == value)
     return float(value) if is_float else value
 
@@ -252,14 +253,18 @@ def _union(args: tuple[Any, ...], use: Use, notes: tuple[object, ...]) -> Any:
 
 def _are_alike(*records: Any) -> bool:
     """Return whether one object could be valid for two classes."""
-    classes = [get_origin(each) or each for each in records]
-    if any(map(_is_pydantic, classes)):
-        return False
-    one, other = map(hints_of, records)
+    one, other = ({field.name: kind for field, kind in schema_of(each).fields} for each in records)
     shared = one.keys() & other.keys()
-    required = {f.name for cls in classes for f in fields_of(cls) if not f.has_default}
-    differ = (get_origin(one[name]) is Literal and one[name] != other[name] for name in shared)
-    return required <= shared and not any(differ)
+    literals = [name for name in shared if one[name].form == other[name].form == "literal"]
+    if any({*one[name].values}.isdisjoint(other[name].values) for name in literals):
+        return False
+    classes = [get_origin(each) or each for each in records]
+    if not any(map(_is_pydantic, classes)):
+        return {f.name for cls in classes for f in fields_of(cls) if not f.has_default} <= shared
+    if one.keys() == other.keys():  # a model's JSON has no place for a tag
+        names = " and ".join(cls.__name__ for cls in classes)
+        raise TypeError(f"{names} have the same JSON: give each a Literal field of its own value")
+    return False
 
 
 def _is_pydantic(cls: type) -> bool:
@@ -333,7 +338,7 @@ def object_type(title: str, fields: dict[str, Any], defaults: dict[str, Any], te
     for name, default in defaults.items():
         note = Field(json_schema_extra=default_of(default))
         keys[name] = NotRequired[with_notes(fields[name], note)]
-    cls: Any = TypedDict(title, keys)  # type: ignore[operator]
+    cls = cast(Any, TypedDict)(title, keys)
     cls.__doc__ = text
     cls.__pydantic_config__ = pydantic.ConfigDict(extra="forbid")
     return cls

@@ -82,7 +82,8 @@ def response_to(error: Exception) -> Response:
         return problem(422, "; ".join(texts), errors=found)
     if isinstance(error, DomainError):
         cls: Any = type(error)
-        fields = adapter_of(cls).validate_python(error) if dataclasses.is_dataclass(cls) else {}
+        has_fields = dataclasses.is_dataclass(cls)
+        fields = adapter_of(cls).validate_python(error) if has_fields else {}
         name = error._wire_name or "about:blank"
         return problem(
             409, str(error) or cls.__name__, type=name, title=cls.__name__, fields=fields
