@@ -9,7 +9,7 @@ import json
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Annotated, Any, get_args
 
-from fastapi import APIRouter, Body, Depends, Header, Path, Query, Response
+from fastapi import APIRouter, Body, Depends, Header, Path, Query, Request, Response
 from pydantic import GetPydanticSchema
 
 from node.actors.overload.waiting import fail_fast
@@ -38,6 +38,8 @@ Handler = Callable[[Any, str | None, dict[str, Any]], Awaitable[Response]]
 
 KEY_PREFIX = "tenure-caller:"
 _KEY_HEADER = "Idempotency-Key"
+_KEY_SCHEMA = {"type": "string", "minLength": 1, "maxLength": KEY_MAX}
+_KEY_RULE = f"a key has 1 to {KEY_MAX} characters, and is not reused for another request"
 _IN_URL = {"str", "int", "float", "bool", "enum", "literal", "decimal", "uuid"}
 _IN_URL |= {"datetime", "date", "timedelta"}
 
@@ -167,11 +169,14 @@ class _Routes:
             )
 
         async def call(proxy: Any, caller: str | None, values: dict[str, Any]) -> Response:
-            bound, key = getattr(proxy, name), values.pop("key", None)
+            bound, request = getattr(proxy, name), values.pop("request", None)
+            key = None if request is None else request.headers.get(_KEY_HEADER)
             arguments = values.pop("body", None) or {}
             # What remains is prefixed. A URL cannot hold None, so there it means an absent value.
             arguments |= {k[2:]: v for k, v in values.items() if v is not None or k[2:] in filled}
             if key is not None:
+                if not 0 < len(key) <= KEY_MAX:
+                    raise problems.invalid(_KEY_RULE, "header", _KEY_HEADER)
                 bound = bound.options(key=_scoped(caller, key))
             try:
                 with fail_fast():
@@ -179,9 +184,8 @@ class _Routes:
             except ActorFailedError as error:
                 if error.type_name != "IdempotencyKeyError" or not (key or own_key):
                     raise
-                why = f"a key has 1 to {KEY_MAX} characters, and is not reused for another request"
                 place = ("body", own_key) if own_key else ("header", _KEY_HEADER)
-                raise problems.invalid(why, *place) from None
+                raise problems.invalid(_KEY_RULE, *place) from None
             return Response(encode(result), media_type="application/json")
 
         supplied = [_parameter(f"p_{each}", Any, Depends(self._fill[each])) for each in filled]
@@ -190,11 +194,13 @@ class _Routes:
         body = json_types.object_type(title + "Arguments", fields, defaults, None)
         optional = {"default": None} if len(defaults) == len(given) else {}
         posted = [_parameter("body", body, Body(), **optional)]
+        header = None
         if options.kind == "command" and own_key is None:
-            header = Header(alias=_KEY_HEADER, min_length=1, max_length=KEY_MAX)
-            posted.append(_parameter("key", str, header, default=None))
+            # FastAPI would take longer to read this header than the rest of the router does.
+            posted.append(_parameter("request", Request))
+            header = {"parameters": [{"name": _KEY_HEADER, "in": "header", "schema": _KEY_SCHEMA}]}
         model = json_type(reply, "reply")
-        self._add("POST", name, call, supplied + posted, response_model=model)
+        self._add("POST", name, call, supplied + posted, response_model=model, openapi_extra=header)
         if options.kind == "query" and all(_fits_url(kinds[each]) for each in fields):
             for each in fields:
                 extra = json_types.default_of(defaults.get(each))
