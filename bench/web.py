@@ -55,13 +55,13 @@ def setup(system: ActorSystem) -> None:
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--rounds", type=above(0), default=41, metavar="N", help="default 41")
+    parser.add_argument("--rounds", type=above(0), default=201, metavar="N", help="default 201")
     add_quick(parser)
     add_outputs(parser, results=True)
 
 
 def run(arguments: argparse.Namespace) -> int:
-    rounds, calls = (1, 5) if arguments.quick else (arguments.rounds, 30)
+    rounds, calls = (1, 5) if arguments.quick else (arguments.rounds, 3)
     with tempfile.TemporaryDirectory() as directory, Members(Path(directory)) as members:
         flags = ["--journal", "memory:"]
         host = members.start("host", port=free_port(), app=f"{__name__}:setup", arguments=flags)

@@ -73,6 +73,9 @@ class _Received(Request):
     async def stream(self) -> typing.AsyncGenerator[bytes, None]:
         yield self.content
 
+    async def body(self) -> bytes:
+        return self.content
+
     async def json(self) -> Any:
         return self.value
 
@@ -135,6 +138,12 @@ def _query_names(dependant: Any) -> Iterator[str]:
         yield dependant.call.model.name
     for inner in dependant.dependencies:
         yield from _query_names(inner)
+
+
+def declared_parameters(dependant: Any) -> Iterator[Any]:
+    """Yield the parts of the path and the headers that a route's dependencies read."""
+    for inner in dependant.dependencies:
+        yield from (*inner.path_params, *inner.header_params, *declared_parameters(inner))
 
 
 def check_dependencies(dependant: Any) -> None:

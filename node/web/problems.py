@@ -13,6 +13,7 @@ from pydantic_core import to_json
 
 from node import errors
 from node.actors.calls.dated_keys import EXPIRED
+from node.entities.entity import ID_MAX
 from node.journal.errors import JournalUnavailableError
 from node.serialization.domain_errors import DomainError
 from node.web.json_types import adapter_of
@@ -56,6 +57,7 @@ def documented(body_bytes_max: int) -> dict[int | str, dict[str, Any]]:
         for status, text in _MEANINGS.items()
     }
     responses[413]["description"] = f"The body has more than {body_bytes_max} bytes."
+    responses[422]["description"] += f" An id has 1 to {ID_MAX} characters."
     responses[503]["headers"] = {"Retry-After": {"schema": {"type": "integer"}}}
     responses["4XX"] = {"description": "The application has denied the request."}
     return responses

@@ -9,7 +9,7 @@ import json
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from typing import TYPE_CHECKING, Annotated, Any, get_args
 
-from fastapi import APIRouter, Body, Depends, Header, Path, Query, Request, Response
+from fastapi import APIRouter, Body, Depends, Header, Query, Request, Response
 from pydantic import GetPydanticSchema
 
 from node.actors.overload.waiting import fail_fast
@@ -26,7 +26,7 @@ from node.serialization.fields import FieldKind
 from node.serialization.registry import answer_annotation
 from node.serialization.schema import schema_of
 from node.web import json_types, problems, streams
-from node.web.guards import ID_SEGMENT, GuardedRoute, check_dependencies
+from node.web.guards import ID_SEGMENT, GuardedRoute, check_dependencies, declared_parameters
 from node.web.json_types import json_type, resolved, with_notes
 
 if TYPE_CHECKING:
@@ -34,11 +34,13 @@ if TYPE_CHECKING:
 
 Dependency = Callable[..., Any]
 Handler = Callable[[Any, str | None, dict[str, Any]], Awaitable[Response]]
-"""Takes the proxy, the caller and the values of the route's parameters."""
+"""Takes the proxy, any idempotency key, and the values of the route's parameters."""
 
 KEY_PREFIX = "tenure-caller:"
 _KEY_HEADER = "Idempotency-Key"
-_KEY_SCHEMA = {"type": "string", "minLength": 1, "maxLength": KEY_MAX}
+_TEXT = {"type": "string", "minLength": 1}
+_ID: Any = {"name": "id", "in": "path", "required": True, "schema": _TEXT | {"maxLength": ID_MAX}}
+_KEY: Any = {"name": _KEY_HEADER, "in": "header", "schema": _TEXT | {"maxLength": KEY_MAX}}
 _KEY_RULE = f"a key has 1 to {KEY_MAX} characters, and is not reused for another request"
 _IN_URL = {"str", "int", "float", "bool", "enum", "literal", "decimal", "uuid"}
 _IN_URL |= {"datetime", "date", "timedelta"}
@@ -106,10 +108,6 @@ def _parameter(name: str, annotation: Any, *notes: object, **default: Any) -> in
     return inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, annotation=annotation, **default)
 
 
-async def _id(entity_id: Annotated[str, Path(alias="id", min_length=1, max_length=ID_MAX)]) -> str:
-    return entity_id
-
-
 def _fits_url(kind: FieldKind) -> bool:
     parts = [each for each in kind.parts if each.form != "none"]
     if kind.form == "union":
@@ -131,6 +129,8 @@ def _checking(kind: FieldKind, is_key: bool) -> object:
 
 def _scoped(caller: str | None, key: str) -> str:
     """Return a key that no other caller can produce. It is stored, so it must never change."""
+    if not 0 < len(key) <= KEY_MAX:
+        raise problems.invalid(_KEY_RULE, "header", _KEY_HEADER)
     return KEY_PREFIX + hashlib.sha256(json.dumps([caller, key]).encode()).hexdigest()
 
 
@@ -156,6 +156,7 @@ class _Routes:
         """Add the POST of a command or query, and the GET of a query that fits into a URL."""
         options, hints = method.options, json_types.hints_of(method.cls)
         own_key = options.key or options.inherited_key
+        takes_key = options.kind == "command" and own_key is None
         kinds = {field.name: kind for field, kind in schema_of(method.cls).fields}
         given = [each for each in method.parameters if each.name not in self._fill]
         defaults = {each.name: each.default for each in given if each.default is not each.empty}
@@ -168,16 +169,13 @@ class _Routes:
                 json_type(hints[field], use), _checking(kinds[field], field == own_key)
             )
 
-        async def call(proxy: Any, caller: str | None, values: dict[str, Any]) -> Response:
-            bound, request = getattr(proxy, name), values.pop("request", None)
-            key = None if request is None else request.headers.get(_KEY_HEADER)
+        async def call(proxy: Any, key: str | None, values: dict[str, Any]) -> Response:
+            bound = getattr(proxy, name)
             arguments = values.pop("body", None) or {}
             # What remains is prefixed. A URL cannot hold None, so there it means an absent value.
             arguments |= {k[2:]: v for k, v in values.items() if v is not None or k[2:] in filled}
             if key is not None:
-                if not 0 < len(key) <= KEY_MAX:
-                    raise problems.invalid(_KEY_RULE, "header", _KEY_HEADER)
-                bound = bound.options(key=_scoped(caller, key))
+                bound = bound.options(key=key)
             try:
                 with fail_fast():
                     result = await bound(**arguments)
@@ -194,13 +192,8 @@ class _Routes:
         body = json_types.object_type(title + "Arguments", fields, defaults, None)
         optional = {"default": None} if len(defaults) == len(given) else {}
         posted = [_parameter("body", body, Body(), **optional)]
-        header = None
-        if options.kind == "command" and own_key is None:
-            # FastAPI would take longer to read this header than the rest of the router does.
-            posted.append(_parameter("request", Request))
-            header = {"parameters": [{"name": _KEY_HEADER, "in": "header", "schema": _KEY_SCHEMA}]}
         model = json_type(reply, "reply")
-        self._add("POST", name, call, supplied + posted, response_model=model, openapi_extra=header)
+        self._add("POST", name, call, supplied + posted, takes_key, response_model=model)
         if options.kind == "query" and all(_fits_url(kinds[each]) for each in fields):
             for each in fields:
                 extra = json_types.default_of(defaults.get(each))
@@ -214,7 +207,7 @@ class _Routes:
         reply = resolved(answer_annotation(method.result), method.cls.__module__)
         encode = json_types.encoder_of(reply)
 
-        async def wait(proxy: Any, _caller: str | None, values: dict[str, Any]) -> Response:
+        async def wait(proxy: Any, _key: str | None, values: dict[str, Any]) -> Response:
             with fail_fast():
                 result = await getattr(proxy, name).result(values["key"])
             return Response(encode(result), media_type="application/json")
@@ -229,7 +222,7 @@ class _Routes:
         item = resolved(written, feed._module)
         encode = json_types.encoder_of(item)
 
-        async def stream(proxy: Any, _caller: str | None, values: dict[str, Any]) -> Response:
+        async def stream(proxy: Any, _key: str | None, values: dict[str, Any]) -> Response:
             after = values["last_event_id"] or values["after"]
             return await streams.opened(proxy.subscribe(feed, after=after), encode)
 
@@ -254,9 +247,17 @@ class _Routes:
         )
 
     def _add(
-        self, verb: str, name: str, handle: Handler, own: list[inspect.Parameter], **options: Any
+        self,
+        verb: str,
+        name: str,
+        handle: Handler,
+        own: list[inspect.Parameter],
+        takes_key: bool = False,
+        **options: Any,
     ) -> None:
-        async def endpoint(caller: object, shared: Response, **values: Any) -> Response:
+        async def endpoint(
+            request: Request, shared: Response, caller: object, **values: Any
+        ) -> Response:
             try:
                 if not isinstance(caller, str | None):  # such as False, which was meant to deny
                     raise TypeError(
@@ -264,20 +265,26 @@ class _Routes:
                         f"raise HTTPException to deny a request"
                     )
                 if self._is_entity:
-                    proxy = self._entities()[values.pop("id")]
+                    proxy = self._entities()[request.path_params["id"]]
                 else:
                     proxy = self._client.singleton(self._cls)
-                response = await handle(proxy, caller, values)
+                key = request.headers.get(_KEY_HEADER) if takes_key else None
+                response = await handle(
+                    proxy, None if key is None else _scoped(caller, key), values
+                )
             except Exception as error:  # noqa: BLE001 - its text must not reach the caller
                 response = problems.response_to(error)
             response.raw_headers += shared.raw_headers  # such as the cookies of dependencies
             return response
 
-        first = [_parameter("caller", Any, Depends(self._allow)), _parameter("shared", Response)]
-        # The document shows the last dependency's declaration of a parameter, so this follows all.
-        last = [_parameter("id", str, Depends(_id))] * self._is_entity
-        vars(endpoint)["__signature__"] = inspect.Signature(first + own + last)
-        member = inspect.getattr_static(self._cls, name)
-        endpoint.__doc__ = vars(member).get("__doc__")
+        fixed = [_parameter("request", Request), _parameter("shared", Response)]
+        fixed.append(_parameter("caller", Any, Depends(self._allow)))
+        vars(endpoint)["__signature__"] = inspect.Signature(fixed + own)
+        endpoint.__doc__ = vars(inspect.getattr_static(self._cls, name)).get("__doc__")
         self.router.add_api_route(f"/{name}", endpoint, methods=[verb], name=name, **options)
-        check_dependencies(vars(self.router.routes[-1])["dependant"])
+        route: Any = self.router.routes[-1]
+        check_dependencies(route.dependant)
+        # These are read from the request, because FastAPI's way costs a tenth of the rate.
+        read = [_ID] * self._is_entity + [_KEY] * takes_key
+        declared = {e.alias.lower() for e in declared_parameters(route.dependant)}
+        route.openapi_extra = {"parameters": [e for e in read if e["name"].lower() not in declared]}

@@ -179,6 +179,8 @@ def test_a_dependency_may_declare_query_parameters(site, monkeypatch):
     monkeypatch.setattr(site, "app", FastAPI())
     site.app.include_router(router(site.client, Claim, expose=[Claim.own_id], allow=by_token))
     assert site.get("/web-claim/a/own_id?token=1&key=2").json() == "a"
+    parameters = site.app.openapi()["paths"]["/web-claim/{id}/own_id"]["get"]["parameters"]
+    assert [e["schema"]["maxLength"] for e in parameters if e["name"] == "id"] == [256]
 
 
 @pytest.mark.parametrize("name", ["a/b", "/", "a/add", "50%2F", "a\nb", "é ?#", "x" * 256, ".."])
@@ -305,8 +307,8 @@ def test_the_document_has_the_docstrings_and_no_filled_parameter(site):
     assert schemas["LineInput"]["required"] == ["amount", "at"]
     assert schemas["Line"]["required"] == ["amount", "at", "kind"]
     assert [*paths["/web-claim/{id}/echo"]] == ["post"]
-    (path,) = (e for e in paths["/web-claim/{id}/add"]["post"]["parameters"] if e["in"] == "path")
-    assert path["schema"]["maxLength"] == 256
+    parameters = paths["/web-claim/{id}/add"]["post"]["parameters"]
+    assert sorted(each["name"] for each in parameters) == ["Idempotency-Key", "id", "x-user"]
     stream = paths["/web-claim/{id}/news"]["get"]["responses"]["200"]["content"]
     assert stream["text/event-stream"]["schema"]["contentSchema"]["$ref"].endswith("/Line")
 
