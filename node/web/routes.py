@@ -30,7 +30,8 @@ from node.web.guards import ID_SEGMENT, GuardedRoute, check_dependencies, declar
 from node.web.json_types import json_type, resolved, with_notes
 
 if TYPE_CHECKING:
-    from node import ActorSystem, Client
+    from node.client.api import Client
+    from node.system.actor_system import ActorSystem
 
 Dependency = Callable[..., Any]
 Handler = Callable[[Any, str | None, dict[str, Any]], Awaitable[Response]]
