@@ -86,6 +86,7 @@ class GuardedRoute(APIRoute):
     body_bytes_max: ClassVar[int]
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
+        """Wrap the handler of FastAPI, which validates and runs the dependencies."""
         handle, known = super().get_route_handler(), {*_query_names(self.dependant)}
 
         async def guarded(original: Request) -> Response:
