@@ -148,12 +148,19 @@ def declared_parameters(dependant: Any) -> Iterator[Any]:
 
 
 def check_dependencies(dependant: Any) -> None:
-    """Raise `TypeError` if a dependency would trust a query parameter by accident.
+    """Raise `TypeError` if a dependency would trust the caller's input by accident.
 
-    FastAPI makes one of any plain parameter, such as `claim_id: str` where `id` was meant.
+    FastAPI takes any plain parameter from the request, such as `claim_id: str` where `id` was
+    meant, or `user: User` without `Depends`.
     """
     for inner in dependant.dependencies:
         check_dependencies(inner)
+        title = getattr(inner.call, "__name__", inner.call)
+        if inner.body_params:
+            raise TypeError(
+                f"{title}: any caller could set {inner.body_params[0].name} in the body: annotate "
+                f"it with Depends(), or read the method's arguments with `await request.json()`"
+            )
         for name in (each.name for each in inner.query_params):
             parameter = signature_of(inner.call).parameters[name]
             annotation = parameter.annotation
@@ -162,7 +169,7 @@ def check_dependencies(dependant: Any) -> None:
             marks = parameter.default, *typing.get_args(annotation)
             if not any(isinstance(each, params.Query) for each in marks):
                 raise TypeError(
-                    f"{getattr(inner.call, '__name__', inner.call)}: any caller could set {name} "
+                    f"{title}: any caller could set {name} "
                     f"in the URL: write `id: str` for an entity's id, `operation: Operation` for "
                     f"the operation, or annotate it with Query() or Path()"
                 )

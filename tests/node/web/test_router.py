@@ -16,7 +16,7 @@ from node import ActorRef, BlockingClient, Client, Entity, query
 from node.testkit import World
 from node.web import router
 from node.web.routes import _scoped
-from tests.node.web.claims import Budget, Claim, anyone, application
+from tests.node.web.claims import Address, Budget, Claim, anyone, application
 
 LINE = {"amount": "19.90", "at": "2027-01-01T00:00:00+02:00", "kind": "travel"}
 JSON = {"content-type": "application/json"}
@@ -145,6 +145,8 @@ def by_wrong_name(claim_id: str): ...
 def by_plain_operation(operation: str): ...
 def indirectly(user: Annotated[str, Depends(by_wrong_name)]): ...
 def by_id(id: str): ...  # noqa: A002
+def without_depends(user: Address): ...
+def by_roles(roles: list[str]): ...
 
 
 @pytest.mark.parametrize(
@@ -158,6 +160,8 @@ def by_id(id: str): ...  # noqa: A002
         ({"allow": by_wrong_name}, "could set claim_id"),
         ({"allow": by_plain_operation}, "could set operation"),
         ({"fill": {"user": indirectly}}, "could set claim_id"),
+        ({"allow": without_depends}, "could set user in the body"),
+        ({"fill": {"user": by_roles}}, "could set roles in the body"),
         ({"cls": Budget, "expose": [Budget.spend], "allow": by_id}, "could set id"),
         ({"cls": Registry, "expose": [Registry.find]}, "ActorRef"),
         ({"client": BlockingClient(seeds=["127.0.0.1:1"])}, "expected a Client"),
