@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import contextlib
+import functools
+import inspect
 import json
 import re
 import typing
@@ -10,7 +12,7 @@ from collections.abc import Callable, Coroutine, Iterator
 from decimal import Decimal
 from typing import Annotated, Any, ClassVar
 
-from fastapi import Depends, Request, Response, params
+from fastapi import Depends, Request, Response, params, routing
 from fastapi.exceptions import RequestValidationError
 from fastapi.routing import APIRoute
 from fastapi.security import APIKeyQuery
@@ -87,13 +89,14 @@ class GuardedRoute(APIRoute):
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         """Wrap the handler of FastAPI, which validates and runs the dependencies."""
-        handle, known = super().get_route_handler(), {*_query_names(self.dependant)}
+        handle = super().get_route_handler()
+        known = functools.cache(self._known_parameters)
 
         async def guarded(original: Request) -> Response:
             request = _Received(original.scope, original.receive)
             try:
                 if request.scope["query_string"]:
-                    _check_query(request, known)
+                    _check_query(request, known(request.app))
                 if not 0 < len(request.path_params.get("id", "-")) <= ID_MAX:  # `allow` may use it
                     raise invalid(f"an id has 1 to {ID_MAX} characters", "path", "id")
                 return await self._read(original, request) or await handle(request)
@@ -103,6 +106,12 @@ class GuardedRoute(APIRoute):
                 return response_to(error)  # any other is for the application's handlers
 
         return guarded
+
+    def _known_parameters(self, app: Any) -> set[str]:
+        """Include those that the dependencies of the application and its routers read."""
+        included = getattr(routing, "iter_route_contexts", iter)  # an older FastAPI copies routes
+        routes = [e for e in included(app.routes) if getattr(e, "endpoint", None) is self.endpoint]
+        return {name for route in routes or [self] for name in _query_names(route.dependant)}
 
     async def _read(self, original: Request, request: _Received) -> Response | None:
         """Return a refusal, or else give `request` its body."""
@@ -130,11 +139,15 @@ def _check_query(request: Request, known: set[str]) -> None:
         if name == "$id" and value in (".", "..") and request.path_params.get("id") == "-":
             request.path_params["id"] = value  # browsers remove these from a path, even if escaped
         elif name not in known:
-            raise invalid("unknown parameter", "query", name)
+            raise invalid("unknown parameter; no method or dependency declares it", "query", name)
 
 
 def _query_names(dependant: Any) -> Iterator[str]:
-    yield from (each.alias for each in dependant.query_params)
+    for each in dependant.query_params:
+        model = getattr(each.field_info.annotation, "model_fields", None)
+        for name, field in (model or {each.alias: each.field_info}).items():
+            alias = field.validation_alias
+            yield from (e for e in getattr(alias, "choices", [alias or name]) if isinstance(e, str))
     if isinstance(dependant.call, APIKeyQuery):
         yield dependant.call.model.name
     for inner in dependant.dependencies:
@@ -163,10 +176,9 @@ def check_dependencies(dependant: Any) -> None:
             )
         for name in (each.name for each in inner.query_params):
             parameter = signature_of(inner.call).parameters[name]
-            annotation = parameter.annotation
-            with contextlib.suppress(NameError, TypeError, KeyError):
-                annotation = typing.get_type_hints(inner.call, include_extras=True)[name]
-            marks = parameter.default, *typing.get_args(annotation)
+            with contextlib.suppress(NameError):
+                parameter = inspect.signature(inner.call, eval_str=True).parameters[name]
+            marks = parameter.default, *typing.get_args(parameter.annotation)
             if not any(isinstance(each, params.Query) for each in marks):
                 raise TypeError(
                     f"{title}: any caller could set {name} "

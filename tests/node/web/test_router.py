@@ -8,6 +8,7 @@ import sys
 from typing import Annotated
 
 import httpx
+import pydantic
 import pytest
 from fastapi import Depends, FastAPI, Query, Security
 from fastapi.security import APIKeyQuery
@@ -185,6 +186,37 @@ def test_a_dependency_may_declare_query_parameters(site, monkeypatch):
     assert site.get("/web-claim/a/own_id?token=1&key=2").json() == "a"
     parameters = site.app.openapi()["paths"]["/web-claim/{id}/own_id"]["get"]["parameters"]
     assert [e["schema"]["maxLength"] for e in parameters if e["name"] == "id"] == [256]
+
+
+class Options(pydantic.BaseModel):
+    token: str
+
+
+class ByInstance:
+    async def __call__(self, token: Annotated[str, Query()]): ...
+
+
+async def by_model(options: Annotated[Options, Query()]): ...
+async def by_plain_token(token: str): ...
+
+
+@pytest.mark.parametrize(
+    ("allow", "of_app", "of_inclusion"),
+    [
+        (anyone, [Depends(by_plain_token)], []),
+        (anyone, [], [Depends(by_plain_token)]),
+        (by_model, [], []),
+        (ByInstance(), [], []),
+    ],
+)
+def test_any_dependency_makes_a_query_parameter_known(
+    site, monkeypatch, allow, of_app, of_inclusion
+):
+    monkeypatch.setattr(site, "app", FastAPI(dependencies=of_app))
+    routes = router(site.client, Claim, expose=[Claim.own_id], allow=allow)
+    site.app.include_router(routes, prefix="/v1", dependencies=of_inclusion)
+    assert site.get("/v1/web-claim/a/own_id?token=1").json() == "a"
+    assert "query.tokne" in refusal(site.get("/v1/web-claim/a/own_id?token=1&tokne=1"))
 
 
 @pytest.mark.parametrize("name", ["a/b", "/", "a/add", "50%2F", "a\nb", "é ?#", "x" * 256, ".."])
