@@ -86,9 +86,12 @@ def adapter_of(annotation: Any) -> pydantic.TypeAdapter[Any]:
 def encoder_of(annotation: Any) -> Callable[[object], bytes]:
     """Return the function that writes a reply."""
     convert = pydantic.TypeAdapter(json_type(annotation, "reply")).validator.validate_python
-    return lambda value: to_json(
-        convert(value), by_alias=True, bytes_mode="base64", inf_nan_mode="null", fallback=str
-    )
+    return lambda value: json_of(convert(value))
+
+
+def json_of(data: object) -> bytes:
+    """Write what the adapter of a reply has returned."""
+    return to_json(data, by_alias=True, bytes_mode="base64", inf_nan_mode="null", fallback=str)
 
 
 def resolved(annotation: Any, module: str, bindings: Mapping[Any, Any] | None = None) -> Any:

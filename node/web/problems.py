@@ -9,14 +9,13 @@ from typing import Any
 
 from fastapi import Response
 from fastapi.exceptions import RequestValidationError
-from pydantic_core import to_json
 
 from node import errors
 from node.actors.calls.dated_keys import EXPIRED
 from node.entities.entity import ID_MAX
 from node.journal.errors import JournalUnavailableError
 from node.serialization.domain_errors import DomainError
-from node.web.json_types import adapter_of
+from node.web.json_types import adapter_of, json_of
 
 logger = logging.getLogger(__name__)
 
@@ -66,7 +65,7 @@ def documented(body_bytes_max: int) -> dict[int | str, dict[str, Any]]:
 def problem(status: int, detail: str = "", **members: object) -> Response:
     """Return a response whose `detail` defaults to the meaning of its status."""
     body = {"type": "about:blank", "title": HTTPStatus(status).phrase, "status": status}
-    content = to_json(body | {"detail": detail or _MEANINGS[status]} | members)
+    content = json_of(body | {"detail": detail or _MEANINGS[status]} | members)
     return Response(content, status, {"Retry-After": "1"} if status == 503 else None, MEDIA_TYPE)
 
 

@@ -147,6 +147,12 @@ class TooHighError(DomainError, name="web-test.too-high"):
     status: str = "open"
 
 
+class OddError(DomainError, name="web-test.odd"):
+    ratio: float
+    anything: Any
+    address: Address
+
+
 class Claim(Entity[list[tuple[str, Line]]], name="web-claim", shard_count=6):
     news = Feed[Line](keep=50)
     typing = Feed[str](durable=False)
@@ -186,6 +192,10 @@ class Claim(Entity[list[tuple[str, Line]]], name="web-claim", shard_count=6):
     async def settle(self, run: Run) -> Decimal:
         await asyncio.sleep(0.01)
         return Decimal("0.10")
+
+    @command
+    def refuse(self) -> None:
+        raise OddError(float("inf"), b"\xff", Address(streetName="High"))
 
     @command
     def crash(self) -> None:

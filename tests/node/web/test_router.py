@@ -256,6 +256,13 @@ def test_a_refusal_has_its_name_and_fields(site):
     assert response.json()["fields"] == {"limit": "100.00", "status": "open"}
 
 
+def test_the_fields_of_a_refusal_are_written_like_a_reply(site, monkeypatch):
+    monkeypatch.setattr(site, "app", application(site.client, Claim.refuse))
+    fields = site.post("/web-claim/a/refuse").json()["fields"]
+    assert (fields["ratio"], fields["anything"]) == (None, "_w==")
+    assert fields["address"]["streetName"] == "High"
+
+
 def test_a_failure_is_logged_and_reveals_nothing(site, caplog):
     response = site.post("/web-claim/failing/crash")
     refusal(response, 500)
