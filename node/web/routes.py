@@ -116,16 +116,21 @@ def _fits_url(kind: FieldKind) -> bool:
     return (parts[0] if kind.form in ("list", "tuple", "set") else kind).form in _IN_URL
 
 
-def _checking(kind: FieldKind, is_key: bool) -> object:
+def _checking(kind: FieldKind) -> object:
     """Return a validator with tenure's own rules, so that their errors name the field."""
 
     def check(value: object) -> object:
         kind.check(value, 1)
-        if is_key and (value is None or KEY_PREFIX in str(value)):
-            raise ValueError(f"it is the key, so it cannot be null or contain {KEY_PREFIX}")
         return value
 
     return json_types.after(check)
+
+
+def _check_own_key(name: Any, key: object) -> None:
+    """A filled one is checked too, because a dependency may take it from the request."""
+    if key is None or KEY_PREFIX in str(key):
+        why = f"it is the key, so it cannot be null or contain {KEY_PREFIX}"
+        raise problems.invalid(why, "body", name)
 
 
 def _scoped(caller: str | None, key: str) -> str:
@@ -161,20 +166,21 @@ class _Routes:
         kinds = {field.name: kind for field, kind in schema_of(method.cls).fields}
         given = [each for each in method.parameters if each.name not in self._fill]
         defaults = {each.name: each.default for each in given if each.default is not each.empty}
+        defaults = {k: v for k, v in defaults.items() if k != own_key or v is not None}
         filled = [each.name for each in method.parameters if each.name in self._fill]
         reply = resolved(answer_annotation(method.cls), method.cls.__module__)
         encode = json_types.encoder_of(reply)
 
         def type_of(field: str, use: json_types.Use) -> Any:
-            return with_notes(
-                json_type(hints[field], use), _checking(kinds[field], field == own_key)
-            )
+            return with_notes(json_type(hints[field], use), _checking(kinds[field]))
 
         async def call(proxy: Any, key: str | None, values: dict[str, Any]) -> Response:
             bound = getattr(proxy, name)
             arguments = values.pop("body", None) or {}
             # What remains is prefixed. A URL cannot hold None, so there it means an absent value.
             arguments |= {k[2:]: v for k, v in values.items() if v is not None or k[2:] in filled}
+            if own_key in arguments:
+                _check_own_key(own_key, arguments[own_key])
             if key is not None:
                 bound = bound.options(key=key)
             try:

@@ -184,6 +184,9 @@ class Claim(Entity[list[tuple[str, Line]]], name="web-claim", shard_count=6):
     def pay(self, reference: str, cents: int = 0) -> int:
         return cents
 
+    @command(key="reference")
+    def refund(self, reference: str | None = None) -> None: ...
+
     @command
     def submit(self, key: Annotated[str, pydantic.Field(min_length=1, max_length=9)]) -> None:
         self.settle.start(key)

@@ -17,7 +17,7 @@ from node import ActorRef, BlockingClient, Client, Entity, query
 from node.testkit import World
 from node.web import router
 from node.web.routes import _scoped
-from tests.node.web.claims import Address, Budget, Claim, anyone, application
+from tests.node.web.claims import Address, Budget, Claim, anyone, application, current_user
 
 LINE = {"amount": "19.90", "at": "2027-01-01T00:00:00+02:00", "kind": "travel"}
 JSON = {"content-type": "application/json"}
@@ -247,6 +247,19 @@ def test_a_command_keeps_its_own_key(site):
     for body in ({"reference": "r", "cents": 2}, {"reference": ""}):
         again = site.post("/web-claim/own/pay", body, headers={"idempotency-key": "k"})
         assert "body.reference" in refusal(again)
+
+
+def test_an_own_key_is_required_even_if_its_default_is_none(site, monkeypatch):
+    monkeypatch.setattr(site, "app", application(site.client, Claim.refund))
+    assert "body.reference" in refusal(site.post("/web-claim/own/refund", {}))
+
+
+def test_a_filled_key_cannot_block_the_key_of_a_caller(site, monkeypatch):
+    monkeypatch.setattr(site, "app", FastAPI())
+    fill = {"reference": current_user}
+    site.app.include_router(router(site.client, Claim, expose=[Claim.pay], allow=anyone, fill=fill))
+    blocking = site.post("/web-claim/own/pay", headers={"x-user": _scoped("ann", "next")})
+    assert "reference" in refusal(blocking)
 
 
 def test_a_refusal_has_its_name_and_fields(site):
