@@ -6,6 +6,7 @@ import contextlib
 import functools
 import inspect
 import json
+import math
 import re
 import typing
 from collections.abc import Callable, Coroutine, Iterator
@@ -25,6 +26,7 @@ from node.serialization.signatures import signature_of
 from node.web.problems import invalid, problem, response_to
 
 ID_SEGMENT = "/{id:tenure_id}"
+_DIGITS_MAX = 1000
 _IS_JSON = re.compile(r"application/([^;]+\+)?json\s*(;|$)", re.IGNORECASE).match
 _SURROGATE = re.compile(rb"\\u[dD][89a-fA-F]")
 
@@ -44,13 +46,22 @@ Operation = Annotated[str, Depends(_operation)]
 """For a parameter of a dependency: the name of the requested method, feed or job."""
 
 
-def _number(text: str) -> float | Decimal:
+class _NumberOutOfRange:
+    """No type accepts it, so validation names its field and computes none of its digits."""
+
+
+def _number(text: str) -> object:
     """A float would round a number that is meant for a `Decimal`."""
     number = float(text)
-    return number if repr(number) == text else Decimal(text)
+    if not math.isfinite(number) or len(text) > _DIGITS_MAX:
+        return _NumberOutOfRange()
+    if repr(number) == text:
+        return number
+    exact = Decimal(text)
+    return exact if abs(exact.adjusted()) <= _DIGITS_MAX else _NumberOutOfRange()
 
 
-_decode = json.JSONDecoder(parse_float=_number).decode
+_decode = json.JSONDecoder(parse_float=_number, parse_constant=_number).decode
 
 
 def _parsed(body: bytes) -> object:

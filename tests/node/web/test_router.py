@@ -330,6 +330,16 @@ def test_an_invalid_value_is_refused_by_name(site, value, field):
     assert field in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
 
 
+@pytest.mark.parametrize(
+    "number", ["NaN", "1e999", "1e-999999", "0e999999", pytest.param("1." + "0" * 5000, id="long")]
+)
+def test_a_number_beyond_any_float_is_refused_by_name(site, number):
+    """An `int` of a model would compute all of its digits, for hours if the exponent is long."""
+    for field in ("anything", "money"):
+        content = f'{{"value": {{"{field}": {number}}}}}'
+        assert field in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
+
+
 def test_an_invalid_request_is_refused_by_name(site):
     for content in (b"{", b"\xff", b"[" * 100_000, b"1" * 5000, b"1e" + b"9" * 30, b"[]"):
         assert "body" in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
