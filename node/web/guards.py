@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import functools
-import inspect
 import json
 import math
 import re
@@ -22,7 +21,7 @@ from starlette.requests import ClientDisconnect
 
 from node.entities.entity import ID_MAX
 from node.errors import TenureError
-from node.serialization.signatures import signature_of
+from node.serialization.signatures import evaluated_signature_of
 from node.web.problems import invalid, problem, response_to
 
 ID_SEGMENT = "/{id:tenure_id}"
@@ -186,9 +185,7 @@ def check_dependencies(dependant: Any) -> None:
                 f"it with Depends(), or read the method's arguments with `await request.json()`"
             )
         for name in (each.name for each in inner.query_params):
-            parameter = signature_of(inner.call).parameters[name]
-            with contextlib.suppress(NameError):
-                parameter = inspect.signature(inner.call, eval_str=True).parameters[name]
+            parameter = evaluated_signature_of(inner.call).parameters[name]
             marks = parameter.default, *typing.get_args(parameter.annotation)
             if not any(isinstance(each, params.Query) for each in marks):
                 raise TypeError(
