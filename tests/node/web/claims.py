@@ -30,7 +30,19 @@ import pydantic
 from fastapi import Depends, FastAPI, Header, HTTPException, Response
 from numpy.typing import NDArray
 
-from node import Client, DomainError, Entity, Feed, Run, Singleton, command, job, message, query
+from node import (
+    Client,
+    DomainError,
+    Entity,
+    Feed,
+    IdempotencyKeyError,
+    Run,
+    Singleton,
+    command,
+    job,
+    message,
+    query,
+)
 from node.web import Operation, router
 
 T = TypeVar("T")
@@ -195,6 +207,18 @@ class Claim(Entity[list[tuple[str, Line]]], name="web-claim", shard_count=6):
     async def settle(self, run: Run) -> Decimal:
         await asyncio.sleep(0.01)
         return Decimal("0.10")
+
+    @command
+    def forget(self) -> None:
+        self.erase()
+
+    @query
+    def role(self, user: str | None = "admin") -> str | None:
+        return user
+
+    @command
+    def conflict(self) -> None:
+        raise IdempotencyKeyError("of a call that this command has made")
 
     @command
     def refuse(self) -> None:

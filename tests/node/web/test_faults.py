@@ -7,8 +7,9 @@ import json
 
 import pytest
 
+from node import HostLostError
 from node.testkit import World
-from node.web import router
+from node.web import problems, router, streams
 from tests.node.web.claims import Claim, anyone
 from tests.node.web.test_router import Site, refusal
 from tests.scenarios.overload import kit
@@ -16,6 +17,8 @@ from tests.scenarios.overload import kit
 
 class Stream:
     """An open request, whose response httpx would read to its end."""
+
+    is_stalled = False
 
     def __init__(self, site, path, query="", last_id=None):
         headers = [] if last_id is None else [(b"last-event-id", last_id.encode())]
@@ -36,6 +39,8 @@ class Stream:
     async def _send(self, message):
         self.status = message.get("status", self.status)
         self.text += message.get("body", b"").decode()
+        if self.is_stalled:
+            await asyncio.Event().wait()
 
     def values(self, field):
         lines = (line.partition(": ") for line in self.text.splitlines())
@@ -93,6 +98,36 @@ def test_a_gap_is_reported_and_ends_the_stream(site):
     assert json.loads(stream.values("data")[0]) == {"first": 1, "last": 1}
 
 
+def test_an_erasure_is_a_gap_also_for_a_caller_that_returns_later(site):
+    site.add("x")
+    stream = Stream(site, "/web-claim/x/news")
+    site.world.run_until(lambda: stream.values("data"))
+    site.world.run(site.client.entities(Claim)["x"].forget(), node="web")
+    site.world.run_until(stream.task.done)
+    site.add("x")
+    site.add("x")
+    later = Stream(site, "/web-claim/x/news", last_id=stream.values("id")[-1])
+    site.world.run_until(lambda: later.values("data"))
+    assert stream.values("event") == later.values("event") == ["gap"]
+
+
+def test_a_caller_that_leaves_during_a_write_ends_its_subscription(site, monkeypatch):
+    responses, opened = [], streams.opened
+
+    async def keeping(*arguments):  # as a traceback would, so that the collector cannot help
+        responses.append(await opened(*arguments))
+        return responses[-1]
+
+    monkeypatch.setattr(streams, "opened", keeping)
+    stream = Stream(site, "/web-claim/x/news")
+    stream.is_stalled = True
+    site.add("x")
+    site.world.run_until(lambda: stream.values("data"))
+    (subscription,) = site.client._runtime.feeds.subscriptions.values()
+    stream.close()
+    assert not subscription.readers
+
+
 def test_a_feed_that_has_started_again_says_so(site):
     stream = Stream(site, "/web-claim/x/typing", last_id="7-1")
     site.world.run_until(lambda: stream.values("event") == ["reset"])
@@ -108,6 +143,7 @@ def test_a_browser_is_told_to_reconnect_while_the_cluster_is_down(site):
 
 def test_an_unknown_outcome_is_504(site):
     assert "Idempotency-Key" in refusal(site.post("/web-claim/x/hang"), 504)
+    assert problems.response_to(HostLostError("two members were lost")).status_code == 504
 
 
 def test_a_request_counts_once_through_an_outage_of_the_database(site):
@@ -116,6 +152,49 @@ def test_a_request_counts_once_through_an_outage_of_the_database(site):
     refusal(site.add("x", key="k"), 504)
     site.world.journal_faults("a").unavailable = False
     assert [site.add("x", key="k").json() for _ in range(2)] == [2, 2]
+
+
+RELEASE = """
+from node import Entity, Feed, command
+
+class Tally(Entity[int], name="web-tally"):
+    @command
+    def add(self, count: int = 1) -> int:
+        self.state += count
+        return self.state
+"""
+NEXT_RELEASE = """
+    news = Feed[int](keep=10)
+
+    @command
+    def add(self, count: int = 1, times: int = 1) -> int:
+        self.state += count * times
+        self.news.publish(self.state)
+        return self.state
+
+    @command
+    def clear(self) -> None:
+        self.state = 0
+"""
+
+
+def test_a_rollback_ignores_no_argument_and_keeps_an_open_stream(site, tmp_path):
+    old, new = tmp_path / "tally_old.py", tmp_path / "tally_new.py"
+    setup = "\ndef setup(system):\n    system.host(Tally)\n"
+    old.write_text(RELEASE + setup)
+    new.write_text(RELEASE.partition("    @command")[0] + NEXT_RELEASE + setup)
+    cls = site.world.deploy(new).Tally
+    expose = [cls.add, cls.clear, cls.news]
+    site.app.include_router(router(site.client, cls, expose=expose, allow=anyone))
+    stream, key = Stream(site, "/web-tally/x/news"), {"idempotency-key": "k"}
+    site.world.deploy(old)
+    assert site.post("/web-tally/x/add").json() == 1
+    refusal(site.post("/web-tally/x/add", {"times": 5}, headers=key), 504)
+    refusal(site.post("/web-tally/x/clear"), 500)
+    site.world.deploy(new)
+    assert site.post("/web-tally/x/add", {"times": 5}, headers=key).json() == 6
+    site.world.run_until(lambda: stream.values("data") == ["6"])
+    stream.close()
 
 
 def test_overload_is_503_and_has_no_effect():

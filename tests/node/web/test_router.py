@@ -137,6 +137,15 @@ def test_an_allow_that_returns_false_lets_nothing_through(site, monkeypatch):
     refusal(site.post("/web-budget/spend", {"id": 1}), 500)
 
 
+def test_a_filled_none_replaces_the_default(site, monkeypatch):
+    monkeypatch.setattr(site, "app", FastAPI())
+    fill = {"user": anyone}
+    site.app.include_router(
+        router(site.client, Claim, expose=[Claim.role], allow=anyone, fill=fill)
+    )
+    assert site.get("/web-claim/a/role").json() is None
+
+
 class Registry(Entity[int], name="web-registry"):
     @query
     def find(self) -> ActorRef[str]: ...
@@ -228,6 +237,7 @@ def test_any_valid_id_can_be_addressed(site, name):
 def test_a_browser_can_address_an_id_of_dots(site):
     assert site.get("/web-claim/-/own_id?$id=..").json() == ".."
     assert "query.$id" in refusal(site.get("/web-claim/-/own_id?$id=closed"))
+    assert "query.$id" in refusal(site.get("/web-claim/a/own_id?$id=.."))
 
 
 def test_a_key_counts_once_for_each_caller(site):
@@ -260,6 +270,11 @@ def test_a_filled_key_cannot_block_the_key_of_a_caller(site, monkeypatch):
     site.app.include_router(router(site.client, Claim, expose=[Claim.pay], allow=anyone, fill=fill))
     blocking = site.post("/web-claim/own/pay", headers={"x-user": _scoped("ann", "next")})
     assert "reference" in refusal(blocking)
+
+
+def test_a_caller_without_a_key_is_not_blamed_for_a_conflict(site, monkeypatch):
+    monkeypatch.setattr(site, "app", application(site.client, Claim.conflict))
+    refusal(site.post("/web-claim/nested/conflict"), 500)
 
 
 def test_a_refusal_has_its_name_and_fields(site):
