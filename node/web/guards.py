@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import json
+import math
 import re
 import typing
 from collections.abc import Callable, Coroutine, Iterator
 from decimal import Decimal
 from typing import Annotated, Any, ClassVar
 
-from fastapi import Depends, Request, Response, params
+from fastapi import Depends, Request, Response, params, routing
 from fastapi.exceptions import RequestValidationError
 from fastapi.routing import APIRoute
 from fastapi.security import APIKeyQuery
@@ -19,10 +21,11 @@ from starlette.requests import ClientDisconnect
 
 from node.entities.entity import ID_MAX
 from node.errors import TenureError
-from node.serialization.signatures import signature_of
+from node.serialization.signatures import evaluated_signature_of
 from node.web.problems import invalid, problem, response_to
 
 ID_SEGMENT = "/{id:tenure_id}"
+_DIGITS_MAX = 1000
 _IS_JSON = re.compile(r"application/([^;]+\+)?json\s*(;|$)", re.IGNORECASE).match
 _SURROGATE = re.compile(rb"\\u[dD][89a-fA-F]")
 
@@ -42,13 +45,22 @@ Operation = Annotated[str, Depends(_operation)]
 """For a parameter of a dependency: the name of the requested method, feed or job."""
 
 
-def _number(text: str) -> float | Decimal:
+class _NumberOutOfRange:
+    """No type accepts it, so validation names its field and computes none of its digits."""
+
+
+def _number(text: str) -> object:
     """A float would round a number that is meant for a `Decimal`."""
     number = float(text)
-    return number if repr(number) == text else Decimal(text)
+    if not math.isfinite(number) or len(text) > _DIGITS_MAX:
+        return _NumberOutOfRange()
+    if repr(number) == text:
+        return number
+    exact = Decimal(text)
+    return exact if abs(exact.adjusted()) <= _DIGITS_MAX else _NumberOutOfRange()
 
 
-_decode = json.JSONDecoder(parse_float=_number).decode
+_decode = json.JSONDecoder(parse_float=_number, parse_constant=_number).decode
 
 
 def _parsed(body: bytes) -> object:
@@ -87,13 +99,14 @@ class GuardedRoute(APIRoute):
 
     def get_route_handler(self) -> Callable[[Request], Coroutine[Any, Any, Response]]:
         """Wrap the handler of FastAPI, which validates and runs the dependencies."""
-        handle, known = super().get_route_handler(), {*_query_names(self.dependant)}
+        handle = super().get_route_handler()
+        known = functools.cache(self._known_parameters)
 
         async def guarded(original: Request) -> Response:
             request = _Received(original.scope, original.receive)
             try:
                 if request.scope["query_string"]:
-                    _check_query(request, known)
+                    _check_query(request, known(request.app))
                 if not 0 < len(request.path_params.get("id", "-")) <= ID_MAX:  # `allow` may use it
                     raise invalid(f"an id has 1 to {ID_MAX} characters", "path", "id")
                 return await self._read(original, request) or await handle(request)
@@ -103,6 +116,12 @@ class GuardedRoute(APIRoute):
                 return response_to(error)  # any other is for the application's handlers
 
         return guarded
+
+    def _known_parameters(self, app: Any) -> set[str]:
+        """Include those that the dependencies of the application and its routers read."""
+        included = getattr(routing, "iter_route_contexts", iter)  # an older FastAPI copies routes
+        routes = [e for e in included(app.routes) if getattr(e, "endpoint", None) is self.endpoint]
+        return {name for route in routes or [self] for name in _query_names(route.dependant)}
 
     async def _read(self, original: Request, request: _Received) -> Response | None:
         """Return a refusal, or else give `request` its body."""
@@ -130,11 +149,15 @@ def _check_query(request: Request, known: set[str]) -> None:
         if name == "$id" and value in (".", "..") and request.path_params.get("id") == "-":
             request.path_params["id"] = value  # browsers remove these from a path, even if escaped
         elif name not in known:
-            raise invalid("unknown parameter", "query", name)
+            raise invalid("unknown parameter; no method or dependency declares it", "query", name)
 
 
 def _query_names(dependant: Any) -> Iterator[str]:
-    yield from (each.alias for each in dependant.query_params)
+    for each in dependant.query_params:
+        model = getattr(each.field_info.annotation, "model_fields", None)
+        for name, field in (model or {each.alias: each.field_info}).items():
+            alias = field.validation_alias
+            yield from (e for e in getattr(alias, "choices", [alias or name]) if isinstance(e, str))
     if isinstance(dependant.call, APIKeyQuery):
         yield dependant.call.model.name
     for inner in dependant.dependencies:
@@ -148,21 +171,25 @@ def declared_parameters(dependant: Any) -> Iterator[Any]:
 
 
 def check_dependencies(dependant: Any) -> None:
-    """Raise `TypeError` if a dependency would trust a query parameter by accident.
+    """Raise `TypeError` if a dependency would trust the caller's input by accident.
 
-    FastAPI makes one of any plain parameter, such as `claim_id: str` where `id` was meant.
+    FastAPI takes any plain parameter from the request, such as `claim_id: str` where `id` was
+    meant, or `user: User` without `Depends`.
     """
     for inner in dependant.dependencies:
         check_dependencies(inner)
+        title = getattr(inner.call, "__name__", inner.call)
+        if inner.body_params:
+            raise TypeError(
+                f"{title}: any caller could set {inner.body_params[0].name} in the body: annotate "
+                f"it with Depends(), or read the method's arguments with `await request.json()`"
+            )
         for name in (each.name for each in inner.query_params):
-            parameter = signature_of(inner.call).parameters[name]
-            annotation = parameter.annotation
-            with contextlib.suppress(NameError, TypeError, KeyError):
-                annotation = typing.get_type_hints(inner.call, include_extras=True)[name]
-            marks = parameter.default, *typing.get_args(annotation)
+            parameter = evaluated_signature_of(inner.call).parameters[name]
+            marks = parameter.default, *typing.get_args(parameter.annotation)
             if not any(isinstance(each, params.Query) for each in marks):
                 raise TypeError(
-                    f"{getattr(inner.call, '__name__', inner.call)}: any caller could set {name} "
+                    f"{title}: any caller could set {name} "
                     f"in the URL: write `id: str` for an entity's id, `operation: Operation` for "
                     f"the operation, or annotate it with Query() or Path()"
                 )

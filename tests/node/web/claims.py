@@ -30,7 +30,19 @@ import pydantic
 from fastapi import Depends, FastAPI, Header, HTTPException, Response
 from numpy.typing import NDArray
 
-from node import Client, DomainError, Entity, Feed, Run, Singleton, command, job, message, query
+from node import (
+    Client,
+    DomainError,
+    Entity,
+    Feed,
+    IdempotencyKeyError,
+    Run,
+    Singleton,
+    command,
+    job,
+    message,
+    query,
+)
 from node.web import Operation, router
 
 T = TypeVar("T")
@@ -147,6 +159,12 @@ class TooHighError(DomainError, name="web-test.too-high"):
     status: str = "open"
 
 
+class OddError(DomainError, name="web-test.odd"):
+    ratio: float
+    anything: Any
+    address: Address
+
+
 class Claim(Entity[list[tuple[str, Line]]], name="web-claim", shard_count=6):
     news = Feed[Line](keep=50)
     typing = Feed[str](durable=False)
@@ -178,6 +196,9 @@ class Claim(Entity[list[tuple[str, Line]]], name="web-claim", shard_count=6):
     def pay(self, reference: str, cents: int = 0) -> int:
         return cents
 
+    @command(key="reference")
+    def refund(self, reference: str | None = None) -> None: ...
+
     @command
     def submit(self, key: Annotated[str, pydantic.Field(min_length=1, max_length=9)]) -> None:
         self.settle.start(key)
@@ -186,6 +207,22 @@ class Claim(Entity[list[tuple[str, Line]]], name="web-claim", shard_count=6):
     async def settle(self, run: Run) -> Decimal:
         await asyncio.sleep(0.01)
         return Decimal("0.10")
+
+    @command
+    def forget(self) -> None:
+        self.erase()
+
+    @query
+    def role(self, user: str | None = "admin") -> str | None:
+        return user
+
+    @command
+    def conflict(self) -> None:
+        raise IdempotencyKeyError("of a call that this command has made")
+
+    @command
+    def refuse(self) -> None:
+        raise OddError(float("inf"), b"\xff", Address(streetName="High"))
 
     @command
     def crash(self) -> None:

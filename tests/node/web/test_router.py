@@ -8,6 +8,7 @@ import sys
 from typing import Annotated
 
 import httpx
+import pydantic
 import pytest
 from fastapi import Depends, FastAPI, Query, Security
 from fastapi.security import APIKeyQuery
@@ -16,7 +17,7 @@ from node import ActorRef, BlockingClient, Client, Entity, query
 from node.testkit import World
 from node.web import router
 from node.web.routes import _scoped
-from tests.node.web.claims import Budget, Claim, anyone, application
+from tests.node.web.claims import Address, Budget, Claim, anyone, application, current_user
 
 LINE = {"amount": "19.90", "at": "2027-01-01T00:00:00+02:00", "kind": "travel"}
 JSON = {"content-type": "application/json"}
@@ -136,6 +137,15 @@ def test_an_allow_that_returns_false_lets_nothing_through(site, monkeypatch):
     refusal(site.post("/web-budget/spend", {"id": 1}), 500)
 
 
+def test_a_filled_none_replaces_the_default(site, monkeypatch):
+    monkeypatch.setattr(site, "app", FastAPI())
+    fill = {"user": anyone}
+    site.app.include_router(
+        router(site.client, Claim, expose=[Claim.role], allow=anyone, fill=fill)
+    )
+    assert site.get("/web-claim/a/role").json() is None
+
+
 class Registry(Entity[int], name="web-registry"):
     @query
     def find(self) -> ActorRef[str]: ...
@@ -145,6 +155,8 @@ def by_wrong_name(claim_id: str): ...
 def by_plain_operation(operation: str): ...
 def indirectly(user: Annotated[str, Depends(by_wrong_name)]): ...
 def by_id(id: str): ...  # noqa: A002
+def without_depends(user: Address): ...
+def by_roles(roles: list[str]): ...
 
 
 @pytest.mark.parametrize(
@@ -158,6 +170,8 @@ def by_id(id: str): ...  # noqa: A002
         ({"allow": by_wrong_name}, "could set claim_id"),
         ({"allow": by_plain_operation}, "could set operation"),
         ({"fill": {"user": indirectly}}, "could set claim_id"),
+        ({"allow": without_depends}, "could set user in the body"),
+        ({"fill": {"user": by_roles}}, "could set roles in the body"),
         ({"cls": Budget, "expose": [Budget.spend], "allow": by_id}, "could set id"),
         ({"cls": Registry, "expose": [Registry.find]}, "ActorRef"),
         ({"client": BlockingClient(seeds=["127.0.0.1:1"])}, "expected a Client"),
@@ -183,6 +197,39 @@ def test_a_dependency_may_declare_query_parameters(site, monkeypatch):
     assert [e["schema"]["maxLength"] for e in parameters if e["name"] == "id"] == [256]
 
 
+class Options(pydantic.BaseModel):
+    token: str
+
+
+class ByInstance:
+    __globals__ = globals()  # where FastAPI 0.115 looks for the names of annotations
+
+    async def __call__(self, token: Annotated[str, Query()]): ...
+
+
+async def by_model(options: Annotated[Options, Query()]): ...
+async def by_plain_token(token: str): ...
+
+
+@pytest.mark.parametrize(
+    ("allow", "of_app", "of_inclusion"),
+    [
+        (anyone, [Depends(by_plain_token)], []),
+        (anyone, [], [Depends(by_plain_token)]),
+        (by_model, [], []),
+        (ByInstance(), [], []),
+    ],
+)
+def test_any_dependency_makes_a_query_parameter_known(
+    site, monkeypatch, allow, of_app, of_inclusion
+):
+    monkeypatch.setattr(site, "app", FastAPI(dependencies=of_app))
+    routes = router(site.client, Claim, expose=[Claim.own_id], allow=allow)
+    site.app.include_router(routes, prefix="/v1", dependencies=of_inclusion)
+    assert site.get("/v1/web-claim/a/own_id?token=1").json() == "a"
+    assert "query.tokne" in refusal(site.get("/v1/web-claim/a/own_id?token=1&tokne=1"))
+
+
 @pytest.mark.parametrize("name", ["a/b", "/", "a/add", "50%2F", "a\nb", "é ?#", "x" * 256, ".."])
 def test_any_valid_id_can_be_addressed(site, name):
     escaped = "".join(f"%{byte:02X}" for byte in name.encode())
@@ -192,6 +239,7 @@ def test_any_valid_id_can_be_addressed(site, name):
 def test_a_browser_can_address_an_id_of_dots(site):
     assert site.get("/web-claim/-/own_id?$id=..").json() == ".."
     assert "query.$id" in refusal(site.get("/web-claim/-/own_id?$id=closed"))
+    assert "query.$id" in refusal(site.get("/web-claim/a/own_id?$id=.."))
 
 
 def test_a_key_counts_once_for_each_caller(site):
@@ -213,11 +261,36 @@ def test_a_command_keeps_its_own_key(site):
         assert "body.reference" in refusal(again)
 
 
+def test_an_own_key_is_required_even_if_its_default_is_none(site, monkeypatch):
+    monkeypatch.setattr(site, "app", application(site.client, Claim.refund))
+    assert "body.reference" in refusal(site.post("/web-claim/own/refund", {}))
+
+
+def test_a_filled_key_cannot_block_the_key_of_a_caller(site, monkeypatch):
+    monkeypatch.setattr(site, "app", FastAPI())
+    fill = {"reference": current_user}
+    site.app.include_router(router(site.client, Claim, expose=[Claim.pay], allow=anyone, fill=fill))
+    blocking = site.post("/web-claim/own/pay", headers={"x-user": _scoped("ann", "next")})
+    assert "reference" in refusal(blocking)
+
+
+def test_a_caller_without_a_key_is_not_blamed_for_a_conflict(site, monkeypatch):
+    monkeypatch.setattr(site, "app", application(site.client, Claim.conflict))
+    refusal(site.post("/web-claim/nested/conflict"), 500)
+
+
 def test_a_refusal_has_its_name_and_fields(site):
     response = site.add("refused", amount="101")
     refusal(response, 409)
     assert response.json()["type"] == "web-test.too-high"
     assert response.json()["fields"] == {"limit": "100.00", "status": "open"}
+
+
+def test_the_fields_of_a_refusal_are_written_like_a_reply(site, monkeypatch):
+    monkeypatch.setattr(site, "app", application(site.client, Claim.refuse))
+    fields = site.post("/web-claim/a/refuse").json()["fields"]
+    assert (fields["ratio"], fields["anything"]) == (None, "_w==")
+    assert fields["address"]["streetName"] == "High"
 
 
 def test_a_failure_is_logged_and_reveals_nothing(site, caplog):
@@ -272,6 +345,16 @@ def test_a_number_loses_no_digit(site):
 def test_an_invalid_value_is_refused_by_name(site, value, field):
     content = json.dumps({"value": value})
     assert field in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
+
+
+@pytest.mark.parametrize(
+    "number", ["NaN", "1e999", "1e-999999", "0e999999", pytest.param("1." + "0" * 5000, id="long")]
+)
+def test_a_number_beyond_any_float_is_refused_by_name(site, number):
+    """An `int` of a model would compute all of its digits, for hours if the exponent is long."""
+    for field in ("anything", "money"):
+        content = f'{{"value": {{"{field}": {number}}}}}'
+        assert field in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
 
 
 def test_an_invalid_request_is_refused_by_name(site):
