@@ -25,6 +25,7 @@ from bench.harness.namespaces import NotPossibleError
 from bench.reporting import report
 from bench.reporting.report import Metric, Row, Samples, percentile
 from node.settings.model import Settings
+from node.simulation.failover import SETTLE_PROBES
 
 SIZES: flags.Sizes = {
     "rate": (2000, 100, "load: asks per second"),
@@ -70,7 +71,7 @@ class Lab(NamedTuple):
                 hosted = stack.enter_context(self.site.cluster())
                 url = self.new_database(hosted.directory.name)
                 clusters.append(CalledCluster(self.site, hosted, level, url))
-            time.sleep(hosts.SETTLE_PROBES * Settings().gossip().probe_interval_s)
+            time.sleep(SETTLE_PROBES * Settings().gossip().probe_interval_s)
             yield clusters
 
 

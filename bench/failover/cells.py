@@ -13,11 +13,12 @@ import tempfile
 from collections import deque
 from collections.abc import Callable, Generator, Iterator, Sequence
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
 from pathlib import Path
 
+from bench.failover.config import Config
 from bench.failover.rounds import PAUSES, CellSamples, FailoverRounds
 from bench.harness.cluster import NO_PROOF, Cluster, NamespaceNetwork, Network
 from bench.harness.namespaces import NotPossibleError
@@ -26,6 +27,7 @@ from bench.harness.proxies import ProxyNetwork, open_network
 from bench.harness.rounds import run_rounds
 from bench.harness.stores import SingleEtcd, SqliteFile, Store
 from bench.harness.subject import BLOCK, SENT, SHARDED, WORK_EVERY, WORK_EVERY_S
+from node.settings.model import LEASED_LEVEL
 
 UNDER_LEASE = ("lease", "lease+guard")
 CUT = ("partition", "partition-store", "one-way", "store-cut-host")
@@ -48,6 +50,11 @@ class Cell:
     network: str
     sharded: bool
     seed: int
+    config: Config = field(default_factory=Config)
+
+    @property
+    def protection(self) -> str:
+        return LEASED_LEVEL if self.level in UNDER_LEASE else self.level
 
     @property
     def applies(self) -> bool:
@@ -146,8 +153,9 @@ def _measure(cell: Cell, one_more: Callable[[], None]) -> CellSamples:
                 BLOCK: f"{PAUSES['pause-mid'] * cell.ttl_s:g}",
                 SHARDED: "1" if cell.sharded else "",
             }
+            flags = _flags(cell, store, directory)
             with Cluster(
-                directory, network, _flags(cell, store), spare=len(network.addresses) - cell.nodes,
+                directory, network, flags, spare=len(network.addresses) - cell.nodes,
                 guarded=cell.level == "lease+guard", environment=environment,
             ) as cluster:  # fmt: skip
                 yield FailoverRounds(
@@ -173,9 +181,11 @@ def _network_and_store(stack: ExitStack, cell: Cell, folder: Path) -> tuple[Netw
         raise NotPossibleError(str(error)) from error
 
 
-def _flags(cell: Cell, store: Store | None) -> list[str]:
-    proof = NO_PROOF if cell.fault == "crash-unproven" else ()
-    if store is None:
-        return ["--protection", cell.level, *proof]
-    lease = ["--lease", store.url, "--lease-ttl-s", f"{cell.ttl_s:g}"]
-    return ["--protection", "downing+lease", *lease, *proof]
+def _flags(cell: Cell, store: Store | None, folder: Path) -> list[str]:
+    """A later flag wins. Without a store, a strategy that needs one gets a file."""
+    flags = cell.config.flags(cell.protection, store.url if store else f"sqlite://{folder}/vote.db")
+    if store is not None:
+        flags += ["--lease-ttl-s", f"{cell.ttl_s:g}"]
+    if cell.fault == "crash-unproven" or cell.fault in CUT:
+        flags += NO_PROOF
+    return flags

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from bench.failover import callers, comparison, hosts, pages
+from bench.failover import callers, comparison, config, hosts, pages
 from bench.failover.cells import CUT, UNDER_LEASE, Cell, measure_all
 from bench.failover.prediction import Windows, unavailable_s
 from bench.failover.rounds import FAULTS, CellSamples, Picture, metrics_of
@@ -46,6 +46,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--rounds", type=flags.above(0), metavar="N", help="per level and fault (10)")
     add("--nodes", type=flags.above(2), default=3, metavar="N", help="cluster size (3)")
     add("--ttl-s", type=flags.above(0, float), metavar="S", help="lease TTL (15; 3 with --quick)")
+    add("--config", type=config.load, metavar="FILE",
+        help="take the timings and the downing strategy from a member's TOML file")  # fmt: skip
     add("--seed", type=int, default=1, help="random seed for fault times (1)")
     add("--peers", type=flags.names(comparison.ADAPTERS), default=(), metavar="NAME,…",
         help=f"also measure a crash with: {', '.join(comparison.ADAPTERS)}")  # fmt: skip
@@ -55,7 +57,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument_group(
         "members on separate hosts",
         f"Needs root. The defaults are {hosts.ROUNDS} rounds and {hosts.JOBS} jobs, and --out "
-        f"writes {hosts.PAGE.file}. --levels, --store and --nodes apply too.",
+        f"writes {hosts.PAGE.file}. --levels, --store, --nodes and --config apply too.",
     ).add_argument
     add("--separate-hosts", nargs="?", type=flags.names(hosts.FAULTS), const=tuple(hosts.FAULTS),
         metavar="FAULT,…", help=f"{', '.join(hosts.FAULTS)} (all)")  # fmt: skip
@@ -75,6 +77,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(arguments: argparse.Namespace) -> int:
+    if arguments.config and (arguments.callers or arguments.presets is not hosts.PRESETS):
+        print("--callers and --presets have their own settings: remove --config", file=sys.stderr)
+        return 2
     if arguments.separate_hosts and arguments.callers:
         return callers.run(arguments)
     if misplaced := flags.spelled(arguments, "callers", *callers.SIZES):
@@ -87,14 +92,15 @@ def run(arguments: argparse.Namespace) -> int:
         return 2
     arguments.jobs = arguments.jobs or JOBS_PER_CORE * (os.cpu_count() or 1)
     rounds = 1 if arguments.quick else arguments.rounds or 10
-    ttl_s = arguments.ttl_s or (QUICK_TTL_S if arguments.quick else TTL_S)
+    chosen = arguments.config or config.Config()
+    ttl_s = arguments.ttl_s or (QUICK_TTL_S if arguments.quick else chosen.settings().lease_ttl_s)
     if arguments.out is not None:
         arguments.out.mkdir(parents=True, exist_ok=True)
     settings = {
         "levels": list(arguments.levels), "faults": list(arguments.faults), "rounds": rounds,
         "store": arguments.store, "nodes": arguments.nodes, "ttl_s": ttl_s, "seed": arguments.seed,
         "quick": arguments.quick, "subject": arguments.subject, "network": arguments.network,
-        "jobs": arguments.jobs,
+        "jobs": arguments.jobs, "config": chosen.path,
     }  # fmt: skip
     rows: list[Row] = []
     notes: list[str] = []
@@ -102,7 +108,7 @@ def run(arguments: argparse.Namespace) -> int:
     asked = [
         Cell(
             level, fault, rounds, arguments.nodes, ttl_s, arguments.store, arguments.network,
-            sharded=arguments.subject == "sharding", seed=arguments.seed,
+            sharded=arguments.subject == "sharding", seed=arguments.seed, config=chosen,
         )
         for fault in arguments.faults
         for level in arguments.levels
@@ -173,6 +179,7 @@ def _write(
     command = (
         f"python -m bench failover --levels {','.join(levels)} --faults {','.join(faults)} "
         f"{'--subject sharding ' if arguments.subject == 'sharding' else ''}"
+        f"{f'--config {arguments.config.path} ' if arguments.config else ''}"
         f"--store {arguments.store} --rounds {settings['rounds']} --ttl-s {ttl_s:g}{quick} "
         f"--nodes {arguments.nodes} --network {arguments.network} --jobs {arguments.jobs} --out DIR"
     )
@@ -244,9 +251,11 @@ def _target_of_entity(metric: str, level: str, fault: str) -> float | None:
 
 def rows_of(cell: Cell, samples: Samples) -> list[Row]:
     """Return the cell's rows. Safety metrics use the worst round, and any failure fails every
-    row."""
+    row. Predictions and targets for times assume the default settings."""
     level, fault, ttl_s, sharded = cell.level, cell.fault, cell.ttl_s, cell.sharded
-    expected_s = None if sharded else unavailable_s(level, fault, Windows(ttl_s=ttl_s))
+    is_default = cell.config.path is None
+    is_predicted = is_default and not sharded
+    expected_s = unavailable_s(level, fault, Windows(ttl_s=ttl_s)) if is_predicted else None
     found = []
     for metric in metrics_of(level, fault, sharded=sharded):
         values = samples.values.get(metric, [])
@@ -256,6 +265,7 @@ def rows_of(cell: Cell, samples: Samples) -> list[Row]:
             within = sum(least_s <= value <= most_s for value in values)
             note += f"; predicted {least_s:.2g} to {most_s:.3g} s, {within} of {len(values)} within"
         target = target_of(metric, level, fault, store=cell.store, ttl_s=ttl_s, sharded=sharded)
+        target = target if is_default or target == 0.0 else None
         by_worst = target == 0.0 or metric == "acts_without_store_s"
         unit = "s" if metric.endswith("_s") else ""
         described = Metric(metric, unit, note, target, by_worst=by_worst)

@@ -18,6 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
+from bench.failover.config import Config
 from bench.failover.hosts_app import SINGLETON, TICK_S
 from bench.failover.hosts_cluster import HostedCluster
 from bench.harness.etcd import EtcdServer
@@ -28,7 +29,7 @@ from bench.harness.steps import longest_gap_s
 from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, Samples
-from node.settings.model import Settings
+from node.simulation.failover import SETTLE_PROBES
 from node.transport.cluster_key import generate_file
 
 FAULTS = {
@@ -40,7 +41,6 @@ FAULTS = {
 LEVELS = {"none": "none", "downing": "downing", "lease": "downing+lease"}
 PRESETS = ("lan", "fast")
 ROUNDS, JOBS, JOBS_MAX = 3, 8, 24
-SETTLE_PROBES = 10  # a new member probes slowly at first
 FAILOVER_TIMEOUT_S = 60.0
 SOAK_ASKS = 4  # per member, entity and tick
 PAGE = Page(
@@ -52,11 +52,16 @@ PAGE = Page(
 
 @dataclass(frozen=True)
 class Cell:
-    """One cell of the table."""
+    """One cell of the table. A `config` replaces the preset, and has no targets for the gaps."""
 
     preset: str
     fault: str
     level: str
+    config: Config | None = None
+
+    @property
+    def timings(self) -> Config:
+        return self.config or _config_of(self.preset)
 
     def metric(self, what: str) -> str:
         return f"{self.preset}_{self.fault}_{self.level}_{what}_s".replace("-", "_")
@@ -64,6 +69,8 @@ class Cell:
     @property
     def target_s(self) -> float | None:
         """The upper bound of the gap, if it has one."""
+        if self.config is not None:
+            return None
         if self.fault == "supervised":
             return 0.5
         if self.preset == "fast":
@@ -105,9 +112,14 @@ class Site:
             self._free.put(numbers)
 
     def flags(self, preset: str, level: str, lease: str = "") -> list[str]:
-        flags = ["--preset", preset, "--protection", LEVELS[level]]
-        flags += ["--cluster-key", str(self.key)]
-        return flags + (["--lease", lease or self._store] if level == "lease" else [])
+        return self.flags_of(_config_of(preset), level, lease)
+
+    def flags_of(self, config: Config, level: str, lease: str = "") -> list[str]:
+        return [*config.flags(LEVELS[level], lease or self._store), "--cluster-key", str(self.key)]
+
+
+def _config_of(preset: str) -> Config:
+    return Config(values={"preset": preset})
 
 
 @contextlib.contextmanager
@@ -132,8 +144,8 @@ def open_site(jobs: int, nodes: int, store: str = "sqlite") -> Iterator[Site]:
 
 def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
     """Run one round. `phase`, from 0 to 1, places the fault between two renewals of a lease."""
-    settings = Settings(preset=cell.preset)
-    flags = site.flags(cell.preset, cell.level)
+    config = cell.timings
+    settings, flags = config.settings(), site.flags_of(config, cell.level)
     is_supervised = cell.fault == "supervised"
     with site.cluster() as cluster:
         with site.quiet:
@@ -152,7 +164,8 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
             def has_moved() -> bool:
                 return all(cluster.latest()[name] is not one for name, one in old.items())
 
-            cluster.wait("the successors run", has_moved, FAILOVER_TIMEOUT_S)
+            timeout_s = max(FAILOVER_TIMEOUT_S, config.takeover_limit_s)
+            cluster.wait("the successors run", has_moved, timeout_s)
         gaps = {name: cluster.latest()[name].steps[0] - one.steps[-1] for name, one in old.items()}
         singleton_s = gaps.pop(SINGLETON)
         return {
@@ -188,10 +201,10 @@ def measure_all(site: Site, cells: Sequence[Cell], rounds: int, jobs: int) -> li
     return samples.rows([metric for cell in cells for metric in cell.metrics()])
 
 
-def soak(site: Site, preset: str, level: str, nodes: int, for_s: float) -> list[Row]:
+def soak(site: Site, cell: Cell, nodes: int, for_s: float) -> list[Row]:
     """Keep a cluster under load without a fault, and count what it took for one."""
     with site.cluster() as cluster:
-        cluster.start(site.flags(preset, level), asks=SOAK_ASKS)
+        cluster.start(site.flags_of(cell.timings, cell.level), asks=SOAK_ASKS)
         cluster.wait_until(boottime_s() + for_s)
         events = cluster.events()
         singletons = cluster.steps.by_subject()[SINGLETON]
@@ -235,12 +248,19 @@ def run(arguments: argparse.Namespace) -> int:
     levels = [level for level in arguments.levels if level in LEVELS] or ["lease"]
     presets, faults, nodes = arguments.presets, arguments.separate_hosts, arguments.nodes
     rounds = 1 if arguments.quick else arguments.rounds or ROUNDS
-    cells = [Cell(preset, fault, each) for preset in presets for fault in faults for each in levels]
+    if config := arguments.config:
+        presets = (config.settings().preset,)
+    cells = [
+        Cell(preset, fault, each, config)
+        for preset in presets
+        for fault in faults
+        for each in levels
+    ]
     jobs = 1 if arguments.soak_s else min(arguments.jobs or JOBS, JOBS_MAX, len(cells) * rounds)
     try:
         with open_site(jobs, nodes, arguments.store) as site:
             if arguments.soak_s:
-                rows = soak(site, presets[-1], levels[-1], nodes, arguments.soak_s)
+                rows = soak(site, cells[-1], nodes, arguments.soak_s)
             else:
                 rows = measure_all(site, cells, rounds, jobs)
     except (NotPossibleError, NotSeenError) as error:
@@ -256,5 +276,6 @@ def run(arguments: argparse.Namespace) -> int:
     settings = {
         "presets": presets, "faults": faults, "levels": levels, "rounds": rounds, "nodes": nodes,
         "store": arguments.store, "jobs": jobs, "soak_s": arguments.soak_s,
+        "config": config and config.path,
     }  # fmt: skip
     return report.publish(arguments.json, "failover-hosts", settings, rows)

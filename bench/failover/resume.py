@@ -18,13 +18,14 @@ from dataclasses import dataclass
 from bench.failover import resume_app
 from bench.failover.callers_app import COVERED, PLAIN, SINGLETON
 from bench.failover.callers_cluster import stop
-from bench.failover.hosts import SETTLE_PROBES, Site
+from bench.failover.hosts import Site
 from bench.failover.hosts_cluster import START_TIMEOUT_S, HostedCluster
 from bench.harness.child import Child, NotMeasuredError
 from bench.harness.facts import boottime_s
 from bench.harness.processes import NotSeenError
 from bench.reporting.report import Metric, Row, Samples
 from node.settings.model import Settings
+from node.simulation.failover import SETTLE_PROBES
 
 HOSTS = 4  # the client has that of `m3`
 ENTITIES = 60

@@ -19,6 +19,7 @@ from node.cli.parser import (
     CHECK,
     DEMO,
     DEV,
+    FAILOVER,
     JOURNAL,
     SIMULATE,
     member_parser,
@@ -56,6 +57,10 @@ def main(argv: Sequence[str] | None = None) -> int:
         from node.cli.dev import main as dev
 
         return dev(arguments[1:])
+    if arguments and arguments[0] == FAILOVER:
+        from node.cli.failover import main as failover
+
+        return failover(arguments[1:], os.environ)
     if arguments and arguments[0] == JOURNAL:
         from node.cli.journal import main as journal
 

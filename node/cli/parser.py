@@ -26,11 +26,13 @@ DEMO = "demo"
 DEMO_TEXT = "run a small cluster on this host and show a failover"
 DEV = "dev"
 DEV_TEXT = "run three members with the dashboard, and restart them when a file changes"
+FAILOVER = "failover"
+FAILOVER_TEXT = "simulate the failover windows of a configuration at each protection level"
 JOURNAL = "journal"
 JOURNAL_TEXT = "list, print, erase, copy or back up the streams of persistent actors"
 SIMULATE = "simulate"
 SIMULATE_TEXT = "inject random faults into a simulated cluster and check its guarantees"
-_COMMAND_NAMES = (*COMMANDS, ASK, CHECK, DEMO, DEV, JOURNAL, KEYGEN, SIMULATE)
+_COMMAND_NAMES = (*COMMANDS, ASK, CHECK, DEMO, DEV, FAILOVER, JOURNAL, KEYGEN, SIMULATE)
 
 # Setting -> (metavar, help text). The default is in parentheses.
 HELP: dict[str, tuple[str, str]] = {
@@ -135,6 +137,7 @@ def member_parser() -> argparse.ArgumentParser:
         CHECK: CHECK_TEXT,
         DEMO: DEMO_TEXT,
         DEV: DEV_TEXT,
+        FAILOVER: FAILOVER_TEXT,
         JOURNAL: JOURNAL_TEXT,
         KEYGEN: KEYGEN_TEXT,
         SIMULATE: SIMULATE_TEXT,

@@ -87,6 +87,16 @@ def test_quick_failover_run_writes_consistent_results(tmp_path: Path) -> None:
     assert "failover.svg" in (out / "failover.html").read_text()
 
 
+def test_failover_runs_with_the_timings_of_a_configuration(tmp_path: Path) -> None:
+    result, log, file = tmp_path / "failover.json", tmp_path / "log", tmp_path / "cluster.toml"
+    file.write_text('app = "missing"\nhand_over_timeout_s = 20\n')
+    command = [sys.executable, "-m", "bench", "failover", "--quick", "--config", str(file)]
+    command += ["--levels", "none", "--faults", "crash-unproven", "--json", str(result)]
+    assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
+    rows = {row["metric"]: row for row in json.loads(result.read_text())["rows"]}
+    assert rows["unavailable_s"]["median"] > 20
+
+
 def test_failover_partitions_with_proxies(tmp_path: Path) -> None:
     """Instances overlap at level none, with a warning, and never with a lease and the crash
     guard."""

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import dataclasses
 import sys
 from pathlib import Path
 
 import pytest
 
-from bench.failover import comparison
+from bench.failover import comparison, config
 from bench.failover.cells import Cell
 from bench.failover.command import LEVELS, rows_of, target_of
 from bench.failover.pages import matrix
@@ -117,3 +118,16 @@ def test_a_peer_that_fails_is_an_error_and_not_a_figure(
     row = comparison.measure("casty", 3)
     assert row.error is not None
     assert row.median is None
+
+
+def test_a_configuration_gives_members_its_timings_and_has_only_safety_targets(tmp_path) -> None:
+    file = tmp_path / "cluster.toml"
+    file.write_text('app = "shop"\ndowning = "witness-majority:role=core"\ncontact_s = "2s"\n')
+    loaded = config.load(str(file))
+    assert loaded.flags("none", "URL") == ["--contact-s", "2.0", "--protection", "none"]
+    assert " ".join(loaded.flags("downing", "URL")[4:]) == (
+        "--downing witness-majority:role=core --role core --lease URL"
+    )
+    cell, samples = measured("downing", "crash")
+    rows = rows_of(dataclasses.replace(cell, config=loaded), samples)
+    assert {row.target for row in rows} == {None, 0.0}

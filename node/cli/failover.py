@@ -1,0 +1,154 @@
+"""`tenure failover`: print the simulated failover windows for a member's settings."""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import json
+import logging
+import multiprocessing
+import os
+import signal
+import statistics
+import time
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from lease.terminal import show
+from node.cli import admin
+from node.cli.parser import FAILOVER, FAILOVER_TEXT, member_parser, unknown_flag
+from node.cli.usage import Parser, fail
+from node.errors import SettingsError
+from node.exit_codes import FAILED, INTERRUPTED, OK, USAGE
+from node.settings.loader import load_values
+from node.settings.model import LEVELS, Settings, setting_types
+from node.simulation.failover import FAULTS, OUTLASTS_S, PHASES, Window, measure, settings_at
+from node.testkit.timeline import WorldError
+
+MEMBERS_MAX = 100
+TIMEOUT_S = 50.0
+WORKERS_MAX = 8
+OWN_FLAGS = ("--members", "--json", "--timeout-s")
+
+_CELLS = [(fault, level) for fault in FAULTS for level in LEVELS]
+_STORE = "sqlite:leases.db"  # a world simulates it
+_LEGEND = f"""
+The gap is the longest time in which the singleton ran nowhere. The overlap is the longest time in
+which two instances ran at once; it lasts until the partition heals, here {OUTLASTS_S:g} s after the
+takeover. The figures are simulated, so add your actors' time to start and recover."""
+
+
+def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
+    """Return the exit code. argparse may raise `SystemExit`."""
+    arguments, member_flags = _parser().parse_known_args(argv)
+    flags, unknown = member_parser().parse_known_args(member_flags)
+    if unknown:
+        return unknown_flag(unknown[0], FAILOVER, OWN_FLAGS)
+    if flags.processes is not None:
+        why = "the simulated members run on separate machines, without a supervisor"
+        return fail(f"--processes does not apply, because {why}: use --members", USAGE)
+    try:
+        given = {name: getattr(flags, name) for name in setting_types()}
+        values = load_values(given, environ, flags.config)
+        settings = {level: Settings(**settings_at(level, values, _STORE)) for level in LEVELS}
+        rounds = _simulate(settings, arguments.members, arguments.timeout_s)
+    except SettingsError as error:
+        return fail(error, USAGE)
+    except WorldError as error:
+        what = str(error).partition("\n")[0].rstrip(":")
+        return fail(f"the simulated cluster failed ({what}): try longer timings", FAILED)
+    except KeyboardInterrupt:
+        return INTERRUPTED
+    if not rounds:
+        what = f"simulating {arguments.members} members takes over {arguments.timeout_s:g} s"
+        return fail(f"{what} with these timings: raise --timeout-s, or lower --members", FAILED)
+    report = {
+        "simulated": True,
+        "members": arguments.members,
+        "preset": settings["downing"].preset,
+        "downing": str(settings["downing"].strategy()),
+        "rounds": len(rounds),
+        "windows": [_summary(cell, each) for cell, *each in zip(_CELLS, *rounds, strict=True)],
+    }
+    for line in (json.dumps(report, indent=2) if arguments.json else _table(report)).split("\n"):
+        show(line)
+    return OK
+
+
+def _simulate(settings: Mapping[str, Settings], members: int, for_s: float) -> list[list[Window]]:
+    """Return the rounds that finish within `for_s`, each with a window for every cell."""
+    until = time.monotonic() + for_s
+    tasks = [
+        (settings[level], members, fault, number)
+        for number in range(len(PHASES))
+        for fault, level in _CELLS
+    ]
+    rounds: list[list[Window]] = []
+    # A forked child could inherit a lock that another thread holds.
+    spawn = multiprocessing.get_context("spawn")
+    with spawn.Pool(min(os.cpu_count() or 1, WORKERS_MAX), _start_worker) as pool:
+        windows = pool.imap(_measure, tasks)
+        with contextlib.suppress(multiprocessing.TimeoutError):
+            while len(rounds) < len(PHASES):
+                rounds.append([windows.next(max(0.0, until - time.monotonic())) for _ in _CELLS])
+    return rounds
+
+
+def _start_worker() -> None:
+    logging.disable(logging.CRITICAL)
+    signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent ends its workers
+
+
+def _measure(task: tuple[Settings, int, str, int]) -> Window:
+    return measure(*task)
+
+
+def _summary(cell: tuple[str, str], windows: Sequence[Window]) -> dict[str, Any]:
+    """The gaps are None if any round had no takeover."""
+    fault, level = cell
+    gaps = [window.gap_s for window in windows if window.gap_s is not None]
+    has_gaps = len(gaps) == len(windows)
+    return {
+        "fault": fault,
+        "level": level,
+        "median_gap_s": round(statistics.median(gaps), 2) if has_gaps else None,
+        "worst_gap_s": round(max(gaps), 2) if has_gaps else None,
+        "overlap_s": round(max(window.overlap_s for window in windows), 2),
+    }
+
+
+def _table(report: Mapping[str, Any]) -> str:
+    rows = [("Fault", "Level", "Median gap", "Worst gap", "Overlap")]
+    for each in report["windows"]:
+        fault = FAULTS[each["fault"]] if each["level"] == LEVELS[0] else ""
+        gaps = [each["median_gap_s"], each["worst_gap_s"]]
+        median, worst = ("no takeover" if s is None else f"{s:.2f} s" for s in gaps)
+        overlap = f"{each['overlap_s']:.2f} s" if each["overlap_s"] else "-"
+        rows.append((fault, each["level"], median, worst, overlap))
+    title = (
+        "Simulated failover of a singleton: {members} members on separate machines, preset "
+        "{preset}, {downing}, {rounds} of {all} rounds\n".format(**report, all=len(PHASES))
+    )
+    lines = ["{:<26}{:<14}{:>12}{:>13}{:>9}".format(*row) for row in rows]
+    return "\n".join([title, *lines, _LEGEND])
+
+
+def _parser() -> argparse.ArgumentParser:
+    parser = Parser(
+        prog=f"tenure {FAILOVER}",
+        description=f"{FAILOVER_TEXT}. It takes the timings and the downing strategy from a "
+        "member's flags, TENURE_* variables and --config FILE, and connects to nothing.",
+        allow_abbrev=False,
+    )
+    add = parser.add_argument
+    add("--members", metavar="N", type=_members, default=3, help="the size of the cluster (3)")
+    add("--json", action="store_true", help="print JSON")
+    text = f"report the rounds that have finished after this time ({TIMEOUT_S:g})"
+    add("--timeout-s", metavar="S", type=admin.timeout, default=TIMEOUT_S, help=text)
+    return parser
+
+
+def _members(text: str) -> int:
+    if not (text.isdecimal() and 2 <= int(text) <= MEMBERS_MAX):
+        raise argparse.ArgumentTypeError(f"invalid count {text!r:.40}: expected 2 to {MEMBERS_MAX}")
+    return int(text)

@@ -1,0 +1,149 @@
+"""`tenure failover`: its figures follow the user's settings, and agree with real processes."""
+
+import json
+import re
+import sys
+
+import pytest
+
+from node import Settings
+from node.cli import failover as command
+from node.cli import main
+from node.settings.model import LEVELS
+from node.simulation.failover import FAULTS, OUTLASTS_S, PHASES, Window, measure, settings_at
+from tests.docs.pages import page
+
+MIDDLE = PHASES.index(0.5)
+PATIENT = ("--timeout-s", "3600")
+PRODUCTION = """
+app = "missing"
+store = "postgresql://app@127.0.0.1:1/app"
+protection = "downing+lease"
+cluster_key = "missing.key"
+history = "history.jsonl"
+state_dir = "state"
+preset = "fast"
+hand_over_timeout_s = "2s"
+[lease]
+ttl_s = 6
+"""
+
+
+def window(level, fault, *, members=3, number=MIDDLE, **values):
+    settings = Settings(**settings_at(level, values, "sqlite:leases.db"))
+    return measure(settings, members, fault, number)
+
+
+@pytest.mark.parametrize("level", LEVELS)
+@pytest.mark.parametrize("preset", ["lan", "fast"])
+def test_gaps_are_within_a_fifth_of_the_published_ones_of_real_processes(preset, level):
+    for fault in ("killed", "killed-async", "lost"):
+        metric = f"{preset}_{fault}_{level.rpartition('+')[2]}_singleton_s".replace("-", "_")
+        real = re.search(rf"`{metric}` \| ([\d.]+) s", page("bench/results/failover-hosts.md"))
+        assert window(level, fault, preset=preset) == (pytest.approx(float(real[1]), rel=0.2), 0)
+
+
+@pytest.mark.parametrize(
+    ("level", "fault", "least_s", "most_s"),
+    [
+        ("none", "leave", 0, 0.1),
+        ("downing+lease", "leave", 0, 0.1),
+        ("downing", "pause", 7, 8.5),
+        ("downing", "partition", 4.5, 6),
+        ("downing+lease", "partition", 10, 15),
+    ],
+)
+def test_other_gaps_are_those_that_the_manual_derives(level, fault, least_s, most_s):
+    gap_s, overlap_s = window(level, fault)
+    assert least_s < gap_s < most_s
+    assert overlap_s == 0
+
+
+def test_level_none_overlaps_until_a_partition_heals_but_not_during_a_pause():
+    isolated, paused = window("none", "partition"), window("none", "pause")
+    assert isolated.gap_s < 0.1
+    assert OUTLASTS_S <= isolated.overlap_s < OUTLASTS_S + 3
+    assert 12 < paused.gap_s < 13.5
+    assert 0 < paused.overlap_s < 1
+
+
+def test_the_rounds_cover_the_rest_of_a_lease_from_its_worst_case():
+    gaps = [window("downing+lease", "lost", number=n).gap_s for n in range(len(PHASES))]
+    assert gaps[0] == max(gaps) == pytest.approx(15, abs=0.2)
+    assert min(gaps) == pytest.approx(10, abs=0.2)
+
+
+@pytest.mark.parametrize("fault", ["lost", "pause", "partition"])
+def test_two_members_without_a_witness_have_no_takeover(fault):
+    values = {"preset": "fast", "downing": "static-quorum:quorum_size=2"}
+    assert window("downing", fault, members=2, **values) == (None, 0)
+
+
+def test_a_cluster_below_its_quorum_has_no_takeover():
+    assert window("downing", "leave", downing="static-quorum:quorum_size=4").gap_s is None
+
+
+def test_an_isolated_host_that_survives_has_a_gap_without_a_takeover():
+    assert window("downing", "partition", members=2, preset="fast").gap_s < 3
+
+
+@pytest.mark.parametrize(
+    "downing",
+    ["witness-majority", "keep-referee:referee=db.example:25520", "witness-majority:role=core"],
+)
+def test_a_strategy_gets_the_store_referee_or_role_that_it_needs(downing):
+    assert window("downing", "lost", members=2, preset="fast", downing=downing).gap_s < 6
+
+
+def test_the_command_takes_only_the_timings_of_a_production_file(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(command, "PHASES", PHASES[:2])
+    (tmp_path / "cluster.toml").write_text(PRODUCTION)
+    assert main(["failover", "--config", "cluster.toml", "--members", "4", "--json", *PATIENT]) == 0
+    out, err = capsys.readouterr()
+    report = json.loads(out)
+    windows = {(each.pop("fault"), each.pop("level")): each for each in report.pop("windows")}
+    assert report == {
+        "simulated": True, "members": 4, "preset": "fast", "downing": "keep-majority", "rounds": 2,
+    }  # fmt: skip
+    assert list(windows) == [(fault, level) for fault in FAULTS for level in LEVELS]
+    assert windows["killed", "none"]["worst_gap_s"] == pytest.approx(2, abs=0.2)
+    assert windows["killed", "downing+lease"] == pytest.approx(
+        {"median_gap_s": 5.5, "worst_gap_s": 6, "overlap_s": 0}, abs=0.1
+    )
+    overlapping = {cell for cell, each in windows.items() if each["overlap_s"]}
+    assert overlapping == {("pause", "none"), ("partition", "none")}
+    assert (err, [each.name for each in tmp_path.iterdir()]) == ("", ["cluster.toml"])
+
+
+def test_the_table_shows_the_worst_round_and_says_that_it_is_simulated(monkeypatch, capsys):
+    cells = len(FAULTS) * len(LEVELS)
+    rounds = [[Window(gap_s, 0.0)] * cells for gap_s in (1.0, 9.0, 2.0)]
+    rounds[1][-1] = Window(None, 0.5)
+    monkeypatch.setattr(command, "_simulate", lambda *_: rounds)
+    assert main(["failover"]) == 0
+    lines = [" ".join(line.split()) for line in capsys.readouterr().out.splitlines()]
+    assert lines[0].startswith("Simulated failover")
+    assert lines[0].endswith("3 of 5 rounds")
+    assert "Machine lost none 2.00 s 9.00 s -" in lines
+    assert "downing+lease no takeover no takeover 0.50 s" in lines
+
+
+@pytest.mark.parametrize(
+    ("flags", "code", "words"),
+    [
+        ("--config missing.toml", 2, "cannot be read"),
+        ("--members 1", 2, "expected 2 to 100"),
+        ("--member 3", 2, "did you mean --members?"),
+        ("--processes 3", 2, "use --members"),
+        ("--downing keep-most", 2, "is not a downing strategy"),
+        ("--contact-s 60", 2, "contact_s"),
+        ("--members 100 --timeout-s 0.1", 1, "raise --timeout-s, or lower --members"),
+    ],
+)
+def test_an_error_is_one_line(flags, code, words, capsys):
+    with pytest.raises(SystemExit, match=f"^{code}$"):
+        sys.exit(main(["failover", *flags.split()]))
+    out, err = capsys.readouterr()
+    assert (out, err.count("\n")) == ("", 1)
+    assert words in err
