@@ -1,12 +1,15 @@
 """Quick runs of the comparison with PostgreSQL, and of the cost of imports."""
 
+import asyncio
 import json
 import sys
+from collections import Counter
 
 import pytest
 
 from bench.harness.processes import spawn
-from bench.persistence.database.command import COMPARISONS
+from bench.persistence.database import workloads
+from bench.persistence.database.command import COMPARISONS, Run, rows_of
 
 
 def medians_of(tmp_path, name, *flags):
@@ -28,6 +31,51 @@ def test_each_ratio_divides_the_rates_of_its_two_sides(tmp_path):
             expected = medians[f"{workload}_methods"] / theirs
             assert medians[f"{workload}_vs_{other}"] == pytest.approx(expected, rel=0.02)
     assert medians["python_calls"] > medians["cold_requests"] >= 2
+
+
+@pytest.mark.postgresql
+def test_each_run_is_one_sample_and_the_page_says_so(tmp_path):
+    medians_of(tmp_path, "database", "--against", "transaction", "--runs", "2", "--rounds", "3")
+
+    assert {row["n"] for row in json.loads((tmp_path / "result.json").read_text())["rows"]} == {2}
+    assert "Runs: 2, each with a new PostgreSQL server" in (tmp_path / "database.md").read_text()
+
+
+def test_the_range_of_a_ratio_is_that_of_the_medians_of_the_runs():
+    def run_of(ours):
+        rates = {("write_many", "production"): ours, ("write_many", "release_production"): [10] * 3}
+        return Run(rates, {case: [{"caller": 1}] * 3 for case in rates}, [])
+
+    runs = [run_of([1, 20, 900]), run_of([30, 2, 800]), run_of([700, 70, 3])]
+    ratio, *_ = rows_of("release_production", runs)
+
+    assert (ratio.n, ratio.min, ratio.median, ratio.max) == (3, 2, 3, 7)
+
+
+@pytest.mark.parametrize("kind", ["state", "map"])
+@pytest.mark.parametrize("errors", [{3: -1}, {3: 1}, {3: -1, 4: 1}], ids=str)
+def test_a_lost_or_doubled_write_fails_the_run(monkeypatch, kind, errors):
+    stored = Counter()
+
+    async def write(number):
+        stored[number] += 1
+
+    async def total(number):
+        return stored[number]
+
+    async def requests():
+        yield {"row": "prepare", "workload": f"{kind}_many"}
+        yield {"row": f"{kind}_many", "for_s": 0.001}
+        yield {"row": "verify"}
+        stored.update(errors)
+        yield {"row": "verify"}
+
+    said = []
+    monkeypatch.setattr(workloads, "requests", requests)
+    monkeypatch.setattr(workloads, "say", lambda **reply: said.append(reply))
+    with pytest.raises(RuntimeError, match=f"'{kind}' to account 3"):
+        asyncio.run(workloads.serve({kind: write, f"fill_{kind}": total, f"{kind}_total": total}))
+    assert said.count({"verified": True}) == 1
 
 
 @pytest.mark.postgresql

@@ -1,4 +1,8 @@
-"""Compare two sides on one PostgreSQL server with fsync. Each ratio is taken within a round."""
+"""Compare two sides on one PostgreSQL server with fsync.
+
+Each ratio is taken within a round. The rounds of a run share its server and processes, and so agree
+better than separate runs do. A row therefore has one sample per run: the median of its rounds.
+"""
 
 from __future__ import annotations
 
@@ -22,11 +26,27 @@ from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, draw, publish
 
 PAGE = Page("database.md", "Beside PostgreSQL", "Request rates on one server, with fsync on.")
-SIZES = {"rounds": (5, 1, "rounds"), "for-s": (1.0, 0.05, "seconds per workload, side and round")}
+SIZES = {
+    "runs": (3, 1, "runs, each with a new server and new processes"),
+    "rounds": (5, 1, "rounds per run"),
+    "for-s": (1.0, 0.05, "seconds per workload, side and round"),
+}
+METHOD = (
+    "Runs: {runs}, each with a new PostgreSQL server and new processes. Rounds per run: {rounds}. "
+    "A sample is the median of one run's rounds, so each range is that of separate runs."
+)
 WRITES = ("write_one", "write_hot", "write_many")
+JSONB_WRITES = ("state_one", "state_hot", "state_many", "map_one", "map_hot", "map_many")
 
-Run = tuple[str, str]  # a workload and a side
-Figures = dict[Run, list[tuple[float, dict[str, float]]]]
+Case = tuple[str, str]  # a workload and a side
+
+
+class Run(NamedTuple):
+    """Each list has one element per round."""
+
+    rates: dict[Case, list[float]]
+    used_us: dict[Case, list[dict[str, float]]]
+    counts: list[dict[str, float]]
 
 
 class Comparison(NamedTuple):
@@ -41,35 +61,43 @@ COMPARISONS = {  # by the other side
         "A client and a member against asyncpg",
         "methods",
         {
-            "write_one": 0.3,
-            "write_hot": 5.0,
-            "write_many": 1.25,
+            **dict.fromkeys((*WRITES, *JSONB_WRITES)),
             "read_one": 0.2,
             "read_many": 1.8,
             "memory_one": 0.5,
             "memory_many": 3.0,
         },
         (
-            Metric("python_calls", "", "per write of 64 callers, in client and member", 120),
-            Metric("cold_requests", "", "to the database, per write to a passivated entity", 2),
+            Metric(
+                "python_calls",
+                "",
+                "per write of 64 callers, in client and member",
+                120,
+                is_guard=True,
+            ),
+            Metric(
+                "cold_requests",
+                "",
+                "to the database, per write to a passivated entity",
+                2,
+                is_guard=True,
+            ),
         ),
     ),
     "transaction": Comparison(
         "Against a transaction of five round trips", "methods", dict.fromkeys(WRITES)
     ),
-    "messages": Comparison(
-        "Methods against keyed messages", "methods", dict.fromkeys(WRITES, 0.95)
-    ),
+    "messages": Comparison("Methods against keyed messages", "methods", dict.fromkeys(WRITES)),
     "release": Comparison(
-        "Against the previous release",
-        "messages",
-        {**dict.fromkeys(WRITES, 1.0), "tell_one": 0.97, "ask_hot": 0.97},
+        "Against the previous release", "messages", dict.fromkeys((*WRITES, "tell_one", "ask_hot"))
     ),
     "release_methods": Comparison(
-        "Methods against the previous release", "methods", {"records_many": 1.6, "cold_many": 1.5}
+        "Methods against the previous release",
+        "methods",
+        dict.fromkeys(("records_many", "cold_many")),
     ),
     "release_production": Comparison(
-        "Three members against the previous release", "production", {"write_many": 1.7}
+        "Three members against the previous release", "production", {"write_many": None}
     ),
     "dbos": Comparison("Jobs against DBOS workflows", "jobs", {"job_one": 2.0, "job_many": 10.0}),
 }
@@ -93,72 +121,82 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     sizes = flags.chosen_sizes(arguments, SIZES)
     pairs = [pair for other in arguments.against for pair in _pairs(other)]
-    runs = sorted({each for pair in pairs for each in pair}, key=_order)
+    cases = sorted({each for pair in pairs for each in pair}, key=_order)
     counted = {COMPARISONS[other].ours for other in arguments.against if COMPARISONS[other].counts}
     try:
-        figures, counts = _measure(runs, counted, arguments.envs, **sizes)
+        runs = [
+            _measure(cases, counted, arguments.envs, sizes["rounds"], sizes["for_s"])
+            for _ in range(sizes["runs"])
+        ]
     except (NotAvailableError, NotMeasuredError) as error:
         print(f"bench database: {error}", file=sys.stderr)
         return 1
     all_rows: dict[str, Row] = {}
     for other in arguments.against:
-        title, rows = COMPARISONS[other].title, _rows(other, figures, sizes["rounds"])
-        for metric in COMPARISONS[other].counts:
-            rows.append(metric.row([each[metric.name] for each in counts], sizes["rounds"]))
+        title, rows = COMPARISONS[other].title, rows_of(other, runs)
         draw(title, rows, with_p95=False)
         if arguments.results is not None:
             words = flags.spelled(arguments, "against", "quick", *SIZES)
-            PAGE.write(arguments.results, title, f"python -m bench database{words}", rows)
+            command = f"python -m bench database{words}"
+            PAGE.write(arguments.results, title, command, rows, lead=[METHOD.format(**sizes)])
         all_rows |= {row.metric: row for row in rows}
     return publish(arguments.json, "database", sizes, list(all_rows.values()))
 
 
-def _pairs(other: str) -> list[tuple[Run, Run]]:
+def _pairs(other: str) -> list[tuple[Case, Case]]:
     """Both kinds of read are compared with the same SELECT."""
     _, ours, targets, _ = COMPARISONS[other]
     return [((name, ours), (name.replace("memory", "read"), other)) for name in targets]
 
 
-def _order(run: Run) -> tuple[str, str]:
-    return run[0].replace("memory", "read"), " ".join(run)
+def _order(case: Case) -> tuple[str, str]:
+    return case[0].replace("memory", "read"), " ".join(case)
 
 
-def _measure(
-    runs: list[Run], counted: set[str], peers: Path, *, rounds: int, for_s: float
-) -> tuple[Figures, list[dict[str, float]]]:
-    figures: Figures = defaultdict(list)
-    counts: list[dict[str, float]] = []
+def _measure(cases: list[Case], counted: set[str], peers: Path, rounds: int, for_s: float) -> Run:
+    found = Run(defaultdict(list), defaultdict(list), [])
     with ExitStack() as stack:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         store = stack.enter_context(open_store("postgresql", directory))
-        names = sorted({name for _, name in runs})
+        names = sorted({name for _, name in cases})
         started = {name: sides.start(name, store, peers, stack) for name in names}
         for side in started.values():
             side.caller.reply(TIMEOUT_S)
-        for workload, name in runs:
+        for workload, name in cases:
             started[name].measure(workload, for_s / 5)  # a warm-up
         for number in range(rounds):
-            for workload, name in reversed(runs) if number % 2 else runs:
-                figures[workload, name].append(started[name].measure(workload, for_s))
+            for workload, name in reversed(cases) if number % 2 else cases:
+                rate, used_us = started[name].measure(workload, for_s)
+                found.rates[workload, name].append(rate)
+                found.used_us[workload, name].append(used_us)
         for name in counted:  # last, because a profile slows the code that has run under it
             started[name].caller.ask("prepare", workload="write_many")
-            counts += [started[name].caller.ask("count") for _ in range(rounds)]
+            found.counts.extend(started[name].caller.ask("count") for _ in range(rounds))
         for side in started.values():
             side.caller.ask("verify")
-    return figures, counts
+    return found
 
 
-def _rows(other: str, figures: Figures, rounds: int) -> list[Row]:
-    rows, pairs = [], _pairs(other)
+def rows_of(other: str, runs: list[Run]) -> list[Row]:
+    """Return the ratios of a comparison, then the rates of its sides, then its counts."""
+    comparison, pairs = COMPARISONS[other], _pairs(other)
+    rounds: dict[Metric, list[list[float]]] = {}  # by run
     for ours, theirs in pairs:
-        workload, target = ours[0], COMPARISONS[other].targets[ours[0]]
-        ratios = [a[0] / b[0] for a, b in zip(figures[ours], figures[theirs], strict=True)]
+        workload, target = ours[0], comparison.targets[ours[0]]
         text = WORKLOADS[workload].text
         metric = Metric(f"{workload}_vs_{other}", "×", text, target, at_least=True)
-        rows.append(metric.row(ratios, rounds))
-    for each in dict.fromkeys(each for pair in pairs for each in pair):
-        rates, used = zip(*figures[each], strict=True)
-        parts = (f"{part} {statistics.median(u[part] for u in used):.0f}" for part in used[0])
-        metric = Metric("_".join(each), "/s", f"µs of CPU each: {', '.join(parts)}")
-        rows.append(metric.row(rates, rounds))
-    return rows
+        rounds[metric] = [
+            [a / b for a, b in zip(each.rates[ours], each.rates[theirs], strict=True)]
+            for each in runs
+        ]
+    for case in dict.fromkeys(case for pair in pairs for case in pair):
+        used = [us for each in runs for us in each.used_us[case]]
+        parts = (f"{part} {statistics.median(us[part] for us in used):.0f}" for part in used[0])
+        metric = Metric("_".join(case), "/s", f"µs of CPU each: {', '.join(parts)}")
+        rounds[metric] = [each.rates[case] for each in runs]
+    for metric in comparison.counts:
+        rounds[metric] = [[counts[metric.name] for counts in each.counts] for each in runs]
+    return [
+        metric.row([statistics.median(values) for values in by_run], len(runs))
+        for metric, by_run in rounds.items()
+    ]

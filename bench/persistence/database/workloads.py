@@ -5,15 +5,18 @@ from __future__ import annotations
 import asyncio
 import itertools
 import os
+from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Mapping
 from time import perf_counter
 from typing import NamedTuple
 
 from bench.harness.session import requests, say
+from bench.persistence.database.orders import MAP_ITEMS
 from bench.persistence.timing import rate_of, require
 
 ACCOUNTS = 1024
 ALL_ACCOUNTS = 8 * ACCOUNTS  # for their memory
+MAPS = 256  # fewer than the accounts, because filling them takes time
 SHARDS = 32
 JOB_STEPS = 3
 PRODUCTION_MEMBERS = 3
@@ -21,6 +24,10 @@ TELLS = 500
 
 Calls = Mapping[str, Callable[[int], Awaitable[int]]]
 """A side's call for each kind of workload. It takes the number of an account."""
+FILLS = {"state": "fill_state", "map": "fill_map"}
+"""By kind, the call that creates an account's data."""
+TOTALS = {"write": "read", "state": "state_total", "map": "map_total"}
+"""By kind, the call that returns how many writes have changed an account."""
 
 
 class Workload(NamedTuple):
@@ -34,6 +41,14 @@ WORKLOADS = {
     "write_one": Workload("write", 1, 1, "keyed writes, one caller"),
     "write_hot": Workload("write", 64, 1, "keyed writes, 64 callers on one id"),
     "write_many": Workload("write", 64, ACCOUNTS, "keyed writes, 64 callers on 1,024 ids"),
+    "state_one": Workload("state", 1, 1, "a state of 5 kB, one caller"),
+    "state_hot": Workload("state", 64, 1, "a state of 5 kB, 64 callers on one id"),
+    "state_many": Workload("state", 64, ACCOUNTS, "a state of 5 kB, 64 callers on 1,024 ids"),
+    "map_one": Workload("map", 1, 1, f"a map of {MAP_ITEMS} entries, one caller"),
+    "map_hot": Workload("map", 64, 1, f"a map of {MAP_ITEMS} entries, 64 callers on one id"),
+    "map_many": Workload(
+        "map", 64, MAPS, f"a map of {MAP_ITEMS} entries, 64 callers on {MAPS} ids"
+    ),
     "read_one": Workload("read", 1, 1, "linearizable reads, one caller"),
     "read_many": Workload("read", 64, ACCOUNTS, "linearizable reads, 64 callers"),
     "memory_one": Workload("memory", 1, 1, "reads from memory, one caller"),
@@ -57,35 +72,50 @@ async def serve(
     calls: Calls, count: Callable[[], Awaitable[dict[str, float]]] | None = None
 ) -> None:
     """Run the requested workloads. `verify` checks that each write took effect once."""
-    written, accounts = 0, ACCOUNTS
+    made: defaultdict[str, Counter[int]] = defaultdict(Counter)  # calls by kind and account
+
+    async def start_accounts(workload: Workload) -> None:
+        await call_each(calls[workload.kind], workload)
+        made[workload.kind].update(range(workload.accounts))
+
     if "write" in calls:
-        await call_each(calls["write"], WORKLOADS["write_many"])
-        written = ACCOUNTS
+        await start_accounts(WORKLOADS["write_many"])
     say(ready=True)
     async for request in requests():
         if request["row"] == "prepare":
             workload = WORKLOADS[request["workload"]]
-            if workload.accounts > 1:  # starts the entities, which may have been idle for long
-                await call_each(calls[workload.kind], workload)
-                written += workload.accounts if workload.kind == "write" else 0
-                accounts = max(accounts, workload.accounts)
+            if workload.kind in FILLS and workload.kind not in made:
+                widest = WORKLOADS[f"{workload.kind}_many"]
+                await call_each(calls[FILLS[workload.kind]], widest)
+                made[workload.kind] = Counter(dict.fromkeys(range(widest.accounts), 0))
+            if workload.accounts > 1:  # the entities may have been idle for long
+                await start_accounts(workload)
             if workload.kind == "cold":
                 await call_each(calls["passivate"], workload)
             say(prepared=True)
         elif request["row"] == "count":
             assert count is not None
             say(**await count())
-            written += ACCOUNTS
+            made["write"].update(range(ACCOUNTS))
         elif request["row"] == "verify":
-            if written:
-                balances = await asyncio.gather(*map(calls["read"], range(accounts)))
-                require("the sum of the balances", sum(balances), written)
+            for kind in sorted(made.keys() & TOTALS):
+                await _verify(calls[TOTALS[kind]], kind, made[kind])
             say(verified=True)
         else:
             workload = WORKLOADS[request["row"]]
             rate, done = await _measure(calls, workload, request["for_s"])
-            written += done if workload.kind == "write" else 0
+            made[workload.kind].update(_account(turn, workload) for turn in range(done))
             say(rate=rate, count=done)
+
+
+async def _verify(total: Callable[[int], Awaitable[int]], kind: str, made: Counter[int]) -> None:
+    found = await asyncio.gather(*map(total, made))
+    for (number, expected), stored in zip(made.items(), found, strict=True):
+        require(f"the writes of kind {kind!r} to account {number}", stored, expected)
+
+
+def _account(turn: int, workload: Workload) -> int:
+    return turn * 7 % workload.accounts
 
 
 async def call_each(call: Callable[[int], Awaitable[int]], workload: Workload) -> float:
@@ -101,8 +131,8 @@ async def call_each(call: Callable[[int], Awaitable[int]], workload: Workload) -
 
 
 async def _measure(calls: Calls, workload: Workload, for_s: float) -> tuple[float, int]:
-    call, accounts, numbers = calls[workload.kind], workload.accounts, itertools.count()
+    call, turns = calls[workload.kind], itertools.count()
     if workload.kind == "cold":  # only an account's first call is
-        return await call_each(call, workload), accounts
-    rate = await rate_of(workload.callers, lambda _: call(next(numbers) * 7 % accounts), for_s)
-    return rate, next(numbers)
+        return await call_each(call, workload), workload.accounts
+    rate = await rate_of(workload.callers, lambda _: call(_account(next(turns), workload)), for_s)
+    return rate, next(turns)
