@@ -15,8 +15,9 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from typing import NamedTuple
 
-from bench.failover import hosts, resume
+from bench.failover import callers_capacity, hosts, resume
 from bench.failover.callers_app import COVERED, PLAIN
+from bench.failover.callers_capacity import CALLERS, SAMPLED, Capacity
 from bench.failover.callers_cluster import CalledCluster, open_database, stop
 from bench.harness import flags
 from bench.harness.child import NotMeasuredError
@@ -30,14 +31,14 @@ SIZES: flags.Sizes = {
     "rate": (2000, 100, "load: asks per second"),
     "entities": (10_000, 100, "load, overload and calm: entities"),
     "calm-s": (600.0, 2.0, "calm: seconds"),
+    "hold-s": (30.0, 2.0, "overload and calm: seconds of each trial that finds the capacity"),
     "pairs": (20, 2, "cost: comparisons of each kind"),
 }
 ROUNDS, JOBS = 5, 10
 WAIT_RATE = 8.0  # asks per second and caller
 LEAD_S, TAIL_S = 1.0, 3.0  # of asks before the loss, and after the first reply of a successor
 ONSET_S = 2.0
-CALLERS, CAPACITY_S, CALM_SHARE, CALM_SAMPLED = 64, 3.0, 0.8, 10
-OVERLOAD_SHARE = 1.05
+CALM_SHARE, OVERLOAD_SHARE = 0.8, 1.05  # of the sustained capacity
 SLICE_S, COST_ENTITIES = 0.2, 300
 
 
@@ -51,6 +52,7 @@ class Plan:
     rate: int
     entities: int
     calm_s: float
+    hold_s: float
     pairs: int
 
 
@@ -151,44 +153,46 @@ def resumption(lab: Lab) -> list[Row]:
 
 def load(lab: Lab) -> list[Row]:
     """Lose a machine while the other members and the client ask many entities."""
-    return _under_load(lab, "load", lab.plan.rate)
+    plan = lab.plan
+    return [row for level in plan.levels for row in _under_load(lab, "load", level, plan.rate)]
 
 
 def overload(lab: Lab) -> list[Row]:
-    """Do the same at slightly more than each cluster's highest throughput."""
-    return _under_load(lab, "overload", None)
-
-
-def _under_load(lab: Lab, experiment: str, rate: float | None) -> list[Row]:
+    """Do the same at slightly more than the sustained capacity."""
     rows = []
-    target_s, failures = (1.5, 0) if rate else (None, None)
     for level in lab.plan.levels:
-        name, samples = f"{experiment}_{level}", Samples()
-        metrics = [
-            Metric(f"{name}_rate", "/s", f"offered to {lab.plan.entities:,} entities"),
-            Metric(f"{name}_p99_s", "s", "the whole failover", target_s),
-            Metric(f"{name}_onset_p99_s", "s", f"its first {ONSET_S:g} s", target_s),
-            Metric(f"{name}_longest_s", "s"),
-            Metric(f"{name}_instance_gap_s", "s"),
-            Metric(f"{name}_stand_ins"),
-            Metric(f"{name}_failed_asks", target=failures, by_worst=True),
-        ]
-        for _ in range(lab.plan.rounds):
-            samples.expect(*(metric.name for metric in metrics))
-            try:
-                for metric, value in zip(metrics, _load_round(lab, level, rate), strict=True):
-                    samples.add(metric.name, value)
-            except NotMeasuredError as error:
-                samples.fail(error)
-        rows += samples.rows(metrics)
+        capacity = _capacity(lab, level)
+        rows += _capacity_rows(lab, f"overload_{level}", capacity)
+        rows += _under_load(lab, "overload", level, OVERLOAD_SHARE * capacity.sustained)
     return rows
 
 
-def _load_round(lab: Lab, level: str, rate: float | None) -> list[float]:
+def _under_load(lab: Lab, experiment: str, level: str, rate: float) -> list[Row]:
+    name, samples = f"{experiment}_{level}", Samples()
+    target_s, failures = (1.5, 0) if experiment == "load" else (None, None)
+    metrics = [
+        Metric(f"{name}_rate", "/s", f"offered to {lab.plan.entities:,} entities"),
+        Metric(f"{name}_p99_s", "s", "the whole failover", target_s),
+        Metric(f"{name}_onset_p99_s", "s", f"its first {ONSET_S:g} s", target_s),
+        Metric(f"{name}_longest_s", "s"),
+        Metric(f"{name}_instance_gap_s", "s"),
+        Metric(f"{name}_stand_ins"),
+        Metric(f"{name}_failed_asks", target=failures, by_worst=True),
+    ]
+    for _ in range(lab.plan.rounds):
+        samples.expect(*(metric.name for metric in metrics))
+        try:
+            for metric, value in zip(metrics, _load_round(lab, level, rate), strict=True):
+                samples.add(metric.name, value)
+        except NotMeasuredError as error:
+            samples.fail(error)
+    return samples.rows(metrics)
+
+
+def _load_round(lab: Lab, level: str, rate: float) -> list[float]:
     with lab.clusters([level]) as (cluster,):
         numbers = _started(cluster, lab.plan.entities)
-        rate = rate or OVERLOAD_SHARE * _capacity(cluster, numbers)
-        _offer(cluster, numbers, rate)
+        cluster.offer(numbers, rate)
         (loss,) = lose_machines([cluster])
         seen = stop(*cluster.survivors)
         if seen.errors:
@@ -200,23 +204,24 @@ def _load_round(lab: Lab, level: str, rate: float | None) -> list[float]:
 
 
 def calm(lab: Lab) -> list[Row]:
-    """Count the stand-ins that start without a fault, at a share of the highest throughput."""
-    plan = lab.plan
-    with lab.clusters(plan.levels[-1:]) as (cluster,):
-        numbers, callers = _started(cluster, plan.entities), cluster.survivors
-        capacity = _capacity(cluster, numbers)
-        _offer(cluster, numbers, CALM_SHARE * capacity, CALM_SAMPLED)
+    """Count the stand-ins that start without a fault, at a share of the sustained capacity."""
+    plan, level = lab.plan, lab.plan.levels[-1]
+    capacity = _capacity(lab, level)
+    rate = CALM_SHARE * capacity.sustained
+    with lab.clusters([level]) as (cluster,):
+        cluster.offer(_started(cluster, plan.entities), rate, SAMPLED)
         time.sleep(plan.calm_s)
-        seen = stop(*callers)
-        note = f"in {plan.calm_s:g} s at {CALM_SHARE:.0%} of the capacity, level {cluster.level}"
+        seen = stop(*cluster.survivors)
+        note = f"in {plan.calm_s:g} s at {CALM_SHARE:.0%} of the capacity, level {level}"
         found = {
             Metric("calm_stand_ins", "", note, 0): cluster.stand_ins(),
-            Metric("calm_capacity", "/s", f"{CALLERS * len(callers)} concurrent asks"): capacity,
+            Metric("calm_rate", "/s", f"offered to {plan.entities:,} entities"): rate,
             Metric("calm_p99_s", "s"): _p99(seen.between(0.0, math.inf)),
             Metric("calm_members_downed", target=0): sum(not m.running for m in cluster.members),
             Metric("calm_failed_asks", "", ", ".join(seen.errors), 0): seen.errors.total(),
         }
-    return [metric.row([value], 1) for metric, value in found.items()]
+    rows = [metric.row([value], 1) for metric, value in found.items()]
+    return [*_capacity_rows(lab, "calm", capacity), *rows]
 
 
 def cost(lab: Lab) -> list[Row]:
@@ -255,17 +260,19 @@ def _started(cluster: CalledCluster, count: int) -> list[int]:
     return list(range(count))
 
 
-def _capacity(cluster: CalledCluster, numbers: list[int]) -> float:
-    callers = cluster.survivors
-    for index, caller in enumerate(callers):
-        own = numbers[index :: len(callers)]
-        caller.send("saturate", kind=COVERED, numbers=own, callers=CALLERS, for_s=CAPACITY_S)
-    return float(sum(caller.reply()["rate"] for caller in callers))
+def _capacity(lab: Lab, level: str) -> Capacity:
+    with lab.clusters([level]) as (cluster,):
+        numbers = _started(cluster, lab.plan.entities)
+        return callers_capacity.measure(cluster, numbers, lab.plan.hold_s)
 
 
-def _offer(cluster: CalledCluster, numbers: list[int], rate: float, sampled: int = 1) -> None:
-    for caller in cluster.survivors:
-        caller.ask("start", numbers=numbers, rate=rate / len(cluster.survivors), sampled=sampled)
+def _capacity_rows(lab: Lab, name: str, capacity: Capacity) -> list[Row]:
+    held = f"the highest fixed rate that was sustained for {lab.plan.hold_s:g} s"
+    peak = f"a closed loop during {callers_capacity.PEAK_S:g} s"
+    return [
+        Metric(f"{name}_capacity", "/s", held).row([capacity.sustained], 1),
+        Metric(f"{name}_peak", "/s", peak).row([capacity.peak], 1),
+    ]
 
 
 def _p99(ordered: list[float]) -> float:

@@ -122,10 +122,15 @@ class Caller:
         return {}
 
     async def stop(self) -> Json:
-        """Wait for the last replies, and return the times and the errors."""
+        """Wait for the last replies, and return the times and errors since the last stop."""
         self._is_stopped = True
         await asyncio.gather(*self._loads)
-        return {"waits": self._waits, "errors": self._errors}
+        seen = {"waits": self._waits, "errors": self._errors}
+        self._waits = []
+        self._errors = Counter()
+        self._loads = []
+        self._is_stopped = False
+        return seen
 
     async def _offer(self, kind: str, numbers: list[int], rate: float, sampled: int) -> None:
         """A wait counts from when its ask was due, so that a caller's own delay hides nothing."""

@@ -83,6 +83,11 @@ class CalledCluster:
             raise NotMeasuredError(f"failed: {VICTIM} hosts only the {kind} actors {numbers}")
         return numbers[:2]
 
+    def offer(self, numbers: list[int], rate: float, sampled: int = 1) -> None:
+        """Share `rate` among the survivors until `stop`. They time one ask in `sampled`."""
+        for caller in self.survivors:
+            caller.ask("start", numbers=numbers, rate=rate / len(self.survivors), sampled=sampled)
+
     def stand_ins(self) -> int:
         """Count the stand-ins that the running members have started."""
         running = (member for member in self.members if member.running)
