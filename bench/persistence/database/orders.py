@@ -7,7 +7,7 @@ import random
 import uuid
 from dataclasses import dataclass, field
 
-STATE_ITEMS = 40  # about 5 kB as stored
+STATE_ITEMS = 68  # tenure stores them in 5.0 kB
 MAP_ITEMS = 300
 WORDS = ("steel", "oak", "linen", "desk", "lamp", "shelf", "black", "white", "large", "folding")
 
