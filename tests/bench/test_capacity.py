@@ -20,6 +20,7 @@ def test_a_cluster_that_holds_no_rate_has_no_capacity():
         highest(lambda _rate: False, 3200)
 
 
+@pytest.mark.alone
 @pytest.mark.namespaces
 @pytest.mark.postgresql
 @pytest.mark.parametrize(
