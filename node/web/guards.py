@@ -21,6 +21,9 @@ from starlette.requests import ClientDisconnect
 
 from node.entities.entity import ID_MAX
 from node.errors import TenureError
+from node.feeds.declaration import Declaration
+from node.methods.calls import BoundMethod
+from node.methods.decorators import Marked
 from node.serialization.signatures import evaluated_signature_of
 from node.web.problems import invalid, problem, response_to
 
@@ -37,8 +40,23 @@ class _Id(PathConvertor):
 register_url_convertor("tenure_id", _Id())
 
 
+class _OperationName(str):
+    """Comparing it with an item of `expose` raises, because False could let a request through."""
+
+    __slots__ = ()
+    __hash__ = str.__hash__
+
+    def __eq__(self, other: object) -> bool:
+        if isinstance(other, BoundMethod | Marked | Declaration):
+            raise TypeError(f"an Operation is a name: compare it with a string, such as {self!r}")
+        return super().__eq__(other)
+
+    def __ne__(self, other: object) -> bool:
+        return not self == other
+
+
 async def _operation(request: Request) -> str:
-    return str(request.scope["route"].name)
+    return _OperationName(request.scope["route"].name)
 
 
 Operation = Annotated[str, Depends(_operation)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import operator
 import subprocess
 import sys
 from typing import Annotated
@@ -15,7 +16,7 @@ from fastapi.security import APIKeyQuery
 
 from node import ActorRef, BlockingClient, Client, Entity, query
 from node.testkit import World
-from node.web import router
+from node.web import Operation, router
 from node.web.routes import _scoped
 from tests.node.web.claims import Address, Budget, Claim, anyone, application, current_user
 
@@ -135,6 +136,27 @@ def test_an_allow_that_returns_false_lets_nothing_through(site, monkeypatch):
 
     monkeypatch.setitem(site.app.dependency_overrides, anyone, is_owner)
     refusal(site.post("/web-budget/spend", {"id": 1}), 500)
+
+
+@pytest.mark.parametrize("denied", [Claim.add, Claim.settle, Claim.news])
+@pytest.mark.parametrize("compare", [operator.eq, operator.ne])
+def test_an_operation_compared_with_a_method_raises(site, monkeypatch, denied, compare):
+    async def allow(operation: Operation):
+        assert operation in {"spend"}
+        assert operation not in (None, [], "add")
+        compare(operation, denied)
+
+    monkeypatch.setitem(site.app.dependency_overrides, anyone, allow)
+    with pytest.raises(TypeError, match="compare it with a string"):
+        site.post("/web-budget/spend", {"id": 1})
+
+
+def test_an_operation_can_be_passed_to_an_entity(site, monkeypatch):
+    async def allow(operation: Operation):
+        await site.client.entities(Claim)["audited"].role(operation)
+
+    monkeypatch.setitem(site.app.dependency_overrides, anyone, allow)
+    assert site.post("/web-budget/spend", {"id": 0}).status_code == 200
 
 
 def test_a_filled_none_replaces_the_default(site, monkeypatch):
