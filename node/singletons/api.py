@@ -470,4 +470,5 @@ def check_actor(actor: type[Actor], args: tuple[object, ...], *, takes_id: bool 
     except TypeError as error:
         name = actor.__qualname__
         how = f" is built as {name}(entity_id, *args) with" if takes_id else ","
-        raise TypeError(f"actor={name}{how} args={tuple(args)!r}: {error}") from None
+        fix = "; write __init__(self, entity_id, …), and take each of args" if takes_id else ""
+        raise TypeError(f"actor={name}{how} args={tuple(args)!r}: {error}{fix}") from None

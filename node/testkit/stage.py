@@ -18,7 +18,7 @@ from lease import LeaseStore
 from node.actors.delays import Delay, seconds
 from node.actors.keywords import by_keyword
 from node.environment.interface import ClientEnvironment, Environment
-from node.errors import TenureError
+from node.errors import TenureError, WrongThreadError
 from node.testkit.client_sockets import SimClientSockets
 from node.testkit.dns import SimDns
 from node.testkit.host import SimHost, SimProcessWatch
@@ -195,7 +195,11 @@ class Stage:
             name = getattr(coroutine, "__qualname__", "the coroutine")
             what = f"{name} did not finish within {within_s} s"
             raise WorldError(self.timeline.report(what))
-        return task.result()
+        try:
+            return task.result()
+        except WrongThreadError as error:
+            error.add_note("in a world, pass node= with the name of the client's or ref's process")
+            raise
 
     def after(self, s: float, action: Callable[..., object], *args: Any) -> None:
         """Call `action(*args)` in `s` virtual seconds."""

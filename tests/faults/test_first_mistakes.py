@@ -2,7 +2,18 @@
 
 import pytest
 
-from node import Actor, Ask, BlockingClient, Client, EntityType, SingletonType, message, on
+from node import (
+    Actor,
+    Ask,
+    BlockingClient,
+    Client,
+    Entity,
+    EntityType,
+    SingletonType,
+    WrongThreadError,
+    message,
+    on,
+)
 from node.actors.gating import versions
 from node.errors import MessageError, UnhandledMessageError
 from node.settings.model import Settings
@@ -58,6 +69,23 @@ def test_positional_arguments_get_their_keywords():
         ):
             with pytest.raises(TypeError, match=f"too many positional .*{keyword}"):
                 call(*arguments)
+
+
+def test_a_constructor_without_the_id():
+    class Till(Entity[int], name="till-without-id"):
+        def __init__(self, bank):
+            self.bank = bank
+
+    with World(nodes="a") as world, pytest.raises(TypeError, match=r"__init__\(self, entity_id"):
+        world.until_all_up().system().host(Till, "bank")
+
+
+def test_a_client_call_on_the_wrong_node():
+    with World(nodes="a") as world:
+        world.run(start(world.until_all_up().system()))
+        adder = world.client("web").entities("adder")["1"]
+        with pytest.raises(WrongThreadError, match="pass node="):
+            world.run(adder.ask(Add("1")))
 
 
 @pytest.mark.parametrize(

@@ -147,7 +147,9 @@ class StateForm:
             (cls,) = self.field_kind.types
             return cls()
         except (TypeError, ValueError):
-            raise MessageError("it has no initial value; set self.state in __init__") from None
+            raise MessageError(
+                "it has no initial value; give each field a default, or set self.state in __init__"
+            ) from None
 
     def dump(self, state: object) -> bytes:
         """Serialize a state without checking it. The result is empty if that fails."""

@@ -143,7 +143,7 @@ class Cart(pydantic.BaseModel):
     ("fields", "error"),
     [
         ("z: complex = 0j", "Account.z"),
-        ("z: int", "no initial value"),
+        ("z: int", "no initial value; give each field a default"),
         ("z: str = None", "Account.z"),
     ],
 )
