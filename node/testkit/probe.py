@@ -78,7 +78,7 @@ class _World(Protocol):
 class Probe:
     """Created by `World.probe`. Pass `ref` to the actors under test.
 
-    `messages` lists everything received, in command. Each `expect` consumes one message.
+    `messages` lists everything received, in order. Each `expect` consumes one message.
     """
 
     def __init__(self, world: _World, spawn: Callable[..., ActorRef[Any]]) -> None:

@@ -27,7 +27,7 @@ STEPS = ("start", "fill", "kill", "stop")
 
 
 def test_every_block_and_setting_is_covered():
-    assert markers(CLIENT, "python") == ["polls", "blocking"]
+    assert markers(CLIENT, "python") == ["blocking"]
     assert markers(TUTORIAL, "python") == ["web", "carts", "test"]
     assert markers(TUTORIAL, "sh") == [*STEPS]
     listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
@@ -35,25 +35,25 @@ def test_every_block_and_setting_is_covered():
 
 
 @pytest.fixture(scope="module")
-def polls():
-    return load(CLIENT, "polls")
+def app():
+    return load("docs/getting-started.md", "app")
 
 
 @pytest.fixture
-async def seed(polls, monkeypatch):
-    monkeypatch.setitem(sys.modules, "polls", polls)
+async def seed(app, monkeypatch):
+    monkeypatch.setitem(sys.modules, "app", app)
     async with ActorSystem(port=0, found=True, journal="memory:") as system:
-        system.host(polls.Poll)
+        system.host(app.Counter)
         yield system.cluster.self_id.address
 
 
-async def test_the_examples_count_their_votes(polls, seed):
-    assert await polls.vote(seed) == 1
+async def test_the_blocking_client_counts_its_visits(seed):
     example = {}
     exec(block(CLIENT, "blocking").replace("127.0.0.1:25520", seed), example)
     try:
         await asyncio.to_thread(example["client"].open)
-        assert await asyncio.to_thread(example["vote"], "tea") == 2
+        assert await asyncio.to_thread(example["visit"], "home") == 1
+        assert await asyncio.to_thread(example["visit"], "home") == 2
     finally:
         await asyncio.to_thread(example["client"].close)
 
@@ -105,5 +105,5 @@ def test_the_routes_are_tested_without_a_cluster(tmp_path):
 @pytest.mark.slow
 def test_the_programs_are_well_typed(tmp_path):
     (tmp_path / "carts.py").write_text(block(TUTORIAL, "carts"))
-    (tmp_path / "polls.py").write_text(block(CLIENT, "polls"))
+    (tmp_path / "app.py").write_text(block("docs/getting-started.md", "app"))
     type_check(tmp_path, block(TUTORIAL, "web"), block(CLIENT, "blocking"))

@@ -32,7 +32,7 @@ def test_fence_and_backend_examples_run(
     assert markers(LEASES, "python") == ["first-lease", "fence"]
     assert markers(STORES, "python") == [
         *("store", "store-contract", "backend-contract"),
-        *("conformance", "fencing"),  # run by tests/node/journal/test_sqlite.py
+        "conformance",  # run by tests/node/journal/test_sqlite.py
     ]
     load(LEASES, "fence")
     assert "token 7 of 'printer' is refused" in capsys.readouterr().out

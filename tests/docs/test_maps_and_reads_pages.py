@@ -1,9 +1,10 @@
-"""The examples of maps and of reads from memory run, and their limits are those of the code."""
+"""Maps and reads from memory work as documented, and their limits are those of the code."""
 
 import re
 
 import pytest
 
+from node import Entity, command, query
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX
 from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.persistence.state.maps import contents, keys
@@ -14,7 +15,7 @@ MAPS, READS = "docs/maps.md", "docs/state-reference.md"
 
 
 def test_every_example_is_covered():
-    assert (markers(MAPS, "python"), markers(READS, "python")) == (["board"], ["stock"])
+    assert (markers(MAPS, "python"), markers(READS, "python")) == (["board"], [])
 
 
 def test_the_board_keeps_its_lines_and_likes():
@@ -34,9 +35,18 @@ def test_the_board_keeps_its_lines_and_likes():
 
 def test_the_stock_is_read_during_an_outage(expect_warning):
     expect_warning("a journal request failed")
-    page = load(READS)
-    with World(1, "a b", setup=page.Stock) as world:
-        stock = world.until_all_up().client().entities(page.Stock)["tea"]
+
+    class Stock(Entity[int], name="stock"):
+        @command
+        def add(self, count: int) -> None:
+            self.state += count
+
+        @query(from_memory=True)
+        def available(self) -> int:
+            return self.state
+
+    with World(1, "a b", setup=Stock) as world:
+        stock = world.until_all_up().client().entities(Stock)["tea"]
         world.run(stock.add(3), node="client")
         for name in "ab":
             world.journal_faults(name).unavailable = True

@@ -253,10 +253,8 @@ async def test_documented_backup_and_restore(connect, path):
     assert (await journal.identity(), await replay(journal, head)) == (identity, [b"a", b"b"])
 
 
-def test_documented_examples(tmp_path, monkeypatch, capsys):
+def test_documented_examples(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    exec(block("docs/custom-stores.md", "fencing"), {})
-    assert capsys.readouterr().out == block("docs/custom-stores.md", "fencing-output")
     exec(block("docs/custom-stores.md", "conformance"), defined := {})
     suite = defined["TestMyJournal"]()
     suite.folder = tmp_path
