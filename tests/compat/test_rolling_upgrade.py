@@ -147,9 +147,11 @@ class Deployment:
         )
 
     def stop(self, slot):
-        member = self.running[slot]
-        self.drain(member)
-        del self.running[slot]
+        self.drain(self.running[slot])
+        self.terminate(slot)
+
+    def terminate(self, slot):
+        member = self.running.pop(slot)
         self.members.end(member, signal.SIGTERM)
         self.wait(f"{member.name} exits", lambda: not member.running)
         assert member.process.returncode == 0, self.members.logs()

@@ -20,6 +20,7 @@ from tests.compat.record_work import look_until
 from tests.compat.test_stored_calls import nothing_is_due
 from tests.compat.test_stored_work import due_us, stored
 from tests.compat.work_app import CLUSTER, ShortError
+from tests.node.journal.copies import observed
 from tests.node.projections.test_tables import fetch
 from tests.support.waiting import PATIENCE_S, until
 
@@ -137,6 +138,18 @@ async def test_a_table_continues_from_its_position(stored):
     assert await fetch(stored.journal, entries) == [
         (name, "registered", str(cents)) for name, cents in (CENTS | {"new": 0}).items()
     ]
+
+
+@pytest.mark.parametrize("stored", ["restored"], indirect=True)
+async def test_a_backup_has_all_of_its_journal(stored, folder, tmp_path):
+    """The recording member went on claiming streams, and the fixture has made all work due."""
+
+    async def without_epochs(url):
+        return {getattr(key, "name", key): each for key, each in (await observed(url)).items()}
+
+    original = f"sqlite://{shutil.copy(folder / 'work.sqlite', tmp_path / 'original.sqlite')}"
+    await fetch(original, "UPDATE tenure_journal_reminders SET due_us = 0")
+    assert await without_epochs(stored.journal) == await without_epochs(original) != {}
 
 
 @pytest.mark.parametrize("place", ["state_dir", "lease"])

@@ -80,7 +80,7 @@ async def observed(url):
         for head in await journal.streams():
             (page,) = await journal.load([Span(head, shape=b"s", limit=2000)])
             reminders = {key: (*r[:2], r.delay_s > 0, r.shard) for key, r in page.reminders.items()}
-            keys = sorted((await journal.receipt_keys([head], 9))[0])
+            keys = sorted((await journal.receipt_keys([head], 100))[0])
             receipts = await journal.receipts([(head, key) for key in keys])
             seen[head] = (page[:3], reminders, keys, receipts, await values(journal, head))
             seen[head.name[:2]] = (
