@@ -60,7 +60,8 @@ class SingletonSettings:
         if self.ask_resend_s >= self.hand_over_timeout_s:
             raise ValueError(
                 f"ask_resend_s={self.ask_resend_s} must be less than hand_over_timeout_s="
-                f"{self.hand_over_timeout_s}: otherwise one lost request causes a timeout"
+                f"{self.hand_over_timeout_s}: otherwise one lost request causes a timeout; "
+                "raise hand_over_timeout_s"
             )
         if self.restart_backoff_s < 1.0:
             raise ValueError(

@@ -6,10 +6,11 @@ import argparse
 import contextlib
 import json
 import logging
-import multiprocessing
+import multiprocessing.pool
 import os
 import signal
 import statistics
+import sys
 import time
 from collections.abc import Mapping, Sequence
 from typing import Any
@@ -19,10 +20,18 @@ from node.cli import admin
 from node.cli.parser import FAILOVER, FAILOVER_TEXT, member_parser, unknown_flag
 from node.cli.usage import Parser, fail
 from node.errors import SettingsError
-from node.exit_codes import FAILED, INTERRUPTED, OK, USAGE
+from node.exit_codes import FAILED, INTERRUPTED, OK, OUTPUT_CLOSED, USAGE
 from node.settings.loader import load_values
 from node.settings.model import LEVELS, Settings, setting_types
-from node.simulation.failover import FAULTS, OUTLASTS_S, PHASES, Window, measure, settings_at
+from node.simulation.failover import (
+    FAULTS,
+    OUTLASTS_S,
+    PHASES,
+    TICK_S,
+    Window,
+    measure,
+    settings_at,
+)
 from node.testkit.timeline import WorldError
 
 MEMBERS_MAX = 100
@@ -35,7 +44,8 @@ _STORE = "sqlite:leases.db"  # a world simulates it
 _LEGEND = f"""
 The gap is the longest time in which the singleton ran nowhere. The overlap is the longest time in
 which two instances ran at once; it lasts until the partition heals, here {OUTLASTS_S:g} s after the
-takeover. The figures are simulated, so add your actors' time to start and recover."""
+takeover. With "no takeover", the singleton stays down while the fault lasts. The figures are
+simulated in steps of {TICK_S:g} s, so add your actors' time to start and recover."""
 
 
 def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
@@ -70,8 +80,13 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         "rounds": len(rounds),
         "windows": [_summary(cell, each) for cell, *each in zip(_CELLS, *rounds, strict=True)],
     }
-    for line in (json.dumps(report, indent=2) if arguments.json else _table(report)).split("\n"):
-        show(line)
+    text = json.dumps(report, indent=2) if arguments.json else _table(report)
+    try:
+        for line in text.split("\n"):
+            show(line, flush=True)
+    except BrokenPipeError:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit
+        return OUTPUT_CLOSED
     return OK
 
 
@@ -84,9 +99,7 @@ def _simulate(settings: Mapping[str, Settings], members: int, for_s: float) -> l
         for fault, level in _CELLS
     ]
     rounds: list[list[Window]] = []
-    # A forked child could inherit a lock that another thread holds.
-    spawn = multiprocessing.get_context("spawn")
-    with spawn.Pool(min(os.cpu_count() or 1, WORKERS_MAX), _start_worker) as pool:
+    with _start_workers() as pool:
         windows = pool.imap(_measure, tasks)
         with contextlib.suppress(multiprocessing.TimeoutError):
             while len(rounds) < len(PHASES):
@@ -94,9 +107,15 @@ def _simulate(settings: Mapping[str, Settings], members: int, for_s: float) -> l
     return rounds
 
 
-def _start_worker() -> None:
-    logging.disable(logging.CRITICAL)
-    signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent ends its workers
+def _start_workers() -> multiprocessing.pool.Pool:
+    # A forked child could inherit a lock that another thread holds.
+    spawn = multiprocessing.get_context("spawn")
+    # The workers inherit this, so they ignore Ctrl-C from their start. The parent ends them.
+    handler = signal.signal(signal.SIGINT, signal.SIG_IGN)
+    try:
+        return spawn.Pool(min(os.cpu_count() or 1, WORKERS_MAX), logging.disable)
+    finally:
+        signal.signal(signal.SIGINT, handler)
 
 
 def _measure(task: tuple[Settings, int, str, int]) -> Window:

@@ -34,6 +34,7 @@ TIMINGS = (
 )  # fmt: skip
 TICK_S = 0.05
 SETTLE_PROBES = 10  # a new member probes slowly at first
+DETECTION_PROBES = 20  # twice what 100 members need; a dial can take longer than a probe
 OUTLASTS_S = 5.0  # how long a partition goes on after the takeover
 PHASES = (0.0, 0.5, 0.98, 0.25, 0.75)
 """Where the rounds place the fault between two renewals of a lease. The worst case is first."""
@@ -70,7 +71,7 @@ def takeover_limit_s(settings: Settings) -> float:
     """Return a time after which no takeover is expected. It exceeds the sum of all waits."""
     gossip, downing = settings.gossip(), settings.downing_settings()
     strategy = settings.strategy()
-    waits_s = [SETTLE_PROBES * gossip.probe_interval_s]
+    waits_s = [DETECTION_PROBES * max(gossip.probe_interval_s, gossip.dial_timeout_s)]
     waits_s += [settings.hand_over_timeout_s if strategy is None else 2 * downing.down_after_s]
     waits_s += [getattr(strategy, "minority_delay_s", 0.0)]
     if settings.leases_singletons:
@@ -93,7 +94,7 @@ def measure(settings: Settings, members: int, fault: str, number: int) -> Window
         world.run_for(s=SETTLE_PROBES * settings.gossip().probe_interval_s)
         if not _runs_until(world, log.running, limit_s):
             return Window(None, 0.0)  # as below the quorum of `static-quorum`
-        _wait_for_phase(world, PHASES[number % len(PHASES)])
+        _wait_for_phase(world, fault, PHASES[number % len(PHASES)])
         host, first, known = log.running()[0].node, len(log.steps) - 1, len(log.instances)
         began = world.now
         _inject(world, fault, host, limit_s)
@@ -120,14 +121,19 @@ def _place_referee(world: World) -> None:
         world.settings = dataclasses.replace(world.settings, downing=canonical(moved))
 
 
-def _wait_for_phase(world: World, phase: float) -> None:
+def _wait_for_phase(world: World, fault: str, phase: float) -> None:
     """The rest of a lease's TTL decides the gap, so the rounds cover its renewal interval."""
     ttl_s = world.settings.lease_ttl_s
     if world.settings.leases_singletons:
         store = world.lease_store.store
         record = store.peek(_LEASE)
         world.run_until(lambda: store.peek(_LEASE) != record, within_s=ttl_s)
-        world.run_for(s=phase * ttl_s / 3)
+        wait_s = phase * ttl_s / 3
+        if fault == "partition":
+            # The host renews until its contact ends, which is up to one ping before `contact_s`.
+            downing = world.settings.downing_settings()
+            wait_s -= downing.contact_s - (1 - phase) * downing.ping_interval_s
+        world.run_for(s=wait_s % (ttl_s / 3))
     else:
         world.run_for(s=phase * world.settings.gossip().probe_interval_s)
 

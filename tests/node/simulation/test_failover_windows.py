@@ -1,14 +1,18 @@
 """`tenure failover`: its figures follow the user's settings, and agree with real processes."""
 
 import json
+import os
 import re
+import subprocess
 import sys
 
 import pytest
 
+from bench.failover.config import Config
 from node import Settings
 from node.cli import failover as command
 from node.cli import main
+from node.exit_codes import OUTPUT_CLOSED
 from node.settings.model import LEVELS
 from node.simulation.failover import FAULTS, OUTLASTS_S, PHASES, Window, measure, settings_at
 from tests.docs.pages import page
@@ -26,6 +30,20 @@ preset = "fast"
 hand_over_timeout_s = "2s"
 [lease]
 ttl_s = 6
+"""
+INTERRUPTS_ITS_WORKER = """
+import signal
+import sys
+
+from node.cli import failover
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGINT, signal.default_int_handler)
+    failover.PHASES, failover._CELLS, failover.WORKERS_MAX = (0,), [("leave", "none")], 1
+    code = failover.main(["--preset", "fast", "--timeout-s", "3600"], {})
+    assert signal.getsignal(signal.SIGINT) is signal.default_int_handler
+    sys.exit(code)
+signal.raise_signal(signal.SIGINT)  # a worker imports this file as it starts
 """
 
 
@@ -73,6 +91,22 @@ def test_the_rounds_cover_the_rest_of_a_lease_from_its_worst_case():
     assert min(gaps) == pytest.approx(10, abs=0.2)
 
 
+def test_the_worst_case_of_a_partition_is_a_renewal_just_before_contact_ends():
+    numbers = (0, PHASES.index(max(PHASES)))
+    gaps = [window("downing+lease", "partition", number=n).gap_s for n in numbers]
+    assert gaps == pytest.approx([15, 10], abs=0.6)
+
+
+def test_a_takeover_is_awaited_if_dialing_takes_longer_than_probing():
+    values = {"probe_interval_s": 0.1, "ack_timeout_s": 0.05, "hand_over_timeout_s": 1}
+    assert window("none", "lost", preset="wan", **values).gap_s == pytest.approx(4.4, abs=0.5)
+
+
+def test_a_takeover_is_awaited_for_the_delay_of_a_minority():
+    values = {"preset": "fast", "downing": "lease-majority:minority_delay_s=12"}
+    assert 12 + 1.5 < window("downing", "lost", members=2, **values).gap_s < 16
+
+
 @pytest.mark.parametrize("fault", ["lost", "pause", "partition"])
 def test_two_members_without_a_witness_have_no_takeover(fault):
     values = {"preset": "fast", "downing": "static-quorum:quorum_size=2"}
@@ -116,6 +150,34 @@ def test_the_command_takes_only_the_timings_of_a_production_file(tmp_path, monke
     assert (err, [each.name for each in tmp_path.iterdir()]) == ("", ["cluster.toml"])
 
 
+def test_flags_variables_and_the_size_reach_the_simulation(monkeypatch, capsys):
+    monkeypatch.setattr(command, "PHASES", PHASES[:1])
+    monkeypatch.setattr(command, "_CELLS", [("lost", "downing")])
+    monkeypatch.setattr(command, "WORKERS_MAX", 1)
+    flags = ["--preset", "fast", "--downing", "static-quorum:quorum_size=3", "--members", "4"]
+    assert command.main([*flags, "--json", *PATIENT], {"TENURE_DOWN_AFTER_S": "4"}) == 0
+    (lost,) = json.loads(capsys.readouterr().out)["windows"]
+    assert lost["worst_gap_s"] == pytest.approx(1 + 4, abs=0.5)
+
+
+def test_the_benchmark_waits_as_long_as_the_timings_of_its_file_need():
+    config = Config(values={"lease_ttl_s": 100, "hand_over_timeout_s": 200})
+    assert config.settings().lease_ttl_s == 100
+    assert config.takeover_limit_s > 200
+
+
+def test_ctrl_c_in_a_starting_worker_and_a_closed_pipe_print_nothing(tmp_path):
+    script = tmp_path / "script.py"
+    script.write_text(INTERRUPTS_ITS_WORKER)
+    read, write = os.pipe()
+    os.close(read)
+    with open(write) as closed:
+        done = subprocess.run(
+            [sys.executable, script], stdout=closed, stderr=subprocess.PIPE, text=True, timeout=200
+        )
+    assert (done.returncode, done.stderr) == (OUTPUT_CLOSED, "")
+
+
 def test_the_table_shows_the_worst_round_and_says_that_it_is_simulated(monkeypatch, capsys):
     cells = len(FAULTS) * len(LEVELS)
     rounds = [[Window(gap_s, 0.0)] * cells for gap_s in (1.0, 9.0, 2.0)]
@@ -138,6 +200,7 @@ def test_the_table_shows_the_worst_round_and_says_that_it_is_simulated(monkeypat
         ("--processes 3", 2, "use --members"),
         ("--downing keep-most", 2, "is not a downing strategy"),
         ("--contact-s 60", 2, "contact_s"),
+        ("--hand-over-timeout-s 0.1", 2, "raise hand_over_timeout_s"),
         ("--members 100 --timeout-s 0.1", 1, "raise --timeout-s, or lower --members"),
     ],
 )
