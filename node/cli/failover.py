@@ -52,6 +52,8 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Return the exit code. argparse may raise `SystemExit`."""
     arguments, member_flags = _parser().parse_known_args(argv)
     flags, unknown = member_parser().parse_known_args(member_flags)
+    if unknown and not unknown[0].startswith("-"):
+        return fail(f"unexpected argument {unknown[0]!r}: pass a file with --config", USAGE)
     if unknown:
         return unknown_flag(unknown[0], FAILOVER, OWN_FLAGS)
     if flags.processes is not None:
@@ -65,7 +67,7 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     except SettingsError as error:
         return fail(error, USAGE)
     except WorldError as error:
-        what = str(error).partition("\n")[0].rstrip(":")
+        what = str(error).partition("\n")[0].partition(" (at ")[0].rstrip(":")
         return fail(f"the simulated cluster failed ({what}): try longer timings", FAILED)
     except KeyboardInterrupt:
         return INTERRUPTED

@@ -201,6 +201,8 @@ def test_the_table_shows_the_worst_round_and_says_that_it_is_simulated(monkeypat
         ("--downing keep-most", 2, "is not a downing strategy"),
         ("--contact-s 60", 2, "contact_s"),
         ("--hand-over-timeout-s 0.1", 2, "raise hand_over_timeout_s"),
+        ("cluster.toml", 2, "pass a file with --config"),
+        ("--lease-ttl-s 0.01 --timeout-s 3600", 1, "answers in time): try longer timings"),
         ("--members 100 --timeout-s 0.1", 1, "raise --timeout-s, or lower --members"),
     ],
 )
