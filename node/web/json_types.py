@@ -229,8 +229,11 @@ def _numpy(cls: Any, args: tuple[Any, ...], use: Use) -> Any:
     dtype = dtype if dtype in numpy.sctypeDict.values() else None
 
     def build(value: object) -> object:
-        with numpy.errstate(over="raise", invalid="raise"):
-            array = numpy.array(value, dtype)
+        try:
+            with numpy.errstate(over="raise", invalid="raise"):
+                array = numpy.array(value, dtype)
+        except DeprecationWarning as warning:  # numpy 1's overflow, if warnings are errors
+            raise OverflowError("it is out of range") from warning
         if array.dtype.kind not in "fc" and array.tolist() != value:
             raise ValueError(f"{array.dtype} cannot hold it exactly")
         return array if is_array else array[()]
