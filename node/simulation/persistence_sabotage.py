@@ -19,7 +19,7 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import RecoveryError
 from node.persistence.receipts import keys as receipts
 from node.persistence.work import inbox, reminders
-from node.persistence.work.job import entry as jobs
+from node.persistence.work.job import ended, keys
 from node.persistence.work.job.progress import Progress
 from node.persistence.work.pending import PendingWork, WorkItem
 from node.remote.endpoint import Remote
@@ -132,7 +132,7 @@ SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {
     ),
     "queue-ignores-head": (
         "with persistence: a queued job starts although the previous one has not ended",
-        lambda: [(jobs, "is_taken", lambda _work, _transaction, _name: False)],
+        lambda: [(module, "is_taken", lambda *_: False) for module in (ended, keys)],
     ),
     "deploy-drops-due-run": (
         "with persistence: a schedule that pre_start changes loses the run that is due",
