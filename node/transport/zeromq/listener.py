@@ -21,6 +21,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import time
 from collections import OrderedDict
 from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple
@@ -120,6 +121,7 @@ class Listener:
         self._connections_max = limits.connections_max
         self._drain_frames_max = limits.drain_frames_max
         self._drain_bytes_max = limits.drain_bytes_max
+        self._drain_s_max = limits.drain_s_max
         self._message_bytes_max = message_bytes_max
         self._turn_begin = turn_begin
         self._turn_end = turn_end
@@ -320,6 +322,7 @@ class Listener:
         introduced = self._introduced
         is_data = self._lane is Lane.DATA
         left_bytes = self._drain_bytes_max
+        until = time.monotonic() + self._drain_s_max
         taken = 0
         for _ in range(self._drain_frames_max):
             socket = self._socket
@@ -374,6 +377,9 @@ class Listener:
             if self._alone_count >= _ALONE_MIN and size < _SPARSE_BYTES:
                 # The socket is probably empty. Checking takes as long as replying, so reply first.
                 self._skipped_poll = True
+                return False
+            # Gossip is read on, because a timer that runs before a waiting ack suspects its sender.
+            if (is_data or connection is None) and time.monotonic() >= until:
                 return False
         return False
 

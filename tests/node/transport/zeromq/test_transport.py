@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
 import os
 import random
@@ -17,9 +18,11 @@ from bench.harness.ports import free_port
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.errors import AddressInUseError, SettingsError
+from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO
 from node.transport.handshake import MAGIC
-from node.transport.interface import Lane
+from node.transport.interface import Lane, LinkMemory
 from node.transport.outbox import FRAME_BYTES_TARGET, ITEM_BYTES
+from node.transport.zeromq.client_socket import ClientSockets
 from node.transport.zeromq.links import STALE_ATTEMPT_S
 from node.transport.zeromq.transport import ZmqTransport
 from tests.conftest import HowMany
@@ -43,7 +46,7 @@ from tests.node.transport.zeromq.stage import (
     turn_away_one,
 )
 from tests.support.marks import SECOND_LOOPBACK
-from tests.support.patience import NEVER_S
+from tests.support.patience import NEVER_S, PATIENT_LIMITS
 
 STRANGER = NodeId(HOST, 1234, 77)
 FDS = "/proc/self/fd/"
@@ -176,6 +179,52 @@ async def test_a_burst_larger_than_all_buffers_arrives_whole() -> None:
         await b.inbox.until_data(500)
         assert b.inbox.data_bytes() == b"".join(payloads)
         assert not a.inbox.dropped
+
+
+class SlowInbox(RecordingInbox):
+    """Takes longer than a turn may for each frame, as for one with very many calls.
+
+    It is also the session of any client.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.turn_of_frame: list[int] = []
+
+    def receive(self, data: bytes) -> None:
+        self.turn_of_frame.append(self.turns)
+        time.sleep(1.1 * PATIENT_LIMITS.drain_s_max)
+        self._changed.set()
+
+    def data_frame(self, sender: NodeId, frame: bytes, memory: LinkMemory) -> None:
+        self.receive(frame)
+
+    def close(self, reason: str) -> None:
+        """Do nothing."""
+
+
+@on_both_loops
+@pytest.mark.parametrize("sender", ["member", "client"])
+async def test_slow_frames_are_read_in_separate_turns(sender: str) -> None:
+    """Otherwise a backlog of calls blocks gossip for seconds, and a healthy member is downed."""
+    inbox, frame = SlowInbox(), bytes(FRAME_BYTES_TARGET // 2 + 1)
+    async with Stage() as stage, contextlib.AsyncExitStack() as stack:
+        a, b = await stage.node(1), await stage.node(2, inbox=inbox)
+        if sender == "member":
+            meet(a, b)
+            for _ in range(5):
+                send_data(a.transport, b.id, frame)
+        else:
+            b.transport.serve_clients(lambda _link, _hello: inbox)
+            sockets = ClientSockets(asyncio.get_running_loop())
+            client = sockets.socket(lambda _frame: None, lambda _why, _is_refusal: None)
+            stack.callback(sockets.close)
+            stack.callback(client.close)
+            client.connect(HOST, b.id.port, None)
+            for each in [CLIENT_HELLO, *[CLIENT_DATA + frame] * 5]:
+                client.send(each)
+        await inbox.until(lambda: len(inbox.turn_of_frame) == 5)
+    assert len(set(inbox.turn_of_frame)) == 5
 
 
 @on_both_loops
