@@ -122,14 +122,18 @@ class Caller:
         return {}
 
     async def stop(self) -> Json:
-        """Wait for the last replies, and return the times and errors since the last stop."""
+        """End the load, and wait for the last replies."""
         self._is_stopped = True
         await asyncio.gather(*self._loads)
+        self._loads = []
+        self._is_stopped = False
+        return {}
+
+    async def seen(self) -> Json:
+        """Return the times and errors since the last such request."""
         seen = {"waits": self._waits, "errors": self._errors}
         self._waits = []
         self._errors = Counter()
-        self._loads = []
-        self._is_stopped = False
         return seen
 
     async def _offer(self, kind: str, numbers: list[int], rate: float, sampled: int) -> None:

@@ -98,9 +98,12 @@ def stop(*callers: Child) -> Seen:
     """End the load of these callers, and return what they saw."""
     for caller in callers:
         caller.send("stop")
+    for caller in callers:
+        caller.reply(2 * callers_app.TIMEOUT_S)
+    # A long reply fills the pipe and blocks its member's event loop, so it must be read at once.
     seen = Seen([], Counter())
     for caller in callers:
-        reply = caller.reply(2 * callers_app.TIMEOUT_S)
+        reply = caller.ask("seen")
         seen.waits.extend(reply["waits"])
         seen.errors.update(reply["errors"])
     return seen
