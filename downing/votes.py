@@ -61,7 +61,7 @@ class OwnVote:
     def _label_in(self, view: MembershipView) -> str:
         """Vote if the established members can still do without all new ones.
 
-        Each new voter notes their number, so that a replacement takes over the vote of one.
+        Each new voter notes how many voters there then are. Replacements vote up to that number.
         """
         assert self._strategy is not None
         members = counted(view.members, getattr(self._strategy, "role", ""))
@@ -73,10 +73,15 @@ class OwnVote:
             for label in member.types
             if label.startswith(NEW_VOTE)
         )
-        most = max([established, *(int(number) for number in noted if number.isdecimal())])
+        voters_max = max(
+            [
+                self._strategy._voters_max(established) if established else len(staying),
+                *(int(number) for number in noted if number.isdecimal()),
+            ]
+        )
         me = view.by_id[view.self_id]
         # Older members that wait come first, so those that decide at once do not exceed the limit.
         ahead = sum(NO_VOTE not in m.types or m.age_key < me.age_key for m in staying)
-        if established and ahead >= self._strategy._voters_max(most):
+        if established and ahead >= voters_max:
             return NO_VOTE
-        return f"{NEW_VOTE}{established}"
+        return f"{NEW_VOTE}{min(len(staying), voters_max)}"

@@ -1,4 +1,4 @@
-"""When a new member takes its vote. Ages follow the alphabet, and `+` has noted one member."""
+"""When a new member takes its vote. Ages follow the alphabet, and `+` has noted one voter."""
 
 from dataclasses import replace
 
@@ -48,8 +48,17 @@ def test_replacement_takes_over_the_vote_of_a_member_that_has_left():
     side.go(0.3)
     assert labels(side) == []
     a, b, *rest = side.view.members
-    side.handle(replace(side.view, members=(a, replace(b, types=(f"{NEW_VOTE}3",)), *rest)))
-    assert labels(side) == [f"{NEW_VOTE}1"]
+    side.handle(replace(side.view, members=(a, replace(b, types=(f"{NEW_VOTE}4",)), *rest)))
+    assert labels(side) == [f"{NEW_VOTE}4"]
+
+
+@pytest.mark.parametrize(
+    ("picture", "voters"), [("a b c d' e' f'", 5), ("a b c d' e-", 4), ("a' b' d' e'", 4)]
+)
+def test_new_voter_notes_the_number_of_voters(picture, voters):
+    side = Driven(picture, me="d")
+    side.go(0.3)
+    assert labels(side) == [f"{NEW_VOTE}{voters}"]
 
 
 def test_member_changes_its_record_only_after_the_others_have_learned_of_its_base():
@@ -59,7 +68,7 @@ def test_member_changes_its_record_only_after_the_others_have_learned_of_its_bas
     side.go(0.1)
     assert labels(side) == []
     side.go(0.2)
-    assert labels(side) == [f"{NEW_VOTE}3"]
+    assert labels(side) == [f"{NEW_VOTE}4"]
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from downing import votes
 from tests.scenarios.downing.changing import CHART, DOWNING, Changing
-from tests.support.marks import slow_after_first_row
+from tests.support.marks import slow_after_first, slow_after_first_row
 
 
 @pytest.fixture
@@ -113,6 +113,24 @@ def test_replacements_take_over_the_votes_in_a_quick_deploy(surges):
                 world.settle()
             assert without_vote(world, new) == []
         assert world.now < began + votes.ESTABLISHED_AFTER_S
+
+
+@pytest.mark.parametrize("pause_s", slow_after_first([8, 1, 5, 11]))
+@pytest.mark.usefixtures("_established_sooner")
+def test_replacements_take_over_the_votes_of_replacements(pause_s):
+    """Some become established meanwhile, and must not then be the only voters."""
+    names = "abcpqrstuv"
+    with Changing(1, " ".join(names), CHART, absent=" ".join(names[3:])) as world:
+        establish(world)
+        for old, new in zip(names, names[3:], strict=False):
+            world.run_for(s=pause_s)
+            world.leave(old)
+            world.start(new)
+            world.settle()
+            assert without_vote(world, new) == []
+        world.crash("t", silent=True)
+        world.run_until(lambda: world.acting == ["u"])
+        assert world.downed == {}
 
 
 @pytest.mark.slow
