@@ -193,7 +193,9 @@ class SlowInbox(RecordingInbox):
 
     def receive(self, data: bytes) -> None:
         self.turn_of_frame.append(self.turns)
-        time.sleep(1.1 * PATIENT_LIMITS.drain_s_max)
+        until = time.monotonic() + PATIENT_LIMITS.drain_s_max
+        while time.monotonic() <= until:
+            pass
         self._changed.set()
 
     def data_frame(self, sender: NodeId, frame: bytes, memory: LinkMemory) -> None:
