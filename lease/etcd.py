@@ -117,7 +117,14 @@ class EtcdStore(LeaseStore):
         return _compare(self.fence_key(name), "MOD", token)
 
     async def read(self, name: str) -> LeaseRecord | None:
-        answer = await self._client.call("kv/range", {"key": text(self.record_key(name))})
+        return await self._read(name, Priority.OTHER)
+
+    async def _read_as_renewal(self, name: str) -> LeaseRecord | None:
+        return await self._read(name, Priority.HOLDER)
+
+    async def _read(self, name: str, priority: Priority) -> LeaseRecord | None:
+        request = {"key": text(self.record_key(name))}
+        answer = await self._client.call("kv/range", request, priority=priority)
         with self._parsing():
             return self._found(name, answer)
 

@@ -39,6 +39,15 @@ _READ = f"""
     LEFT JOIN {{schema}}.tenure_leases stored ON stored.name = wanted.name
     CROSS JOIN has_table_privilege('{{schema}}.tenure_leases', 'UPDATE') AS may_write;"""
 
+# The row lock writes WAL, so the commit waits for synchronous standbys. It is the weakest kind,
+# which blocks neither other readers nor a write.
+_CONFIRM = f"""
+    SELECT json_agg({_RECORD} ORDER BY wanted.place) INTO reply
+    FROM json_array_elements_text(names) WITH ORDINALITY AS wanted(name, place)
+    LEFT JOIN LATERAL (
+        SELECT * FROM {{schema}}.tenure_leases WHERE name = wanted.name FOR KEY SHARE
+    ) stored ON true;"""
+
 _POLL = """
     SELECT coalesce(json_agg(watched.place - 1), '[]') INTO reply
     FROM unnest(names, versions) WITH ORDINALITY AS watched(name, version, place)
@@ -100,6 +109,7 @@ SCHEMA = Schema(
     tables=_TABLES,
     procedures={
         "read": Procedure("names json", _READ),
+        "confirm": Procedure("names json", _CONFIRM),
         "poll": Procedure("names text[], versions text[]", _POLL),
         "write": Procedure("requests json", _WRITE),
     },

@@ -11,7 +11,7 @@ import itertools
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from downing.strategies import KeepReferee, LeaseMajority, canonical, parse
+from downing.strategies import KeepReferee, LeaseMajority, StoreDecides, canonical, parse
 from node.settings.model import LEASED_LEVEL, Settings
 from node.simulation.workloads import SUBJECT
 from node.system.actor_system import ActorSystem
@@ -56,13 +56,13 @@ def settings_at(level: str, values: Mapping[str, Any], lease: str) -> dict[str, 
     """
     found = {name: values[name] for name in TIMINGS if name in values} | {"protection": level}
     named = values.get("downing", "none")
-    Settings(downing=named)  # reports an invalid strategy as a member would
+    Settings(downing=named, lease=lease)  # reports an invalid strategy as a member would
     strategy = None if level == "none" else parse(named)
     if strategy is not None:
         found["downing"] = named
     if role := getattr(strategy, "role", ""):
         found["roles"] = (role,)
-    if level == LEASED_LEVEL or isinstance(strategy, LeaseMajority):
+    if level == LEASED_LEVEL or isinstance(strategy, LeaseMajority | StoreDecides):
         found["lease"] = lease
     return found
 
