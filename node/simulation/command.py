@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
 from typing import Any
 
-from downing.strategies import LeaseMajority, StaticQuorum
+from downing.strategies import LeaseMajority, StaticQuorum, StoreDecides
 from lease.terminal import note
 from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
@@ -183,12 +183,13 @@ def _settings(arguments: argparse.Namespace) -> Settings:
                 "two instances of a singleton may run throughout a partition"
             )
         arguments.downing = "none"
-    settings = Settings(downing=arguments.downing, preset=arguments.preset)
+    settings = Settings(downing=arguments.downing, preset=arguments.preset, lease=STORE_URL)
     if arguments.protection != LEVELS[0]:
         _check(settings, arguments.nodes)
-    if arguments.discovery == "lease" or isinstance(settings.strategy(), LeaseMajority):
-        return dataclasses.replace(settings, lease=STORE_URL, discovery=arguments.discovery)
-    return settings
+    needs_store = isinstance(settings.strategy(), LeaseMajority | StoreDecides)
+    if needs_store or arguments.discovery == "lease":
+        return dataclasses.replace(settings, discovery=arguments.discovery)
+    return dataclasses.replace(settings, lease=None)
 
 
 def _check(settings: Settings, nodes: int | None) -> None:
@@ -197,7 +198,7 @@ def _check(settings: Settings, nodes: int | None) -> None:
     if strategy is None:
         raise SettingsError(
             f"downing={settings.downing!r} is not simulated: use keep-majority, keep-oldest, "
-            "keep-referee, static-quorum, witness-majority, lease-majority or down-all"
+            "keep-referee, static-quorum, witness-majority, lease-majority, store or down-all"
         )
     if getattr(strategy, "role", ""):
         raise SettingsError(

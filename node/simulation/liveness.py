@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Protocol
 
-from downing.strategies import KeepMajority, LeaseMajority, Strategy
+from downing.strategies import KeepMajority, LeaseMajority, StoreDecides, Strategy
 from gossip.membership import MembershipView, NodeId
 from node.simulation.outcome import Run
 from node.simulation.probes import Probes
@@ -47,7 +47,7 @@ class Liveness:
         self.within_s = within_s
         self._world = world
         # A majority is expected to get the lease, unless another side competes for it.
-        self._has_lease = type(strategy) is LeaseMajority
+        self._has_lease = type(strategy) in (LeaseMajority, StoreDecides)
         self._strategy = KeepMajority() if self._has_lease else strategy
         self._healthy: dict[str, NodeId] = {}
         self._answered_at = self._excused_until = 0.0

@@ -7,7 +7,7 @@ import random
 from collections.abc import Sequence
 from typing import Protocol
 
-from downing.strategies import LeaseMajority, WitnessMajority
+from downing.strategies import LeaseMajority, StoreDecides, WitnessMajority
 from node.journal.memory import Faults
 from node.settings.model import Settings
 from node.simulation.outcome import Run
@@ -53,6 +53,8 @@ class StoreFaults:
             settings = dataclasses.replace(settings, downing=downing)
         if not self.discovers:
             return settings
+        if isinstance(settings.strategy(), StoreDecides):
+            return dataclasses.replace(settings, seeds=())
         return dataclasses.replace(
             settings,
             seeds=(),
