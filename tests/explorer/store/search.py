@@ -9,7 +9,7 @@ STATES_MAX = 3_000_000
 
 
 class Result(NamedTuple):
-    """`schedule` leads to the `violation`. `reached` names the kinds of progress that occurred."""
+    """`schedule` leads to the `violation`. `reached` names kinds of progress, and `writes_max`."""
 
     states: int
     reached: set
@@ -26,12 +26,14 @@ def search(bounds):
     parents = {cluster.first: None}
     queue = deque(parents)
     outcomes = set()
+    reached = set()
     while queue:
         state = queue.popleft()
         if broken := violation(state):
             return Result(len(parents), set(), broken, _schedule(cluster, parents, state))
         assert len(parents) < STATES_MAX, "the bounds are too wide"
         if state.record.revision > cluster.first.record.revision + bounds.writes_max:
+            reached.add("writes_max")
             continue
         if not state.turn:
             outcomes.add((state.record, tuple([p.uid for p in state.processes if p.acts])))
@@ -40,7 +42,8 @@ def search(bounds):
             parents.setdefault(after, state)
             if len(parents) > count:
                 queue.append(after)
-    return Result(len(parents), {kind for each in outcomes for kind in _progress(cluster, *each)})
+    reached.update(kind for each in outcomes for kind in _progress(cluster, *each))
+    return Result(len(parents), reached)
 
 
 def _progress(cluster, record, acting):
