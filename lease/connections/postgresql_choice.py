@@ -7,13 +7,25 @@ and it changes only when one of them has lost its server and has found another t
 
 from __future__ import annotations
 
+import threading
 import weakref
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
 from lease.connections.postgresql_dsn import Dsn
 
+if TYPE_CHECKING:
+    from lease.connections.postgresql_client import PostgresqlClient
+
 TIMELINE_QUERY = "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)"
 """Returns hexadecimal digits. Each promotion starts a higher timeline."""
+
+
+class _Clients(threading.local):
+    """The clients of the calling thread, because only its own event loop may close a connection."""
+
+    def __init__(self) -> None:
+        self.here: weakref.WeakSet[PostgresqlClient] = weakref.WeakSet()
 
 
 @dataclass
@@ -22,6 +34,7 @@ class ServerChoice:
 
     host: int = 0
     timeline: int = 0
+    clients: _Clients = field(default_factory=_Clients)
 
     def order(self, count: int, failed: int | None) -> list[int]:
         """Return the order in which to try `count` hosts, after a request to `failed` was lost."""
