@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime
 import time
 
+from lease.membership import describe_membership
 from lease.record import LeaseRecord, trusted_ttl_s
 from lease.store import LeaseStore
 
@@ -15,6 +16,8 @@ def as_text(name: str, record: LeaseRecord | None, left_s: float | None) -> list
         return [f"{name}: no record (never held, or deleted)"]
     if record.free:
         return [f"{name}: free, last token {record.token}"]
+    if membership := describe_membership(record):
+        return [f"{name}: {membership[0]}", *membership[1:]]
     lines = [
         f"{name}: held by {record.owner}",
         f"  holder   {record.holder}",
@@ -40,6 +43,8 @@ def as_json(
     name: str, store: LeaseStore, record: LeaseRecord | None, left_s: float | None
 ) -> dict[str, object]:
     """Return the object that `--json` prints."""
+    if describe_membership(record):
+        left_s = None  # it never expires
     held = record is not None and not record.free
     since = record.acquired_at_wall_s if record is not None and held else None
     return {

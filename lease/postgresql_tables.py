@@ -12,6 +12,8 @@ delay the rest of its batch and two batches cannot deadlock.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from lease.connections.postgresql_schema import Procedure, Schema
 
 _TABLES = """
@@ -40,7 +42,8 @@ _READ = f"""
     CROSS JOIN has_table_privilege('{{schema}}.tenure_leases', 'UPDATE') AS may_write;"""
 
 # The row lock writes WAL, so the commit waits for synchronous standbys. It is the weakest kind,
-# which blocks neither other readers nor a write.
+# which blocks neither other readers nor a write. A missing row is not confirmed, and lets no
+# member act.
 _CONFIRM = f"""
     SELECT json_agg({_RECORD} ORDER BY wanted.place) INTO reply
     FROM json_array_elements_text(names) WITH ORDINALITY AS wanted(name, place)
@@ -103,14 +106,18 @@ _WRITE = f"""
         reply := to_json(results);
     END;"""
 
-SCHEMA = Schema(
+LEASES_ONLY = Schema(
     component="leases",
     version=1,
     tables=_TABLES,
     procedures={
         "read": Procedure("names json", _READ),
-        "confirm": Procedure("names json", _CONFIRM),
         "poll": Procedure("names text[], versions text[]", _POLL),
         "write": Procedure("requests json", _WRITE),
     },
+)
+"""What a member needs unless it has `downing="store"`. Every release creates this much."""
+
+SCHEMA = replace(
+    LEASES_ONLY, procedures={**LEASES_ONLY.procedures, "confirm": Procedure("names json", _CONFIRM)}
 )

@@ -11,7 +11,7 @@ from node.settings.loader import load_settings
 from tests.deployment.release import CHART, CORE, IMAGE, NAME, NAMESPACE, helm
 from tests.docs.pages import block, section
 from tests.support.containers.pod_files import expand
-from tests.support.servers.apiserver import ApiServer
+from tests.support.servers.apiserver import MANIFEST, ApiServer
 from tests.support.servers.controllers import controllers
 
 pytestmark = pytest.mark.deployment
@@ -114,6 +114,15 @@ def test_the_documented_values_select_postgresql(render) -> None:
     values = yaml.safe_load(block("docs/kubernetes.md", "postgresql"))
     settings = load_settings({"host": "127.0.0.1"}, variables(render(**values)))
     assert settings.lease == settings.journal == values["settings"]["store"]
+
+
+def test_the_strategy_store_needs_no_other_value_or_verb(render) -> None:
+    """The strategy's tests on Kubernetes run with the role of `MANIFEST`."""
+    objects = render(downing="store", replicas=2)
+    settings = load_settings({"host": "127.0.0.1"}, variables(objects))
+    assert (str(settings.strategy()), settings.lease) == ("store", f"kubernetes://{NAMESPACE}")
+    (role,) = (each for each in yaml.safe_load_all(MANIFEST.read_text()) if each["kind"] == "Role")
+    assert objects["Role"]["rules"] == role["rules"]
 
 
 def test_a_numeric_tag_keeps_its_digits(render) -> None:

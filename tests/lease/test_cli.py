@@ -15,6 +15,8 @@ from pathlib import Path
 
 import pytest
 
+from lease import from_url
+from tests.lease.membership_record import SECOND, request
 from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = pytest.mark.slow
@@ -65,6 +67,24 @@ def shell(tmp_path: Path) -> Iterator[Shell]:
 def line(process: subprocess.Popen[str]) -> str:
     assert process.stdout is not None
     return process.stdout.readline().strip()
+
+
+@pytest.mark.core
+async def test_a_membership_record_is_shown_but_neither_acquired_nor_released(shell: Shell) -> None:
+    name = "shop/membership"
+    async with contextlib.AsyncExitStack() as stack:
+        store = from_url(shell.url)
+        stack.push_async_callback(store.close)
+        written = await request(store, "shop", SECOND.marking([7], 1, 1))
+        shown = shell.run("show", name)[1]
+        assert "0000000000000007 (marked)" in shown
+        assert "expire" not in shown
+        assert "2 listed, 1 marked" in line(shell.start("watch", name))
+        for words in (("acquire", name), ("release", name, "--token", shell.show(name)["token"])):
+            code, _, error = shell.run(*words)
+            assert code == 1
+            assert "membership record" in error
+        assert (await request(store, "shop")).version == written.version
 
 
 def test_acquire_holds_until_interrupted_and_show_reports_it(shell: Shell) -> None:

@@ -19,6 +19,7 @@ from lease.conformance import Contender, LeaseStoreContract
 from lease.etcd import EtcdStore
 from lease.etcd_client import REQUEST_TIMEOUT_S, text
 from lease.settings import LeaseSettings
+from tests.lease.membership_record import MembershipRecordTests
 from tests.lease.races import small_or_whole
 from tests.support.waiting import PATIENCE_S, until
 
@@ -39,7 +40,7 @@ def etcd(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EtcdCluster]:
 
 @small_or_whole
 @pytest.mark.core
-class TestEtcdStore(LeaseStoreContract):
+class TestEtcdStore(MembershipRecordTests, LeaseStoreContract):
     cluster: EtcdCluster
 
     @pytest.fixture(autouse=True)

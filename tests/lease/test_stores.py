@@ -13,6 +13,7 @@ import pytest
 from lease import LeaseStore, MemoryStore, SqliteStore, from_url
 from lease.conformance import LeaseStoreContract
 from lease.host_clock import boot_time_s
+from tests.lease.membership_record import MembershipRecordTests
 from tests.lease.races import small_or_whole
 from tests.support.waiting import PATIENCE_S
 
@@ -47,7 +48,7 @@ class TestMemoryStoreWithAClock(_MemoryContract):
 @pytest.mark.slow
 @small_or_whole
 @pytest.mark.core
-class TestSqliteStore(LeaseStoreContract):
+class TestSqliteStore(MembershipRecordTests, LeaseStoreContract):
     async def make_store(self) -> LeaseStore:
         return SqliteStore(self.file, request_timeout_s=PATIENCE_S)
 

@@ -117,6 +117,7 @@ def test_the_lease_store_is_asked_for_the_last_journal(url, schema, sql, tmp_pat
         await store.close()
 
     asyncio.run(remember())
+    sql("DROP PROCEDURE tenure_leases_confirm_v1")  # release 0.6 did not create it
     assert shows(check(capsys, *flags)["journal"], "failed", "with id lost")
 
 

@@ -12,6 +12,7 @@ from lease.conformance import LeaseStoreContract
 from node.entity_stores import postgresql as remembered_postgresql
 from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
+from tests.lease.membership_record import MembershipRecordTests
 from tests.lease.races import small_or_whole
 from tests.node.entity_stores.test_stores import KIND, ODD_IDS, SHARD, EntityStoreContract
 from tests.postgresql.requests import eventually
@@ -40,7 +41,7 @@ class Connected:
 
 @small_or_whole
 @pytest.mark.core
-class TestLeaseStore(Connected, LeaseStoreContract):
+class TestLeaseStore(Connected, MembershipRecordTests, LeaseStoreContract):
     async def make_store(self):
         return from_url((self.folder / "url").read_text())
 

@@ -74,7 +74,7 @@ async def _has_tables(url: str) -> bool:
     """A read would create them."""
     match store_kind(url.partition(":")[0]):
         case "postgresql":
-            return await postgresql.has_tables(parse_dsn(url), postgresql_tables.SCHEMA)
+            return await postgresql.has_tables(parse_dsn(url), postgresql_tables.LEASES_ONLY)
         case "sqlite":
             return await asyncio.to_thread(sqlite.has_leases, url)
     return True

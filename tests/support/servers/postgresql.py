@@ -15,6 +15,7 @@ from typing import Self
 from urllib.parse import quote
 
 from bench.harness.ports import free_port
+from tests.support.waiting import block_until
 
 USER = "postgres"
 PASSWORD = "s3cret/p@ss:w?rd#%+ &"
@@ -85,6 +86,11 @@ class Postgresql:
         """Holds the socket, and `server.crt`, `client.crt` and `client.key` with `tcp`."""
         return self._socket
 
+    @property
+    def pid(self) -> int:
+        """The parent of all the server's processes."""
+        return int((self._data / "postmaster.pid").read_text().split()[0])
+
     def url(self, query: str = "", *, user: str = "app", port: int | None = None) -> str:
         """The URL of the database `app`. Pass `port` to go through a pooler or proxy."""
         address = f"{user}:{quote(PASSWORD, safe='')}@{self._address}:{port or self.port}"
@@ -115,6 +121,12 @@ class Postgresql:
         """Crash the server and start it again."""
         self.crash()
         self.start()
+
+    def require_standby(self) -> None:
+        """Make commits wait for a standby, and wait until one is synchronous."""
+        self.ask("ALTER SYSTEM SET synchronous_standby_names = '*'; SELECT pg_reload_conf()")
+        states = "SELECT sync_state FROM pg_stat_replication"
+        block_until(lambda: "sync" in self.ask(states), "a synchronous standby")
 
     def dump(self, schema: str) -> str:
         """Return what pg_dump writes for a schema of the database `app`."""
