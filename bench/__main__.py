@@ -17,6 +17,7 @@ from bench.gossip import command as gossip
 from bench.harness.processes import run_main
 from bench.lease import command as lease
 from bench.lease import load as lease_load
+from bench.lease import membership as store_load
 from bench.messaging import command as messaging
 from bench.overload import command as overload
 from bench.partition import command as partition
@@ -38,6 +39,7 @@ BENCHMARKS = {
     "partition": (partition, "downing during partitions, pauses and crashes"),
     "lease": (lease, "lease latency, takeovers, pauses and store outages"),
     "lease-load": (lease_load, "leases lost while running many leased singletons"),
+    "store-load": (store_load, "the load of the downing strategy `store` on PostgreSQL"),
     "failover": (failover, "failover time for each protection level and fault"),
     "sharding": (sharding, "entity overhead, rolling restarts, crashes and lease loss"),
     "scale": (scale, "join, rebalance, leave and crash with many entities and shards"),

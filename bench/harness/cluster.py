@@ -30,6 +30,7 @@ PORT = 25520
 SEEDS_MAX = 5
 PROVEN = Cause.CRASHED.name.lower()
 NO_PROOF = ("--crash-evidence", "never")
+NO_SEEDS = "--discovery=lease"
 SETTLE_TIMEOUT_S = 60.0
 ACTING_S = 0.5  # An instance is active if it started a step this recently.
 # A member that knows of no agreed view may not make a downing decision. One that misses the
@@ -208,8 +209,9 @@ class Cluster(ProcessGroup):
         state = self.directory / f"h{host}.state"
         state.mkdir(exist_ok=True)
         command = [*self.network.command(host), "--name", f"h{host}", "--app", APP]
-        for seed in self.network.addresses[: min(SEEDS_MAX, len(self.hosts))]:
-            command += ["--seed", seed]
+        if NO_SEEDS not in self._arguments:
+            for seed in self.network.addresses[: min(SEEDS_MAX, len(self.hosts))]:
+                command += ["--seed", seed]
         command += ["--state-dir", str(state), *self._arguments]
         if self.guarded:
             command += ["--processes", "1", "--no-restart"]

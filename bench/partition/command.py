@@ -27,7 +27,7 @@ from bench.harness.proxies import open_network
 from bench.harness.rounds import run_rounds
 from bench.partition.results import PAGE, rows_of
 from bench.partition.rounds import EVERY_ROUND, FAULTS, PartitionRounds
-from bench.partition.virtual import frames_per_s
+from bench.partition.virtual import frames_per_s, needs_store
 from bench.reporting import report
 from bench.reporting.report import Row, Samples
 
@@ -135,12 +135,13 @@ def _rounds(
     samples.expect(*EVERY_ROUND, count=rounds)
     rng = random.Random(f"{arguments.seed}/{fault}/{members}/{sweep}")
     name = f"{fault} healed" if sweep else fault
+    evicts = arguments.downing == "store"
 
     @contextmanager
     def open_rounds() -> Iterator[PartitionRounds]:
         with _cluster(arguments, members, one_host=fault == "crash") as cluster:
             yield PartitionRounds(
-                cluster, rng, samples, fault, arguments.preset, takeovers_s, sweep
+                cluster, rng, samples, fault, arguments.preset, takeovers_s, sweep, evicts
             )
 
     def advance(done: int) -> None:
@@ -289,6 +290,8 @@ def _cluster(
     kind = "proxies" if arguments.delay_ms or not can_make_networks() else "namespaces"
     options = ["--downing", arguments.downing, "--preset", arguments.preset]
     with tempfile.TemporaryDirectory(prefix="tenure-bench-") as name, ExitStack() as stack:
+        if needs_store(arguments.downing):
+            options += ["--lease", f"sqlite://{name}/leases.db"]  # every side reaches it
         delay_s = arguments.delay_ms / 1000.0
         network = open_network(stack, "loopback" if one_host else kind, members + spare, delay_s)
         yield stack.enter_context(

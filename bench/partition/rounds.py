@@ -26,7 +26,8 @@ class PartitionRounds(Rounds):
     """Appends each takeover time to `takeovers_s`.
 
     With `sweep`, a partition heals within `HEAL_SPREAD_S` of the median of those times, so that
-    healing races with the downing decision.
+    healing races with the downing decision. With `evicts`, the store can end a loser before that
+    member has detected the fault.
     """
 
     def __init__(
@@ -38,12 +39,14 @@ class PartitionRounds(Rounds):
         preset: str,
         takeovers_s: list[float],
         sweep: bool,
+        evicts: bool,
     ) -> None:
         self._down_after_s, self._link_down_s, timeout_s = TIMINGS[preset]
         super().__init__(cluster, rng, samples, timeout_s)
         self._fault = fault
         self._takeovers_s = takeovers_s
         self._sweep = sweep
+        self._evicts = evicts
         self._count = 0
 
     def run(self) -> None:
@@ -98,7 +101,9 @@ class PartitionRounds(Rounds):
         if self._sweep:
             self._heal_at_decision(links)
             return None
-        self.samples.expect("new_instance_s", "loser_exit_s", "loser_exit_from_detection_s")
+        self.samples.expect("new_instance_s", "loser_exit_s")
+        if not self._evicts:
+            self.samples.expect("loser_exit_from_detection_s")
         at_s = cluster.cut(links)
         self._takeover(old, at_s)
         self._wait_for_exits(losing, at_s)
@@ -159,5 +164,5 @@ class PartitionRounds(Rounds):
             for life, exit_s in exits.items()
             if (seen := life.lines("unreachable", at_s))
         ]
-        if from_detection:
+        if from_detection and not self._evicts:
             self.samples.add("loser_exit_from_detection_s", max(from_detection))

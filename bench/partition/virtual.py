@@ -5,6 +5,7 @@ For 3, 10 and 30 members the count is within a tenth of that of real processes.
 
 from __future__ import annotations
 
+from downing.strategies import LeaseMajority, StoreDecides, parse
 from node import Actor, ActorSystem, Settings
 from node.testkit import World
 
@@ -17,6 +18,11 @@ class Idle(Actor):
     """A singleton that does nothing."""
 
 
+def needs_store(downing: str) -> bool:
+    """Return whether a strategy decides with the lease store."""
+    return isinstance(parse(downing), LeaseMajority | StoreDecides)
+
+
 def frames_per_s(members: int, downing: str, preset: str) -> float:
     """Return the control frames per member and second while each member hosts a singleton."""
 
@@ -24,7 +30,8 @@ def frames_per_s(members: int, downing: str, preset: str) -> float:
         name = system.cluster.self_id.address.replace(":", "-")
         system.cluster.singleton.start(type_name=f"idle-{name}", actor=Idle)
 
-    settings = Settings(downing=downing, preset=preset)
+    lease = "sqlite:leases.db" if needs_store(downing) else None  # a world simulates it
+    settings = Settings(downing=downing, preset=preset, lease=lease)
     with World(1, nodes=members, setup=setup, settings=settings) as world:
         world.until_all_up(within_s=JOIN_WITHIN_S)
         world.run_for(s=SETTLING_S)

@@ -112,6 +112,21 @@ def test_failover_partitions_with_proxies(tmp_path: Path) -> None:
         assert worst["lease+guard", metric] == 0
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["partition", "failover"])
+def test_the_fault_benchmarks_run_with_the_strategy_store(tmp_path, name) -> None:
+    result, log, config = (tmp_path / file for file in ("result.json", "log", "cluster.toml"))
+    config.write_text('downing = "store"')
+    flags = {
+        "partition": ["--downing=store", "--nodes=3", "--faults=lone-host"],
+        "failover": [f"--config={config}", "--levels=downing", "--faults=partition"],
+    }
+    command = [sys.executable, "-m", "bench", name, "--quick", *flags[name], f"--json={result}"]
+    assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
+    worst = {row["metric"]: row["max"] for row in json.loads(result.read_text())["rows"]}
+    assert worst["acting_overlap_s"] == 0
+
+
 SHARDING_ZERO = {
     "rolling_restart_lost",
     "rolling_restart_handled_twice",

@@ -98,3 +98,15 @@ def test_the_load_benchmark_counts_renewals_and_losses(url, tmp_path):
     values = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
     assert (values["leases_lost"], values["leases_not_held"]) == (0, 0)
     assert values["renewals"] > 0
+
+
+@pytest.mark.linux("reads the server's CPU time from /proc")
+def test_the_store_load_benchmark_counts_a_commit_for_each_read(tmp_path):
+    result = tmp_path / "result.json"
+    flags = ["--nodes", "3", "--lost", "2", "--duration-s", "10", "--json", result]
+    command = [sys.executable, "-m", "bench", "store-load", *flags]
+    subprocess.run(command, cwd=ROOT, check=True, timeout=240)
+    values = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
+    assert values["idle_commits"] == pytest.approx(values["idle_requests"], rel=0.5)
+    assert min(values["idle_wal_bytes"], values["idle_server_cpu_ms"], values["loss_writes"]) > 0
+    assert values["healthy_exited"] == 0
