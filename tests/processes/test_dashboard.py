@@ -15,6 +15,7 @@ from node.cli.entry import main
 from tests.compat import release
 from tests.processes import buggy_bank, dashboard_app, parcels
 from tests.processes.dashboard_app import MARKUP
+from tests.processes.test_store_strategy import damage_record, store_flags
 from tests.support.browser import chromium
 
 pytestmark = pytest.mark.slow
@@ -240,3 +241,18 @@ def test_a_command_that_release_0_2_lacks_says_so(tmp_path, capsys):
         members.wait("the counter starts", lambda: old.seen("started"), WAIT_S)
         assert main(["inspect", "counter", "--http", old.http, "--timeout-s", str(WAIT_S)]) == 1
         assert "older release" in capsys.readouterr().err
+
+
+@pytest.mark.chromium
+def test_dashboard_says_what_an_outage_means_under_the_strategy_store(members, tmp_path):
+    with chromium(tmp_path) as page:
+        shop, path = Shop(members, page), tmp_path / "leases.db"
+        flags = store_flags(f"sqlite://{path}")
+        server = members.start("a", port=shop.ports[0], http=True, arguments=flags)
+        members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
+        page.call("Page.navigate", url=f"http://{server.http}/")
+        shop.shows("#protection", "store")
+        shop.shows("#singletons tr", "counter running")
+        damage_record(path)
+        shop.shows("#notices", "lease store is unavailable", "entities are suspended", "damaged")
+        shop.shows("#singletons tr", "counter suspended")
