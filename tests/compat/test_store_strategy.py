@@ -40,7 +40,7 @@ def test_an_older_joiner_exits_and_names_the_setting(
         with mock.patch.dict(os.environ, release.environment(old_source)):
             joiner = start("joiner", free_port(), strategy)
         assert members.wait_end(joiner) == code
-        assert any("downing" in line and "'store'" in line for line in joiner.log().splitlines())
+        assert "downing=store" in joiner.log().splitlines()[-1].replace("'", "")
         assert not joiner.seen("started")
         assert first.up_members() == {first.address}
         assert members.host_now("counter") is first

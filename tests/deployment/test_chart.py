@@ -116,8 +116,10 @@ def test_the_documented_values_select_postgresql(render) -> None:
     assert settings.lease == settings.journal == values["settings"]["store"]
 
 
-def test_the_strategy_store_needs_no_other_value_or_verb(render) -> None:
+def test_the_strategy_store_needs_no_other_value_or_verb(render, monkeypatch) -> None:
     """The strategy's tests on Kubernetes run with the role of `MANIFEST`."""
+    monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "127.0.0.1")  # as in a pod; nothing connects
+    monkeypatch.setenv("KUBERNETES_SERVICE_PORT", "1")
     objects = render(downing="store", replicas=2)
     settings = load_settings({"host": "127.0.0.1"}, variables(objects))
     assert (str(settings.strategy()), settings.lease) == ("store", f"kubernetes://{NAMESPACE}")
