@@ -116,13 +116,14 @@ def test_the_documented_values_select_postgresql(render) -> None:
     assert settings.lease == settings.journal == values["settings"]["store"]
 
 
-def test_the_strategy_store_needs_no_other_value_or_verb(render, monkeypatch) -> None:
+def test_the_strategy_store_needs_no_other_value_or_verb(render, tmp_path) -> None:
     """The strategy's tests on Kubernetes run with the role of `MANIFEST`."""
-    monkeypatch.setenv("KUBERNETES_SERVICE_HOST", "127.0.0.1")  # as in a pod; nothing connects
-    monkeypatch.setenv("KUBERNETES_SERVICE_PORT", "1")
     objects = render(downing="store", replicas=2)
-    settings = load_settings({"host": "127.0.0.1"}, variables(objects))
-    assert (str(settings.strategy()), settings.lease) == ("store", f"kubernetes://{NAMESPACE}")
+    api = ApiServer(tmp_path)  # never started; its address and files replace those of a pod
+    url, rendered = api.store_url(api.admin_token_file, NAMESPACE), variables(objects)
+    assert url.startswith(rendered["TENURE_STORE"] + "?")
+    settings = load_settings({"host": "127.0.0.1"}, rendered | {"TENURE_STORE": url})
+    assert (str(settings.strategy()), settings.lease) == ("store", url)
     (role,) = (each for each in yaml.safe_load_all(MANIFEST.read_text()) if each["kind"] == "Role")
     assert objects["Role"]["rules"] == role["rules"]
 
