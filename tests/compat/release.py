@@ -14,6 +14,7 @@ COMMITS = {
     "0.3": "51034901135cb0e3f2904d238ca340252996fce5",
     "0.4": "4a61ec1c7413d9faa5928db5e3cb60c1e247159e",
     "0.5": "216c5fb513286d98fa2e9f31d486daced24358e4",
+    "0.6": "c430c32f6a2c09409a13cb75d8b322257fb88aab",
 }
 *_, LATEST = COMMITS
 PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")
