@@ -151,8 +151,7 @@ class Recount:
 class Rosters:
     """To all members: the path, name and roster of non-durable feeds that have left their host.
 
-    `closed` has the paths of actors that were erased or repaired from outside. Unlike another
-    message, that field is no error for release 0.5.
+    `closed` has the paths of actors that were erased or repaired from outside.
     """
 
     feeds: list[tuple[str, str, list[str]]]

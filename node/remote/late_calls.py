@@ -1,7 +1,6 @@
 """Tell another member that one of its calls began late; see `node.actors.overload.chains`.
 
-Release 0.5 sends probes in this kind of envelope, and needs no reply to them. The first two fields
-of a notice make it an echo from the future, which that release ignores.
+The first two fields of a notice are padding, because release 0.6 reads the others by position.
 """
 
 from __future__ import annotations

@@ -289,7 +289,8 @@ def manual(request, monkeypatch):
 
 
 def test_released_examples_of_method_calls_run(manual) -> None:
-    with World(1, "a", setup=manual) as world:
+    has_setup = manual.setup.__code__.co_filename == "methods"  # or else it is another page's
+    with World(1, "a", setup=manual if has_setup else [manual.Account, manual.Allowance]) as world:
         client, system = world.until_all_up().client("web"), world.system("a")
         assert world.run(manual.pay_in(client), node="web") == 5
         world.run(system.entities(manual.Allowance)["alice"].begin(10))
@@ -301,15 +302,21 @@ def test_released_examples_of_method_calls_run(manual) -> None:
         assert world.run(entities(manual.Translator)["t"].translate("hi")) == "HI"
 
 
-def test_released_examples_of_maps_reads_and_jobs_run(manual, capsys) -> None:
-    classes = [manual.Board, manual.Stock, manual.Approval]
-    with World(1, "a", setup=classes) as world:
-        system = world.until_all_up().system("a")
-        board, stock, approval = (system.entities(each)["x"] for each in classes)
+def test_released_example_of_a_map_runs(manual) -> None:
+    with World(1, "a", setup=manual.Board) as world:
+        board = world.until_all_up().system("a").entities(manual.Board)["x"]
         for text in "ab":
             world.run(board.say(text))
         world.run(board.like(2))
         assert world.run(board.latest(1)) == [(2, manual.Line("b", 1))]
+
+
+@pytest.mark.parametrize("manual", ["0.4", "0.5"], indirect=True)
+def test_released_examples_of_reads_and_jobs_run(manual, capsys) -> None:
+    classes = [manual.Stock, manual.Approval]
+    with World(1, "a", setup=classes) as world:
+        system = world.until_all_up().system("a")
+        stock, approval = (system.entities(each)["x"] for each in classes)
         world.run(stock.add(3))
         assert world.run(stock.available()) == 3
         world.run(approval.request(7))
@@ -351,3 +358,18 @@ def test_released_examples_of_steps_results_and_inner_calls_run(manual) -> None:
         world.run(exchange.move.result("moves"))
         assert [world.run(cards[each].add(0)) for each in "ab"] == [20, 1000]
         world.run(entities(manual.Chat)["c"].say("hi"))
+
+
+@pytest.mark.parametrize("manual", list(RECORDS)[5:], indirect=True)
+def test_released_examples_of_waits_and_history_run(manual) -> None:
+    with World(1, "a", setup=[manual.Card, manual.Gift, manual.Parcel]) as world:
+        entities = world.until_all_up().system("a").entities
+        cards, gift = entities(manual.Card), entities(manual.Gift)["g"]
+        world.run(entities(manual.Parcel)["p"].reweigh(3))
+        world.run(cards["a"].add(30))
+        world.run(gift.request("a", "b", 10))
+        world.run(gift.approve())
+        world.run_for(s=1)
+        world.skip(25 * 3600)
+        assert world.run(gift.settle.result("settle")) == "given"
+        assert [world.run(cards[each].add(0)) for each in "ab"] == [20, 10]

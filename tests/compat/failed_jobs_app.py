@@ -19,7 +19,7 @@ class Order(Entity[None], name="compat-order", shard_count=1):
 
     @command
     def begin(self) -> None:
-        if not (hasattr(self.jobs, "resume") and self.jobs.resume("key")):
+        if not self.jobs.resume("key"):
             self.pay.start("key")
 
     @job(attempts=1, drain_s=0)
@@ -36,7 +36,7 @@ class Order(Entity[None], name="compat-order", shard_count=1):
         return self.stage
 
     def charge(self, provider):
-        if provider == "first" and (self.stage, self.name) != ("rollback", "failed and restarted"):
+        if provider == "first":
             self.charges.append(f"{self.name}: first is down")
             raise ConnectionError
         self.charges.append(f"{self.name}: {provider}")
@@ -46,7 +46,7 @@ async def main(journal, stage):
     charges = []
     async with ActorSystem(port=0, found=True, journal=journal) as system, asyncio.timeout(120):
         orders = system.host(Order, stage, charges)
-        names = {"before": ["failed", "failed and restarted"], "rollback": ["failed and restarted"]}
+        names = {"before": ["failed", "failed and resumed"], "rollback": ["failed and resumed"]}
         for name in names.get(stage, ["failed"]):
             await orders[name].begin()
             try:

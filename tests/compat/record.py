@@ -14,6 +14,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 import urllib.request
 from functools import partial
 from pathlib import Path
@@ -24,6 +25,7 @@ from lease import LeaseRecord, from_url
 from node import ActorSystem, cli
 from node.discovery import record as discovery
 from node.entity_stores.urls import entity_store_of
+from node.persistence.hosting import last_journal
 from node.transport.cluster_key import ClusterKey, fingerprints
 from tests.compat import billing_app, record_journal, record_work, release
 from tests.support.servers.fake_apiserver import FakeApiServer
@@ -117,8 +119,6 @@ def write_member_files(scratch):
 
 
 async def write_last_journal(scratch):
-    from node.persistence import last_journal  # its path in the release, on which this runs
-
     """What a state directory and a lease store remember of a journal that no longer exists."""
     lease = f"sqlite://{DATA}/last-journal.sqlite"
     settings = {"journal": f"sqlite://{scratch}/lost.db", "state_dir": str(scratch / "last")}
@@ -205,6 +205,7 @@ def record(source):
         record_journal.dump(server, SCHEMA, DATA / "stores.sql")
         record_journal.record(server, DATA)
         record_work.record(server, DATA)
+        save("recorded-at.json", time.time())
         write_member_files(Path(scratch))
         asyncio.run(write_last_journal(Path(scratch)))
     write_cluster_key()

@@ -1,4 +1,4 @@
-"""Failed jobs and kept failures through a rollback to release 0.5, a copy and the next upgrade."""
+"""Failed jobs and kept failures through a rollback, a copy and the next upgrade."""
 
 import asyncio
 import json
@@ -37,16 +37,13 @@ async def marked_entities(url):
 
 @pytest.mark.slow
 @pytest.mark.core
-def test_release_0_5_is_blocked_by_neither_and_loses_neither(tmp_path):
+def test_the_latest_release_resumes_a_failed_job_and_repeats_no_failed_step(tmp_path):
     journal, copy = f"sqlite:///{tmp_path}/journal.db", f"sqlite:///{tmp_path}/copy.db"
     assert sum("second" in each for each in run(release.ROOT, journal, "before")) == 3
-    assert run(release.extract(tmp_path, "0.5"), journal, "rollback") == [
-        "failed and restarted: first",
-        "waiting: first is down",  # release 0.5 tries a failed step again
-        "waits in rollback",
-    ]
+    old = release.extract(tmp_path, release.LATEST)
+    assert run(old, journal, "rollback") == ["waits in rollback"]
     assert main(["journal", "copy", journal, copy]) == 0
-    assert asyncio.run(marked_entities(copy)) == [b"failed", b"failed and restarted"]
+    assert asyncio.run(marked_entities(copy)) == [b"failed", b"failed and resumed"]
     assert run(release.ROOT, copy, "upgrade") == []
 
 

@@ -1,4 +1,4 @@
-"""`tenure status` in a cluster whose other member runs release 0.5."""
+"""`tenure status` in a cluster whose other member runs the latest release."""
 
 import json
 import os
@@ -17,7 +17,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.core]
 
 def test_both_releases_show_a_status_and_read_the_reports_of_the_other(tmp_path, capsys):
     (tmp_path / "release").mkdir()
-    source, ports = release.extract(tmp_path / "release", "0.5"), free_ports(2)
+    source, ports = release.extract(tmp_path / "release", release.LATEST), free_ports(2)
     options = {"seeds": ports[:1], "app": "tests.processes.parcels:setup_with_load", "http": True}
     options["arguments"] = ["--journal", f"sqlite://{tmp_path}/journal.db"]
 
@@ -37,7 +37,6 @@ def test_both_releases_show_a_status_and_read_the_reports_of_the_other(tmp_path,
             old = members.start("old", port=ports[1], **options)
         for member in (old, new):
             members.wait("both report", lambda it=member: reports(it) == ["fresh"] * 2, WAIT_S)
-        assert old.address in json.loads(status(new, "--json"))["busy"]["omitted"]
-        assert "an older release" in status(new)
-        assert json.loads(status(old, "--json"))["busy"] is None
-        assert new.address in status(old)
+            busy = json.loads(status(member, "--json"))["busy"]
+            assert busy["omitted"] == []
+            assert "packet.scan" in status(member)

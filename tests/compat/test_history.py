@@ -1,4 +1,4 @@
-"""History across a rollback to the latest release, and across a copy of the journal."""
+"""History across a rollback to the latest release, with and without the option, and a copy."""
 
 import json
 import signal
@@ -27,8 +27,12 @@ def test_a_rollback_leaves_a_gap_and_a_copy_has_the_history(tmp_path, capsys):
     journal, copy = (f"sqlite://{tmp_path}/{name}.db" for name in ("journal", "copy"))
     with Members(tmp_path) as members:
         (member,), _ = start(members, journal, "a")
-        for name, grams in (("changed", 1), ("changed", 2), ("idle", 1)):
-            call(member, name, "reweigh", grams)
+        for name in ("changed", "idle"):
+            call(member, name, "reweigh", 1)
+        members.end(member, signal.SIGTERM)
+        (member,), flags = start(members, journal, "o", old)
+        call(member, "changed", "reweigh", 2)
+        assert "reweigh(grams=1)" in state("history", "parcel/changed").out
         members.end(member, signal.SIGTERM)
         (member,), _ = start(members, journal, "b", old | {"PARCELS": "plain"})
         assert call(member, "idle", "show") == (1, 0)

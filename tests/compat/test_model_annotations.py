@@ -1,4 +1,4 @@
-"""Pydantic models in every kind of annotation, between this version and release 0.5."""
+"""Pydantic models in every kind of annotation, between this version and earlier releases."""
 
 import os
 import pickle
@@ -14,18 +14,19 @@ from tests.node.serialization.model_cases import CASES, content, load, restored,
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
-# Its data names no class, so the other twin fits, and an extra value may be a renamed field.
+# The data of 0.5 names no class, so the other twin fits, and an extra value may be a renamed field.
 UNDECIDABLE = {("twins", "undeclared"), ("lookalikes", "undeclared"), ("has extras", "added")}
 
 
-@pytest.fixture(scope="module")
-def run_release(tmp_path_factory):
-    source = release.extract(tmp_path_factory.mktemp("release"), "0.5")
+@pytest.fixture
+def run_release(other, tmp_path):
+    source = release.extract(tmp_path / "release", other)
     environment = os.environ | release.environment(source)
     return lambda *a: subprocess.check_output([sys.executable, *a], env=environment, timeout=200)
 
 
-def test_each_release_reads_the_states_of_the_other(run_release, tmp_path):
+@pytest.mark.parametrize("other", ["0.5", release.LATEST])
+def test_each_release_reads_the_states_of_the_other(other, run_release, tmp_path):
     """Covers I-970."""
     modules = {name: load(case.source()) for name, case in CASES.items()}
     path = tmp_path / "states"
@@ -37,7 +38,7 @@ def test_each_release_reads_the_states_of_the_other(run_release, tmp_path):
     for name, (_, row) in found.items():
         assert content(restored(modules[name], row)) == content(modules[name].value), name
         for version in ("added", "renamed", "undeclared"):
-            if (name, version) in UNDECIDABLE:
+            if other == "0.5" and (name, version) in UNDECIDABLE:
                 continue
             reader = load(CASES[name].source(version))
             if version == "undeclared" or (version == "renamed" and CASES[name].limit):
@@ -47,18 +48,20 @@ def test_each_release_reads_the_states_of_the_other(run_release, tmp_path):
                 assert content(restored(reader, row)) == content(reader.value), (name, version)
 
     source, row = CASES["has extras"].source("added"), found["has extras"][1]
-    with pytest.raises(MessageError, match="tip"):
-        restored(load(source), row)
+    if other == "0.5":
+        with pytest.raises(MessageError, match="tip"):
+            restored(load(source), row)
     reader = load(source.replace("note:", "__former_defaults__ = {'note': 'n'}; note:"))
     assert restored(reader, row) == reader.value
 
 
+@pytest.mark.parametrize("other", [release.LATEST])
 def test_the_release_reads_a_step_that_returned_the_values_of_libraries(run_release):
     from tests.node.persistence.work.job.library_values import response, row
 
     script = (
         "import sys; import tests.node.persistence.work.job.library_values as v;"
-        "from node.persistence.work.results import replay;"
+        "from node.persistence.work.job.results import replay;"
         "print(replay(bytes.fromhex(sys.argv[1]), None) == [v.response(), v.row()])"
     )
     data = results.encode_step([response(), row()], None)

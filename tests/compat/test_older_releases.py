@@ -27,7 +27,13 @@ from tests.compat.test_rolling_upgrade import (
 __all__ = ["old_source"]
 
 # Each application has the actors of the one before it.
-APPLICATIONS = {"0.1": app, "0.2": persistent_app, "0.3": durable_app, "0.4": methods_app}
+APPLICATIONS = {
+    "0.1": app,
+    "0.2": persistent_app,
+    "0.3": durable_app,
+    "0.4": methods_app,
+    "0.5": methods_app,
+}
 ADVICE = f"go through {release.LATEST} on all members"
 
 

@@ -23,7 +23,6 @@ UNFINISHED_WORK = """SELECT key FROM tenure_journal_reminders
     WHERE due_us / 1e6 - extract(epoch FROM now()) NOT BETWEEN 6 * 86400 AND 7 * 86400"""
 STAND_IN_S = 3.0  # enough for a promotion
 EXPECTED_ERRORS = (
-    "a begun command is abandoned",  # the page announces it
     "a job has failed, because it has no attempts left",  # a kill has used the last one
     "the event loop is blocked",  # by a pause, or a busy machine
 )
@@ -39,6 +38,17 @@ def wait_for_orders(cluster):
         )
 
     cluster.wait("both clients get replies, results and items from every shop", have_advanced)
+
+
+def start_under_load(cluster):
+    """Start the old members and a client of each version. Return the clients' settings."""
+    for slot in "abc":
+        cluster.start(slot, "old")
+    settings = {"seeds": [each.address for each in cluster.running.values()]}
+    for version in ("old", "new"):
+        cluster.start_client(version, settings)
+    wait_for_orders(cluster)
+    return settings
 
 
 def restart(cluster, slot, version, *, kill=False):
@@ -79,12 +89,7 @@ def test_an_upgrade_a_rollback_and_another_upgrade(level, old_source, url, tmp_p
 
     with Members(tmp_path) as members:
         cluster = Deployment(members, old_source, flags, application=shop_app)
-        for slot in "abc":
-            cluster.start(slot, "old")
-        settings = {"seeds": [each.address for each in cluster.running.values()]}
-        for version in ("old", "new"):
-            cluster.start_client(version, settings)
-        wait_for_orders(cluster)
+        settings = start_under_load(cluster)
 
         check_stored_data()
         restart(cluster, "a", "new")
@@ -100,17 +105,39 @@ def test_an_upgrade_a_rollback_and_another_upgrade(level, old_source, url, tmp_p
         for slot in "abc":
             restart(cluster, slot, "new")
 
-        for client in cluster.clients:
-            cluster.drain(client)
-        keys = check_replies(cluster)
-        check_feeds(cluster, keys)
-        asyncio.run(check_entities(settings, keys))
-        asyncio.run(check_projections(settings, url, keys))
-        asyncio.run(eventually(lambda: fetch(url, UNFINISHED_WORK), []))
+        check_orders(cluster, settings, url)
         check_stored_data()
         for slot in "abc":
             cluster.terminate(slot)
     check_logs(cluster)
+
+
+@pytest.mark.postgresql
+@pytest.mark.parametrize("old_source", ["0.5"], indirect=True)
+def test_skipping_a_release_with_a_full_stop(old_source, url, tmp_path):
+    with Members(tmp_path) as members:
+        flags = ["--protection=downing", f"--journal={url}"]
+        cluster = Deployment(members, old_source, flags, application=shop_app)
+        settings = start_under_load(cluster)
+        for slot in "abc":
+            cluster.terminate(slot)
+        cluster.start_together("new")
+        wait_for_orders(cluster)
+        check_orders(cluster, settings, url)
+        for slot in "abc":
+            cluster.terminate(slot)
+    check_logs(cluster)
+
+
+def check_orders(cluster, settings, url):
+    """Stop the load, and check everything that it has stored."""
+    for client in cluster.clients:
+        cluster.drain(client)
+    keys = check_replies(cluster)
+    check_feeds(cluster, keys)
+    asyncio.run(check_entities(settings, keys))
+    asyncio.run(check_projections(settings, url, keys))
+    asyncio.run(eventually(lambda: fetch(url, UNFINISHED_WORK), []))
 
 
 def check_replies(cluster):

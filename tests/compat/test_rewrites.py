@@ -1,4 +1,4 @@
-"""Rewrites and the records of a projection, across an upgrade from the latest release and back."""
+"""Rewrites and the records of a projection, across an upgrade and a rollback."""
 
 import functools
 import os
@@ -102,10 +102,11 @@ asyncio.run(main())
 """
 
 
-@pytest.fixture(scope="module")
-def old(tmp_path_factory):
+@pytest.fixture(scope="module", params=["0.5", release.LATEST])
+def old(request, tmp_path_factory):
+    """Release 0.5 stores neither what a projection has handled nor the classes inside a model."""
     folder = tmp_path_factory.mktemp("release")
-    return os.environ | release.environment(release.extract(folder, release.LATEST))
+    return os.environ | release.environment(release.extract(folder, request.param))
 
 
 def output(program, folder, variables, *arguments):
@@ -113,7 +114,7 @@ def output(program, folder, variables, *arguments):
     return subprocess.check_output(command, env=variables, text=True, timeout=PATIENCE_S).strip()
 
 
-def test_the_latest_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, tmp_path):
+def test_a_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, tmp_path):
     run = functools.partial(output, PROGRAM, tmp_path)
     assert run(old, 0, "ab", "") == "['a', 'b'] []"
     assert run(None, 1, "", "a") == "[] ['2 red']"

@@ -118,7 +118,7 @@ async def test_a_dated_key_is_answered_from_its_receipt_until_that_expires(syste
     # Whatever this machine's clock shows, the sweep covers the time of the recording.
     for name, value in {"SETTLE_S": 0, "KEPT_S": -CENTURY_S / 2, "LOOK_BACK_S": CENTURY_S}.items():
         monkeypatch.setattr(early_expiry, name, value)
-    await early_expiry.EarlyExpiry(system.runtime.persistence().client, lambda: None).sweep()
+    await early_expiry.EarlyExpiry(system.runtime.persistence().client).sweep()
     assert await stored_keys() == [own]
 
 

@@ -1,4 +1,4 @@
-"""Jobs with waits through a rollback to release 0.5, which has none, and the next upgrade."""
+"""Jobs with waits finish after a rollback, and repeat no step."""
 
 import contextlib
 import json
@@ -11,16 +11,34 @@ import pytest
 
 from tests.compat import release
 
+pytestmark = [pytest.mark.slow, pytest.mark.core]
+
 ROWS = "tenure_journal_reminders"
 
 
-@pytest.mark.slow
-@pytest.mark.core
-def test_release_0_5_parks_jobs_with_waits_and_finishes_their_children(tmp_path):
+def play(source, journal, stage):
+    command = [sys.executable, "-m", "tests.compat.waits_app", journal, stage]
+    environment = os.environ | release.environment(source)
+    return json.loads(subprocess.check_output(command, env=environment, timeout=200))
+
+
+def test_the_latest_release_finishes_jobs_with_waits(tmp_path):
+    journal = f"sqlite:///{tmp_path}/journal.db"
+    play(release.ROOT, journal, "before")
+    found = play(release.extract(tmp_path, release.LATEST), journal, "finish")
+    assert found["done"] == ["past: last", "unwatched: last", "waiting: last", "watched: last"]
+    assert found["notes"] == {
+        "waiting": ["approved", "done: approved"],
+        "past": ["early", "done: saw early"],
+        "parent": ["done: watched in finish, unwatched in finish"],
+        "watched": ["done: watched in finish"],
+        "unwatched": ["done: unwatched in finish"],
+    }
+
+
+def test_jobs_that_a_rollback_to_release_0_5_has_parked_finish(tmp_path):
     def run(source, stage):
-        command = [sys.executable, "-m", "tests.compat.waits_app", journal, stage]
-        environment = os.environ | release.environment(source)
-        found = json.loads(subprocess.check_output(command, env=environment, timeout=200))
+        found = play(source, journal, stage)
         assert found["notes"] == notes
         return found["done"]
 
@@ -30,7 +48,7 @@ def test_release_0_5_parks_jobs_with_waits_and_finishes_their_children(tmp_path)
 
     journal = f"sqlite:///{tmp_path}/journal.db"
     notes = {"waiting": [], "past": ["early"], "parent": [], "watched": [], "unwatched": []}
-    assert run(release.ROOT, "before") == [
+    assert run(release.extract(tmp_path / "0.6", "0.6"), "before") == [
         *("past: blocked", "past: first", "past: second"),
         *("unwatched: blocked", "unwatched: first"),
         "waiting: first",

@@ -1,8 +1,9 @@
 """`python -m tests.compat.waits_app JOURNAL STAGE` prints what the jobs did in it, as JSON.
 
-The stages are "before", "rollback" and "upgrade". Each desk has the job of its name:
+The stage "before" is followed by "finish", or by "rollback" on release 0.5 and then "upgrade".
+Each desk has the job of its name:
 
-- `waiting` waits for an approval, which it gets during the rollback.
+- `waiting` waits for an approval, which it gets in the second stage.
 - `past` has passed its wait, and is interrupted.
 - `parent` starts `watched` and `unwatched` in steps, and awaits them in that order.
 """
@@ -109,6 +110,9 @@ async def main(journal, stage):
             await until(lambda: all(map(rests, WITH_WAITS)))
             await desks["past"].note("early")
             await until(lambda: sum("blocked" in each for each in done) == 3)
+        elif stage == "finish":
+            await desks["waiting"].note("approved")
+            await await_ends(WITH_WAITS + CHILDREN)
         elif stage == "rollback":
             for name in WITH_WAITS:
                 await desks[name].note("approved")

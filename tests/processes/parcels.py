@@ -1,4 +1,4 @@
-"""A parcel tracker with a slow method and a hot entity. Release 0.5 can run it too."""
+"""A parcel tracker with a slow method and a hot entity. The latest release can run it too."""
 
 import asyncio
 import contextlib

@@ -3,7 +3,7 @@
 Such a commit stores a *cut*: a stamp above those of all earlier items. Subscribers are shown the
 cut in place of any lower stamp. One that holds an earlier stamp therefore finds another history and
 gets a gap, whatever its release. The stored items keep their own stamps, so a new subscriber can
-still read them, and so can a host of release 0.5.
+still read them.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The history of a `DurableActor`: an undo log in its stream's values, which release 0.5 ignores.
+"""The history of a `DurableActor`: an undo log in its stream's values.
 
 This is part of the journal's format.
 

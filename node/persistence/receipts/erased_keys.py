@@ -1,7 +1,7 @@
 """Notice a key whose receipt has outlived an erasure. It still gets its first reply.
 
 After an erasure, the digest of a new receipt continues with the stream's `Head.erased`, and that of
-an erasing command with `_ERASES`. This is part of the journal's format, and release 0.5 ignores it.
+an erasing command with `_ERASES`. This is part of the journal's format.
 """
 
 from __future__ import annotations

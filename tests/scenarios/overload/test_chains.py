@@ -95,7 +95,7 @@ def test_nothing_is_refused_unless_inner_calls_queue(arguments, rate):
 
 
 @pytest.mark.core
-def test_a_probe_of_the_previous_release_and_a_malformed_notice_are_ignored():
+def test_a_malformed_notice_is_ignored():
     with cluster() as (world, call):
         sender, receiver = (world.system(name).runtime for name in "ab")
         world.run(bulk(lambda n: call(n, ten(n), 0.0, 0.0), 5), node="web")

@@ -8,8 +8,6 @@ import pytest
 from node.entity_stores.store import MemoryEntityStore
 from node.journal.store import REQUEST_TIMEOUT_S, Name
 from node.management.metrics import _own
-from node.persistence.hosting.hosted_types import HostedTypes
-from node.persistence.hosting.peer_versions import PeerVersions
 from tests.node.persistence.accounts import Deposit
 from tests.scenarios.persistence.tallies import (
     IDS,
@@ -273,21 +271,6 @@ def test_a_newer_version_waits_for_a_member_that_has_left_the_type_to_its_peer()
         heal(world, "a")
         world.run_until(lambda: world.shards("a"))
         assert world.longest_wait_s() < 4 * WAIT_MAX_S
-
-
-def test_a_newer_version_waits_for_a_member_of_release_0_5_that_gives_up_to_it(monkeypatch):
-    """That release takes any peer for a successor, and shows no label while it pauses."""
-    monkeypatch.setattr(PeerVersions, "successors", lambda self, key, version: self._peers)
-    monkeypatch.setattr(HostedTypes, "_show_paused", lambda *_, is_paused: None)
-    with Tallies("downing") as world:
-        replace_by_newer(world, "c")
-        cut(world, "ab", leases=False)
-        world.run_until(lambda: world.ready() == "c")
-        heal(world, "ab")
-        world.run_for(s=5)
-        assert waits_for_older(world, "c")
-        world.run_until(lambda: world.ready() == "abc")
-        assert world.longest_wait_s() < 3 * WAIT_MAX_S
 
 
 def test_a_type_that_no_peer_hosts_stays():

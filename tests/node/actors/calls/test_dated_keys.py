@@ -144,14 +144,6 @@ def test_the_callers_wall_clock_does_not_matter(world, s):
     assert not stored_keys(world)
 
 
-def test_receipts_stay_while_a_member_would_accept_an_expired_key(monkeypatch):
-    monkeypatch.setattr("node.testkit.transport.DATA_VERSION_MAX", 5)
-    with World(1, "a", setup=Till) as world:
-        world.run(till_of(world.until_all_up(), "a").add(1))
-        world.skip(s=3600)
-        assert stored_keys(world)
-
-
 def test_receipts_stay_if_asks_never_expire():
     with World(1, "a", setup=Till, settings=Settings(keep_expired_asks=True)) as world:
         world.run(till_of(world.until_all_up()).add(1), node="web")

@@ -1,4 +1,4 @@
-"""Values like those that libraries return. Release 0.5 imports this module too."""
+"""Values like those that libraries return. The latest release imports this module too."""
 
 import uuid
 from typing import Literal
