@@ -9,7 +9,10 @@ commit leaves a type to no newer version, and newer ones also wait while it has 
 
 from __future__ import annotations
 
+from collections.abc import Collection
+
 from gossip.membership import Member, MembershipView, NodeId, Status
+from node.persistence.hosting.fitness import is_failing
 from singleton.election import hosted
 
 _PREFIX, _PAUSED = "version:", "paused:"
@@ -56,13 +59,28 @@ class PeerVersions:
         peers = [(peer, versions.get(peer.id, 1)) for peer in self._peers]
         return [m for m, its in peers if its < version or (its == version and hosted(m, key))]
 
-    def why_wait(self, key: str, version: int, *, is_hosting: bool) -> str:
+    def paused(self, key: str, before: Collection[NodeId]) -> set[NodeId]:
+        """Return the peers that have paused a type or may be about to, given the last result.
+
+        A host that also loses the lease store withdraws without that label, so it counts from its
+        failure until it hosts again.
+        """
+        return {
+            peer.id
+            for peer in self._peers
+            if paused_label(key) in peer.types
+            or (is_failing(peer) if hosted(peer, key) else peer.id in before)
+        }
+
+    def why_wait(
+        self, key: str, version: int, paused: Collection[NodeId], *, is_hosting: bool
+    ) -> str:
         """Name a peer that keeps this member from hosting a type; empty if there is none."""
         versions = self._versions.get(key, {})
         for peer in self._peers if versions or version > 1 else ():
             its = versions.get(peer.id, 1)
             if hosted(peer, key) and (its < version or (its > version and not is_hosting)):
                 return f"{peer.id.address} hosts version {its}, and this member has {version}"
-            if paused_label(key) in peer.types and its < version and not is_hosting:
+            if peer.id in paused and its < version and not is_hosting:
                 return f"{peer.id.address} hosts version {its} again once it can commit"
         return ""

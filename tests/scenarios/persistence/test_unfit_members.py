@@ -273,6 +273,22 @@ def test_a_newer_version_waits_for_a_member_that_has_left_the_type_to_its_peer()
         assert world.longest_wait_s() < 4 * WAIT_MAX_S
 
 
+def test_a_newer_version_waits_for_a_failing_member_that_has_lost_the_lease_store_too():
+    """Its coordinator withdraws for that reason, so its record shows no label for the type."""
+    with Tallies("lease") as world:
+        replace_by_newer(world, "c")
+        world.longest_wait_s()
+        cut(world, "a")
+        cut(world, "b", leases=False)
+        world.run_for(s=60)
+        world.leave("b", within_s=60)
+        world.run_for(s=5)
+        assert waits_for_older(world, "c")
+        heal(world, "a")
+        world.run_until(lambda: world.shards("a"))
+        assert waits_for_older(world, "c")
+
+
 def test_a_type_that_no_peer_hosts_stays():
     def setup(system):
         system.host(Total)
