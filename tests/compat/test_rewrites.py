@@ -125,6 +125,6 @@ def test_a_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, 
 def test_an_upgrade_of_tenure_rewrites_a_state_only_if_a_default_was_filled_in(old, tmp_path):
     """A projection on a member of the earlier release would repeat its effects."""
     run = functools.partial(output, MODELS, tmp_path)
-    assert run(old, "first") == "[]"
-    assert run(None, "same") == "[]"
+    assert run(old | {"PYTHONHASHSEED": "1"}, "first") == "[]"
+    assert run(os.environ | {"PYTHONHASHSEED": "2"}, "same") == "[]"  # its sets have another order
     assert run(None, "wider").startswith("['cash', 'cash-map'")  # the alias stores all classes

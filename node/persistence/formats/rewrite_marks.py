@@ -42,6 +42,17 @@ def split_mark(kind: Kind) -> tuple[Kind, int]:
     return kind, 0
 
 
+@functools.lru_cache(maxsize=1024)
+def is_same_form(stored: Kind, kind: Kind) -> bool:
+    """Return whether a stored kind is `kind`, apart from its mark and the order within its note.
+
+    The note has the defaults, and each process orders a set among them in its own way.
+    """
+    name, shape = split_mark(stored)[0]
+    has_layout = name == kind.name and split_note(shape)[0] == split_note(kind.shape)[0]
+    return has_layout and sorted(shape) == sorted(kind.shape)
+
+
 def _joined(parsed: list[object], note: bytes | None) -> bytes:
     layout: bytes = msgpack.packb(parsed)
     return layout if note is None else with_note(layout, note)
