@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -169,7 +170,8 @@ def record(server, directory):
         def copy():
             copy_sqlite(f"{folder}/work.db", directory / "work.sqlite")
             copy_sqlite(f"{folder}/view.db", directory / "view.sqlite")
-            backup = ["backup", directory / "backup.sqlite", f"--journal=sqlite://{folder}/work.db"]
+            still = shutil.copy(directory / "work.sqlite", folder)  # the member keeps writing
+            backup = ["backup", directory / "backup.sqlite", f"--journal=sqlite://{still}"]
             subprocess.run([sys.executable, "-m", "node", "journal", *backup], check=True)
 
         asyncio.run(write(f"sqlite://{folder}/work.db", f"sqlite://{folder}/view.db", copy))

@@ -122,9 +122,14 @@ def test_a_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, 
     assert run(None, 2, "", "abc") == "[] ['4 red', '4 red', '2 red']"
 
 
-def test_an_upgrade_of_tenure_rewrites_a_state_only_if_a_default_was_filled_in(old, tmp_path):
-    """A projection on a member of the earlier release would repeat its effects."""
+@pytest.mark.parametrize(
+    ("old", "rewritten"),
+    [("0.5", "['cash', 'cash-map'"), (release.LATEST, "['card', 'card-map', 'cash', 'cash-map'")],
+    indirect=["old"],
+)
+def test_an_upgrade_of_tenure_rewrites_a_state_only_if_its_class_changed(old, rewritten, tmp_path):
+    """From 0.6 a shape has all classes of a union, so a change to one affects every state."""
     run = functools.partial(output, MODELS, tmp_path)
     assert run(old | {"PYTHONHASHSEED": "1"}, "first") == "[]"
     assert run(os.environ | {"PYTHONHASHSEED": "2"}, "same") == "[]"  # its sets have another order
-    assert run(None, "wider").startswith("['cash', 'cash-map'")  # the alias stores all classes
+    assert run(None, "wider").startswith(rewritten)  # the alias stores all classes
