@@ -1,4 +1,4 @@
-"""Rewrites and the records of a projection, across an upgrade from the latest release and back."""
+"""Rewrites and the records of a projection, across an upgrade and a rollback."""
 
 import functools
 import os
@@ -102,10 +102,11 @@ asyncio.run(main())
 """
 
 
-@pytest.fixture(scope="module")
-def old(tmp_path_factory):
+@pytest.fixture(scope="module", params=["0.5", release.LATEST])
+def old(request, tmp_path_factory):
+    """Release 0.5 stores neither what a projection has handled nor the classes inside a model."""
     folder = tmp_path_factory.mktemp("release")
-    return os.environ | release.environment(release.extract(folder, release.LATEST))
+    return os.environ | release.environment(release.extract(folder, request.param))
 
 
 def output(program, folder, variables, *arguments):
@@ -113,7 +114,7 @@ def output(program, folder, variables, *arguments):
     return subprocess.check_output(command, env=variables, text=True, timeout=PATIENCE_S).strip()
 
 
-def test_the_latest_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, tmp_path):
+def test_a_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, tmp_path):
     run = functools.partial(output, PROGRAM, tmp_path)
     assert run(old, 0, "ab", "") == "['a', 'b'] []"
     assert run(None, 1, "", "a") == "[] ['2 red']"
@@ -121,9 +122,14 @@ def test_the_latest_release_reads_a_rewrite_and_what_it_has_handled_is_not_repea
     assert run(None, 2, "", "abc") == "[] ['4 red', '4 red', '2 red']"
 
 
-def test_an_upgrade_of_tenure_rewrites_a_state_only_if_a_default_was_filled_in(old, tmp_path):
-    """A projection on a member of the earlier release would repeat its effects."""
+@pytest.mark.parametrize(
+    ("old", "rewritten"),
+    [("0.5", "['cash', 'cash-map'"), (release.LATEST, "['card', 'card-map', 'cash', 'cash-map'")],
+    indirect=["old"],
+)
+def test_an_upgrade_of_tenure_rewrites_a_state_only_if_its_class_changed(old, rewritten, tmp_path):
+    """From 0.6 a shape has all classes of a union, so a change to one affects every state."""
     run = functools.partial(output, MODELS, tmp_path)
-    assert run(old, "first") == "[]"
-    assert run(None, "same") == "[]"
-    assert run(None, "wider").startswith("['cash', 'cash-map'")  # the alias stores all classes
+    assert run(old | {"PYTHONHASHSEED": "1"}, "first") == "[]"
+    assert run(os.environ | {"PYTHONHASHSEED": "2"}, "same") == "[]"  # its sets have another order
+    assert run(None, "wider").startswith(rewritten)  # the alias stores all classes

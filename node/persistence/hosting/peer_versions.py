@@ -1,7 +1,7 @@
 """Let one version of a type be hosted at a time, so that no entity moves back to older code.
 
-A member shows each type's version in its record. No label means version 1, as in release 0.4. That
-release waits for no other member, so if two versions meet, the newer one yields.
+A member shows each type's version in its record. No label means version 1. If the hosts of two
+versions meet, the newer one yields.
 
 A migration cannot be undone, so an outage of the journal must not start one. A member that cannot
 commit leaves a type to no newer version, and newer ones also wait while it has *paused* the type.
@@ -62,7 +62,8 @@ class PeerVersions:
     def paused(self, key: str, before: Collection[NodeId]) -> set[NodeId]:
         """Return the peers that have paused a type or may be about to, given the last result.
 
-        Release 0.5 shows no label for that, so a host counts from its failure until it hosts again.
+        A host that also loses the lease store withdraws without that label, so it counts from its
+        failure until it hosts again.
         """
         return {
             peer.id
