@@ -7,11 +7,10 @@ have therefore held the newer one, and so their quorums overlap whatever else th
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
 
-from downing.view import CHAIN_FROM_PROTOCOL, MAYBE_UP, counted, voting
-from gossip.membership import NUMBER_MAX, Member, NodeId, Status
+from downing.view import counted, voting
+from gossip.membership import Member, NodeId
 
 Electorate = tuple[Member, ...]
 
@@ -41,28 +40,6 @@ class Electorates:
         self.base = counted(members)
         self._held.clear()
         self.hold(members)
-
-
-def lists_ahead(
-    members: Sequence[Member], side: Collection[NodeId], blocked: Collection[NodeId]
-) -> list[list[Member]]:
-    """The lists that a member of release 0.5 outside `side` can count instead of ours.
-
-    It counts only its base and its current view, which can be a step of the leader ahead: its
-    joiners may be up, and the leavers gone. The `blocked` joiners are up nowhere.
-    """
-    absent = [m for m in members if m.id not in side]
-    # Even one that is down here: a leaver that we have dropped can still decide for its side.
-    has_older = any(m.protocol_max < CHAIN_FROM_PROTOCOL for m in absent)
-    if not has_older or not any(m.counts for m in absent):
-        return []
-    staying = [m for m in members if m.status is Status.UP]
-    staying += [
-        replace(m, status=Status.UP, up_number=NUMBER_MAX)
-        for m in absent
-        if m.status in MAYBE_UP and m.id not in blocked
-    ]
-    return [staying, staying + [m for m in absent if m.status is Status.LEAVING]]
 
 
 def _ids(members: Electorate) -> tuple[NodeId, ...]:

@@ -8,7 +8,7 @@ the joiner's side of the protocol.
 A removed process never returns under its uid. While its tombstone is kept, that refuses it. Once
 the tombstone is pruned, the cluster's floor is above the floor of that process, which can only
 cover removals that preceded its own. So a process is introduced again only if its floor is not
-lower. Both ends check this, because either may run a release that does not.
+lower. Both ends check this, because the floor can rise between the invitation and the request.
 """
 
 from __future__ import annotations

@@ -127,7 +127,7 @@ class JoinRequest:
 
     `agreement` holds the settings that all members must share. `remembered` and `lineage` describe
     the sender's previous cluster. `is_seed` is True if it is its own seed and so may bootstrap.
-    `floor` is the pruning floor of a member that replies to an `Invite`. Release 0.5 sends none.
+    `floor` is the pruning floor of a member that replies to an `Invite`.
     """
 
     member: Member
@@ -246,8 +246,8 @@ class IAm:
 class Invite:
     """Invites a process to send a join request to this member.
 
-    A process that has the cluster id gets the sender's pruning `floor`. Release 0.5 sends none,
-    and may have pruned anything.
+    A process that has the cluster id gets the sender's pruning `floor`. The default keeps a process
+    that has joined since it was invited from introducing itself unchecked.
     """
 
     cluster_name: str

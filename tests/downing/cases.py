@@ -42,7 +42,7 @@ from downing.strategies import (
     Strategy,
     down_everything,
 )
-from downing.view import CHAIN_FROM_PROTOCOL, PartitionView
+from downing.view import PartitionView
 from gossip.effects import PeerMessage, Publish, Send
 from gossip.events import Exit, PeerFrame, Started
 from gossip.machine import GossipMachine
@@ -313,7 +313,6 @@ def member_of(entry: dict[str, Any]) -> Member:
         roles=tuple(entry["roles"]),
         status=Status[entry["status"].upper().replace("-", "_")],
         up_number=entry["up_number"] or 0,
-        protocol_max=entry.get("protocol", CHAIN_FROM_PROTOCOL),
     )
 
 

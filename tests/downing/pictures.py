@@ -1,14 +1,14 @@
 """Partitions drawn as text: `"a b | c? d-"` has two sides that cannot reach each other.
 
 Suffixes: `?` joining, `~` weakly up, `-` leaving, `!` exiting, `x` down, `*` has the role `core`,
-`<` runs release 0.5, `'` has no vote yet, `+` has a new vote.
+`'` has no vote yet, `+` has a new vote (both only in release 0.6).
 Ages and addresses follow the alphabet, so `a` is the oldest and lowest.
 """
 
 from __future__ import annotations
 
 from downing.strategies import ProposalKind, Strategy
-from downing.view import CHAIN_FROM_PROTOCOL, NEW_VOTE, NO_VOTE, PartitionView
+from downing.view import NEW_VOTE, NO_VOTE, PartitionView
 from gossip.membership import Member, NodeId, Status
 from tests.downing.cases import node_of
 
@@ -91,6 +91,5 @@ def _member(word: str) -> Member:
         roles=("core",) if "*" in marks else (),
         status=status,
         up_number=ord(name) - ord("a") + 1 if has_number else 0,
-        protocol_max=CHAIN_FROM_PROTOCOL - ("<" in marks),
         types=tuple(label for mark, label in VOTES.items() if mark in marks),
     )

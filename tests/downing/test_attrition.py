@@ -117,15 +117,12 @@ def test_a_joiner_that_is_lost_alone_gets_the_whole_wait():
     assert side.marked == "d"
 
 
-@pytest.mark.parametrize(("lost", "marked"), [("a", "a d e"), ("a<", "")])
-def test_lost_joiners_count_only_for_a_lost_member_of_release_0_5(lost, marked):
-    side = Driven(f"{lost} b c", me="b")
-    side.see(f"{lost} b c d? e?")
-    side.see(f"b c | {lost} d? e?")
+def test_lost_joiners_do_not_count_for_the_other_side():
+    side = Driven("a b c", me="b")
+    side.see("a b c d? e?")
+    side.see("b c | a d? e?")
     side.go(5.1)
-    assert side.marked == marked
-    assert side.has_ended is not bool(marked)
-    assert marked or "older release" in side.ended.reason
+    assert (side.marked, side.has_ended) == ("a d e", False)
 
 
 @pytest.mark.parametrize(("picture", "releases"), [("a b c | d", True), ("b c d | a", False)])
@@ -196,33 +193,25 @@ def test_a_voter_without_a_base_gives_its_leader_time_to_down_the_lost(me, exit_
 
 
 @pytest.mark.parametrize(
-    ("older", "side", "joiners", "is_marked"),
-    [
-        ("<", "b c r s", "", True),
-        ("<", "b c r s", "j? k?", False),
-        ("<", "b c r s-", "", False),
-        ("", "b c r s-", "j? k? l? m?", True),
-    ],
-    ids=["plain", "two joiners", "a leaver", "all of this release"],
+    ("side", "joiners", "is_marked"),
+    [("b c r s", "", True), ("b c r s-", "j? k? l? m?", True), ("b c r", "", False)],
 )
-def test_a_side_is_judged_again_if_a_voter_drops_out_of_its_round(older, side, joiners, is_marked):
-    """With `y`, an older `a` has a quorum wherever the joiners are up or the leaver has left."""
-    a = f"a{older}"
-    run = Driven(f"{a} b c x y", me="b", wanted=True)
+def test_a_side_is_judged_again_if_a_voter_drops_out_of_its_round(side, joiners, is_marked):
+    run = Driven("a b c x y", me="b", wanted=True)
     run.go(1)
     run.silent = {"x", "j", "k", "l", "m"}
-    run.see(f"{a} {side} x y", agreed=True)
+    run.see(f"a {side} x y", agreed=True)
     run.go(0.05)
-    run.see(f"{a} {side} x y {joiners}")
+    run.see(f"a {side} x y {joiners}")
     run.go(0.05)
-    run.see(f"{side} y | {a} x {joiners}")
+    run.see(f"{side} y | a x {joiners}")
     run.go(4.9)
     run.silent.add("y")
     run.go(2.8)
     assert run.sent(ProposeDown)
     assert not run.marked
 
-    run.see(f"{side} | {a} x y {joiners}")
+    run.see(f"{side} | a x y {joiners}")
     run.go(2.5)
     assert bool(run.marked) is is_marked
 

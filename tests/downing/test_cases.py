@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from downing.view import CHAIN_FROM_PROTOCOL
 from tests.downing.cases import (
     Case,
     decide_case,
@@ -96,14 +95,6 @@ def test_decisions_of_all_sides_leave_the_expected_survivors(
         if downed != [case["self"]]:  # it lacks a quorum of the base, and so does its whole side
             survivors |= {*side} - gone - {*downed}
     assert sorted(survivors) == SURVIVORS.get(scenario["id"], scenario["survivors"])
-
-
-@pytest.mark.parametrize("name", GUESSED)
-def test_side_that_the_reference_downs_still_exits_beside_release_0_5(name: str) -> None:
-    """Such a member may count another list, and does not know that it must not."""
-    case = next(case for case in CASES if case["id"] == name)
-    older = [entry | {"protocol": CHAIN_FROM_PROTOCOL - 1} for entry in case["members"]]
-    assert run_case(case | {"members": older})["decision"] == "down-reachable"
 
 
 @pytest.mark.parametrize("answer", slow_after_first(["denied", "error", "not-called"]))

@@ -14,6 +14,7 @@ from gossip.events import MembersAgreed
 from gossip.membership import Cause, Status
 from tests.downing.cases import node_of
 from tests.downing.driven import Driven
+from tests.downing.pictures import parts_of
 
 
 def test_side_needs_an_electorate_that_is_neither_its_base_nor_its_view():
@@ -208,3 +209,14 @@ def test_decider_remembers_every_promiser_that_is_leaving(leavers, marked):
             name = event.sender.host
             side.hear(name, replace(event.message, is_leaving=name in leavers))
     assert side.marked == marked
+
+
+@pytest.mark.parametrize(
+    ("picture", "survives"),
+    [("a f' g' | b c", False), ("a | b f' g'", True)],  # b c need no lease; a tie of the voters
+)
+def test_lease_needs_half_of_the_voters_whatever_the_members_without_a_vote(picture, survives):
+    rule = strategies.WitnessMajority()
+    ours, theirs = parts_of(picture)
+    members = [replace(m, types=(*m.types, rule.label)) for m in (*ours, *theirs)]
+    assert rule.survives_with_lease(members, {member.id for member in ours}) is survives

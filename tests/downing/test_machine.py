@@ -171,14 +171,12 @@ def test_unconfirmed_leader_action_does_not_shrink_the_electorate() -> None:
     assert "too few of the 3 members" in side.ended.reason
 
 
-@pytest.mark.parametrize(("lost", "marked"), [("a", "a"), ("a<", "")])
-def test_other_side_counts_the_leaver_and_wins(lost: str, marked: str) -> None:
-    """b and the leaving c are 2 of 3 in the base, which a needs too unless it runs release 0.5."""
-    side = Driven(f"{lost} b c-", me="b")
-    side.see(f"b c- | {lost}")
+def test_other_side_counts_the_leaver_and_wins() -> None:
+    """b and the leaving c are 2 of 3 in the base, which a needs too."""
+    side = Driven("a b c-", me="b")
+    side.see("b c- | a")
     side.go(5.1)
-    assert side.marked == marked
-    assert side.has_ended is not bool(marked)
+    assert (side.marked, side.has_ended) == ("a", False)
 
 
 def test_restarted_processes_do_not_count_for_their_predecessors() -> None:

@@ -20,7 +20,7 @@ def main():
     parser.add_argument("--faults", nargs="+", default=["partitions"], choices=faults.KINDS)
     parser.add_argument("--processes", type=int, default=4)
     parser.add_argument("--changes", type=int, default=2, help="joins, leaves and taken votes")
-    parser.add_argument("--votes", action="store_true", help="joiners come up without a vote")
+    parser.add_argument("--votes", action="store_true", help="joiners delay their votes, as in 0.6")
     parser.add_argument("--unheard", action="store_true", help="a joiner misses agreed lists")
     parser.add_argument("--release", choices=["current", "previous", "mixed"], default="current")
     parser.add_argument("--sample", type=int, help="play only this many situations per search")

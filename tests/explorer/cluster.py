@@ -75,7 +75,6 @@ class Cluster:
         self._hidden = {}
         self._lease_holder = None
         self._downed_list = set()
-        self._protocols = ()
 
     def play(self):
         """Return the first pair of members that violates the claim, or None."""
@@ -144,8 +143,6 @@ class Cluster:
 
     def _start(self, name):
         rules = self._rules_of(name)
-        if rules.protocol is not None:
-            self._protocols += ((name, rules.protocol),)
         process = Process(name, rules, self._strategy, lambda: self._seen_by(process))
         self.running[name] = process
         self._feed(process, events.ContactWanted(True))
@@ -205,7 +202,7 @@ class Cluster:
         view = MembershipView(
             self_id=me,
             cluster_id=1,
-            members=lists.members_of(entries, self._protocols),
+            members=lists.members_of(entries),
             members_digest=lists.digest_of(entries),
             gone={node(e.name): e.cause or Cause.LEFT for e in entries if e.status > Status.DOWN},
             unreachable=frozenset(unreachable),
@@ -352,7 +349,7 @@ class Cluster:
             not steps
             and lost.isdisjoint(lists.up(entries) | lists.joiners(entries))
             and counted - lost <= holding
-            and (not hasattr(real, "may_advance") or real.may_advance(state))
+            and real.may_advance(state)
         )
         if is_converged:
             steps = real.converged_steps(state, lambda each: each.host in holding)

@@ -95,17 +95,15 @@ def digest_of(entries):
 
 
 @cache
-def members_of(entries, protocols=()):
-    """The real records. `protocols` pairs the names of older members with their version."""
-    versions = dict(protocols)
+def members_of(entries):
+    """The real records."""
     return tuple(
         Member(
             node(entry.name),
             status=entry.status,
             up_number=entry.up_number,
             cause=entry.cause,
-            protocol_max=versions.get(entry.name, 99),
-            types=(WitnessMajority.label, *(() if entry.name in versions else _LABELS[entry.vote])),
+            types=(WitnessMajority.label, *_LABELS[entry.vote]),
         )
         for entry in entries
         if entry.status is not Status.REMOVED

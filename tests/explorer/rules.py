@@ -9,33 +9,33 @@ from typing import NamedTuple
 
 from tests.compat import release
 
-PREVIOUS, PREVIOUS_PROTOCOL = "0.5", 6
+# A history sets the labels of 0.6 itself, and the shared `downing.events` has no effect for them.
+_NO_OWN_VOTE = "machine.py", "state.emit(events.ShowVote(self._vote.label))", "pass"
 # The copies exchange these with each other, and with the explorer.
 _OWN_IMPORT = re.compile(r"(?m)^from downing\.(?!events|messages|settings)")
 
 
 class Rules(NamedTuple):
-    """`protocol` is set for an older release, whose members show it in their records."""
+    """The modules of one release."""
 
     machine: ModuleType
     strategies: ModuleType
     hubs: ModuleType
     leader_steps: ModuleType
-    protocol: int | None
 
 
 def current(directory, edits=()):
     """This checkout's rules. Each edit is a file, a text in it, and the replacement."""
-    return _load(release.ROOT, Path(directory), edits, None)
+    return _load(release.ROOT, Path(directory), edits)
 
 
-def previous(directory, edits=()):
+def previous(directory):
     """The rules of the release whose members can share a cluster with ours."""
-    source = release.extract(Path(directory), PREVIOUS)
-    return _load(source, Path(directory), edits, PREVIOUS_PROTOCOL)
+    source = release.extract(Path(directory), release.LATEST)
+    return _load(source, Path(directory), [_NO_OWN_VOTE])
 
 
-def _load(source, directory, edits, protocol):
+def _load(source, directory, edits):
     files = [*(source / "downing").glob("[a-z]*.py"), source / "gossip/leader_steps.py"]
     texts = {file.name: file.read_text() for file in files}
     for name, old, new in edits:
@@ -47,5 +47,5 @@ def _load(source, directory, edits, protocol):
         (directory / package / name).write_text(_OWN_IMPORT.sub(f"from {package}.", text))
     sys.modules[package] = ModuleType(package)
     sys.modules[package].__path__ = [str(directory / package)]
-    modules = (importlib.import_module(f"{package}.{name}") for name in Rules._fields[:-1])
-    return Rules(*modules, protocol)
+    modules = (importlib.import_module(f"{package}.{name}") for name in Rules._fields)
+    return Rules(*modules)

@@ -45,7 +45,7 @@ class Violation(NamedTuple):
 
 
 class Search:
-    """With `older` rules, some members run those. Only what they alone would not do is reported."""
+    """With `older` rules, some members run those."""
 
     def __init__(self, strategy, bounds, kind, rules, older=None):
         self.counts = Counter()
@@ -64,10 +64,8 @@ class Search:
         chosen = sorted(random.Random(1).sample(range(count), min(count, sample or count)))
         for situation in map(situations.__getitem__, chosen):
             self.counts["played"] += 1
-            everyone = lists.alive(situation.lost.view) | {faults.SUCCESSOR}
             for fault, older in itertools.product(self._kind(situation), self._mixes(situation)):
-                pair = self.play(situation, fault, older)
-                if pair and not (older and self.play(situation, fault, everyone)):
+                if pair := self.play(situation, fault, older):
                     yield Violation(situation, fault, older, pair)
 
     def _mixes(self, situation):
@@ -130,10 +128,9 @@ def _shape(strategy, entries):
 @cache
 def _quorums(strategy, base, names):
     rule, members = parse(strategy), lists.members_of(base)
-    all_vote = lists.members_of(_with_votes(base))
     parts = [set(map(lists.node, part)) for part in histories.subsets(sorted(names), len(names))]
-    tests = itertools.product((rule.survives, rule.survives_with_lease), (members, all_vote), parts)
-    return names, names & lists.counted(base), *(test(each, part) for test, each, part in tests)
+    tests = itertools.product((rule.survives, rule.survives_with_lease), parts)
+    return names, names & lists.counted(base), *(test(members, part) for test, part in tests)
 
 
 def _may_run(strategy, side, bases):
@@ -150,13 +147,8 @@ def _may_run(strategy, side, bases):
 
 @cache
 def _is_quorum(strategy, entries, names):
-    """Whether new members vote or not, since an older member counts them all."""
+    """Whether new members vote or not, in case the two releases count them differently."""
     present = set(map(lists.node, names))
     survives = parse(strategy).survives_with_lease
-    return any(
-        survives(lists.members_of(each), present) for each in (entries, _with_votes(entries))
-    )
-
-
-def _with_votes(entries):
-    return tuple(entry._replace(vote=lists.ESTABLISHED) for entry in entries)
+    all_vote = tuple(entry._replace(vote=lists.ESTABLISHED) for entry in entries)
+    return any(survives(lists.members_of(each), present) for each in (entries, all_vote))

@@ -1,4 +1,4 @@
-"""The explorer finds the holes that the previous release has, and each rule closes one."""
+"""The explorer finds two sides that run as soon as one rule is removed."""
 
 import pytest
 
@@ -9,46 +9,6 @@ from tests.explorer.search import Search
 pytestmark = [pytest.mark.slow, pytest.mark.virtual_time]
 
 MAJORITY, WITNESS = "keep-majority", "witness-majority"
-
-
-def core(*values):
-    return pytest.param(*values, marks=pytest.mark.core, id=values[0])
-
-
-def has_missed_an_agreement(situation):
-    sides = situation.sides
-    bases = [set(situation.bases(side)) for side in sides]
-    return all(len(side.names) == 2 for side in sides) and bases[0].isdisjoint(bases[1])
-
-
-def has_only_leavers_and_joiners(situation):
-    return not any(lists.up(side.view) for side in situation.sides)
-
-
-def has_missed_a_promotion(situation):
-    one, other = situation.sides
-    return bool(lists.up(one.view) & lists.joiners(other.view))
-
-
-@pytest.mark.parametrize(
-    ("strategy", "bounds", "is_meant"),
-    [
-        core(MAJORITY, Bounds(4, 2), has_missed_an_agreement),
-        core(WITNESS, Bounds(3, 2), has_missed_a_promotion),
-        (MAJORITY, Bounds(4, 4), has_only_leavers_and_joiners),
-    ],
-)
-def test_previous_release_lets_two_sides_run(previous, strategy, bounds, is_meant):
-    search = Search(strategy, bounds, faults.partitions, previous)
-    assert next(search.violations(where=is_meant), None)
-
-
-def test_previous_release_had_to_judge_the_members_that_have_promised(previous, tmp_path):
-    """Without that, a member that dropped out of the round could hand the other side a quorum."""
-    unfixed = rules.previous(tmp_path, [("enforcement.py", "return is_favoured and ", "return ")])
-    search = Search(MAJORITY, Bounds(5, 2), faults.stragglers, unfixed)
-    released = Search(MAJORITY, Bounds(5, 2), faults.stragglers, previous)
-    assert any(not released.play(each.situation, each.fault) for each in search.violations())
 
 
 ONLY_BASE_AND_VIEW = "[*self._held.values()][:: max(1, len(self._held) - 1)])"
@@ -103,8 +63,8 @@ def test_two_sides_of_leavers_run_without_a_rule_of_the_leader(tmp_path, rule):
     assert next(search.violations(where=needs_no_vote), None)
 
 
-def test_mixed_cluster_is_less_safe_without_looking_ahead(previous, tmp_path):
-    edit = "verdict.py", "return all(survives(members, side) for members in ahead)", "return True"
-    broken = rules.current(tmp_path, [edit])
-    search = Search(MAJORITY, Bounds(3, 2), faults.partitions, broken, previous)
+@pytest.mark.core
+def test_two_sides_of_a_mixed_cluster_run_if_delayed_votes_are_ignored(previous, tmp_path):
+    broken = rules.current(tmp_path, [("view.py", "if NO_VOTE not in member.types", "if True")])
+    search = Search(MAJORITY, Bounds(3, 2, votes=True), faults.partitions, broken, previous)
     assert next(search.violations(), None)

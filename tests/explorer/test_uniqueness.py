@@ -50,8 +50,8 @@ def test_new_members_that_do_not_vote_or_miss_lists(ours, strategy, bounds):
 
 @pytest.mark.core
 @pytest.mark.parametrize("strategy", MAJORITIES)
-def test_mixed_cluster_is_as_safe_as_the_previous_release(ours, previous, strategy):
-    check(Search(strategy, Bounds(4, 2), faults.partitions, ours, previous), sample=15)
+def test_mixed_cluster_of_four_processes(ours, previous, strategy):
+    check(Search(strategy, Bounds(4, 2, votes=True), faults.partitions, ours, previous), sample=15)
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
@@ -75,5 +75,7 @@ def test_delayed_votes_of_five_processes(ours, strategy, how_many):
 
 @pytest.mark.parametrize("strategy", CONTESTED)
 def test_mixed_cluster_with_three_changes(ours, previous, strategy, how_many):
-    search = Search(strategy, Bounds(4, 3), faults.partitions, ours, previous)
+    search = Search(
+        strategy, Bounds(4, 3, votes=strategy in MAJORITIES), faults.partitions, ours, previous
+    )
     check(search, how_many(short=40, long=5000))

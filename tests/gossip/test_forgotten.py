@@ -18,35 +18,20 @@ from tests.gossip.cluster import Cluster
 TTL_S = 30.0
 
 
-class Mixed(Cluster):
-    """The members in `older` neither send nor read a floor, like those of release 0.5."""
+class Pruning(Cluster):
+    """The floor in messages of the type `unchecked` is replaced by one that always passes."""
 
-    def __init__(self, older=""):
+    def __init__(self, unchecked=None):
         super().__init__(settings=GossipSettings(tombstone_ttl_s=TTL_S))
-        self.older = older.split()
+        self.unchecked = unchecked
         for name in "abc":
             self.start(name, "a")
         self.wait(self.all_up("a b c"), within_s=10)
 
     def send_frame(self, name, to, frame):
-        is_to_older = any(self.nodes[each].id[:2] == to[:2] for each in self.older_nodes)
-
-        def converted(message):
-            if isinstance(message, Invite) and is_to_older:
-                return replace(message, floor=0)  # it accepts every invitation
-            if isinstance(message, Invite) and name in self.older:
-                return Invite(message.cluster_name)
-            if isinstance(message, JoinRequest) and is_to_older:
-                return replace(message, floor=2**62)  # it admits every process
-            if isinstance(message, JoinRequest) and name in self.older:
-                return replace(message, floor=0)
-            return message
-
-        super().send_frame(name, to, replace(frame, messages=tuple(map(converted, frame.messages))))
-
-    @property
-    def older_nodes(self):
-        return [name for name in self.older if name in self.nodes]
+        floor = 0 if self.unchecked is Invite else 2**62
+        sent = (replace(m, floor=floor) if type(m) is self.unchecked else m for m in frame.messages)
+        super().send_frame(name, to, replace(frame, messages=tuple(sent)))
 
     def forget(self, name):
         """Isolate and down a member, and wait until its tombstone is pruned."""
@@ -62,9 +47,9 @@ class Mixed(Cluster):
         return any(self.nodes[name].id in self.nodes[each].view.by_id for each in by.split())
 
 
-@pytest.mark.parametrize("older", ["", "c", "a b", "b"])
-def test_forgotten_member_exits_if_either_end_checks_the_floor(older):
-    cluster = Mixed(older)
+@pytest.mark.parametrize("unchecked", [None, Invite, JoinRequest])
+def test_forgotten_member_exits_if_either_end_checks_the_floor(unchecked):
+    cluster = Pruning(unchecked)
     cluster.forget("c")
     cluster.heal()
     cluster.wait(lambda: cluster.nodes["c"].exit or cluster.is_listed("c", by="a b"), within_s=30)
@@ -73,7 +58,7 @@ def test_forgotten_member_exits_if_either_end_checks_the_floor(older):
 
 
 def test_joiner_admitted_by_a_forgotten_member_does_not_bring_it_back():
-    cluster = Mixed()
+    cluster = Pruning()
     cluster.forget("c")
     cluster.cut("d", "a b")
     joiner = cluster.start("d", "c")
@@ -86,7 +71,7 @@ def test_joiner_admitted_by_a_forgotten_member_does_not_bring_it_back():
 
 
 def test_unknown_joiner_is_introduced_to_a_cluster_that_has_pruned_before():
-    cluster = Mixed()
+    cluster = Pruning()
     cluster.forget("c")
     cluster.crash("c")
     cluster.cut("a", "b d")
@@ -100,7 +85,7 @@ def test_unknown_joiner_is_introduced_to_a_cluster_that_has_pruned_before():
 
 
 def test_invitation_that_was_sent_before_the_join_ends_no_member():
-    cluster = Mixed()
+    cluster = Pruning()
     cluster.say("a", "c", Invite("test"), Invite("test"))
     cluster.run_for(10)
     assert cluster.all_up("a b c")()
@@ -108,7 +93,7 @@ def test_invitation_that_was_sent_before_the_join_ends_no_member():
 
 
 def test_join_request_that_follows_the_welcome_ends_no_member():
-    cluster = Mixed()
+    cluster = Pruning()
     cluster.forget("c")
     cluster.cut("b", "a d")
     joiner = cluster.start("d", "a")

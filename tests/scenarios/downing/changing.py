@@ -36,6 +36,10 @@ class Changing(World):
         self.until_all_up(within_s=90)
         self.run_for(s=2)
 
+    def wait(self, at_most_s, holds):
+        """Like `run_until`, but go on if `holds` stays false, as when a rule prevents that step."""
+        self.timeline.run(self.now + at_most_s, holds)
+
     def begin_leave(self, names):
         for name in names.split():
             self[name].loop.create_task(self.system(name).leave())

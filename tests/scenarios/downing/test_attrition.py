@@ -1,18 +1,13 @@
 """A healthy majority outlasts hosts that are lost in turn, and pods that keep crashing."""
 
-import re
-
 import pytest
 
 from node import Settings
-from node.simulation import liveness_sabotage
-from node.simulation.partition import PartitionWorld
 from node.simulation.sharded import ShardedWorld
 from tests.scenarios.membership.test_store_discovery import Replicas
 from tests.support.marks import slow_after_first_row
 
 STAGGERED_LOSS, CRASH_LOOP = 10, 16  # seeds that play these scenarios
-TOO_SLOW = re.compile(r"healthy majority|^0 instances 1\d\.\d s")
 
 
 def crash_loop_until_takeover(world, pods, up_s, *, silent):
@@ -108,30 +103,6 @@ def test_shards_run_again_during_a_crash_loop():
     with ShardedWorld(CRASH_LOOP, Settings(downing="keep-majority"), 3) as world:
         run = world.run_scenario()
     assert (run.kind, run.violations) == ("crash loop", [])
-
-
-def use_old_rules(monkeypatch, world, names):
-    """Let these members decide as release 0.3 does."""
-
-    def either(old, new):
-        return lambda *args: (old if world.here().name in names else new)(*args)
-
-    for _, patches in liveness_sabotage.SABOTAGES.values():
-        for owner, name, old in patches():
-            monkeypatch.setattr(owner, name, either(old, getattr(owner, name)))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("old", ["acegikm", "bdfhjln"])
-def test_members_with_the_old_rules_never_overlap_with_the_others(old, monkeypatch, how_many):
-    """They may still exit or wait, so only uniqueness and converged views are required."""
-    for round_ in range(how_many(short=1, long=50)):
-        for seed in (20 * round_ + STAGGERED_LOSS, 20 * round_ + CRASH_LOOP):
-            world = PartitionWorld(seed, Settings(downing="keep-majority"), None if round_ else 3)
-            with monkeypatch.context() as patch, world:
-                use_old_rules(patch, world, old)
-                run = world.run_scenario()
-            assert [each for each in run.violations if not TOO_SLOW.search(each)] == []
 
 
 @pytest.mark.parametrize("recorded_s", [12.0, 30.0])
