@@ -19,11 +19,11 @@ def is_correct(network, index, ids):
     )
 
 
-def frames_per_member(members: int) -> float:
-    """Start the members within one second, and count until a second after all are up."""
+def frames_per_member(members: int, within_s: float = 1.0) -> float:
+    """Start the members within this time, and count until a second after all are up."""
     network = Network(members, seed=1)
     for index in range(members):
-        network.run_until_time(index / members)
+        network.run_until_time(within_s * index / members)
         network.start(index, (0,))
     ids = frozenset(network.ids)
     assert network.run_until(
@@ -38,3 +38,7 @@ def frames_per_member(members: int) -> float:
 @pytest.mark.slow
 def test_a_large_join_costs_each_member_no_more_frames_than_a_small_one() -> None:
     assert frames_per_member(150) < frames_per_member(30)
+
+
+def test_members_that_start_at_once_are_promoted_in_few_rounds() -> None:
+    assert frames_per_member(30, within_s=0) < 25

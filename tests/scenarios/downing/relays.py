@@ -74,7 +74,7 @@ class Relays(Changing):
         else:
             self.cut(self.relays, from_=self.winners)
         self.cut("d", from_=[*self.winners, "j"], severed=True)
-        self.cut("j", from_=self.some(self.relays, 0.8))
+        self.cut("j", from_=self.some(self.relays, 0.6))
         if self.has_store:
             self.lease_store.cut_off.add("d")
         if is_paused:
@@ -95,9 +95,9 @@ class Relays(Changing):
     def connect_relays(self):
         self.heal(self.some(self.relays, 0.9), from_=self.winners)
         self.wait(8, lambda: self.status("m", "k") is not None)
-        for _ in range(self.dice.choice([0, 0, 1, 3])):
-            self.linger()
-            self.change_link()
+        if self.dice.random() < 0.4:
+            self.wait(12, lambda: self.status("d", "k") is Status.UP)
+        self.change_links()
         self.linger()
 
     def end_winners(self):
@@ -109,9 +109,7 @@ class Relays(Changing):
         self.wait(0.3, lambda: all(self.status("k", name) is not Status.UP for name in winners))
         self.cut(self.some(self.relays, 0.5), from_=self.winners, severed=True)
         self.stop_members(self.some(self.relays, 0.2))
-        for _ in range(self.dice.choice([0, 0, 1, 3])):
-            self.linger()
-            self.change_link()
+        self.change_links()
         self.run_for(s=12)
 
     def recover(self):
@@ -137,12 +135,15 @@ class Relays(Changing):
         at_most_s = self.dice.choice([0, 1, 1, 6]) * self.dice.uniform(0.5, 1.5)
         self.wait(at_most_s, lambda: is_aligned and node.view is not view)
 
-    def change_link(self):
-        """Cut or heal a link of a relay, in one direction or in both."""
-        ends = [self.dice.choice(self.relays), self.dice.choice(["d", "j", *self.winners])]
-        self.dice.shuffle(ends)
-        change = self.dice.choice([self.cut, self.heal])
-        change(ends[0], **{self.dice.choice(["to", "from_"]): ends[1]})
+    def change_links(self):
+        """Cut or heal a few links of the relays, in one direction or in both."""
+        dice = self.dice
+        for _ in range(dice.choice([0, 0, 1, 3])):
+            self.linger()
+            ends = [dice.choice(self.relays), dice.choice(["d", "j", *self.winners])]
+            dice.shuffle(ends)
+            change = dice.choice([self.cut, self.heal])
+            change(ends[0], **{dice.choice(["to", "from_"]): ends[1]})
 
     def stop_members(self, names):
         self.begin_leave(" ".join(n for n in names if self[n].running and self[n].opened))
