@@ -35,7 +35,7 @@ class Mixed(Changing):
 
         def show_label():
             vote.update(node.view, self.now, has_base=core.downing._state.contact.base is not None)
-            system.cluster._driver.feed(LabelChanged("the vote", vote.label))
+            system.cluster._feed(LabelChanged("the vote", vote.label))
             node.loop.call_later(0.2, show_label)
 
         show_label()
