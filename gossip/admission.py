@@ -438,6 +438,8 @@ class Admission:
         size, oldest = state.own_side()
         you_are = Standing.UNKNOWN
         if sender in state.table.gone:
+            if state.settings.downing and not state.me.up_number:
+                return  # our side may be the one that was downed, which a joiner cannot tell
             you_are = Standing.GONE
         elif sender in state.table.members:
             you_are = Standing.MEMBER

@@ -41,4 +41,17 @@ def test_a_large_join_costs_each_member_no_more_frames_than_a_small_one() -> Non
 
 
 def test_members_that_start_at_once_are_promoted_in_few_rounds() -> None:
-    assert frames_per_member(30, within_s=0) < 25
+    assert frames_per_member(30, within_s=0) < 20
+
+
+@pytest.mark.slow
+@pytest.mark.core
+def test_joiners_of_different_seeds_do_not_wait_for_anti_entropy() -> None:
+    network = Network(50, seed=1)
+    for index in range(3):
+        network.start(index, (0,))
+    for index in range(3, 50):
+        network.run_until_time(3 + index / 50)
+        network.start(index, (index % 3,))
+    ids = frozenset(network.ids)
+    assert network.run_until(lambda: is_correct(network, 0, ids), within_s=0.6, step_s=0.1)

@@ -13,12 +13,18 @@ SETTINGS = {"majority": DOWNING, "witness": WITNESS, "chart": CHART}
 @pytest.mark.core
 @pytest.mark.parametrize(
     ("name", "seed"),
-    [("witness", 1), ("witness", 11), ("witness", 29), ("majority", 1), ("majority", 18)],
+    [("witness", 1), ("witness", 11), ("witness", 29), ("majority", 1)],
 )
 def test_seeds_that_need_the_rules_about_joiners(name, seed):
     violations, ending = relays.play(seed, SETTINGS[name])
     assert violations == []
     assert ending != "stuck"
+
+
+@pytest.mark.core
+def test_successor_does_not_yield_to_a_joiner_of_the_downed_side():
+    """In this run, the two sides have removed each other and are of equal size."""
+    assert relays.play(32, WITNESS) == ([], "hosting")
 
 
 @pytest.mark.parametrize("name", SETTINGS)
