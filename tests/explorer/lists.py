@@ -9,6 +9,7 @@ from downing.strategies import WitnessMajority
 from downing.view import NEW_VOTE, NO_VOTE
 from gossip.membership import Cause, Member, NodeId, Status
 from gossip.settings import GossipSettings
+from node.transport.wire import DATA_VERSION_MAX
 
 GOSSIP = GossipSettings(downing=True)
 ESTABLISHED, WAITS, VOTES = range(3)
@@ -103,6 +104,7 @@ def members_of(entries):
             status=entry.status,
             up_number=entry.up_number,
             cause=entry.cause,
+            protocol_max=DATA_VERSION_MAX,  # release 0.6 takes a low one for a member of 0.5
             types=(WitnessMajority.label, *_LABELS[entry.vote]),
         )
         for entry in entries
