@@ -153,7 +153,7 @@ class Relays(Changing):
     def is_host_doomed(self):
         if not self["m"].running or self.status("m", "d") is None:
             return True
-        return bool(self["m"].system.cluster._core.downing.doomed)
+        return bool(self["m"].system.cluster.state()["downing"]["doomed"])
 
     @property
     def ending(self):
