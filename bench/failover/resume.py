@@ -1,4 +1,4 @@
-"""`--callers resume`: how soon calls and stored work resume, with the settings of production.md.
+"""`--callers resume`: how soon calls and stored work resume, at the level of production.md.
 
 Each fault has a cluster of its own. `m0` hosts the singletons and the coordinators. The client has
 a separate host, so that a member can lose the database and still be called.

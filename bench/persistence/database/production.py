@@ -1,4 +1,4 @@
-"""The account with stand-ins, for three members with the settings of `docs/production.md`."""
+"""The account with stand-ins, for three members at the level of `docs/production.md`."""
 
 from __future__ import annotations
 
