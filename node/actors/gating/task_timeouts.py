@@ -81,13 +81,13 @@ def _pause_wait(call: frames.Call, loop: asyncio.AbstractEventLoop) -> Restart |
         return None  # or a task that is paused at every step would never time out
     timer.cancel()
 
-    def expire() -> None:
+    def expire(waiter: asyncio.Future[None]) -> None:  # a job knows its timers by this argument
         if not waiter.done():
             waiter.set_result(None)
 
     def restart() -> None:
         if not waiter.done():
-            replacement = loop.call_later(max(left_s, _DELAY_MIN_S), expire)
+            replacement = loop.call_later(max(left_s, _DELAY_MIN_S), expire, waiter)
             setattr(waiter, _REPLACEMENT, replacement)
             waiter.add_done_callback(lambda _waiter: replacement.cancel())
 

@@ -100,7 +100,7 @@ def _read_step(actor: type, value: bytes) -> str:
     """Only running a job shows the annotation of a step's function."""
     label, outcome, _, _ = logged = step_log.read_value(value)
     try:
-        match None if logged.failed_step else records.unpack(outcome):
+        match None if logged.is_mark else records.unpack(outcome):
             case [0 | 3, bytes(shape), packed]:
                 migrating_reader.try_by_name(shape, packed)
             case [1 | 4, *_]:

@@ -56,7 +56,8 @@ def record_key(key: bytes) -> bytes:
 def encode_record(key: bytes, status: Status, uid: int) -> Receipt:
     """Return the record of a row, as the member with this `uid` stores it."""
     uid = uid if status.phase is Phase.RUNNING else 0
-    if not (status.has_history or status.commits or status.run_id or status.interruptions):
+    has_details = status.commits or status.run_id or status.interruptions or status.is_idle
+    if not (status.has_history or has_details):
         return Receipt(b"", _COUNTS.pack(uid, 0, 0, 0))
     used = status.attempt - 1
     lost = min(status.lost, used)  # release 0.3 takes the sum for the attempts that are used
@@ -65,6 +66,7 @@ def encode_record(key: bytes, status: Status, uid: int) -> Receipt:
     details += [status.is_postponed, int(status.committed), b""]  # release 0.4 reads a digest here
     details.append(key if status.has_history and len(key) <= NAMED_KEY_BYTES_MAX else b"")
     details += [status.net_change, status.commits, status.run_id, status.interruptions]
+    details.append(status.is_idle)
     return Receipt(msgpack.packb(details), _COUNTS.pack(uid, used - lost, lost, status.blamed))
 
 
@@ -85,11 +87,11 @@ def read_record(found: object) -> Record:
 def _detailed(details: Any, uid: int, blamed: int) -> Record:
     phase, used, failures, lost, error, since, is_postponed, committed, _, key, *rest = details
     net_change, commits, run_id, *later = rest or (committed, (), b"")
-    interruptions = later[0] if later else 0
+    interruptions, is_idle, *_ = *later, 0, 0
     status = Status(Phase(phase), used, failures, lost, blamed, error, since, is_postponed)
     status = status._replace(net_change=net_change, commits=tuple(commits), run_id=run_id)
     status = status._replace(committed=Committed(committed), interruptions=interruptions)
-    return Record(status, uid, key)
+    return Record(status._replace(is_idle=bool(is_idle)), uid, key)
 
 
 class Attempts:

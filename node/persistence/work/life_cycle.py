@@ -34,6 +34,7 @@ JITTER = 0.25  # the largest part of a delay that is left out
 FAILURES_PER_DELAY = 4  # while the attempts advance
 COMMITS_KEPT = 16  # at each end: the next attempt starts from the top, or near the last commit
 STEADY_S = 60.0
+IDLE_LOSSES_MAX = 5  # in quick succession; beyond them, a job that seems idle is the likely cause
 POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0
 PARKED_S = 60.0  # between two checks: a class may be imported late
 
@@ -82,6 +83,7 @@ class Status(NamedTuple):
     commits: tuple[int, ...] = ()  # digests of a job's first and latest unkeyed commits
     run_id: bytes = b""  # tells this run of a reminder from the others under its key
     interruptions: int = 0  # of a job, since it has last advanced
+    is_idle: bool = False  # the running attempt of a job only waits, although it cannot rest
     wait_s: float = 0.0  # from the event that led here until it is due again; not stored
 
     @property
@@ -110,7 +112,20 @@ class Status(NamedTuple):
         """An attempt begins, unless a deploy has lowered the limit to what it has used."""
         if self is NEW or self is _DUE:
             return _RUNNING
-        return self._replace(phase=Phase.ENDED if self._is_spent(rules) else Phase.RUNNING)
+        phase = Phase.ENDED if self._is_spent(rules) else Phase.RUNNING
+        return self._replace(phase=phase, is_idle=False)
+
+    def idled(self, idle_s: float | None) -> Status:
+        """The attempt has only waited for that long, or works again."""
+        if idle_s is None:
+            return self._replace(is_idle=False) if self.is_idle else self
+        status = self._replace(is_idle=True, error="")
+        return status._replace(lost=0, blamed=0) if idle_s >= STEADY_S else status
+
+    def spared(self) -> Status:
+        """The failure that follows uses no attempt."""
+        status = self._judged()
+        return status._replace(used=status.used - 1)
 
     def interrupted(self) -> Status:
         """The attempt has ended for a reason that is not its own."""
@@ -147,7 +162,8 @@ class Status(NamedTuple):
     ) -> Status:
         """`count` members were lost during the attempt. `uid` is the last one, or 0 if unknown."""
         status = self._judged()
-        status = status._replace(used=status.used + count, lost=status.lost + count, blamed=uid)
+        used = status.used + (0 if self.is_idle and status.lost < IDLE_LOSSES_MAX else count)
+        status = status._replace(used=used, lost=status.lost + count, blamed=uid)
         if status._is_spent(rules):
             return status._replace(phase=Phase.ENDED)
         if status.lost < rules.lost_max:

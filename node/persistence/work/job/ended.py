@@ -9,13 +9,14 @@ from typing import TYPE_CHECKING, Protocol, cast, get_args
 from node.actors.parts import State
 from node.actors.supervision import describe
 from node.errors import MessageError
-from node.journal.store import Hold, Reminder
+from node.journal.store import Reminder
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import JobCancelledError
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import payloads
 from node.persistence.work.job import results
 from node.persistence.work.job.awaiting import schema_of_job, store_outcome
+from node.persistence.work.job.outcomes import Starter
 from node.persistence.work.job.runs import JobEnded, JobOutcome
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.serialization.domain_errors import DomainError
@@ -43,7 +44,7 @@ class EndedEntry(MessageEntry):
 
     name: bytes
     outcome: str
-    starter_hold: Hold | None = None  # for the commit that adds it
+    starter_hold: Starter = None  # for the commit that adds it
     is_urgent: bool = True
 
     @classmethod
@@ -98,7 +99,7 @@ class EndedEntry(MessageEntry):
     def open(self) -> object:
         """See `StoredMessage`. An actor need not handle `JobEnded`."""
         if self.is_current and self.work.cell.handler_for(JobEnded) is None:
-            self.work.write({self.key: None})
+            self.work.consume(self)
             if self.outcome == "failed":
                 self._report_refusal()
         return MessageEntry.open(self)

@@ -1,0 +1,151 @@
+"""Generated jobs have the same effects in memory, through replays and through crashes.
+
+Each delay of a job is another power of two, so no two of its events are near each other. The name
+of each effect has all that the job has seen, so a replay that sees anything else adds an effect.
+"""
+
+import asyncio
+import random
+import zlib
+from collections import defaultdict
+
+import pytest
+
+from node import DomainError, Entity, JobEnded, Run, command, job, on
+from tests.scenarios.persistence.repeats.rig import ClosedError, cluster
+
+UNIT_S, DELAYS, JOBS = 100, 10, 6
+LEAVES = "sleep", "wait", "retry", "child", "refused child"
+GROUPS = "race", "race and cancel", "as they end", "gather", "chain"
+
+
+def generate(rng, delays, name="p"):
+    """Return a tree of (kind, name, delays or subtrees)."""
+    if len(delays) <= 3:
+        return rng.choice(LEAVES), name, delays
+    cut = rng.randint(2, len(delays) - 2)
+    parts = [generate(rng, delays[:cut], f"{name}0"), generate(rng, delays[cut:], f"{name}1")]
+    return rng.choice(GROUPS), name, parts
+
+
+class Outside:
+    def __init__(self, seed):
+        rng, delays = random.Random(seed), [UNIT_S << n for n in range(DELAYS)]
+        self.programs = {str(n): generate(rng, rng.sample(delays, DELAYS)) for n in range(JOBS)}
+        self.effects = defaultdict(list)
+        self.ends = {}
+
+
+class Interpreter:
+    def __init__(self, actor, run):
+        self.actor, self.run, self.seen = actor, run, []
+        self.id = actor.context.entity_id
+
+    async def note(self, text):
+        self.seen.append(text)
+        name = f"{text} after {zlib.crc32(repr(self.seen).encode())}"
+        await self.run.step(name, self.actor.outside.effects[self.id].append, name)
+
+    async def play(self, tree):
+        kind, name, parts = tree
+        found = await (self.leaf if kind in LEAVES else self.group)(kind, name, parts)
+        await self.note(f"{name}: {found}")
+        return name
+
+    async def leaf(self, kind, name, delays):
+        run, actor = self.run, self.actor
+        if kind == "sleep":
+            return await run.sleep(name, delays[0])
+        if kind == "wait":
+            await run.step(f"ask {name}", run.commit, actor.signal_in.message(name, delays[0]))
+            return await run.wait(name, lambda: name in actor.state, delays[1])
+        if kind == "retry":
+            for number, delay_s in enumerate(delays):
+                await run.sleep(f"{name} pause {number}", delay_s)
+                try:
+                    return await run.step(name, divmod, 1, number // (len(delays) - 1))
+                except ZeroDivisionError:
+                    await self.note(f"{name} failed")
+        child = actor.context.entities(Player)[f"{self.id} {name}"]
+        await run.step(f"start {name}", child.begin_child, delays[0], kind != "child")
+        await run.sleep(f"before {name}", delays[1])
+        try:
+            return await run.result(name, child.child, "child")
+        except DomainError as refusal:
+            return type(refusal).__name__
+
+    async def group(self, kind, name, parts):
+        if kind == "chain":
+            return [await self.play(each) for each in parts]
+        tasks = [asyncio.create_task(self.play(each)) for each in parts]
+        if kind == "gather":
+            return await asyncio.gather(*tasks)
+        done, pending = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        found = sorted(each.result() for each in done)
+        for task in pending:
+            if kind == "race and cancel":
+                task.cancel()
+            elif kind == "as they end":
+                found.append(await task)
+        return found
+
+
+class Player(Entity[list[str]], name="waits-player", shard_count=2):
+    def __init__(self, entity_id, outside):
+        self.outside = outside
+
+    @command
+    def begin(self) -> None:
+        self.main.start("main")
+
+    @command
+    def begin_child(self, delay_s: int, is_refused: bool) -> None:
+        self.child.start("child", delay_s, is_refused)
+
+    @command
+    def signal_in(self, name: str, delay_s: int) -> None:
+        self.child.start(name, delay_s, False)
+
+    @job(attempts=1)
+    async def main(self, run: Run) -> list[str]:
+        interpreter = Interpreter(self, run)
+        end = run.sleep("end", UNIT_S << DELAYS)
+        await asyncio.gather(interpreter.play(self.outside.programs[interpreter.id]), end)
+        return interpreter.seen
+
+    @job(attempts=1)
+    async def child(self, run: Run, delay_s: int, is_refused: bool) -> int:
+        await run.sleep("work", delay_s)
+        if is_refused:
+            raise ClosedError
+        return delay_s
+
+    @on(JobEnded)
+    def ended(self, ended):
+        if ended.key == "main":
+            self.outside.ends[self.context.entity_id] = ended.outcome, ended.result
+        elif ended.key == "child":
+            self.erase()
+        else:
+            self.state.append(ended.key)
+
+
+def play(seed, *, idle_s=10**6, crashes=0):
+    outside, rng = Outside(seed), random.Random(seed)
+    with cluster(lambda system: system.host(Player, outside, idle_s=idle_s), seed=seed) as rig:
+        for name in outside.programs:
+            rig.call(rig.of(Player, name).begin())
+        for unit in sorted(rng.sample(range(1 << DELAYS), crashes)):
+            rig.world.skip(s=UNIT_S * (unit + 0.5) - rig.world.now)
+            rig.restart("crash")
+        rig.world.skip(s=(UNIT_S << DELAYS) + UNIT_S - rig.world.now)
+        return outside.effects, outside.ends, rig.warned()
+
+
+@pytest.mark.slow
+def test_effects_do_not_depend_on_replays(how_many):
+    for seed in range(how_many(2, 40)):
+        _, ends, warnings = expected = play(seed)
+        assert ([outcome for outcome, _ in ends.values()], warnings) == (["done"] * JOBS, 0), seed
+        assert play(seed, idle_s=1) == expected, seed
+        assert play(seed, crashes=6) == expected, seed
