@@ -8,7 +8,7 @@ from node import ActorFailedError, DomainError, JobEnded, Run, command, job, on
 from tests.scenarios.persistence.waits.rig import Desk, desks
 
 
-class Office(Desk, name="waits-office"):
+class Office(Desk):
     @command
     def order(self, claim: str) -> None:
         self.pay.enqueue("child", claim)
@@ -29,7 +29,7 @@ class Office(Desk, name="waits-office"):
         return claim
 
 
-class Tidy(Office, name="waits-tidy"):
+class Tidy(Office):
     @on(JobEnded)
     def ended(self, ended):
         super().ended(ended)

@@ -18,7 +18,7 @@ both_waits = pytest.mark.parametrize(
 )
 
 
-def hours_of(wait, *, hours=5, after_s=3600):
+def hours_of(wait, *, hours=5, after_s=3600, replays=False):
     """Return when a wait ends, and the warnings about it. A command notes `hours` meanwhile."""
 
     async def script(desk, run):
@@ -30,6 +30,9 @@ def hours_of(wait, *, hours=5, after_s=3600):
         rig.begin()
         rig.world.skip(s=after_s)
         rig.call(rig.of().note("hours", hours))
+        if replays:
+            rig.leave_memory()
+            rig.call(rig.of().add("replay"))
         rig.world.skip(s=9 * HOUR)
         return rig.result(), rig.warned("until=")
 
@@ -64,24 +67,14 @@ def test_a_delay_counts_from_the_start_and_a_change_is_reported(hours, warnings)
         await run.step("mail", asyncio.sleep, 3)
         await sleep
 
-    assert hours_of(wait, hours=hours) == (hours, warnings)
+    assert hours_of(wait, hours=hours, replays=True) == (hours, warnings)
 
 
 def test_a_timeout_that_a_deploy_adds_counts_from_the_start():
     def wait(desk, run, due):
-        return run.wait("loan", bool, 30 * HOUR if desk.notes else None)
+        return run.wait("loan", bool, 3 * HOUR if desk.notes else None)
 
-    async def script(desk, run):
-        await wait(desk, run, None)
-
-    with desks(script) as rig:
-        rig.begin()
-        rig.leave_memory()
-        rig.call(rig.of().note("deployed", 1))
-        rig.world.skip(s=29.9 * HOUR)
-        assert not rig.ends
-        rig.world.skip(s=0.1 * HOUR)
-        assert rig.result() is None
+    assert hours_of(wait, replays=True) == (3, 0)
 
 
 def test_time_left_that_was_computed_early_keeps_the_first_deadline():

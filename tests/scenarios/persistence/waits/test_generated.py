@@ -144,7 +144,7 @@ def play(seed, *, idle_s=10**6, crashes=0):
 
 @pytest.mark.slow
 def test_effects_do_not_depend_on_replays(how_many):
-    for seed in range(how_many(2, 40)):
+    for seed in range(how_many(short=2, long=40)):
         _, ends, warnings = expected = play(seed)
         assert ([outcome for outcome, _ in ends.values()], warnings) == (["done"] * JOBS, 0), seed
         assert play(seed, idle_s=1) == expected, seed

@@ -133,7 +133,7 @@ def test_outcomes_within_a_millisecond_keep_their_order(how_many):
         seen[await part(desk.context.entity_id, 0)].append(notes)
         await run.sleep("end", 20)
 
-    seen, calls, count = defaultdict(list), Counter(), how_many(12, 300)
+    seen, calls, count = defaultdict(list), Counter(), how_many(short=12, long=300)
     with desks(script) as rig:
         for number in range(count):
             rig.call(rig.of(str(number)).begin())

@@ -129,7 +129,7 @@ def test_a_job_that_ends_its_members_beside_a_wait_is_stopped(how, crashes):
         assert rig.end().outcome == "failed"
 
 
-class Sender(Desk, name="waits-sender"):
+class Sender(Desk):
     @command
     def send(self) -> None:
         self.outbox.send(self.other(), self.other().slow.message())
