@@ -25,6 +25,7 @@ from bench.persistence.database import command as database
 from bench.persistence.database import sizing
 from bench.persistence.migration import command as migration
 from bench.persistence.waits import command as waits
+from bench.persistence.waits import gathering
 from bench.scale import command as scale
 from bench.sharding import command as sharding
 from bench.size import command as size
@@ -48,6 +49,7 @@ BENCHMARKS = {
     "sizing": (sizing, "CPU time, storage and WAL per call, memory per entity, and connections"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),
     "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
+    "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),

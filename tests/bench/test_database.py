@@ -114,3 +114,11 @@ def test_imports_are_divided_by_those_of_the_dependencies(tmp_path):
     for name in ("Client", "ActorSystem"):
         expected = medians[name] / medians["dependencies"]
         assert medians[f"{name} / dependencies"] == pytest.approx(expected, rel=0.02)
+
+
+@pytest.mark.slow
+def test_gathering_runs_on_both_releases(tmp_path):
+    medians = medians_of(tmp_path, "gathering")
+
+    assert medians["idle_spread"] > 90
+    assert medians["busy_together_ratio"] > 0

@@ -104,9 +104,15 @@ def test_refused_points_return(save, means):
         world.run(cards["full"].add(1000))
         for target in ("full", "bob"):
             if means == "outbox":
-                world.run(cards["ann"].give(target, 30))
+                for _click in range(2):
+                    world.run(cards["ann"].give.options(key=target)(target, 30))
             else:
-                world.run(system.entities(app.Exchange)["x"].begin("ann", target, 30))
+                exchange = system.entities(app.Exchange)[target]
+                with pytest.raises(node.DomainError):
+                    world.run(exchange.begin("ann", target, -30))
+                world.run(exchange.begin("ann", target, 30))
+                with pytest.raises(node.DomainError):
+                    world.run(exchange.begin("ann", target, 30))
         world.run_for(s=2)
         assert [world.run(cards[name].add(0)) for name in ("ann", "bob", "full")] == [70, 30, 1000]
 
@@ -116,7 +122,10 @@ def test_refused_points_return(save, means):
     slow_after_first_row(
         [
             ("request 2 approve 0.5 cancel", "cancelled"),
-            ("approve request 1", "given"),
+            ("request again approve approve 1.1 again cancel 0.1", "given"),
+            ("approve request 3", "expired"),
+            ("request 3.1 approve again 0.1", "expired"),
+            ("request cancel approve 0.1", "cancelled"),
             ("request 3", "expired"),
             ("request cancel", "cancelled"),
         ]
@@ -132,6 +141,9 @@ def test_a_gift_waits_for_days_without_memory(save, steps, outcome):
             if step[0].isdigit():
                 world.skip(s=float(step) * 86_400 - 60)
                 assert system.journal_state()["actors"] == 0
+            elif step == "again":
+                with pytest.raises(node.DomainError):
+                    world.run(gift.request("ann", "bob", 70))
             else:
                 world.run(
                     gift.request("ann", "bob", 30) if step == "request" else getattr(gift, step)()
@@ -140,6 +152,20 @@ def test_a_gift_waits_for_days_without_memory(save, steps, outcome):
         assert world.run(gift.settle.result("settle")) == outcome
         points = [world.run(cards[name].add(0)) for name in ("ann", "bob")]
         assert points == ([70, 30] if outcome == "given" else [100, 0])
+
+
+def test_an_order_is_charged_once_however_often_it_is_paid(save):
+    async def charge(cents, key):
+        charges.append(cents)
+        await asyncio.sleep(1)
+
+    app, charges = save("orders"), []
+    with World(1, "a", setup=lambda system: system.host(app.Order, charge)) as world:
+        order = world.until_all_up().system("a").entities(app.Order)["7"]
+        for cents, pause_s in (500, 0), (500, 0), (900, 2), (900, 2):
+            world.run(order.pay(cents))
+            world.run_for(s=pause_s)
+        assert (world.run(order.status()), charges) == ("paid", [500])
 
 
 def test_a_viewer_that_falls_behind_reloads_the_board(save):

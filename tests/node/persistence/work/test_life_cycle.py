@@ -82,3 +82,14 @@ def test_a_long_error_and_key_fit_the_record():
 def test_the_counts_hold_without_readable_details(digest):
     record = read_record(Receipt(digest, struct.pack(">QIIQ", 5, 1, 2, 4)))
     assert (record.uid, record.status.attempt, record.status.lost) == (5, 4, 2)
+
+
+def test_a_job_that_seems_idle_but_keeps_losing_members_is_ended():
+    def phases(idle_s):
+        rules, status = Rules(lost_max=3, attempts=1), NEW
+        for uid in range(1, 7):
+            status = status.due().started(rules).idled(idle_s).was_lost(rules, uid, 0.0)
+            yield status.phase
+
+    assert list(phases(60)) == [Phase.DUE] * 6
+    assert list(phases(5)) == [Phase.DUE] * 2 + [Phase.BACKING_OFF] * 3 + [Phase.ENDED]

@@ -101,7 +101,7 @@ def test_crashes_use_no_attempt_of_a_waiting_job_that_cannot_rest(script):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("how", "crashes"), [("step", 3), ("sleep", 3), ("timeout", 8)])
+@pytest.mark.parametrize(("how", "crashes"), [("step", 3), ("sleep", 3), ("timeout", 4)])
 def test_a_job_that_ends_its_members_beside_a_wait_is_stopped(how, crashes):
     async def poison(run):
         if how == "timeout":
@@ -123,7 +123,7 @@ def test_a_job_that_ends_its_members_beside_a_wait_is_stopped(how, crashes):
     with desks(script) as rig:
         rig.begin()
         for _ in range(crashes):
-            rig.world.run_until(lambda: fatal, within_s=2000)
+            rig.world.run_until(lambda: fatal, within_s=200)
             fatal.clear()
             rig.restart("crash")
         assert rig.end().outcome == "failed"
