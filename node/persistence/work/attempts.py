@@ -87,11 +87,11 @@ def read_record(found: object) -> Record:
 def _detailed(details: Any, uid: int, blamed: int) -> Record:
     phase, used, failures, lost, error, since, is_postponed, committed, _, key, *rest = details
     net_change, commits, run_id, *later = rest or (committed, (), b"")
-    interruptions, is_idle, *_ = *later, 0, 0
+    interruptions = later[0] if later else 0
     status = Status(Phase(phase), used, failures, lost, blamed, error, since, is_postponed)
     status = status._replace(net_change=net_change, commits=tuple(commits), run_id=run_id)
     status = status._replace(committed=Committed(committed), interruptions=interruptions)
-    return Record(status._replace(is_idle=bool(is_idle)), uid, key)
+    return Record(status._replace(is_idle=any(later[1:2])), uid, key)
 
 
 class Attempts:
