@@ -69,7 +69,7 @@ def test_a_cancelled_loser_does_not_begin_again():
 
     async def part(desk, run):
         slow = asyncio.create_task(run.step("slow", reserve, "slow", 2))
-        await run.step("quick", reserve, "quick", 1)
+        await nested(run.step("quick", reserve, "quick", 1), 1)
         slow.cancel()
 
     calls = []
@@ -133,7 +133,7 @@ def test_outcomes_within_a_millisecond_keep_their_order(how_many):
         seen[await part(desk.context.entity_id, 0)].append(notes)
         await run.sleep("end", 20)
 
-    seen, calls, count = defaultdict(list), Counter(), how_many(short=12, long=300)
+    seen, calls, count = defaultdict(list), Counter(), how_many(short=20, long=300)
     with desks(script) as rig:
         for number in range(count):
             rig.call(rig.of(str(number)).begin())
@@ -268,3 +268,16 @@ def test_interruptions_do_not_use_up_a_timeout_around_a_step(takes_s, expected):
     with desks(script, interrupt=True) as rig:
         rig.begin()
         assert rig.result() == expected
+
+
+def test_timeouts_of_equal_length_are_told_apart():
+    async def part(desk, run):
+        async def offer(name, more_s):
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(10) as limit:
+                    limit.reschedule(limit.when() + more_s)
+                    await run.wait(name, bool)
+
+        return await winners(ann=offer("ann", 5), bob=offer("bob", 0))
+
+    assert runs_of(part) == [["bob"]] * 3
