@@ -12,6 +12,8 @@ delay the rest of its batch and two batches cannot deadlock.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from lease.connections.postgresql_schema import Procedure, Schema
 
 _TABLES = """
@@ -38,6 +40,16 @@ _READ = f"""
     FROM json_array_elements_text(names) WITH ORDINALITY AS wanted(name, place)
     LEFT JOIN {{schema}}.tenure_leases stored ON stored.name = wanted.name
     CROSS JOIN has_table_privilege('{{schema}}.tenure_leases', 'UPDATE') AS may_write;"""
+
+# The row lock writes WAL, so the commit waits for synchronous standbys. It is the weakest kind,
+# which blocks neither other readers nor a write. A missing row is not confirmed, and lets no
+# member act.
+_CONFIRM = f"""
+    SELECT json_agg({_RECORD} ORDER BY wanted.place) INTO reply
+    FROM json_array_elements_text(names) WITH ORDINALITY AS wanted(name, place)
+    LEFT JOIN LATERAL (
+        SELECT * FROM {{schema}}.tenure_leases WHERE name = wanted.name FOR KEY SHARE
+    ) stored ON true;"""
 
 _POLL = """
     SELECT coalesce(json_agg(watched.place - 1), '[]') INTO reply
@@ -94,7 +106,7 @@ _WRITE = f"""
         reply := to_json(results);
     END;"""
 
-SCHEMA = Schema(
+LEASES_ONLY = Schema(
     component="leases",
     version=1,
     tables=_TABLES,
@@ -103,4 +115,9 @@ SCHEMA = Schema(
         "poll": Procedure("names text[], versions text[]", _POLL),
         "write": Procedure("requests json", _WRITE),
     },
+)
+"""What a member needs unless it has `downing="store"`. Every release creates this much."""
+
+SCHEMA = replace(
+    LEASES_ONLY, procedures={**LEASES_ONLY.procedures, "confirm": Procedure("names json", _CONFIRM)}
 )

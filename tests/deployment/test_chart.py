@@ -11,7 +11,7 @@ from node.settings.loader import load_settings
 from tests.deployment.release import CHART, CORE, IMAGE, NAME, NAMESPACE, helm
 from tests.docs.pages import block, section
 from tests.support.containers.pod_files import expand
-from tests.support.servers.apiserver import ApiServer
+from tests.support.servers.apiserver import MANIFEST, ApiServer
 from tests.support.servers.controllers import controllers
 
 pytestmark = pytest.mark.deployment
@@ -114,6 +114,18 @@ def test_the_documented_values_select_postgresql(render) -> None:
     values = yaml.safe_load(block("docs/kubernetes.md", "postgresql"))
     settings = load_settings({"host": "127.0.0.1"}, variables(render(**values)))
     assert settings.lease == settings.journal == values["settings"]["store"]
+
+
+def test_the_strategy_store_needs_no_other_value_or_verb(render, tmp_path) -> None:
+    """The strategy's tests on Kubernetes run with the role of `MANIFEST`."""
+    objects = render(downing="store", replicas=2)
+    api = ApiServer(tmp_path)  # never started; its address and files replace those of a pod
+    url, rendered = api.store_url(api.admin_token_file, NAMESPACE), variables(objects)
+    assert url.startswith(rendered["TENURE_STORE"] + "?")
+    settings = load_settings({"host": "127.0.0.1"}, rendered | {"TENURE_STORE": url})
+    assert (str(settings.strategy()), settings.lease) == ("store", url)
+    (role,) = (each for each in yaml.safe_load_all(MANIFEST.read_text()) if each["kind"] == "Role")
+    assert objects["Role"]["rules"] == role["rules"]
 
 
 def test_a_numeric_tag_keeps_its_digits(render) -> None:

@@ -9,6 +9,7 @@ from downing.strategies import WitnessMajority
 from downing.view import NEW_VOTE, NO_VOTE
 from gossip.membership import Cause, Member, NodeId, Status
 from gossip.settings import GossipSettings
+from node.transport.wire import DATA_VERSION_MAX
 
 GOSSIP = GossipSettings(downing=True)
 ESTABLISHED, WAITS, VOTES = range(3)
@@ -95,17 +96,16 @@ def digest_of(entries):
 
 
 @cache
-def members_of(entries, protocols=()):
-    """The real records. `protocols` pairs the names of older members with their version."""
-    versions = dict(protocols)
+def members_of(entries):
+    """The real records."""
     return tuple(
         Member(
             node(entry.name),
             status=entry.status,
             up_number=entry.up_number,
             cause=entry.cause,
-            protocol_max=versions.get(entry.name, 99),
-            types=(WitnessMajority.label, *(() if entry.name in versions else _LABELS[entry.vote])),
+            protocol_max=DATA_VERSION_MAX,  # release 0.6 takes a low one for a member of 0.5
+            types=(WitnessMajority.label, *_LABELS[entry.vote]),
         )
         for entry in entries
         if entry.status is not Status.REMOVED
