@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from gossip.membership import Cause, Member, NodeId, Status
+from gossip.membership import STORE_LABEL, Cause, Member, MembershipView, NodeId, Status
 from singleton.election import (
     Hosted,
     concerned,
@@ -254,3 +254,11 @@ def test_record_change_affects_only_its_types(types: tuple[str, ...], names: set
         view("a", [member("a", status=Status.LEAVING), b]),
     ):
         assert concerned(before, more) is None
+
+
+def test_hand_over_asks_joiners_only_under_the_strategy_store():
+    """There a member can have contact while this view still lacks its promotion."""
+    me, joiner = NodeId("h", 1, 1), NodeId("h", 2, 2)
+    for types, asked in [((STORE_LABEL,), {joiner}), ((), set())]:
+        members = (Member(me, status=Status.UP, up_number=1), Member(joiner, types=types))
+        assert peers_to_ask(MembershipView(me, 1, members), "subject", None, ()) == asked

@@ -1,0 +1,40 @@
+"""A listed member reads a membership record that does not follow from the one that it holds."""
+
+from dataclasses import replace
+
+import pytest
+
+from downing.settings import DowningSettings
+from downing.store.record import MembershipRecord, RecordReturned, RequestRecord
+from downing.store.registration import EVICTED, REPLACED, Registration
+
+ME, PEER, OTHER = 1, 2, 3
+HELD = MembershipRecord(revision=5, cluster_id=7, wait_s=5.0, members=(ME, PEER))
+
+
+def read(record, sent_at=2.0, held=HELD):
+    """Deliver `held` at the time 1, and then `record`. Return the refusal and the writes."""
+    effects = []
+    own = Registration(ME, 7, DowningSettings(), effects.append, is_founder=False)
+    own.take(RecordReturned(RequestRecord(0.9), held, "first"), {PEER}, 1.0)
+    own.take(RecordReturned(RequestRecord(sent_at), record, "second"), {PEER}, 2.1)
+    return own.refusal, [each.write for each in effects if isinstance(each, RequestRecord)]
+
+
+def test_lost_record_is_written_back_with_new_marks():
+    held = replace(HELD, marks=((PEER, 5),), marker=ME)
+    restored = replace(held, revision=6, marks=((PEER, 6),))
+    assert read(MembershipRecord(), held=held) == ("", [restored])
+
+
+@pytest.mark.parametrize("change", [{"members": (OTHER,)}, {"members": (PEER,), "evicted": (ME,)}])
+def test_older_record_from_which_others_have_continued_is_not_overwritten(change):
+    assert read(replace(HELD, revision=4, **change)) == (REPLACED, [])
+
+
+def test_overtaken_reply_is_ignored():
+    assert read(replace(HELD, revision=4, members=(OTHER,)), sent_at=0.4) == ("", [])
+
+
+def test_member_exits_although_the_record_has_forgotten_its_eviction():
+    assert read(replace(HELD, revision=900, members=(PEER,))) == (EVICTED, [])
