@@ -87,16 +87,16 @@ def _applications(client: Client) -> dict[str, Any]:
     async def user(x_user: Annotated[str, Header()]) -> str:
         return x_user
 
-    async def allow(id: str, name: Annotated[str, Depends(user)]) -> str:  # noqa: A002
+    async def owner(id: str, name: Annotated[str, Depends(user)]) -> str:  # noqa: A002
         if not id.startswith(name):
             raise HTTPException(403)
         return name
 
     generated, written, claims = FastAPI(), FastAPI(), client.entities(Claim)
-    routes = router(client, Claim, expose=[Claim.add], allow=allow, fill={"user": user})
+    routes = router(client, Claim, expose=[Claim.add], user=owner, fill={"user": user})
     generated.include_router(routes)
 
-    @written.post("/bench-claim/{id}/add", dependencies=[Depends(allow)])
+    @written.post("/bench-claim/{id}/add", dependencies=[Depends(owner)])
     async def add(
         id: str,  # noqa: A002
         line: Annotated[Line, Body(embed=True)],

@@ -7,7 +7,7 @@ scaled, restarted or killed without any effect on the cluster. In the directory 
     TENURE_SEEDS=127.0.0.1:25520 uvicorn shop.web:app --workers 3 &
 
     curl localhost:8000/cart/alice/add_item --json '{"item": "tea", "count": 2}'
-    curl -X POST localhost:8000/cart/alice/check_out
+    curl localhost:8000/cart/alice/check_out --json '{}'
     curl localhost:8000/payment/alice:1/number
 
 Across machines, start the members with --cluster-key, and give the workers only a client key, as

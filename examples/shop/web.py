@@ -22,14 +22,11 @@ async def lifespan(_app: FastAPI) -> AsyncIterator[None]:
     await client.close()
 
 
-async def anyone() -> None:
-    """A real shop would check here that the id belongs to the caller, and return the caller."""
-
-
 app = FastAPI(title="Shop", lifespan=lifespan)
 operations = [Cart.add_item, Cart.contents, Cart.check_out]
-app.include_router(router(client, Cart, expose=operations, allow=anyone))
-app.include_router(router(client, Payment, expose=[Payment.number], allow=anyone))
+# A real shop would pass user= instead, and check that the id belongs to the caller.
+app.include_router(router(client, Cart, expose=operations, public=True))
+app.include_router(router(client, Payment, expose=[Payment.number], public=True))
 
 
 @app.get("/ready")

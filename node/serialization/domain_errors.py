@@ -170,6 +170,11 @@ def is_misread(error: DomainError, *, was_known: bool = False) -> bool:
     return was_known or next(filter(None, known), DomainError) is not type(error)
 
 
+def has_unread_fields(error: DomainError) -> bool:
+    """Return whether an error was sent with fields, but could not be read as its own class."""
+    return "_received" in vars(error) and vars(error)["_received"][4] != msgpack.packb([])
+
+
 def for_asker(error: DomainError) -> TenureError:
     """Return a copy for the asker, which is the same wherever the actor runs."""
     try:

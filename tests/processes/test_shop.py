@@ -33,7 +33,7 @@ def is_paid(http, order):
 def post(http, path, key, body=None):
     """Repeat a request only if the shop asks for that, which a very slow machine can cause."""
     for _ in range(3):
-        response = http.post(path, json=body, headers={"Idempotency-Key": key})
+        response = http.post(path, json=body or {}, headers={"Idempotency-Key": key})
         if response.status_code not in (503, 504):
             break
     return response
