@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import dataclasses
+import hmac
 import os
 import re
 import signal
@@ -12,6 +13,7 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 
+import httpx
 import pytest
 
 from bench.harness.ports import free_ports
@@ -28,7 +30,7 @@ STEPS = ("start", "fill", "kill", "stop")
 
 def test_every_block_and_setting_is_covered():
     assert markers(CLIENT, "python") == ["blocking"]
-    assert markers(TUTORIAL, "python") == ["web", "carts", "test"]
+    assert markers(TUTORIAL, "python") == ["web", "carts", "test", "tenants", "webhook"]
     assert markers(TUTORIAL, "sh") == [*STEPS]
     listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
     assert listed == [each.name for each in dataclasses.fields(ClientSettings)]
@@ -102,8 +104,30 @@ def test_the_routes_are_tested_without_a_cluster(tmp_path):
     assert b"1 passed" in done.stdout, done.stdout.decode()
 
 
+async def test_tenants_stay_apart_and_a_signed_webhook_counts_once(monkeypatch):
+    carts = load(TUTORIAL, "carts")
+    monkeypatch.setitem(sys.modules, "carts", carts)
+    monkeypatch.setenv("GIFT_SECRET", "s")
+    event = b'{"id": 1, "user": "acme:7", "item": "tea"}'
+    signature = hmac.new(b"s", event, "sha256").hexdigest()
+    async with ActorSystem(port=0, found=True, journal="memory:") as system:
+        system.host(carts.Cart)
+        monkeypatch.setattr("node.Client.from_environment", lambda *_, **__: system)
+        transport = httpx.ASGITransport(load(TUTORIAL, "web", "tenants", "webhook").app)
+        async with httpx.AsyncClient(transport=transport, base_url="http://app") as http:
+            for given, status in [("forged", 403), (signature, 200), (signature, 200)]:
+                response = await http.post("/gifts", content=event, headers={"x-signature": given})
+                assert response.status_code == status
+            assert (await http.get("/teams/cart/acme:7/items")).status_code == 403
+            http.cookies["session"] = "secret"
+            assert (await http.get("/teams/cart/acme:7/items")).json() == ["tea"]
+            for path in ("/teams/cart/acme2:7/items", "/cart/bob/items"):
+                assert (await http.get(path)).status_code == 403
+
+
 @pytest.mark.slow
 def test_the_programs_are_well_typed(tmp_path):
     (tmp_path / "carts.py").write_text(block(TUTORIAL, "carts"))
     (tmp_path / "app.py").write_text(block("docs/getting-started.md", "app"))
-    type_check(tmp_path, block(TUTORIAL, "web"), block(CLIENT, "blocking"))
+    web = "".join(block(TUTORIAL, each) for each in ("web", "tenants", "webhook"))
+    type_check(tmp_path, web, block(CLIENT, "blocking"))

@@ -3,7 +3,7 @@
 #
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), helm, docker-compose, postgresql,
-#         pgbouncer, iproute2, tini, systemd-analyze, chromium, promtool, node, uwsgi,
+#         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi,
 #         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.14
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
@@ -13,7 +13,7 @@ set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14'
-known+=' chromium promtool node uwsgi openapi-typescript'
+known+=' chromium nginx promtool node uwsgi openapi-typescript'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -26,6 +26,7 @@ candidates() {
     openapi-typescript) echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
+    nginx) command -v nginx || echo /usr/sbin/nginx ;;
     iproute2) command -v ip ;;
     tini | systemd-analyze | chromium | node) command -v "$1" ;;
     python3.*)
@@ -104,6 +105,7 @@ install() {
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;
     uwsgi) build_uwsgi ;;
+    nginx) from_debian nginx-light ;;
     node) from_debian nodejs ;;
     openapi-typescript) from_npm "$1" openapi-typescript@7 openapi-fetch@0.17 typescript@5 ;;
     promtool) unpack_promtool ;;

@@ -8,6 +8,7 @@ from tests.support.servers import pgbouncer, postgresql
 
 PROGRAMS = {
     "chromium": ("chromium",),
+    "nginx": ("nginx",),
     "promtool": ("promtool",),
     "nodejs": ("node", "openapi-typescript"),
     "uwsgi": ("uwsgi",),

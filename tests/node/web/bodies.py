@@ -1,0 +1,143 @@
+"""`python -m tests.node.web.bodies ROUNDS` posts generated bodies, and prints what the worst cost.
+
+The kernel caps its memory and its CPU time. The member runs in the same process.
+"""
+
+from __future__ import annotations
+
+import collections
+import dataclasses
+import json
+import random
+import resource
+import sys
+import time
+from decimal import Decimal
+from pathlib import Path
+from typing import Annotated, Any
+from uuid import UUID
+
+import pydantic
+
+from node import Singleton, message, query
+from node.testkit import World
+from tests.node.web.test_router import JSON, Site
+from tests.node.web.test_strict import serve
+
+BUILT = collections.Counter()
+Narrow = pydantic.create_model("Narrow", **{f"f{n}": (int, ...) for n in range(8)})
+Wide = pydantic.create_model("Wide", **{f"f{n}": (int, ...) for n in range(60)})
+Sparse = pydantic.create_model("Sparse", **{f"f{n}": (int, 0) for n in range(60)})
+
+
+@message("web-test.both")
+class Both:
+    left: Both | Either | str
+
+    def __post_init__(self):
+        BUILT["both"] += 1
+
+
+@message("web-test.either")
+class Either:
+    left: Both | Either | str
+
+
+class Folder(pydantic.BaseModel):
+    items: list[Narrow] = []
+    named: dict[str, Folder] = {}
+    prices: list[Decimal] = []
+    cents: Decimal = pydantic.Field(Decimal(0), multiple_of=Decimal("0.01"))
+
+
+class Sheet(pydantic.BaseModel):
+    items: list[Wide] = []
+    sparse: list[Sparse] = []
+
+
+@dataclasses.dataclass
+class Plain:
+    numbers: list[int] = dataclasses.field(default_factory=list)
+    named: dict[str, Plain] | None = None
+    items: list[Narrow] | None = None
+    filters: list[Both | Either | str] | None = None
+    prices: set[Decimal] | None = None
+    ids: set[UUID] | None = None
+    by_price: dict[Decimal, int] | None = None
+    cents: Annotated[Decimal, pydantic.Field(multiple_of=Decimal("0.01"))] = Decimal(0)
+    anything: Any = None
+
+
+class Sink(Singleton[None], name="web-sink"):
+    @query
+    def plain(self, value: Plain) -> None: ...
+
+    @query
+    def folder(self, value: Folder) -> None: ...
+
+    @query
+    def sheet(self, value: Sheet) -> None: ...
+
+
+def nested(depth, leaf="a"):
+    for _ in range(depth):
+        leaf = {"$type": "web-test.both", "left": leaf}
+    return leaf
+
+
+FIELDS = {
+    "plain": ["numbers", "named", "items", "filters", "prices", "ids", "by_price", "anything"],
+    "folder": ["items", "named", "prices"],
+    "sheet": ["items", "sparse"],
+}
+ITEMS = [
+    {},
+    {},
+    {},
+    {},
+    [],
+    "",
+    1,
+    0.5,
+    "1e999990",
+    {"f0": ""},
+    nested(1),
+    nested(25),
+    nested(25, 1),
+]
+
+
+def generated(rng):
+    """Return a method and a body that repeats one item, at some depth and under some key."""
+    method, item = rng.choice([*FIELDS]), rng.choice(ITEMS)
+    count = min(rng.choice([30, 300, 1200, 4900, 9900, 330_000]), 10**6 // len(f"{item},"))
+    many = [item] * count if rng.random() < 0.8 else dict.fromkeys(range(count // 4), item)
+    value = {rng.choice(FIELDS[method]): many}
+    depth = 0 if method == "sheet" else rng.choice([0, 0, 1, 12])
+    for _ in range(depth):
+        value = {"named": {"k" * rng.choice([1, 60, 400_000 // depth]): value}}
+    return method, json.dumps({"value": value}, separators=(",", ":"))
+
+
+def memory_mb(name):
+    return int(Path("/proc/self/status").read_text().partition(f"{name}:")[2].split()[0]) // 1024
+
+
+def main(rounds):
+    with World(seed=1, nodes="a", setup=[Sink]) as world:
+        site, statuses, slowest = Site(world), collections.Counter(), (0.0, "")
+        serve(site, Sink, Sink.plain, Sink.folder, Sink.sheet, public=True)
+        resource.setrlimit(resource.RLIMIT_AS, ((memory_mb("VmSize") + 500) << 20,) * 2)
+        resource.setrlimit(resource.RLIMIT_CPU, (60 + rounds,) * 2)
+        before = memory_mb("VmRSS")
+        for seed in range(rounds):
+            method, body = generated(random.Random(seed))
+            began = time.process_time()
+            statuses[site.post(f"/web-sink/{method}", content=body, headers=JSON).status_code] += 1
+            slowest = max(slowest, (time.process_time() - began, f"{seed}: {method} {body[:60]}"))
+        found = {"statuses": statuses, "slowest": slowest, "mb": memory_mb("VmHWM") - before}
+        print(json.dumps(found))  # noqa: T201
+
+
+if __name__ == "__main__":
+    main(int(sys.argv[1]))

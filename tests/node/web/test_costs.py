@@ -1,0 +1,99 @@
+"""A small request costs little."""
+
+import json
+import subprocess
+import sys
+
+import pytest
+
+from node.testkit import World
+from tests.node.web.bodies import BUILT, Sink, nested
+from tests.node.web.claims import anyone
+from tests.node.web.test_router import Site, refusal
+from tests.node.web.test_strict import serve
+
+PUBLIC, ALLOW = {"public": True}, {"allow": anyone}
+on_all_routers = pytest.mark.parametrize("options", [PUBLIC, ALLOW], ids=["strict", "allow"])
+
+
+@pytest.fixture(scope="module")
+def site():
+    with World(seed=1, nodes="a", setup=[Sink]) as world:
+        yield Site(world)
+
+
+@pytest.fixture
+def post(site, options):
+    serve(site, Sink, Sink.plain, Sink.folder, Sink.sheet, **options)
+    return lambda method, **value: site.post(f"/web-sink/{method}", {"value": value})
+
+
+@on_all_routers
+def test_a_decimal_is_bounded_however_it_is_written(post):
+    huge = "1e999990", "1e-999990", " 1E+9_999", "١e٩٩٩", "1." + "0" * 2000, 10**400, [0, [1], 9999]
+    for method in ("plain", "folder"):
+        assert post(method, prices=["1e300"], cents="1.50").status_code == 200
+        for number in huge:
+            refusal(post(method, named={"a": {"prices": [number]}}))
+            refusal(post(method, cents=number))
+        assert post(method, cents="1e300").status_code in (200, 422)  # by the version of pydantic
+    refusal(post("plain", by_price={"1e999990": 1}))
+
+
+@on_all_routers
+def test_nested_unions_are_read_in_linear_time(post):
+    BUILT.clear()
+    assert post("plain", filters=[nested(14)]).status_code == 200
+    assert 14 <= BUILT["both"] <= 5 * 14
+    refusal(post("plain", filters=[nested(28, 1)]))
+
+
+@on_all_routers
+def test_many_wrong_items_give_few_errors(post):
+    wrong = dict.fromkeys(map(str, range(300)), "")
+    for value in ({"numbers": [""] * 300}, {"by_price": wrong}, {"named": {"a": wrong}}, wrong):
+        assert len(post("plain", **value).json()["errors"]) == 1
+    assert len(post("folder", items=[{}] * 300).json()["errors"]) == 1
+
+
+@pytest.mark.parametrize(
+    ("options", "values", "status"),
+    [
+        (PUBLIC, 10_000, 200),
+        (PUBLIC, 10_001, 422),
+        (PUBLIC | {"body_values_max": 20_000}, 20_000, 200),
+        (ALLOW, 20_000, 200),
+        (ALLOW | {"body_values_max": 10}, 11, 422),
+    ],
+)
+def test_the_values_of_a_body_are_limited(post, values, status):
+    assert post("plain", numbers=[1] * (values - 3)).status_code == status
+
+
+@pytest.mark.parametrize("options", [PUBLIC])
+def test_long_paths_and_absent_fields_count_towards_the_limit(post):
+    assert "10000 values" in refusal(post("folder", named={"k" * 50_000: {"items": [{}] * 100}}))
+    assert "10000 values" in refusal(post("sheet", items=[{}] * 5000))
+    assert post("sheet", items=[{f"f{n}": n for n in range(60)}] * 160).status_code == 200
+
+
+def fuzzed(rounds):
+    command = [sys.executable, "-m", "tests.node.web.bodies", str(rounds)]
+    found = json.loads(subprocess.check_output(command, timeout=500))
+    assert {"200", "422"} <= found["statuses"].keys() <= {"200", "413", "422"}
+    return found
+
+
+@pytest.mark.slow
+@pytest.mark.core
+@pytest.mark.linux("it reads /proc")
+def test_generated_bodies_take_little_memory():
+    assert fuzzed(100)["mb"] < 100
+
+
+@pytest.mark.alone
+@pytest.mark.linux("it reads /proc")
+def test_no_generated_body_takes_a_second_of_cpu_time(how_many):
+    found = fuzzed(how_many(short=400, long=3000))
+    assert found["slowest"][0] < 1, found
+    assert found["mb"] < 100
