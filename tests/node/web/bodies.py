@@ -47,12 +47,19 @@ class Folder(pydantic.BaseModel):
     items: list[Narrow] = []
     named: dict[str, Folder] = {}
     prices: list[Decimal] = []
+    ids: frozenset[UUID] = frozenset()
     cents: Decimal = pydantic.Field(Decimal(0), multiple_of=Decimal("0.01"))
 
 
 class Sheet(pydantic.BaseModel):
     items: list[Wide] = []
     sparse: list[Sparse] = []
+
+    @pydantic.model_validator(mode="before")
+    @classmethod
+    def count(cls, given):
+        BUILT["sheet"] += 1
+        return given
 
 
 @dataclasses.dataclass

@@ -3,6 +3,7 @@
 import json
 import subprocess
 import sys
+from uuid import UUID
 
 import pytest
 
@@ -38,6 +39,22 @@ def test_a_decimal_is_bounded_however_it_is_written(post):
             refusal(post(method, cents=number))
         assert post(method, cents="1e300").status_code in (200, 422)  # by the version of pydantic
     refusal(post("plain", by_price={"1e999990": 1}))
+
+
+@on_all_routers
+@pytest.mark.parametrize(("step", "status"), [(0, 200), (1, 200), (sys.hash_info.modulus, 422)])
+def test_keys_with_one_hash_are_refused(post, step, status):
+    numbers = [step * each for each in range(100)]
+    assert post("plain", by_price=dict.fromkeys(numbers, 1)).status_code == status
+    for method in ("plain", "folder"):
+        assert post(method, ids=[str(UUID(int=e)) for e in numbers]).status_code == status
+
+
+@on_all_routers
+def test_a_model_is_not_validated_again_for_each_unknown_key(post):
+    BUILT.clear()
+    refusal(post("sheet", **{f"k{n}": 0 for n in range(100)}))
+    assert BUILT["sheet"] == 2
 
 
 @on_all_routers
