@@ -24,7 +24,7 @@ def test_each_key_counts_once_through_an_upgrade_and_a_rollback(tmp_path):
     @contextlib.contextmanager
     def member(version):
         command = [sys.executable, "-m", "node", "--app", APP, "--port", str(port)]
-        command += ["--seeds", f"127.0.0.1:{port}", "--state-dir", str(tmp_path / "state")]
+        command += ["--seed", f"127.0.0.1:{port}", "--state-dir", str(tmp_path / "state")]
         with Members(tmp_path) as members:
             process = members.spawn("member", command, **version)
             yield
