@@ -148,3 +148,44 @@ def test_neither_a_result_nor_a_sleep_starts_the_other_children():
         rig.world.skip(s=500)
         rig.result()
         assert rig.count("journal: recoveries") <= 4 * 12 + 1
+
+
+def test_a_failure_that_was_undone_stays_when_another_child_is_asked_again():
+    async def child(desk, run):
+        return "paid", 1 // is_up
+
+    async def script(desk, run):
+        for name in "ab":
+            await run.step(f"start {name}", desk.other(name).begin, "child")
+        try:
+            first, _ = await run.result("a", desk.other("a").child, "child")
+        except ActorFailedError:
+            first = await run.step("refund", str, "refunded")
+        second, _ = await run.result("b", desk.other("b").child, "child")
+        return [first, second]
+
+    is_up = False
+    with desks(script, child=child, cls=Office) as rig:
+        rig.begin("limited")
+        assert rig.end().outcome == "failed"
+        is_up = True
+        for name in "ab":
+            rig.call(rig.of(name).resume("child"))
+        rig.call(rig.of().resume("limited"))
+        assert rig.result(2) == ["refunded", "paid"]
+
+
+def test_a_failure_that_is_gone_when_the_parent_asks_again_is_no_refusal():
+    async def script(desk, run):
+        try:
+            await run.result("paid", desk.other().child, "child")
+        except DomainError:
+            await run.step("refund", int)
+
+    with desks(script, child=lambda desk, _: desk.misspelt, cls=Office) as rig:
+        rig.call(rig.of("child").begin("child"))
+        rig.begin("limited")
+        assert rig.end().outcome == "failed"
+        rig.call(rig.of("child").delete())
+        rig.call(rig.of().resume("limited"))
+        assert rig.end(2).outcome == "failed"

@@ -77,6 +77,14 @@ def test_a_timeout_that_a_deploy_adds_counts_from_the_start():
     assert hours_of(wait, replays=True) == (3, 0)
 
 
+def test_a_time_that_a_deploy_adds_is_stored_once():
+    def wait(desk, run, due):
+        until = desk.context.wall_time() + 3 * HOUR if desk.notes else None
+        return run.wait("loan", bool, until=until)
+
+    assert hours_of(wait, replays=True) == (4, 0)
+
+
 def test_time_left_that_was_computed_early_keeps_the_first_deadline():
     async def wait(desk, run, due):
         left = due() - desk.context.wall_time()

@@ -246,13 +246,17 @@ def test_an_expiry_survives_a_crash_before_the_job_rests():
         assert rig.result() == "expired"
 
 
-def test_a_timeout_that_has_failed_the_attempt_is_waited_for_again():
+@pytest.mark.parametrize("pause_s", [0, 6])
+def test_a_timeout_that_has_failed_the_attempt_is_waited_for_again(pause_s):
     async def script(desk, run):
-        return await asyncio.wait_for(run.wait("manager", lambda: len(desk.state)), 10)
+        try:
+            return await asyncio.wait_for(run.wait("manager", lambda: len(desk.state)), 10)
+        finally:
+            await asyncio.sleep(pause_s)
 
     with desks(script) as rig:
         rig.begin()
-        rig.world.run_for(s=18)
+        rig.world.run_for(s=18 + pause_s)
         rig.call(rig.of().add("in the second attempt"))
         assert rig.result() == 1
 
@@ -281,3 +285,119 @@ def test_timeouts_of_equal_length_are_told_apart():
         return await winners(ann=offer("ann", 5), bob=offer("bob", 0))
 
     assert runs_of(part) == [["bob"]] * 3
+
+
+async def within(delay_s, awaitable, name="expired"):
+    with contextlib.suppress(TimeoutError):
+        async with asyncio.timeout(delay_s):
+            return await awaitable
+    return name
+
+
+@pytest.mark.asyncio_versions
+@pytest.mark.parametrize("depth", [0, 1])
+@pytest.mark.parametrize(
+    ("first", "later", "expired"),
+    [
+        ((None, 10), (None, 50), "inner"),
+        ((10.2, 10), (10.2, 10), "inner"),
+        ((20, 10), (10, 5), "inner"),
+        ((10, 20), (30, 10), "outer"),
+        ((None, 10), (90, 10), "inner"),
+    ],
+)
+def test_the_same_timeout_expires_whatever_the_delays_are(first, later, expired, depth):
+    async def part(desk, run):
+        outer_s, inner_s = delays[-1]
+        wait = nested(run.wait("manager", lambda: len(desk.state)), depth)
+        return await within(outer_s, within(inner_s, wait, "inner"), "outer")
+
+    delays = [first]
+    assert runs_of(part, between=lambda: delays.append(later)) == [expired] * 3
+
+
+def test_an_expiry_does_not_end_other_work_beside_its_wait():
+    async def part(desk, run):
+        wait = asyncio.create_task(run.wait("manager", bool))
+        return await within(3, asyncio.sleep(0.1, "read")), await within(10, wait)
+
+    assert runs_of(part) == [("read", "expired")] * 3
+
+
+def test_an_expiry_follows_the_outcomes_that_had_preceded_it():
+    async def part(desk, run):
+        async def vote():
+            votes.append(await run.step("vote", asyncio.sleep, 1, "yes"))
+
+        votes = []
+        await within(10, asyncio.gather(run.wait("manager", bool), vote()))
+        return votes
+
+    assert runs_of(part) == [["yes"]] * 3
+
+
+def test_a_later_expiry_does_not_expose_a_step_to_a_deadline_that_has_passed():
+    async def part(desk, run):
+        began = await run.step("time", desk.context.wall_time)
+        left_s = 100 - (desk.context.wall_time() - began).total_seconds()
+        return await within(left_s, run.sleep("quick", 1)), await within(10, run.sleep("slow", 20))
+
+    assert runs_of(part) == [(None, "expired")] * 3
+
+
+# Plain sleeps beside steps
+
+
+async def alarm(delay_s):
+    await asyncio.sleep(delay_s)
+
+
+def test_a_removed_step_expires_neither_a_timeout_nor_a_watchdog():
+    async def part(desk, run):
+        watchdog = asyncio.create_task(alarm(500))
+        if not deploys:
+            await run.step("old", int)
+        return await within(3, run.sleep("quick", 1)), watchdog.cancel()
+
+    deploys = []
+    assert runs_of(part, within_s=6, between=lambda: deploys.append(1)) == [(None, True)] * 3
+
+
+def test_a_long_sleep_that_had_won_a_race_ends_at_once():
+    async def part(desk, run):
+        return await winners(slow=run.sleep("slow", 25), quick=alarm(20))
+
+    assert runs_of(part) == [["quick"]] * 3
+
+
+def test_a_sleep_that_had_not_ended_is_not_taken_for_a_removed_one():
+    async def part(desk, run):
+        manager = asyncio.create_task(run.sleep("manager", 15))
+        if not deploys:
+            await asyncio.create_task(alarm(10))
+        await run.step("remind", int)
+        late = asyncio.create_task(alarm(10))
+        await manager
+        return late.cancel()
+
+    deploys = []
+    assert runs_of(part, between=lambda: deploys.append(1)) == [True] * 3
+
+
+@pytest.mark.parametrize(("pause_s", "within_s"), [(30, 1), (4, 62)])
+def test_a_signal_does_not_wait_for_all_past_sleeps_of_another_task(pause_s, within_s):
+    async def script(desk, run):
+        async def remind():
+            for number in range(1000):
+                await asyncio.sleep(pause_s)
+                await run.step(f"remind {number}", int)
+
+        return await winners(approval=run.wait("approval", lambda: desk.state), late=remind())
+
+    with desks(script) as rig:
+        rig.begin()
+        rig.world.skip(s=200)
+        rig.restart()
+        rig.call(rig.of().add("yes"))
+        rig.world.run_until(lambda: rig.ends, within_s=within_s)
+        assert rig.result() == ["approval"]

@@ -129,6 +129,23 @@ def test_a_job_that_ends_its_members_beside_a_wait_is_stopped(how, crashes):
         assert rig.end().outcome == "failed"
 
 
+def test_a_crash_in_a_step_after_an_idle_time_uses_an_attempt():
+    async def script(desk, run):
+        await asyncio.wait([asyncio.create_task(approval(desk, run))], timeout=10)
+        await run.step("escalate", escalate)
+
+    async def escalate():
+        calls.append(rig.world.now)
+        await asyncio.sleep(2)
+
+    calls = []
+    with desks(script) as rig:
+        rig.begin("limited")
+        rig.world.run_until(lambda: calls, within_s=20)
+        rig.restart("crash")
+        assert (rig.end().outcome, len(calls)) == ("failed", 1)
+
+
 class Sender(Desk):
     @command
     def send(self) -> None:
