@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from lease.connections.redaction import redact_store_urls
 from node.actors.events import ActorFailed
+from node.actors.figures import REFUSED
 from node.actors.supervision import describe
 
 ACTORS_MAX = 1_000
@@ -64,6 +65,9 @@ class Kind:
         if path in self.paths:
             self.paths.remove(path)
         self.paths.appendleft(path)
+
+    def add_to_rate(self, now: float) -> None:
+        """Count a failure in `last_minute`."""
         while self._seconds and int(now) - self._seconds[0][0] >= RATE_WINDOW_S:
             self._seconds.popleft()
         if not self._seconds or self._seconds[-1][0] != int(now):
@@ -87,7 +91,6 @@ class Failures:
     def record(self, event: ActorFailed, error: BaseException) -> None:
         """Add a failure, and forget the oldest beyond the limits."""
         now, path = self._clock(), event.path
-        self.count += 1
         before = self.by_path.pop(path, None)
         repeats = 1 if before is None else before.repeats + 1
         self.by_path[path] = Failure(now, repeats, event, _chain(event, error))
@@ -96,6 +99,9 @@ class Failures:
         key = (actors_of(path), event.during, event.type_name)
         self.kinds.setdefault(key, Kind()).add(path, now)
         self.kinds.move_to_end(key)
+        if event.outcome != REFUSED:  # a job's `DomainError` is listed, but is a regular end
+            self.count += 1
+            self.kinds[key].add_to_rate(now)
         if len(self.kinds) > KINDS_MAX:
             self.kinds.popitem(last=False)
 

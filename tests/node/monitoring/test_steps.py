@@ -4,6 +4,7 @@ import asyncio
 
 from node.monitoring.inspection.trial import job_values
 from tests.node.monitoring.test_inspection import Operator
+from tests.node.monitoring.test_overview import Viewer
 from tests.scenarios.persistence.repeats.rig import ClosedError, cluster
 from tests.scenarios.persistence.waits.rig import Desk, desks
 
@@ -37,6 +38,9 @@ def test_a_refused_job_is_the_last_failure_of_its_entity(tmp_path, monkeypatch, 
         text = operator.run("inspect", "waits-desk/x")
         assert ("ClosedError in job work" in text, "outcome: refused" in text) == (True, True)
         assert not rig.world.failures
+        overview = Viewer(rig.world, "a").read()
+        assert [(row["repeats"], row["last_minute"]) for row in overview["failures"]] == [(1, 0)]
+        assert [member["failures"] for member in overview["members"]] == [0]
 
 
 def test_a_failing_replay_is_listed(tmp_path, monkeypatch, capsys):
