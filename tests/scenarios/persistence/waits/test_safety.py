@@ -75,6 +75,53 @@ def test_a_release_that_is_rolled_back_fails_no_waiting_job(script, faulty):
         assert rig.result() is True
 
 
+def result_after_rollback(script, faulty):
+    with desks(script) as rig:
+        rig.begin("limited")
+        rig.leave_memory()
+        for rig.script, signal in ((faulty, "not yet"), (script, "yes")):
+            rig.restart()
+            rig.call(rig.of().add(signal))
+            rig.world.run_for(s=10)
+        return rig.result()
+
+
+def test_a_faulty_branch_fails_no_job_whose_other_branch_is_back_at_its_wait():
+    def beside(branch):
+        return lambda desk, run: asyncio.gather(branch(desk, run), run.sleep("notice", 60))
+
+    assert result_after_rollback(beside(approval), beside(raises)) == [True, None]
+
+
+def test_a_faulty_release_does_not_repeat_a_step_whose_failure_led_to_the_wait():
+    async def script(desk, run):
+        try:
+            await run.step("card", lambda: 1 // len(desk.state))
+        except ZeroDivisionError:
+            return await approval(desk, run) and "paid by invoice"
+        return "paid by card"
+
+    assert result_after_rollback(script, raises) == "paid by invoice"
+
+
+@pytest.mark.parametrize("has_child", [False, True])
+def test_a_wait_that_a_deploy_has_removed_does_not_keep_a_job_from_failing(has_child):
+    async def fail_later(desk, run):
+        await run.sleep("work", 20)
+        raise ConnectionError
+
+    async def await_child(desk, run):
+        await run.step("start", desk.other().begin, "child")
+        await run.result("child", desk.other().child, "child")
+
+    with desks(approval, child=fail_later) as rig:
+        rig.begin("limited")
+        rig.leave_memory()
+        rig.script = await_child if has_child else fail_later
+        rig.call(rig.of().add("replay"))
+        assert rig.end().outcome == "failed"
+
+
 def test_a_job_that_fails_after_its_wait_uses_its_attempts():
     async def script(desk, run):
         if not desk.state:
