@@ -35,6 +35,12 @@ def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
     return [restart for restart in restarts if restart is not None]
 
 
+def has_expired(coroutine: object) -> bool:
+    """Return whether a suspended coroutine is inside an `asyncio.timeout` that has expired."""
+    managers = frames.entered(frames.stack_of(coroutine))
+    return any(type(each) is asyncio.Timeout and each.expired() for each in managers)
+
+
 def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
     when = timeout.when()
     if when is None:

@@ -401,3 +401,28 @@ def test_a_signal_does_not_wait_for_all_past_sleeps_of_another_task(pause_s, wit
         rig.call(rig.of().add("yes"))
         rig.world.run_until(lambda: rig.ends, within_s=within_s)
         assert rig.result() == ["approval"]
+
+
+@pytest.mark.parametrize("depth", [0, 1])
+@pytest.mark.parametrize(("last_s", "expected"), [(0, "end"), (50, "expired")])
+def test_a_deadline_that_has_passed_since_cancels_no_stored_step(depth, last_s, expected):
+    async def part(desk, run):
+        async def timed():
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(time_left_s[-1]):
+                    seen.append(await run.step("first", str, "first"))
+                    await run.sleep("second", 1)
+                    seen.append("second")
+                    if last_s:
+                        await asyncio.sleep(last_s)
+                return "end"
+            return "expired"
+
+        seen, other = [], asyncio.create_task(run.sleep("other", 20))
+        seen.append(await nested(timed(), depth))
+        await other
+        return seen
+
+    time_left_s = [10]
+    runs = runs_of(part, between=lambda: time_left_s.append(-190))
+    assert runs == [["first", "second", [expected] if depth else expected]] * 3
