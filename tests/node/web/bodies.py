@@ -9,6 +9,7 @@ import collections
 import dataclasses
 import json
 import random
+import re
 import resource
 import sys
 import time
@@ -43,11 +44,21 @@ class Either:
     left: Both | Either | str
 
 
+class Label(pydantic.BaseModel, frozen=True):
+    id: UUID
+    parts: frozenset[UUID] = frozenset()
+
+
 class Folder(pydantic.BaseModel):
     items: list[Narrow] = []
     named: dict[str, Folder] = {}
     prices: list[Decimal] = []
     ids: frozenset[UUID] = frozenset()
+    labels: frozenset[Label] = frozenset()
+    pairs: frozenset[tuple[str, UUID]] = frozenset()
+    by_id: dict[UUID, int] = {}
+    by_price: dict[Decimal, int] = {}
+    pattern: re.Pattern | None = None
     cents: Decimal = pydantic.Field(Decimal(0), multiple_of=Decimal("0.01"))
 
 
@@ -72,6 +83,7 @@ class Plain:
     ids: set[UUID] | None = None
     by_price: dict[Decimal, int] | None = None
     cents: Annotated[Decimal, pydantic.Field(multiple_of=Decimal("0.01"))] = Decimal(0)
+    by_id: Annotated[dict[UUID, int], pydantic.Field(min_length=1)] | None = None
     anything: Any = None
 
 

@@ -38,7 +38,12 @@ def test_a_decimal_is_bounded_however_it_is_written(post):
             refusal(post(method, named={"a": {"prices": [number]}}))
             refusal(post(method, cents=number))
         assert post(method, cents="1e300").status_code in (200, 422)  # by the version of pydantic
-    refusal(post("plain", by_price={"1e999990": 1}))
+        refusal(post(method, by_price={"1e999990": 1}))
+
+
+@on_all_routers
+def test_an_overflow_inside_pydantic_is_bad_input(post):
+    assert "out of range" in refusal(post("folder", pattern="a{99999999999999}"))
 
 
 @on_all_routers
@@ -48,6 +53,35 @@ def test_keys_with_one_hash_are_refused(post, step, status):
     assert post("plain", by_price=dict.fromkeys(numbers, 1)).status_code == status
     for method in ("plain", "folder"):
         assert post(method, ids=[str(UUID(int=e)) for e in numbers]).status_code == status
+
+
+@on_all_routers
+@pytest.mark.parametrize(
+    ("method", "fields_of"),
+    [
+        ("plain", lambda ids: {"by_id": dict.fromkeys(ids, 1)}),
+        ("folder", lambda ids: {"by_id": dict.fromkeys(ids, 1)}),
+        ("folder", lambda ids: {"named": {"a": {"ids": [f"urn:uuid:{each}" for each in ids]}}}),
+        ("folder", lambda ids: {"pairs": [["a", each] for each in ids]}),
+        ("folder", lambda ids: {"labels": [{"id": each} for each in ids]}),
+        ("folder", lambda ids: {"labels": [{"id": ids[0], "parts": ids}, *[{"id": ids[0]}] * 40]}),
+    ],
+)
+def test_colliding_keys_are_refused_before_a_set_or_dict_has_them(
+    post, method, fields_of, monkeypatch
+):
+    def equal(one, other):
+        BUILT["comparisons"] += 1
+        return one.int == other.int
+
+    usual = [str(UUID(int=each)) for each in range(300)]
+    assert post(method, **fields_of(usual)).status_code == 200
+    colliding = [str(UUID(int=each * sys.hash_info.modulus)) for each in range(300)]
+    monkeypatch.setattr(UUID, "__eq__", equal)
+    for ids in (colliding, ["invalid", *colliding]):
+        BUILT.clear()
+        assert "same hash" in refusal(post(method, **fields_of(ids)))
+        assert BUILT["comparisons"] < 3000
 
 
 @on_all_routers

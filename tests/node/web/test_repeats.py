@@ -8,6 +8,7 @@ import pytest
 
 from node import DomainError, Entity, command, query
 from node.testkit import World
+from node.web import router
 from tests.node.web.claims import anyone, current_user
 from tests.node.web.test_router import Site, refusal
 from tests.node.web.test_strict import serve
@@ -40,6 +41,10 @@ async def request_number():
     return str(next(NUMBERS))
 
 
+async def nameless():
+    return ""
+
+
 @pytest.fixture
 def site():
     with World(seed=1, nodes="a", setup=[Buyer]) as world:
@@ -62,11 +67,20 @@ def test_a_repeat_gets_the_first_reply_whatever_its_defaults_and_filled_values(s
     assert "Idempotency-Key" in refusal(buy(site, "cup"))
 
 
-@pytest.mark.parametrize("guard", [{"public": True}, {"allow": anyone}])
+@pytest.mark.parametrize("guard", [{"public": True}, {"allow": anyone}, {"allow": nameless}])
 def test_an_anonymous_caller_does_not_get_the_reply_of_another(site, guard):
     serve(site, Buyer, Buyer.buy, fill={"note": current_user}, **guard)
     assert [buy(site, "tea", "ann", number=0).json() for _ in range(2)] == [1, 1]
     refusal(buy(site, "tea", "bob", number=0))
+
+
+def test_a_request_under_another_prefix_is_no_repeat(site):
+    serve(site, Buyer, Buyer.buy, user=current_user)
+    routes = router(site.client, Buyer, expose=[Buyer.buy], user=current_user)
+    site.app.include_router(routes, prefix="/staff")
+    body, headers = {"order": {"item": "tea"}}, {"x-user": "ann", "idempotency-key": "k"}
+    assert site.post("/staff/web-buyer/x/buy", body, headers=headers).json() == 1
+    assert "Idempotency-Key" in refusal(site.post("/web-buyer/x/buy", body, headers=headers))
 
 
 def test_a_refusal_leaves_the_key_free(site):
