@@ -11,7 +11,7 @@ from pathlib import Path
 
 from tests.mutants import catalog
 from tests.mutants.campaign import Campaign, Result
-from tests.mutants.tree import BrokenError, Tree
+from tests.mutants.tree import Tree
 
 CHECKOUT = Path(__file__).parents[2]
 HINTS = Path("build/mutants.json")
@@ -21,7 +21,9 @@ def main(argv=None, checkout=CHECKOUT, folder=catalog.FOLDER):
     parser = argparse.ArgumentParser(prog="python -m tests.mutants", description=__doc__)
     parser.add_argument("names", nargs="*", help="bugs or areas (default: all)")
     parser.add_argument("--list", action="store_true", help="list the bugs, and find stale ones")
-    parser.add_argument("--quick", action="store_true", help="leave out an area's slow tests")
+    suites = parser.add_mutually_exclusive_group()
+    suites.add_argument("--quick", action="store_true", help="leave out an area's slow tests")
+    suites.add_argument("--ci", action="store_true", help="use only the tests that CI runs")
     parser.add_argument(
         "--hang-limit", type=float, default=180.0, metavar="SECONDS", help="for one test"
     )
@@ -32,11 +34,7 @@ def main(argv=None, checkout=CHECKOUT, folder=catalog.FOLDER):
         parser.error(str(error))
     if arguments.list:
         return _list(bugs, checkout)
-    try:
-        results = _run(bugs, checkout, arguments)
-    except BrokenError as error:
-        print(f"the tests cannot run without a bug: {error}")
-        return 1
+    results = _run(bugs, checkout, arguments)
     counts = Counter(result.verdict.lower() for result in results.values())
     print(f"\n{len(bugs)} bugs:", ", ".join(f"{count} {name}" for name, count in counts.items()))
     failed = [bug for bug in bugs if results[bug.name].verdict not in ("caught", "excused")]
@@ -70,7 +68,8 @@ def _run(bugs, checkout, arguments):
 
     with tempfile.TemporaryDirectory(prefix="tenure-mutants-") as temporary:
         tree = Tree(checkout, Path(temporary), arguments.hang_limit)
-        return Campaign(tree, hints, report, is_quick=arguments.quick).run(bugs)
+        suite = "quick" if arguments.quick else "ci" if arguments.ci else "all"
+        return Campaign(tree, hints, report, suite).run(bugs)
 
 
 def _show(bug, result):

@@ -1,6 +1,7 @@
 """The bugs to plant. Each file in `bugs/` is an area:
 
     tests = ["tests/downing"]           # must catch every bug of the area
+    options = ["--postgresql"]          # optional: what pytest needs to run those tests
 
     [grant-counts-from-its-reply]       # the bug's name says what goes wrong
     source = "downing/contact.py"       # a file or a package, in which `old` occurs once
@@ -36,6 +37,7 @@ class Bug:
     new: str
     first: list[str] | tuple[()] = ()
     survives: str = ""
+    options: list[str] | tuple[()] = ()
 
     def mutate(self, root: Path) -> tuple[Path, str]:
         """Return the file that gets the bug, and its new text. Raises `StaleError`."""
@@ -61,7 +63,9 @@ def load(folder: Path = FOLDER) -> list[Bug]:
     for file in sorted(folder.glob("*.toml")):
         entries = tomllib.loads(file.read_text("utf-8"))
         tests = entries.pop("tests")
-        bugs += [Bug(name, file.stem, tests, **entry) for name, entry in entries.items()]
+        options = entries.pop("options", ())
+        for name, entry in entries.items():
+            bugs.append(Bug(name, file.stem, tests, options=options, **entry))
     return bugs
 
 

@@ -13,10 +13,12 @@ _INVALID = (ImportError, SyntaxError, NameError)
 
 def pytest_addoption(parser):
     parser.addoption("--outcomes", help="the file to which each outcome is appended")
+    parser.addoption("--without", action="append", default=[], help="the exact id of a test")
 
 
 @pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(items):
+def pytest_collection_modifyitems(config, items):
+    items[:] = [item for item in items if item.nodeid not in config.getoption("--without")]
     items.sort(key=lambda item: item.get_closest_marker("slow") is not None)
 
 

@@ -18,14 +18,28 @@ def doubled(count): return 2 * count
 def halved(count): return count // 2
 """
 TESTS = """
-import product
-def test_always_fails(): assert False
+import product, pytest
+leftovers = []
+def test_leaves_something(): leftovers.append(1)
+def test_fails_after_that(): assert not leftovers
+def test_the(): assert False  # its name is a prefix of the next one
 def test_the_limit(): assert not product.is_allowed(3)
 def test_doubling(): assert product.doubled(0) == 0
+@pytest.mark.slow
+def test_slowly(): assert product.doubled(1) == 2
+@pytest.mark.slow
+@pytest.mark.core
+def test_in_ci(request): assert not request.config.option.server or product.halved(6) == 3
 """
-CONFTEST = "def pytest_addoption(parser): parser.addoption('--hang-limit')"
+CONFTEST = """
+def pytest_addoption(parser):
+    parser.addoption("--hang-limit")
+    parser.addoption("--server", action="store_true")
+"""
 BUGS = """
 tests = ["tests/test_product.py"]
+options = ["--server"]
+third = {source = "product.py", old = "// 2", new = "// 3"}
 off-by-one = {source = "product.py", old = "< LIMIT", new = "<= LIMIT"}
 tripled = {source = "product.py", old = "2 * count", new = "3 * count"}
 shifted = {source = "product.py", old = "// 2", new = ">> 1", survives = "it is equivalent"}
@@ -48,19 +62,29 @@ def project(tmp_path, monkeypatch):
     return tmp_path
 
 
-def run(project, capsys, *arguments):
-    code = main(["--quick", *arguments], project, project / "bugs")
+def run(project, capsys, *arguments, suite=("--quick",)):
+    code = main([*suite, *arguments], project, project / "bugs")
     lines = [line.split() for line in capsys.readouterr().out.splitlines() if " area: " in line]
-    return code, {words[2]: words[0] for words in lines}
+    verdicts = {words[2]: words[0] for words in lines}
+    assert all(verdicts[words[2]] == words[0] for words in lines), "a verdict was taken back"
+    return code, verdicts
 
 
 @pytest.mark.slow
 def test_only_a_test_that_passes_without_the_bug_catches_it(project, capsys):
     verdicts = {"off-by-one": "caught", "tripled": "SURVIVED", "shifted": "excused"}
     assert run(project, capsys, *verdicts) == (1, verdicts)
-    assert json.loads((project / HINTS).read_text())["off-by-one"].endswith("::test_the_limit")
+    hints = json.loads((project / HINTS).read_text())
+    assert hints == {"off-by-one": "tests/test_product.py::test_the_limit"}
     assert run(project, capsys, "off-by-one") == (0, {"off-by-one": "caught"})
     assert (project / "product.py").read_text() == SOURCE
+
+
+@pytest.mark.slow
+def test_ci_gets_no_credit_for_a_test_that_it_leaves_out(project, capsys):
+    assert run(project, capsys, "tripled", suite=()) == (0, {"tripled": "caught"})
+    verdicts = {"third": "caught", "tripled": "SURVIVED"}
+    assert run(project, capsys, *verdicts, suite=["--ci"]) == (1, verdicts)
 
 
 @pytest.mark.slow

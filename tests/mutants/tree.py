@@ -31,6 +31,8 @@ class Tree:
         self._log = folder / "outcomes"
         self._hang_limit_s = hang_limit_s
         shutil.copytree(checkout, self.root, ignore=_NOT_COPIED, symlinks=True)
+        if (checkout / ".git").exists():  # the compatibility tests read the releases from it
+            (self.root / ".git").symlink_to((checkout / ".git").resolve())
 
     @contextlib.contextmanager
     def planted(self, bug: Bug) -> Iterator[None]:

@@ -48,6 +48,7 @@ async def open_transaction(server, statement):
         "DELETE FROM tenure_leases; UPDATE tenure_lease_counters SET counter = 1",
     ],
 )
+@pytest.mark.core
 async def test_tokens_grow_after_data_is_lost(url, open_store, sql, damage):
     store = open_store(url)
     first = await acquire(store)
@@ -55,6 +56,7 @@ async def test_tokens_grow_after_data_is_lost(url, open_store, sql, damage):
     assert (await acquire(store)).token > first.token
 
 
+@pytest.mark.core
 async def test_tokens_grow_while_the_server_clock_is_behind(url, open_store, sql):
     store = open_store(url)
     first = await acquire(store)
@@ -65,6 +67,7 @@ async def test_tokens_grow_while_the_server_clock_is_behind(url, open_store, sql
 
 
 @pytest.mark.parametrize("level", ["repeatable\\%20read", "serializable"])
+@pytest.mark.core
 async def test_races_have_one_winner_at_any_default_isolation_level(url, open_store, level):
     options = f"options=-c%20default_transaction_isolation={level}"
     stores = [open_store(f"{url}&{options}") for _ in range(4)]
@@ -225,6 +228,7 @@ async def test_standbys_are_never_used_and_tokens_grow_across_a_lossy_failover(o
             assert (await acquire(store, after=replicated)).token > lost.token
 
 
+@pytest.mark.core
 async def test_a_commit_that_missed_its_synchronous_standby_is_never_confirmed(open_store):
     with Postgresql(tcp=True) as primary:
         await open_store(primary.url()).read("job")

@@ -32,3 +32,10 @@ def long_after(count: int, cases: Iterable[object]) -> list[object]:
         case if index < count else pytest.param(case, marks=pytest.mark.long)
         for index, case in enumerate(cases)
     ]
+
+
+def seeds(*, ci: int, test_all: int, long: int) -> list[object]:
+    """Slow cases from 0, with the number that CI, `make test-all` and `make test-long` run."""
+    marks = [pytest.mark.core] * ci + [pytest.mark.extended] * (test_all - ci)
+    marks += [pytest.mark.long] * (long - test_all)
+    return [pytest.param(seed, marks=[pytest.mark.slow, mark]) for seed, mark in enumerate(marks)]

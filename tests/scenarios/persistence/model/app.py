@@ -7,6 +7,7 @@ import asyncio
 import itertools
 import random
 from collections import defaultdict
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from node import (
@@ -40,7 +41,16 @@ MAP_OPERATIONS = {"put": 3, "grow": 2, "pop": 1, "popitem": 1, "wipe": 1, "range
 OPERATIONS = WORK_OPERATIONS | MAP_OPERATIONS
 """The weight of each kind."""
 
-View = tuple[list[int], list[tuple[tuple[str, int], list[int]]]]
+
+@dataclass
+class Log:
+    """`steps` has indexes of `Recording.steps`, and `version` counts the migrations."""
+
+    steps: list[int] = field(default_factory=list)
+    version: int = 0
+
+
+View = tuple[list[int], int, list[tuple[tuple[str, int], list[int]]]]
 
 
 class RefusedError(DomainError, name="model.refused"):
@@ -55,6 +65,7 @@ class Step(NamedTuple):
     operations: list[tuple]
     rows: list
     reminders: set[str]
+    version: int
 
 
 class Recording:
@@ -65,6 +76,7 @@ class Recording:
         self.clock = clock
         self.tokens = itertools.count(1)
         self.is_calm = False
+        self.operations = OPERATIONS
         self.steps = []
         self.run_keys = defaultdict(set)
         self.job_results = set()
@@ -77,7 +89,7 @@ def copied(rows):
     return [(key, list(value)) for key, value in rows]
 
 
-class Box(Entity[list[int]], name="model-box", shard_count=6):
+class Box(Entity[Log], name="model-box", shard_count=6):
     rows = DurableMap[tuple[str, int], list[int]]()
 
     def __init__(self, entity_id, recording):
@@ -138,23 +150,22 @@ class Box(Entity[list[int]], name="model-box", shard_count=6):
                 return queue, getattr(self.jobs, kind)(queue)
             case "send":
                 recipient = rng.choice(IDS)
-                other = self.context.entities(Box)[recipient]
+                other = self.context.entities(type(self))[recipient]
                 self.outbox.send(other, other.post.message(self.context.entity_id, token))
                 return recipient, token
 
     def step(self, *cause, most=2, earlier=()):
         recording = self.recording
-        operations = [*earlier, *self.operate(OPERATIONS, most)]
+        operations = [*earlier, *self.operate(recording.operations, most)]
         active = {name for name in REMINDERS if self.reminders.is_active(name)}
-        self.state.append(len(recording.steps))
-        recording.steps.append(
-            Step(cause, recording.clock(), operations, copied(self.rows.items()), active)
-        )
+        self.state.steps.append(len(recording.steps))
+        seen = copied(self.rows.items()), active, self.state.version
+        recording.steps.append(Step(cause, recording.clock(), operations, *seen))
         if recording.happens(0.04):
             self.context.passivate()
         if recording.happens(0.12):
             raise recording.rng.choice([RefusedError, RefusedError, ZeroDivisionError])
-        return len(self.state)
+        return len(self.state.steps)
 
     @command
     def plain(self, token: int) -> int:
@@ -212,8 +223,8 @@ class Box(Entity[list[int]], name="model-box", shard_count=6):
 
     @query
     def read(self) -> View:
-        return self.state, self.rows.range()
+        return self.state.steps, self.state.version, self.rows.range()
 
     @query(from_memory=True)
     def peek(self) -> View:
-        return self.state, self.rows.range()
+        return self.state.steps, self.state.version, self.rows.range()

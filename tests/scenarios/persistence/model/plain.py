@@ -10,8 +10,12 @@ class Reminder(NamedTuple):
     due_s: float
 
 
+def migrated(value: list[int]) -> list[int]:
+    return [*value, -1]
+
+
 class Model:
-    """Replays `steps`. `maps[n]` has the rows after the first `n` of them."""
+    """Replays `steps`. `maps[n, version]` has the rows after the first `n` of them."""
 
     def __init__(self, steps):
         self.steps = steps
@@ -23,13 +27,19 @@ class Model:
         self.sent = defaultdict(list)
         self.received = defaultdict(list)
         self.returned = []
-        self.maps = [[]]
-        for step in steps:
+        self.maps = {(0, 0): [], (0, 1): []}
+        for number, step in enumerate(steps, 1):
+            assert (number - 1, step.version) in self.maps, f"the version is wrong: {step}"
+            self.rows = dict(self.maps[number - 1, step.version])
             self._begin(step)
             for operation in step.operations:
                 self._apply(operation)
-            self.maps.append(sorted(self.rows.items()))
-            assert step.rows == self.maps[-1], f"the map differs: {step}"
+            rows = self.maps[number, step.version] = sorted(self.rows.items())
+            if step.version == 0:
+                self.maps[number, 1] = [(key, migrated(value)) for key, value in rows]
+            if step.cause[0] == "repair":  # its function sees only the state
+                continue
+            assert step.rows == rows, f"the map differs: {step}"
             assert step.reminders == set(self.reminders), f"the reminders differ: {step}"
 
     @property
@@ -88,7 +98,7 @@ class Model:
                 self.reminders[name] = Reminder(True, token, due_s)
             case "unset", name:
                 self.reminders.pop(name, None)
-            case "enqueue", queue, token:
+            case "enqueue" | "wait" | "limit", queue, token:
                 self.queues[queue].append(token)
             case "cancel", queue, was_running:
                 if was_running:
