@@ -31,7 +31,7 @@ FINISHED_WITHIN_S = 120
 
 def draw_features(seed):
     dice = random.Random(f"features {seed}")
-    return {each for each in FEATURES if dice.random() < 0.6}
+    return {each for each in FEATURES if dice.random() < 0.7}
 
 
 class Drawn(Cluster):
