@@ -1,0 +1,226 @@
+"""The recipes keep their promises through crashes, deploys and failing neighbours."""
+
+import asyncio
+import json
+import sys
+import types
+from collections import Counter
+from contextlib import asynccontextmanager
+from datetime import timedelta
+
+import pytest
+
+from node import ActorSystem, DomainError, Entity, JobCancelledError, Settings, command, query
+from node.testkit import World
+from tests.docs.pages import block, load, markers, type_check
+from tests.support.marks import slow_after_first
+from tests.support.servers.postgresql import Postgresql
+from tests.support.waiting import PATIENCE_S, until
+
+PAGE = "docs/recipes.md"
+ROOMS = ("docs/feeds-reference.md", "chat")
+
+
+def upset(world, setup):
+    for member in "abc":
+        world.crash(member)
+        world.run_for(s=3)
+        world.restart(member)
+        world.until_all_up()
+    world.deploy(setup, rolling=True)
+
+
+class Order(Entity[int], name="recipes.order"):
+    """Unlike the guide's order, this one shows a repeated payment."""
+
+    @command
+    def pay(self, cents: int) -> None:
+        if cents < 0:
+            raise DomainError("negative")
+        self.state += cents
+
+    @query
+    def paid(self) -> int:
+        return self.state
+
+
+@pytest.mark.core
+@pytest.mark.postgresql
+async def test_the_relay_delivers_each_committed_row_once(monkeypatch, caplog, expect_warning):
+    import asyncpg
+
+    expect_warning("postponing payment")
+    monkeypatch.setitem(sys.modules, "orders", types.SimpleNamespace(Order=Order))
+    relay = load(PAGE, "relay").Relay
+    insert = "INSERT INTO payments_due (order_id, cents) VALUES ($1, $2)"
+
+    async def drained():
+        while await pool.fetchval("SELECT count(*) FROM payments_due WHERE order_id = 'a'"):
+            await asyncio.sleep(0.05)
+
+    with Postgresql(tcp=True) as server:
+        async with (
+            asyncio.timeout(3 * PATIENCE_S),
+            asyncpg.create_pool(server.url(), min_size=1, max_size=4) as pool,
+            pool.acquire() as slow,
+            ActorSystem(Settings(port=0, found=True, journal="memory:")) as system,
+        ):
+            await pool.execute(block(PAGE, "table"))
+            await pool.execute("CREATE TABLE pins (id uuid REFERENCES payments_due)")
+            await slow.execute("BEGIN")
+            await slow.execute(insert, "a", 1000)
+            await pool.executemany(insert, [("refused", -1), ("", 1)] * 51)
+            await pool.executemany(insert, [("a", 1)] * 150)
+            # These references fail each DELETE, as would a crash after the call.
+            await pool.execute("INSERT INTO pins SELECT id FROM payments_due")
+            system.host(Order)
+            system.host(relay, pool)
+            await until(lambda: "the database is unavailable" in caplog.text)
+            await pool.execute("DELETE FROM pins")
+            await drained()
+            assert await system.entities(Order)["a"].paid() == 150
+            await slow.execute("COMMIT")
+            await drained()
+            assert await system.entities(Order)["a"].paid() == 1150
+            assert await pool.fetchval("SELECT count(*) FROM payments_due") == 102
+
+
+@pytest.mark.parametrize("delay_s", slow_after_first([0.01, 0, 0.005, 0.02, 10]))
+def test_a_cancellation_ends_one_whole_tree(delay_s, expect_warning):
+    expect_warning("unreachable")
+    part = load(PAGE, "tree").Part
+    begun = set()
+    finished = Counter()
+
+    async def work(name):
+        begun.add(name)
+        if len(name) < 3:
+            return [name + child for child in "123"]
+        await asyncio.sleep(3600)
+        finished[name[0]] += 1
+        return []
+
+    def setup(system):
+        system.host(part, work)
+
+    with World(1, "a b c", setup=setup) as world:
+        parts = world.until_all_up().client("web").entities(part)
+        world.run(parts["z"].cancel(), node="web")
+        for root in "zyx":
+            world.run(parts[root].begin(), node="web")
+        world.run_until(lambda: "x1" in begun)
+        world.run_for(s=delay_s)
+        world.run(parts["x"].cancel(), node="web")
+        world.crash("a")
+        world.run_for(s=10)
+        world.restart("a")
+        world.until_all_up().deploy(setup, rolling=True)
+        world.skip(s=4000)
+        world.run(parts["y"].build.result("build"), node="web")
+        with pytest.raises(JobCancelledError):
+            world.run(parts["x"].build.result("build"), node="web")
+    assert finished == {"y": 9}
+
+
+@pytest.mark.core
+@pytest.mark.dev_extra
+def test_the_agent_pays_only_approved_refunds_and_repeats_no_call(caplog, expect_warning):
+    from pydantic_ai.messages import ModelResponse, TextPart, ToolCallPart
+    from pydantic_ai.models.function import FunctionModel
+
+    expect_warning("unreachable")
+    desk_type = load(PAGE, "agent").Desk
+    requests = []
+    payments = []
+
+    async def respond(messages, info):
+        requests.append(len(messages))
+        if len(requests) == 1:
+            raise ConnectionError
+        if len(messages) == 1:
+            # Some providers number their tool calls, so each question has the same ids.
+            return ModelResponse([ToolCallPart("refund", {"cents": n}, str(n)) for n in (5, 7)])
+        paid = [part.tool_call_id for part in messages[-1].parts if part.content == "refunded"]
+        return ModelResponse([TextPart(f"paid {paid}")])
+
+    async def pay(cents, key):
+        payments.append(cents)
+
+    def setup(system):
+        system.host(desk_type, FunctionModel(respond), pay)
+
+    with World(1, "a b c", setup=setup) as world:
+        desk = world.until_all_up().client("web").entities(desk_type)["1"]
+        world.run(desk.ask("refund both"), node="web")
+        world.run_for(s=5)
+        upset(world, setup)
+        refunds = world.run(desk.refunds(), node="web")
+        (call,) = [call for call, refund in refunds.items() if refund == ('{"cents":7}', False)]
+        assert payments == []
+        for answer in ("paid ['7']", "paid []"):
+            world.run(desk.approve(call), node="web")
+            world.run_for(s=5)
+            world.deploy(setup, rolling=True)
+            world.skip(s=timedelta(days=3))
+            assert world.run(desk.answer.result("answers"), node="web") == answer
+            world.run(desk.ask("again"), node="web")
+            world.run_for(s=5)
+    assert payments == [7]
+    assert "stays in memory" not in caplog.text
+    assert requests == [1, 1, 3, 1, 3, 1]
+
+
+def test_a_page_that_reconnects_misses_and_repeats_nothing(monkeypatch, expect_warning):
+    from fastapi import WebSocket
+
+    expect_warning("unreachable")
+    monkeypatch.setitem(sys.modules, "rooms", load(*ROOMS))
+    recipe = load(PAGE, "bridge")
+
+    @asynccontextmanager
+    async def connected(user, cursor):
+        incoming = asyncio.Queue()
+        outgoing = asyncio.Queue()
+        incoming.put_nowait({"type": "websocket.connect"})
+        socket = WebSocket({"type": "websocket"}, incoming.get, outgoing.put)
+        serving = asyncio.create_task(recipe.bridge(socket, room, user, cursor))
+        assert (await outgoing.get())["type"] == "websocket.accept"
+        yield incoming, outgoing
+        incoming.put_nowait({"type": "websocket.disconnect", "code": 1001})
+        await serving
+
+    async def visit(user, cursor, texts):
+        """Say each text, and return the lines up to the last of them."""
+        lines = []
+        replies = []
+        async with connected(user, cursor) as (incoming, outgoing):
+            for number, text in enumerate(texts):
+                request = json.dumps({"id": number, "text": text})
+                incoming.put_nowait({"type": "websocket.receive", "text": request})
+            while len(replies) < len(texts) or not lines or lines[-1]["text"] != texts[-1]:
+                frame = json.loads((await outgoing.get())["text"])
+                (lines if "cursor" in frame else replies).append(frame)
+        assert replies == [{"id": number} for number in range(len(texts))]
+        return lines
+
+    async def return_too_late(cursor):
+        await asyncio.gather(*(room.say("b", "more") for _ in range(500)))
+        async with connected("a", cursor) as (_, outgoing):
+            return (await outgoing.get())["code"]
+
+    with World(1, "a b c", setup=[recipe.Room]) as world:
+        room = world.until_all_up().client("web").entities(recipe.Room)["1"]
+        (first,) = world.run(visit("a", None, ["one"]), node="web")
+        upset(world, [recipe.Room])
+        world.run(visit("b", None, ["two"]), node="web")
+        lines = world.run(visit("a", first["cursor"], ["one", "three"]), node="web")
+        assert [(line["user"], line["text"]) for line in lines] == [("b", "two"), ("a", "three")]
+        assert world.run(return_too_late(first["cursor"]), node="web") == 4000
+
+
+@pytest.mark.dev_extra
+def test_the_recipes_are_well_typed(tmp_path):
+    (tmp_path / "orders.py").write_text(block("docs/jobs.md", "order"))
+    (tmp_path / "rooms.py").write_text(block(*ROOMS))
+    header = "# mypy: disable-error-code=import-untyped\n"  # asyncpg has no types
+    type_check(tmp_path, *(header + block(PAGE, name) for name in markers(PAGE, "python")))
