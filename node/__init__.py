@@ -89,6 +89,7 @@ if TYPE_CHECKING:
     from node.journal.errors import JournalError as JournalError
     from node.journal.errors import JournalUnavailableError as JournalUnavailableError
     from node.journal.store import Journal as Journal
+    from node.limits.declaration import Limit as Limit
     from node.management.registry import register_metrics as register_metrics
     from node.management.tracing import enable_tracing as enable_tracing
     from node.methods.actors import Entity as Entity
@@ -176,6 +177,7 @@ _HOMES = {
     "node.feeds.topics": ("Topic",),
     "node.journal.errors": ("JournalError", "JournalUnavailableError"),
     "node.journal.store": ("Journal",),
+    "node.limits.declaration": ("Limit",),
     "node.management.registry": ("register_metrics",),
     "node.management.tracing": ("enable_tracing",),
     "node.methods.actors": ("Entity", "PersistentEntity", "PersistentSingleton", "Singleton"),

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from types import ModuleType
 
+from node.limits.declaration import DECLARED
 from node.serialization.definitions import replacing
 from node.testkit.timeline import WorldError
 
@@ -20,13 +21,17 @@ _numbers = itertools.count(1)
 @contextlib.contextmanager
 def loaded(source: str | os.PathLike[str]) -> Iterator[ModuleType]:
     """Run a module's name or file as a new module, which has its wire names inside the block."""
+    from unittest.mock import patch
+
     path, package = _locate(source)
     module = ModuleType(f"{path.stem}_release_{next(_numbers)}")
     module.__file__ = str(path)
     module.__package__ = package
     sys.modules[module.__name__] = module  # annotations are resolved there, also later
-    with replacing(module.__name__):
+    imported = dict(DECLARED)
+    with replacing(module.__name__), patch.dict(DECLARED, clear=True):  # it may change a `Limit`
         exec(compile(path.read_bytes(), path, "exec", dont_inherit=True), vars(module))
+        DECLARED.update(imported | DECLARED)
         yield module
 
 

@@ -23,6 +23,7 @@ from node.feeds.host.stored_items import stored_items
 from node.feeds.topics import TYPE_NAME as TOPICS
 from node.journal.errors import JournalDamagedError, JournalNotFoundError
 from node.journal.store import Event, Head, Journal, Loaded, Name, Range, Reminder, Span
+from node.limits.declaration import TYPE_NAME as LIMITS
 from node.management.checklist.rules import Finding
 from node.monitoring.inspection.trial import job_values
 from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
@@ -123,7 +124,7 @@ def _type_at(path: str) -> StoredType | None:
 
 
 def _is_of_runtime(name: str) -> bool:
-    return "/" in name or name in (CATALOG, TOPICS) or name.startswith(PROJECTION_PREFIX)
+    return "/" in name or name in (CATALOG, LIMITS, TOPICS) or name.startswith(PROJECTION_PREFIX)
 
 
 async def _heads(journal: Journal, cluster: str, stored: StoredType) -> AsyncIterator[list[Head]]:

@@ -33,6 +33,7 @@ from node.persistence.state.policies import DurableState
 from node.persistence.state.unused import watch_state
 from node.persistence.work.inbox import MARKS_RANGE, keyed_content
 from node.persistence.work.job.entry import JobEntry
+from node.persistence.work.job.permits import NeedsPermit
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.job.watchers import Ended, WatcherEntry
 from node.persistence.work.job.watching import Watch
@@ -229,7 +230,7 @@ class Life:
             return False
         if type(message := message_of(item)) is Terminated:
             return message.ref in (cell.watching or ())
-        if type(message) in (Watch, Ended):
+        if type(message) in (Watch, Ended, NeedsPermit):
             return False
         if type(message) in cell.runtime.publishing.handlers:
             return not self.is_erased

@@ -8,7 +8,7 @@
                   `failed`                                           BACKING_OFF
                   `lost` with its member                             DUE, or BACKING_OFF (postponed)
                   either of these, without attempts left             ENDED
-                  a job only waits                                   WAITING, without its history
+                  `rested`, because a job only waits                 WAITING
     BACKING_OFF   `wait_s` has passed                                DUE
     any above     `parked`, because this code cannot read it         PARKED
     PARKED        the code can read it                               DUE
@@ -121,6 +121,12 @@ class Status(NamedTuple):
             return self._replace(is_idle=False) if self.is_idle else self
         status = self._replace(is_idle=True, error="")
         return status._replace(lost=0, blamed=0) if idle_s >= STEADY_S else status
+
+    def rested(self, *, keeps_failures: bool) -> Status:
+        """The job only waits. A wait for a permit `keeps_failures`, unless the job has advanced."""
+        if keeps_failures and (status := self._judged()).used:
+            return status._replace(phase=Phase.WAITING, error="", is_idle=False)
+        return Status(commits=self.commits)
 
     def spared(self) -> Status:
         """The failure that follows uses no attempt."""

@@ -24,6 +24,7 @@ from node.persistence.work.job.entry import (
     new_job,
     starter_of,
 )
+from node.persistence.work.job.permits import NeedsPermit, serve_needs_permit
 from node.persistence.work.job.runs import JobOutcome
 from node.persistence.work.job.watchers import Ended
 from node.persistence.work.job.watching import Watch, serve_ended, serve_watch
@@ -153,15 +154,17 @@ def _is_pending(work: PendingWork, name: bytes) -> bool:
 
 def is_about_jobs(query: object) -> bool:
     """Return whether `serve` takes a query, in place of a handler."""
-    return hasattr(query, "_tenure_job") or type(query) is Watch or type(query) is Ended
+    return hasattr(query, "_tenure_job") or type(query) in (Watch, Ended, NeedsPermit)
 
 
 def serve(work: PendingWork, query: object, asker: Asker) -> None:
-    """Answer a proxy's `JOB.result(key)` once there is an outcome, or a message of `run.result`."""
+    """Answer a proxy's `JOB.result(key)` once there is an outcome, or a message about a wait."""
     if isinstance(query, Watch):
         serve_watch(work, query, asker, is_pending=_is_pending(work, query.name))
     elif isinstance(query, Ended):
         serve_ended(work, query, asker)
+    elif isinstance(query, NeedsPermit):
+        serve_needs_permit(work, query, asker)
     else:
         work.waiters = work.waiters or ResultWaiters(work, functools.partial(_is_pending, work))
         work.waiters.add(query, asker)

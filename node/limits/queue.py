@@ -1,0 +1,187 @@
+"""Decide which steps of one limit may run. This is a pure state machine over a sorted map.
+
+A step has a *ticket*, which waits or is granted. The rows are part of the journal's format:
+
+    ("ticket", slot, 0, 0)                the `Ticket`
+    ("granted", slot, 0, 0)               its slot, if it has a permit
+    ("queue", tenant, -priority, number)  its slot, if it waits
+    ("age", "", 0, number)                the same, oldest first
+    ("share", tenant, 0, 0)               the `Share` of a tenant with tickets
+    ("next", "", permits, turn)           a tenant with waiting tickets; the first one goes next
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from math import inf
+from typing import TYPE_CHECKING, Any
+
+from node.limits.declaration import NUMBER_MAX, Bounds
+from node.serialization.messages import message
+
+if TYPE_CHECKING:
+    from node.persistence.state.maps.entries import MapEntries
+
+GRANTS_MAX = 100  # per call, so that they fit one commit
+LEAD_S = 0.25  # by which a grant precedes its start under a rate, to wake the job
+DELAY_MAX_S = 1.0  # of a reserved start; a step that would wait longer returns to the queue
+
+Key = tuple[str, str, int, int]
+
+
+@message("tenure.limit.ticket")
+class Ticket:
+    """One step's request. A newer `token` voids what the job has said under an earlier one."""
+
+    slot: str
+    token: int
+    path: str  # of the job's actor
+    directions: list[Any]
+    row_key: bytes
+    wait: str
+    tenant: str
+    priority: int
+    number: int = 0
+    since: float = 0.0
+    is_granted: bool = False
+    is_used: bool = False  # the step has been allowed to start
+
+
+@message("tenure.limit.share")
+class Share:
+    """The tickets of one tenant. Of tenants with equally many permits, the lowest turn is next."""
+
+    running: int = 0
+    waiting: int = 0
+    turn: int = 0
+
+
+@dataclass
+class Totals:
+    """The state beside the map. Its times are Unix times."""
+
+    declared: Bounds = field(default_factory=Bounds)
+    override: Bounds = field(default_factory=Bounds)
+    is_paused: bool = False
+    running: int = 0
+    waiting: int = 0
+    last_number: int = 0
+    last_grant: float = 0.0
+    last_start: float = 0.0
+
+
+class Queue:
+    """The tickets of one limit, at the Unix time `now`."""
+
+    def __init__(self, totals: Totals, rows: MapEntries[Key, Any], now: float) -> None:
+        override: dict[str, Any] = totals.override.given()
+        self.bounds = replace(totals.declared, **override)
+        self._totals = totals
+        self._rows = rows
+        self._now = now
+
+    def get(self, slot: str) -> Ticket | None:
+        """Return the ticket of a step."""
+        return self._rows.get(("ticket", slot, 0, 0))
+
+    def tickets(self, *prefix: str, limit: int | None = None) -> list[Ticket]:
+        """Return the first tickets of an index."""
+        slots = self._rows.range(prefix=prefix, limit=limit)
+        return [self._rows["ticket", slot, 0, 0] for _, slot in slots]
+
+    def add(self, ticket: Ticket) -> None:
+        """Queue a new ticket, or renew the token of a known one."""
+        if known := self.get(ticket.slot):
+            self._rows["ticket", ticket.slot, 0, 0] = replace(known, token=ticket.token)
+        else:
+            self._index(replace(ticket, number=self._next_number(), since=self._now), 1)
+
+    def remove(self, ticket: Ticket) -> None:
+        """Delete a ticket, which frees its permit."""
+        self._index(ticket, -1)
+
+    def put_back(self, ticket: Ticket, *, is_last: bool = False) -> None:
+        """Free a ticket's permit, and queue it in its former place or behind its tenant's others."""
+        self.remove(ticket)
+        if is_last:
+            ticket = replace(ticket, number=self._next_number(), priority=-NUMBER_MAX)
+        self._index(replace(ticket, is_granted=False, is_used=False), 1)
+
+    def grant(self) -> list[Ticket]:
+        """Grant the permits that are due, and return their tickets."""
+        granted: list[Ticket] = []
+        while len(granted) < GRANTS_MAX and self.next_grant_s() == 0:
+            [(_, tenant)] = self._rows.range(prefix=("next",), limit=1)
+            [ticket] = self.tickets("queue", tenant, limit=1)
+            self._totals.last_grant = self._next_granted_start()
+            self.remove(ticket)
+            granted.append(replace(ticket, is_granted=True))
+            self._index(granted[-1], 1)
+        return granted
+
+    def next_grant_s(self) -> float:
+        """Return the time until a permit is due, which is infinite if none is free or wanted."""
+        for (_, _, permits, _), _ in self._rows.range(prefix=("next",), limit=1):
+            if self._allows(self._totals.running + 1, permits + 1):
+                return max(0.0, self._next_granted_start() - LEAD_S - self._now)
+        return inf
+
+    def start(self, ticket: Ticket) -> float | None:
+        """Reserve a start and return its delay, or None if the step has to wait.
+
+        A permit is not enough, because the bounds may have changed, and retries count for the rate.
+        """
+        at, share = self._after(self._totals.last_start), self._rows["share", ticket.tenant, 0, 0]
+        is_allowed = ticket.is_granted and self._allows(self._totals.running, share.running)
+        if not is_allowed or at > self._now + DELAY_MAX_S:
+            return None
+        self._totals.last_start = at
+        self._rows["ticket", ticket.slot, 0, 0] = replace(ticket, is_used=True)
+        return at - self._now
+
+    def _allows(self, running: int, of_tenant: int) -> bool:
+        fits_tenant = of_tenant <= (self.bounds.running_per_tenant or inf)
+        return (
+            fits_tenant and running <= (self.bounds.running or inf) and not self._totals.is_paused
+        )
+
+    def _next_granted_start(self) -> float:
+        return self._after(max(self._totals.last_grant, self._totals.last_start))
+
+    def _after(self, start: float) -> float:
+        rate = self.bounds.per_second
+        return self._now if rate is None else max(self._now, start + 1 / rate)
+
+    def _next_number(self) -> int:
+        self._totals.last_number += 1
+        return self._totals.last_number
+
+    def _index(self, ticket: Ticket, change: int) -> None:
+        """Add (1) or delete (-1) the rows of a ticket."""
+        rows: dict[Key, object] = {("ticket", ticket.slot, 0, 0): ticket}
+        if ticket.is_granted:
+            rows["granted", ticket.slot, 0, 0] = ticket.slot
+            self._count(ticket.tenant, running=change)
+        else:
+            rows["queue", ticket.tenant, -ticket.priority, ticket.number] = ticket.slot
+            rows["age", "", 0, ticket.number] = ticket.slot
+            self._count(ticket.tenant, waiting=change)
+        for key, value in rows.items():
+            if change > 0:
+                self._rows[key] = value
+            else:
+                del self._rows[key]
+
+    def _count(self, tenant: str, running: int = 0, waiting: int = 0) -> None:
+        """Update a tenant's share. One that gets or frees a permit goes behind its equals."""
+        self._totals.running += running
+        self._totals.waiting += waiting
+        old = self._rows.pop(("share", tenant, 0, 0), Share())
+        turn = self._next_number() if running or not old.waiting else old.turn
+        new = Share(old.running + running, old.waiting + waiting, turn)
+        if old.waiting:
+            del self._rows["next", "", old.running, old.turn]
+        if new.waiting:
+            self._rows["next", "", new.running, new.turn] = tenant
+        if new.waiting or new.running:
+            self._rows["share", tenant, 0, 0] = new

@@ -1,0 +1,94 @@
+"""A step's calls to the ledger of its limit."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+from node.actors.calls.ask import LocalAsk
+from node.actors.calls.dated_keys import new_key
+from node.actors.calls.execution import hash_of
+from node.actors.calls.retrying import start_ask
+from node.actors.cell import Cell
+from node.limits.declaration import Bounds
+from node.limits.ledger import CHECK_S, Ledger
+from node.limits.queue import Ticket
+from node.methods.proxies import ref_of
+from node.persistence.errors import PersistError
+from node.persistence.work.job.step_log import WITHIN
+
+LATE_S, LATE_PART = 0.1, 0.05  # by which a start may miss its time, or that part of the interval
+
+
+class Request:
+    """The `Issuer` of one step. Raises `PersistError` if the ledger could not reach its actor."""
+
+    def __init__(
+        self, cell: Cell, limit_id: str, bounds: Bounds, tenant: str, priority: int
+    ) -> None:
+        self.name = f"limit {limit_id}".replace(WITHIN, 2 * WITHIN)
+        self._runtime: Any = cell.runtime
+        router = self._runtime.router(cell.path, 0)
+        if router is None or router.stream_at(cell.path) is None:
+            raise PersistError(
+                f"{cell.path} cannot use the {self.name}, which could not reach a spawned actor: "
+                f"run the job in an entity or a singleton, or use running_max"
+            )
+        self._runtime.context.copy().run(self._runtime.persistence().host_limits)
+        self._ledger = Ledger._tenure_handle(self._runtime.router(Ledger._tenure_prefix, 0))[
+            limit_id
+        ]
+        self._address = cell.path, router.directions_to(cell.path)
+        self._place = str.__str__(tenant), int(priority)
+        self._bounds = bounds
+        self._token = 0
+        self._tolerance = 1
+
+    async def enter(self, row_key: bytes, wait: str, *, is_resumed: bool) -> bool:
+        """Return True when the step may start, or False if it is queued. Raises `TenureError`."""
+        slot, clock = self._slot(row_key, wait), self._runtime.clock
+        while True:
+            self._token = self._runtime.rng.getrandbits(63)
+            ticket = Ticket(slot, self._token, *self._address, row_key, wait, *self._place)
+            sent_at = clock()
+            entry = await self._call(self._ledger.enter, ticket, self._bounds, is_resumed)
+            if entry.delay_s is None:
+                # The ledger cannot do this itself: a late request may be of a step that now runs.
+                if entry.is_granted:
+                    await self._call(self._ledger.leave, slot, self._token, True)
+                return False
+            if entry.per_second is None:
+                return True
+            await asyncio.sleep(entry.delay_s)
+            # Starts that a stall has delayed would come all at once, so they ask again.
+            late_s = clock() - sent_at - entry.delay_s
+            if late_s <= self._tolerance * max(LATE_S, LATE_PART / entry.per_second):
+                return True
+            self._tolerance *= 2  # a journal that is always slow must not stop all steps
+
+    def leave(self, row_key: bytes, wait: str, *, is_done: bool) -> None:
+        """Free the permit of a step that `is_done`, or else have the ledger ask about it."""
+        slot = self._slot(row_key, wait)
+        call = (self._ledger.leave, slot, self._token) if is_done else (self._ledger.doubt, slot)
+        self._send(*call)
+
+    def _slot(self, row_key: bytes, wait: str) -> str:
+        return hash_of(self._address[0].encode(), row_key, wait.encode()).hex()
+
+    async def _call(self, method: Any, *args: object) -> Any:
+        ask = self._send(method, *args)
+        await ask.future
+        if ask.error is not None:
+            raise ask.error
+        return ask.value
+
+    def _send(self, method: Any, *args: object) -> LocalAsk:
+        """Call outside the job's execution, which would give each attempt the first one's reply."""
+        runtime, ref = self._runtime, ref_of(self._ledger)
+        call = method.options(key=new_key(runtime.rng, runtime.key_time_s())).message(*args)
+        ask: LocalAsk = runtime.context.copy().run(start_ask, runtime, ref, call, CHECK_S, _ignore)
+        return ask
+
+
+def _ignore(ask: LocalAsk) -> None:
+    """Accept any outcome, because the ledger's next check makes up for a lost call."""

@@ -1,0 +1,216 @@
+"""Let a step wait for a permit, and tell its issuer whether the job still needs that.
+
+Each run of a step's function asks first, so a permit can safely be taken back whenever that
+function is not running. The log has only the time of the next request, and no outcome. A limited
+step is therefore stored like any other, and waiting does not count as an advance of its job.
+"""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
+
+import msgpack
+
+from node.actors.calls.ask import Asker
+from node.actors.calls.execution import cancel_caller
+from node.actors.supervision import describe
+from node.errors import TenureError
+from node.persistence.commits.transaction import Transaction
+from node.persistence.formats.job_rows import WITH_WAITS, Waiting
+from node.persistence.work.job.step_log import QUEUED, WITHIN, steps_around
+from node.persistence.work.job.waits import LISTED_MAX, REPLAY_S
+from node.persistence.work.job.watching import PAUSE_MAX_S, PAUSE_PART, PAUSE_S, serve_with_log
+from node.persistence.work.life_cycle import Phase
+from node.persistence.work.pending import PendingWork
+from node.serialization.messages import Ask, message
+
+if TYPE_CHECKING:
+    from node.persistence.work.job.entry import JobEntry
+    from node.persistence.work.job.executions import Step
+
+ASK_AGAIN_S = 600.0  # at first; a deploy may have removed the limit, which then wakes no step
+RETURN_S = 5.0  # for which a permit is kept for an attempt that is on its way to the step
+REACTION_S = 0.1  # after which a job has usually caught a step's exception, or has failed
+
+
+@message("tenure.job.needs-permit", read_only=True)
+class NeedsPermit(Ask[bool]):
+    """Asks whether a step still needs its permit or place, and wakes it if that `is_granted`."""
+
+    row_key: bytes
+    wait: str  # the step's label, followed by the name of the issuer
+    is_granted: bool
+
+
+class Issuer(Protocol):
+    """The source of one step's permit. `node.limits.requests` implements and documents it."""
+
+    name: str
+
+    async def enter(self, row_key: bytes, wait: str, *, is_resumed: bool) -> bool: ...
+    def leave(self, row_key: bytes, wait: str, *, is_done: bool) -> None: ...
+
+
+class _Queued(NamedTuple):
+    """The Unix times of a wait for a permit. They are part of the journal's format."""
+
+    since: float = 0.0
+    asked_at: float = 0.0
+    ask_at: float = 0.0  # or 0 once the step was woken, or has lost its place
+
+    @classmethod
+    def read(cls, job: JobEntry, wait: str) -> _Queued:
+        logged = job.log.get(QUEUED + wait.encode())
+        return cls() if logged is None else cls(*msgpack.unpackb(logged.outcome))
+
+    def write(self, job: JobEntry, wait: str, transaction: Transaction) -> None:
+        job.log.set(transaction, QUEUED + wait.encode(), msgpack.packb(self))
+
+
+class Permit:
+    """One run of a limited step, from its request until its function has ended."""
+
+    def __init__(self, step: Step, issuer: Issuer) -> None:
+        self._step = step
+        self._issuer = issuer
+        self._job = step.attempt.entry
+        self._runtime = self._job.work.cell.runtime
+        self._wait = f"{step.label} {WITHIN} {issuer.name}"
+        self._task = cast("asyncio.Task[Any]", asyncio.current_task())
+        self._is_woken = False
+
+    async def run(self, function: Callable[[], Awaitable[bytes]]) -> bytes:
+        """Wait for the permit, call the step's function, and free the permit unless that raises."""
+        permits, key = self._job.work.persistence.permits, (self._job.key, self._wait)
+        while key in permits and permits[key].is_in_use():  # by an earlier attempt
+            await asyncio.sleep(REACTION_S)
+        permits[key] = self
+        try:
+            await self._take()
+            outcome = await function()
+            if await self._is_interrupted():
+                await self._take()
+                outcome = await function()
+        except (Exception, asyncio.CancelledError):
+            context = self._runtime.context.copy()
+            self._runtime.loop.call_later(REACTION_S, self._leave_unless_needed, context=context)
+            raise
+        finally:
+            if permits.get(key) is self:
+                del permits[key]
+        self._issuer.leave(*key, is_done=True)
+        return outcome
+
+    async def _is_interrupted(self) -> bool:
+        """Let `World(interrupt=True)` repeat the step, but only once, because a repeat may rest."""
+        step, interrupter = self._step, self._runtime.interrupter
+        if interrupter is None or step.has_waited or not step.attempt.is_current:
+            return False
+        is_first = interrupter.stops_job(step.key, self._job.work.now() - step.began_at, 0, "end")
+        await asyncio.sleep(interrupter.pause_s(step.key) if is_first else 0)
+        return is_first
+
+    def is_in_use(self) -> bool:
+        """Return whether its task still runs, and cancel a task that has outlived its attempt."""
+        if self._step.attempt.has_ended and not self._task.cancelling():
+            self._task.cancel()
+        return not self._task.done()
+
+    def wake(self) -> None:
+        """Let the step ask again."""
+        self._is_woken = True
+        if wait := self._step.attempt.waits.open.get(self._wait):
+            wait.wake()
+
+    def _leave_unless_needed(self) -> None:
+        work, question = self._job.work, NeedsPermit(self._job.key, self._wait, False)
+        if not work.cell.closed and not _is_needed(work, question):
+            self._issuer.leave(self._job.key, self._wait, is_done=False)
+
+    async def _take(self) -> None:
+        step, attempt, job = self._step, self._step.attempt, self._job
+        step.is_queued = True
+        while True:
+            since, asked_at, ask_at = _Queued.read(job, self._wait)
+            is_due = ask_at <= self._runtime.wall_clock() + REACTION_S or asked_at < job.retried_at
+            if not is_due:
+                attempt.waits.enclose(step.label)
+                await attempt.waits.pause(Waiting(self._wait, False, since, None), ask_at)
+                continue
+            with attempt.waits.asking():
+                if await self._ask(since or self._runtime.wall_clock()):
+                    break
+            if not attempt.is_current:  # nothing would wake it
+                await cancel_caller()
+        if attempt.is_superseded:
+            await cancel_caller()
+        attempt.order.begun[step.label] = False  # it is no longer a wait
+        step.is_queued = False
+        step.began_at = job.work.now()
+
+    async def _ask(self, since: float) -> bool:
+        """Return whether the function may start now, or else store when to ask again."""
+        attempt, job, label = self._step.attempt, self._job, self._step.label
+        await attempt.waits.continued(label)
+        if job.status.is_idle:
+            await attempt.store(job.end_idleness)
+        self._is_woken = False
+        now = self._runtime.wall_clock()
+        pause_s = min(max(ASK_AGAIN_S, now - since), REPLAY_S)
+        try:
+            is_resumed = attempt.is_replay and attempt.waits.is_outer(label)
+            if await self._issuer.enter(job.key, self._wait, is_resumed=is_resumed):
+                return True
+        except TenureError as error:
+            text = "a step cannot reach its limit, and will ask again"
+            self._runtime.log(text, job.work.cell.path, key=job.label, error=describe(error))
+            pause_s = min(max(PAUSE_S, PAUSE_PART * (now - since)), PAUSE_MAX_S)
+
+        def queue(transaction: Transaction) -> None:
+            if job.form != WITH_WAITS:
+                job.require(WITH_WAITS, transaction)
+            ask_at = 0.0 if self._is_woken else now + pause_s  # a grant can overtake the reply
+            _Queued(since, now, ask_at).write(job, self._wait, transaction)
+
+        await attempt.store(queue)
+        return False
+
+
+def _is_needed(work: PendingWork, question: NeedsPermit) -> bool:
+    """Return whether a step is running or waiting, or is expected to ask again."""
+    permit = work.persistence.permits.get((question.row_key, question.wait))
+    if permit is not None and permit.is_in_use():
+        return True
+    job = cast("JobEntry | None", work.get(question.row_key, None))
+    label = next(steps_around(question.wait))
+    if job is None or not job.IS_ACTIVE or job.status.phase is Phase.PARKED or job.log.get(label):
+        return False
+    attempt, now = job.attempt, work.now()
+    if attempt is not None and not (attempt.has_ended or attempt.is_catching_up):
+        is_on_its_way = attempt.order.asked.get(label, True) and now < job.started_at + RETURN_S
+        return label in attempt.order.storing or (is_on_its_way and not attempt.waits.is_resting)
+    is_queued = _Queued.read(job, question.wait).ask_at > 0
+    if job.next_at <= now + (0 if job.rest.waiting else RETURN_S):
+        return True
+    if not (waiting := job.rest.waiting):  # it backs off, and keeps only a permit that it has used
+        return not (is_queued and question.is_granted)
+    may_be_unlisted = len(waiting) == LISTED_MAX and label in job.log.outer_steps
+    return is_queued or may_be_unlisted or any(label in steps_around(w.step) for w in waiting)
+
+
+def serve_needs_permit(work: PendingWork, question: NeedsPermit, asker: Asker) -> None:
+    """Answer an issuer. A step that gets its permit or loses its place has to ask again."""
+
+    def answer(job: JobEntry | None, transaction: Transaction) -> bool:
+        is_needed = _is_needed(work, question)
+        if job is not None and (question.is_granted or not is_needed):
+            if (queued := _Queued.read(job, question.wait)).ask_at:
+                queued._replace(ask_at=0.0).write(job, question.wait, transaction)
+                job.rest.rouse(transaction)
+            if permit := work.persistence.permits.get((job.key, question.wait)):
+                permit.wake()
+        return is_needed
+
+    serve_with_log(work, question.row_key, asker, answer)
