@@ -101,7 +101,7 @@ class Queue:
         self._index(ticket, -1)
 
     def put_back(self, ticket: Ticket, *, is_last: bool = False) -> None:
-        """Free a ticket's permit, and queue it in its former place or behind its tenant's others."""
+        """Free a ticket's permit, and queue it in its former place or as its tenant's last."""
         self.remove(ticket)
         if is_last:
             ticket = replace(ticket, number=self._next_number(), priority=-NUMBER_MAX)

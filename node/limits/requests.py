@@ -34,7 +34,8 @@ class Request:
                 f"{cell.path} cannot use the {self.name}, which could not reach a spawned actor: "
                 f"run the job in an entity or a singleton, or use running_max"
             )
-        self._runtime.context.copy().run(self._runtime.persistence().host_limits)
+        persistence: Any = self._runtime.persistence()
+        self._runtime.context.copy().run(persistence.host_limits)  # if it was declared late
         self._ledger = Ledger._tenure_handle(self._runtime.router(Ledger._tenure_prefix, 0))[
             limit_id
         ]

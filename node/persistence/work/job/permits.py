@@ -84,7 +84,8 @@ class Permit:
     async def run(self, function: Callable[[], Awaitable[bytes]]) -> bytes:
         """Wait for the permit, call the step's function, and free the permit unless that raises."""
         permits, key = self._job.work.persistence.permits, (self._job.key, self._wait)
-        while key in permits and permits[key].is_in_use():  # by an earlier attempt
+        # An earlier attempt may still run the step. Its end has no event if it is abandoned.
+        while key in permits and permits[key].is_in_use():  # noqa: ASYNC110
             await asyncio.sleep(REACTION_S)
         permits[key] = self
         try:
