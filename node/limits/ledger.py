@@ -50,6 +50,11 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
         """Apply this deploy's bounds, and repeat the wake-ups that a crash may have lost."""
         self.state.declared = DECLARED.get(self._name, self.state.declared)
         self.check.inline()
+        self._tenure_executor.persistence.limits[self] = self.status.inline
+
+    def post_stop(self, reason: object) -> None:
+        """Leave the member's reports."""
+        self._tenure_executor.persistence.limits.pop(self, None)
 
     @command
     def enter(self, ticket: Ticket, bounds: Bounds, is_resumed: bool) -> Entry:
@@ -82,7 +87,7 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     @command
     def check(self) -> None:
-        """Question all holders. A job that cannot run must not block a permit that it never used."""
+        """Question all holders. A job that cannot run must not keep a permit that it never used."""
         queue, earlier = self._queue(), self._unused
         holders = queue.tickets("granted")
         self._unused = {t.token: earlier.get(t.token, 0) + 1 for t in holders if not t.is_used}
@@ -100,7 +105,7 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
         self._grant()
 
     @command
-    def change(self, action: str, bounds: Bounds) -> None:
+    def change(self, action: str, bounds: Bounds) -> Status:
         """Apply an operator's `set`, `reset`, `pause` or `resume`."""
         if action in ("pause", "resume"):
             self.state.is_paused = action == "pause"
@@ -108,6 +113,7 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
             given: dict[str, Any] = bounds.given()
             self.state.override = replace(self.state.override, **given) if given else Bounds()
         self._grant()
+        return self.status.inline()
 
     @query
     def status(self) -> Status:

@@ -16,6 +16,8 @@ from gossip.membership import Status
 from node.actors.figures import FAILED, Method
 from node.entities.entity import PREFIX as ENTITIES
 from node.feeds.host.service import FeedHost
+from node.limits import status as limits
+from node.limits.declaration import DECLARED
 from node.singletons.proxy import PREFIX as SINGLETONS
 
 if TYPE_CHECKING:
@@ -51,6 +53,7 @@ def families(system: ActorSystem) -> list[Metric]:
     found += _stand_ins(system)
     if system.reporter is not None:
         found += (*_cluster(system), *_sharding(system), *_projections(system), _failovers(system))
+        found += _limits(limits.statuses(system.reporter.sources.persistence()))
     return found
 
 
@@ -262,6 +265,20 @@ def _projections(system: ActorSystem) -> Iterable[Metric]:
         failing = zeros | {row["name"]: bool(row["error"]) for row in rows}
         text = "1 while its last attempt failed, or its table has errors"
         yield _gauges("projection_failing", text, "projection", failing)
+
+
+def _limits(rows: list[limits.Status]) -> Iterable[Metric]:
+    """Yield one series per limit, which combines its keys, because their number has no bound."""
+    for metric, field, combine, text in (
+        ("limit_running", "running", sum, "permits in use"),
+        ("limit_waiting", "waiting", sum, "steps that wait for a permit"),
+        ("limit_oldest_seconds", "oldest_s", max, "the longest current wait for a permit"),
+    ):
+        values = dict.fromkeys(DECLARED, 0.0)
+        for row in rows:
+            name = row.name.partition("/")[0]
+            values[name] = combine((values.get(name, 0.0), getattr(row, field)))
+        yield _gauges(metric, text, "limit", values)
 
 
 def _leases(system: ActorSystem) -> Iterable[Metric]:

@@ -14,7 +14,7 @@ from collections.abc import Awaitable, Callable
 from typing import TYPE_CHECKING, Any
 
 from node.errors import BootstrapRefusedError
-from node.management import projections, states
+from node.management import limits, projections, states
 from node.management.auth import authorize, has_token, restriction
 from node.management.dashboard import page_file
 from node.management.messages import (
@@ -129,6 +129,13 @@ class Routes:
         restricted = restriction(request, self._token_file)
         found = list_work(self._monitoring()[2], request, is_private=not restricted)
         return json_answer(await _inspected(found) | {"restricted": restricted})
+
+    async def _limits(self, request: Request) -> Answer:
+        return json_answer(limits.list_limits(await self._monitoring()[0].read()))
+
+    async def _change_limit(self, request: Request) -> Answer:
+        self._require_token(request)
+        return json_answer(await limits.change_limit(self._system, request))
 
     def _live(self, request: Request) -> Answer:
         return json_answer({"live": True})
@@ -301,6 +308,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/work": ("GET", Routes._work),
     "/state": ("GET", Routes._get_state),
     "/state/history": ("GET", Routes._get_history),
+    "/limits": ("GET", Routes._limits),
     "/leases": ("GET", Routes._leases),
     "/journal": ("GET", Routes._journal),
     "/check": ("GET", Routes._check),
@@ -309,6 +317,10 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/cluster/down": ("POST", Routes._down),
     "/singletons/move": ("POST", Routes._move),
     "/shards/rebalance": ("POST", Routes._rebalance),
+    "/limits/set": ("POST", Routes._change_limit),
+    "/limits/reset": ("POST", Routes._change_limit),
+    "/limits/pause": ("POST", Routes._change_limit),
+    "/limits/resume": ("POST", Routes._change_limit),
     "/projections/retry": ("POST", Routes._retry_projection),
     "/projections/skip": ("POST", Routes._skip_entry),
     "/work/retry": ("POST", Routes._change_work),
