@@ -24,6 +24,7 @@ from bench.partition import command as partition
 from bench.persistence import command as persistence
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing
+from bench.persistence.limits import command as limits
 from bench.persistence.migration import command as migration
 from bench.persistence.waits import command as waits
 from bench.persistence.waits import gathering
@@ -52,6 +53,7 @@ BENCHMARKS = {
     "migration": (migration, "`tenure migrate` under load, with a crash"),
     "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
+    "limits": (limits, "limited steps: use of permits, commits, CPU, and speed beside DBOS"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),

@@ -122,3 +122,12 @@ def test_gathering_runs_on_both_releases(tmp_path):
 
     assert medians["idle_spread"] > 90
     assert medians["busy_together_ratio"] > 0
+
+
+@pytest.mark.postgresql
+def test_a_limit_adds_few_commits(tmp_path):
+    medians = medians_of(tmp_path, "limits")
+
+    assert medians["commits_unlimited"] < medians["commits_free"] <= 7
+    assert medians["commits_waiting"] <= 13
+    assert 0 < medians["permits_in_use"] <= 100

@@ -18,7 +18,7 @@ PATH = [f"docs/{name}.md" for name in NAMES]
 # The files that a reader saves, each with its page and blocks.
 FILES = {
     "auctions": ("docs/state.md", "auction", "keys"),
-    "orders": ("docs/jobs.md", "order", "outbox", "saga", "waits"),
+    "orders": ("docs/jobs.md", "order", "outbox", "saga", "waits", "limit"),
     "boards": ("docs/feeds.md", "board"),
     "web": ("docs/feeds.md", "web"),
     "test_app": ("docs/testing.md", "auction", "board", "order"),
@@ -81,6 +81,17 @@ def test_each_bid_extends_the_auction_and_a_repeated_form_is_accepted(save):
             world.skip(s=wait_s)
             replies.append(world.run(app.offer(client, "bob", cents), node="web"))
     assert replies == ["too low", "accepted", "accepted", "sold"]
+
+
+def test_a_shop_pays_two_invoices_at_a_time(save):
+    orders = save("orders")
+    with World(nodes="a", setup=[orders.Invoice]) as world:
+        invoices = world.until_all_up().client("web").entities(orders.Invoice)
+        for number in "123456":
+            world.run(invoices[number].pay("acme", 500), node="web")
+        began_at = world.now
+        world.run(invoices["6"].collect.result("payment"), node="web")
+        assert round(world.now - began_at) == 3
 
 
 def test_an_order_is_paid_after_a_restart(save):

@@ -1,0 +1,42 @@
+"""Jobs whose step is limited in each release that can. Steps judge their overlap by file locks."""
+
+import asyncio
+import contextlib
+import fcntl
+import os
+from pathlib import Path
+
+import node
+from node import Entity, Run, command, job
+
+RUNNING = 3
+POOL = node.Limit("pool", running=RUNNING) if hasattr(node, "Limit") else None
+
+
+async def use_resource(name):
+    """Log which lock was free. The kernel releases the locks of a killed process."""
+    folder, taken = Path(os.environ["DIRECTORY"]), "exceeded" if POOL else "unlimited"
+    with contextlib.ExitStack() as files:
+        for number in range(RUNNING if POOL else 0):
+            lock = files.enter_context((folder / f"{number}.lock").open("w"))
+            with contextlib.suppress(BlockingIOError):
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                taken = number
+                break
+        with (folder / "calls").open("a") as log:
+            log.write(f"{name} {taken}\n")
+        await asyncio.sleep(0.3)
+    return name
+
+
+class Render(Entity[None], name="limited-render", shard_count=6):
+    stand_in = bool(os.environ.get("STAND_IN"))
+
+    @command
+    def begin(self) -> None:
+        self.work.start("work")
+
+    @job(stand_in=True)
+    async def work(self, run: Run) -> str:
+        steps = run.limited(POOL) if POOL else run
+        return await steps.step("use", use_resource, self.context.entity_id)

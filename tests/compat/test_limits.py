@@ -1,0 +1,139 @@
+"""A limit holds on real members with PostgreSQL: through SIGKILL, an upgrade and a rollback."""
+
+import json
+import os
+import signal
+from unittest import mock
+
+import pytest
+
+from bench.harness.ports import free_port
+from bench.harness.processes import Members
+from node import BlockingClient
+from node.cli.entry import main
+from tests.compat import limits_app, release
+from tests.processes.test_dashboard import Shop
+from tests.support.browser import chromium
+
+pytestmark = pytest.mark.postgresql
+
+WAIT_S = 120.0
+NAMES = [str(number) for number in range(24)]
+
+
+class Site(Members):
+    poll_s = 0.1
+
+    def __init__(self, directory, journal, capsys):
+        super().__init__(directory)
+        (directory / "token").write_text("sesame")
+        (directory / "calls").touch()
+        self._flags = ["--journal", journal, "--http-token-file", str(directory / "token")]
+        self._flags += ["--protection", "downing"]
+        self._capsys = capsys
+
+    @property
+    def alive(self):
+        return [each for each in self.members if not each.was_stopped]
+
+    def add(self, name, source=release.ROOT):
+        options = {"app": limits_app.__name__, "http": True, "arguments": self._flags}
+        with mock.patch.dict(os.environ, release.environment(source)):
+            seeds = [each.port for each in self.alive]
+            member = self.start(name, port=free_port(), seeds=seeds, **options)
+        self.wait_all_up(self.alive)
+        return member
+
+    def remove(self, member):
+        member.signal(signal.SIGTERM)
+        assert self.wait_end(member, WAIT_S) == 0
+
+    def tenure(self, *words):
+        """Run a command on the newest member, and return its rows if it succeeds."""
+        flags = ["--http", self.alive[-1].http, "--token-file", str(self.directory / "token")]
+        code, lines = main([*words, "--json", *flags]), self._capsys.readouterr().out.splitlines()
+        return [] if code else [json.loads(line) for line in lines]
+
+    def until_load(self, condition):
+        def found():
+            return [
+                row for row in self.tenure("limits") if condition(row["running"], row["waiting"])
+            ]
+
+        return self.wait("the load of the limit", found, WAIT_S)[0]
+
+    def each(self, call, names=NAMES):
+        with BlockingClient(seeds=[each.address for each in self.alive]) as client:
+            return [call(client.entities(limits_app.Render)[name]) for name in names]
+
+    def queue_up(self, names=NAMES):
+        assert self.tenure("limits", "pause", "pool")
+        before = len(self.calls())
+        self.each(lambda render: render.begin(), names)
+        return self.until_load(
+            lambda _, waiting: waiting + len(self.calls()) - before >= len(names)
+        )
+
+    def finish(self, names=NAMES):
+        assert (
+            self.each(lambda render: render.work.result("work", timeout_s=WAIT_S), names) == names
+        )
+        assert "exceeded" not in {lock for _, lock in self.calls()}
+
+    def calls(self):
+        return [line.split() for line in (self.directory / "calls").read_text().splitlines()]
+
+
+@pytest.fixture
+def site(tmp_path, server, capsys):
+    with Site(tmp_path, server.url(f"schema={tmp_path.name}"), capsys) as made:
+        yield made
+
+
+@pytest.mark.parametrize("stand_in", [pytest.param("", marks=pytest.mark.core), "1"])
+def test_limit_holds_when_its_host_is_killed(site, stand_in, monkeypatch):
+    monkeypatch.setenv("STAND_IN", stand_in)
+    members = {each.address: each for each in map(site.add, "abc")}
+    host = members[site.queue_up()["member"]]
+    assert site.tenure("limits", "resume", "pool")
+    site.wait("some steps", lambda: len(site.calls()) > 5, WAIT_S)
+    host.signal(signal.SIGKILL)
+    site.finish()
+    site.until_load(lambda running, waiting: running == waiting == 0)
+    assert {lock for _, lock in site.calls()} == {"0", "1", "2"}
+
+
+@pytest.mark.core
+def test_waiting_steps_outlast_an_upgrade_and_a_rollback(site, tmp_path):
+    source = release.extract(tmp_path / "0.6", "0.6")
+    old, new = site.add("old", source), site.add("new")
+    site.queue_up()
+    site.remove(old)
+    assert site.tenure("limits", "resume", "pool")
+    site.finish()
+
+    later = [f"later{number}" for number in range(6)]
+    assert site.queue_up(later)["waiting"] == 6
+    site.add("back", source)
+    site.remove(new)
+
+    def have_run():
+        site.tenure("work", "retry", "limited-render", "--status", "waiting", "--all")
+        return all([name, "unlimited"] in site.calls() for name in later)
+
+    site.wait("the steps run without their limit", have_run, WAIT_S)
+    site.finish(later)
+
+    back, _ = site.alive[0], site.add("again")
+    site.remove(back)
+    assert site.tenure("limits", "resume", "pool")
+    site.until_load(lambda running, waiting: running == waiting == 0)
+
+
+@pytest.mark.chromium
+def test_dashboard_shows_the_limit(site, tmp_path):
+    member = site.add("a")
+    site.queue_up()
+    with chromium(tmp_path) as page:
+        page.call("Page.navigate", url=f"http://{member.http}/")
+        Shop(site, page).shows("#limits tr", "pool paused 0 24", "running=3")
