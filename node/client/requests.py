@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from node.actors.calls.ask import LocalAsk
-from node.actors.calls.retrying import PendingCall
+from node.actors.calls.pending_call import PendingCall
 from node.client.payloads import SentClass
 from node.client.watch import Watch
 from node.feeds.protocol import PREFIX as FEEDS

@@ -133,7 +133,7 @@ async def cost(rig: Rig, scale: float) -> Figures:
     async def rate(has_tickets: bool) -> float:
         if has_tickets:
             return await closed_loop(call, 64, 0.25)
-        with mock.patch("node.actors.calls.retrying.FIRST_SERIES", 0):  # these bypass admission
+        with mock.patch("node.actors.calls.pending_call.FIRST_SERIES", 0):  # these bypass admission
             return await closed_loop(call, 64, 0.25)
 
     await asyncio.sleep(CALM_S)

@@ -14,7 +14,7 @@ from typing import Any
 
 from node.actors.calls.ask import Asker, request_id, time_left_s
 from node.actors.calls.digests import digest_of
-from node.actors.calls.retrying import is_from_job
+from node.actors.calls.job_requests import is_from_job
 from node.serialization.messages import KEYED
 
 BYTES_MAX = 16 << 20

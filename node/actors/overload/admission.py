@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from gossip.membership import NodeId
 from node.actors.calls.ask import WITHDRAWN, Asker, RemoteAsk, time_left_s
-from node.actors.calls.retrying import outer_call
+from node.actors.calls.pending_call import outer_call
 from node.actors.cell import Cell
 from node.actors.mailbox import Delivery
 from node.actors.overload.chains import QUEUED_MIN, MethodLimit

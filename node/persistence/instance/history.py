@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from node.actors.calls.retrying import is_from_job
+from node.actors.calls.job_requests import is_from_job
 from node.actors.mailbox import TimerTick
 from node.errors import MessageError
 from node.journal.store import Event

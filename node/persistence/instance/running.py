@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 from node.actors.call import CHILDREN, Call
 from node.actors.calls.addressed import Addressed
 from node.actors.calls.execution import EXECUTION
+from node.actors.calls.job_requests import is_from_job
 from node.actors.calls.outcomes import Repeat
 from node.actors.calls.posts import Post
-from node.actors.calls.retrying import is_from_job
 from node.actors.driving import Abandoned, Driven, Failed, Owner, drive
 from node.actors.events import Terminated
 from node.actors.figures import INTERRUPTED, OK, outcome_of

@@ -20,8 +20,8 @@ from typing import Any, cast
 
 from node.actors.calls.addressed import check_work
 from node.actors.calls.ask import LocalAsk
+from node.actors.calls.pending_call import start_ask
 from node.actors.calls.posts import QUEUE_ID_BYTES, Post
-from node.actors.calls.retrying import start_ask
 from node.actors.ref import ActorRef
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, AskTimeoutError, HostLostError, TenureError

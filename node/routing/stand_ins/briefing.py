@@ -11,7 +11,7 @@ from collections import Counter
 
 from gossip.inquiry import ranked
 from node.actors.calls.ask import LocalAsk
-from node.actors.calls.retrying import start_ask
+from node.actors.calls.pending_call import start_ask
 from node.actors.runtime import Runtime
 from node.routing.stand_ins.context import PREFIX, last_hosts, shards_of
 from node.routing.stand_ins.offers import SINGLETON, Offers

@@ -12,7 +12,7 @@ from itertools import islice
 
 from gossip.membership import NodeId
 from node.actors.calls.ask import LocalAsk
-from node.actors.calls.retrying import start_ask
+from node.actors.calls.pending_call import start_ask
 from node.actors.routing import kind_of
 from node.actors.runtime import Runtime
 from node.routing.stand_ins.context import PREFIX, Ticker, is_moving, last_host

@@ -8,7 +8,7 @@ import pytest
 
 import node
 from node import Actor, Ask, DomainError, message, on
-from node.actors.calls import retrying
+from node.actors.calls import job_requests, pending_call
 from node.client import protocol
 from node.client.session import Session
 from node.remote.codec import ITEMS_MAX
@@ -215,7 +215,7 @@ def test_a_prompt_call_builds_no_retries_and_is_measured(site, monkeypatch, name
     meters = site.world.system("a" if name == "client" else name).runtime.meters
     asks = meters.local_asks if name == "a" else meters.remote_asks
     before = sum(asks.counts)
-    monkeypatch.delattr(retrying, "Retries")
+    monkeypatch.delattr(pending_call, "Retries")
     assert site.world.run(ref.ask(Sleep(0.1)), node=name) == 0.1
     assert sum(asks.counts) == before + 1
 
@@ -239,9 +239,9 @@ def test_a_copy_does_not_join_a_call_that_may_have_been_lost(site, seed, timeout
 
 
 def test_the_calls_of_a_job_share_an_id_but_are_not_joined(site):
-    ref, request = site.ref("client"), retrying.job_request(b"run")
+    ref, request = site.ref("client"), job_requests.job_request(b"run")
     calls = [
-        retrying.ask_with_retries(ref._runtime, ref, Sleep(1.0, n), 9, request)
+        pending_call.ask_with_retries(ref._runtime, ref, Sleep(1.0, n), 9, request)
         for n in (True, False)
     ]
     refused, answered = map(site.start, calls)

@@ -5,6 +5,8 @@ import asyncio
 from node import Actor, Ask, message, on
 from node.actors.calls import retrying
 from node.actors.calls import slow_replies as backlog
+from node.actors.calls.copies import Copy
+from node.actors.calls.pending_call import PendingCall
 from node.testkit import World
 from tests.node.persistence.accounts import start
 
@@ -68,8 +70,8 @@ def offer(world, ref, per_s, for_s):
 
 def test_asks_are_repeated_during_a_stall_but_not_while_its_backlog_drains(monkeypatch):
     """The simulator does not charge for a copy, so the test counts them."""
-    copies, send = [], retrying._Copy.send
-    monkeypatch.setattr(retrying._Copy, "send", lambda *args: copies.append(send(*args)))
+    copies, send = [], Copy.send
+    monkeypatch.setattr(Copy, "send", lambda *args: copies.append(send(*args)))
     with World(1, 2).until_all_up() as world:
         ref, per_s, stall_s = shelf(world, []), 0.8 / WORK_S, 4.0
         world["a"].call(ref.tell, Stall(stall_s))
@@ -95,8 +97,8 @@ def test_a_lost_ask_is_repeated_in_time_beside_a_slow_handler_and_after_a_backlo
 
 def test_waiting_asks_check_their_routes_at_a_bounded_rate(monkeypatch):
     monkeypatch.setattr(backlog, "CHECKS_PER_S_MAX", 100)
-    checks, expire = [], retrying.PendingCall.expire
-    monkeypatch.setattr(retrying.PendingCall, "expire", lambda ask: checks.append(expire(ask)))
+    checks, expire = [], PendingCall.expire
+    monkeypatch.setattr(PendingCall, "expire", lambda ask: checks.append(expire(ask)))
     with World(1, 2).until_all_up() as world:
         ref = shelf(world, [])
         world["a"].call(ref.tell, Stall(10.0))

@@ -20,7 +20,7 @@ from node import (
     message,
     on,
 )
-from node.actors.calls.retrying import ask_with_retries
+from node.actors.calls.pending_call import ask_with_retries
 from node.testkit import World
 from tests.node.persistence.accounts import ask, start
 from tests.support.marks import slow_after_first
