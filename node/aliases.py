@@ -92,15 +92,18 @@ RENAMED = {
     "cli.WRONG_USAGE": "exit_codes.USAGE",
     "client.ORDERS": "cli.admin.POST_COMMANDS",
     "client.SAYS_NO": "exit_codes.FAILED",
+    "codec.Kind": "remote.codec.EnvelopeKind",
     "codec.name_to_travel": "serialization.payloads.require_wire_name",
     "daemon.Arbiter": "leases.arbiter.LeaseArbiter",
     "daemon.BUG_EXIT": "exit_codes.BUG",
     "daemon.Daemon": "control.driver.Driver",
     "daemon.Host": "singletons.host.SingletonHost",
     "daemon.Sharded": "entities.router.Regions",
+    "history.History": "system.history.HistoryFile",
     "processes.START_AGAIN": "cli.supervisor.RESTART_CODES",
     "processes.WELL_AFTER_S": "cli.supervisor.BACKOFF_RESET_S",
     "regions.HereShard": "entities.entity.LocalShard",
+    "regions.Kind": "entities.entity.EntityKind",
     "remote.SENDS_TOGETHER": "actors.turns.SENDS_TOGETHER",
     "silence.Silence": "cluster.ask_diagnostics.AskDiagnostics",
     "system.LOOK_UP_AGAIN_MAX_S": "discovery.seeds.MEMBER_INTERVAL_S",
@@ -123,7 +126,8 @@ def old_names(module: str) -> Callable[[str], Any]:
             return importlib.import_module(f"{module}.{name}")  # without loading the old homes
         homes = (vars(importlib.import_module(f"node.{each}")) for each in MOVED[old].split())
         if name == "__all__":  # for `from module import *`
-            return sorted({each for names in homes for each in names if each[0] != "_"})
+            former = [each.rpartition(".")[2] for each in RENAMED if each.rpartition(".")[0] == old]
+            return sorted({each for names in (*homes, former) for each in names if each[0] != "_"})
         for names in () if name.startswith("__") else homes:
             if name in names:
                 return names[name]

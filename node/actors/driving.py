@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 from node.actors.gating.guard import hold_timeouts
 
 if TYPE_CHECKING:
-    from node.actors.steps import Place
+    from node.actors.resumptions import Place
 
 Driven = Coroutine[Any, Any, object]  # a coroutine of user code
 CANCELS_MAX = 3  # a coroutine that survives this many cancellations is abandoned

@@ -24,7 +24,7 @@ from node.actors.driving import (
 from node.actors.gating.guard import Guard, runs_tasks
 from node.actors.gating.scope import LOST_AUTHORITY
 from node.actors.mailbox import Signal
-from node.actors.steps import Place
+from node.actors.resumptions import Place
 from node.errors import RETRY_ADVICE, AuthorityLostError
 
 
@@ -121,8 +121,8 @@ class Pipe(Signal):
 
     def _place(self) -> Place | None:
         execution = EXECUTION.get()
-        lane = None if execution is None else execution.lane
-        return self._cell.runtime.steps.place(self._cell, lane, self._is_urgent)
+        key = None if execution is None else execution.background_key
+        return self._cell.runtime.resumptions.place(self._cell, key, self._is_urgent)
 
     def _is_urgent(self) -> bool:
         driven = self.driven

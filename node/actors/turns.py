@@ -4,8 +4,8 @@ A *turn* is a callback in which one actor handles some messages. Turns run in or
 each other, and give way to the event loop after `PUMP_S`.
 
 The queue has two priorities. Turns for which no caller waits run in the *background*: when there
-are no others, and for a share of the time however many there are. Each kind of them has a *lane*,
-and the lanes take turns.
+are no others, and for a share of the time however many there are. Each kind of them has a queue,
+and those queues take turns.
 """
 
 from __future__ import annotations
@@ -33,8 +33,8 @@ FORKED = (
     "its parent; start child processes with spawn or forkserver, and a new system in each"
 )
 
-Lane = str | tuple[type, type] | None
-"""The name of a job, or the classes of an actor and its message. None is the foreground."""
+BackgroundKey = str | tuple[type, type] | None
+"""Names a background queue: a job, or an actor's and a message's class. None is the foreground."""
 
 
 class TurnQueue:
@@ -42,12 +42,12 @@ class TurnQueue:
     reads these fields, and would pay for a second lookup."""
 
     __slots__ = (
+        "_background",
         "_credit_s",
         "_credited_at",
         "_is_forked",
         "_is_pumping",
         "_is_spent",
-        "_lanes",
         "_pump_context",
         "_send_count",
         "_slices",
@@ -60,7 +60,7 @@ class TurnQueue:
         "looked_at",
         "loop",
         "output",
-        "steps_until",
+        "resume_until",
         "turns",
         "until",
     )
@@ -73,12 +73,12 @@ class TurnQueue:
         self.output: OutputGate | None = None
         self.looked_at = 0.0  # the latest clock reading in this loop iteration
         self.until = 0.0  # when the event loop must get control back
-        self.steps_until = -math.inf  # the same for coroutines that the loop resumes; see `Steps`
+        self.resume_until = -math.inf  # the same for coroutines; see `Resumptions`
         self.turns: deque[Callable[[], None]] = deque()  # the run queue
         self.is_idle = True  # the pump is neither running nor scheduled
-        self.is_in_background = False  # the running turn is
-        # While there are any, `turns` has one `_background_turn`, or that is running.
-        self._lanes = OrderedDict[Lane, deque[Callable[[], None]]]()
+        self.is_in_background = False  # the running turn came from a background queue
+        # While this has a queue, one `_background_turn` is in `turns` or is running.
+        self._background = OrderedDict[BackgroundKey, deque[Callable[[], None]]]()
         self._credit_s = 0.0  # how long the background may run although other turns wait
         self._credited_at = 0.0
         self._is_pumping = False
@@ -101,13 +101,13 @@ class TurnQueue:
             self.pump_soon()
         self.turns.append(turn)
 
-    def ready_in_background(self, lane: Lane, turn: Callable[[], None]) -> None:
-        """Append a turn to a lane."""
-        if not (self._lanes or self.is_in_background):
+    def ready_in_background(self, key: BackgroundKey, turn: Callable[[], None]) -> None:
+        """Append a turn to the background queue with this key."""
+        if not (self._background or self.is_in_background):
             self.ready(self._background_turn)
             self._credited_at = self.clock()
             self._credit_s = min(self._credit_s, 0.0)
-        self._lanes.setdefault(lane, deque()).append(turn)
+        self._background.setdefault(key, deque()).append(turn)
 
     def _background_turn(self) -> None:
         began_at = self.clock()
@@ -122,15 +122,15 @@ class TurnQueue:
             self.is_in_background = False
             self.looked_at = self._credited_at = self.clock()
             self._credit_s -= self._credited_at - began_at
-            if self._lanes and self._credit_s > 0:
+            if self._background and self._credit_s > 0:
                 self.turns.appendleft(self._background_turn)
-            elif self._lanes:
+            elif self._background:
                 self.turns.append(self._background_turn)
 
     def _next_in_background(self) -> Callable[[], None]:
-        lane, turns = self._lanes.popitem(last=False)
+        key, turns = self._background.popitem(last=False)
         if len(turns) > 1:
-            self._lanes[lane] = turns
+            self._background[key] = turns
         return turns.popleft()
 
     def pump(self) -> None:
@@ -166,7 +166,7 @@ class TurnQueue:
         finally:
             self._is_pumping = False
             took_s = self.looked_at - now
-            self.steps_until += took_s  # or a cheap step would queue behind each turn
+            self.resume_until += took_s  # or a cheap resumption would queue behind each turn
             if took_s >= ITERATION_S:
                 # Otherwise each frame would run a handler, and hide the backlog from admission.
                 self._is_spent = True
@@ -281,4 +281,4 @@ class TurnQueue:
         self.is_idle = True
         self._thread = 0
         self.turns.clear()
-        self._lanes.clear()
+        self._background.clear()

@@ -23,7 +23,7 @@ from node.actors.spawning import is_persistent
 from node.actors.supervision import Supervision
 from node.control.core import COORDINATOR_PREFIX, NodeCore
 from node.entities.declaration import EntityType, resolve_entities
-from node.entities.entity import Kind
+from node.entities.entity import EntityKind
 from node.entities.handle import Entities as Entities
 from node.entities.hosted_types import hosted_type
 from node.entities.id_pages import list_ids
@@ -188,7 +188,7 @@ class Sharding:
             buffer_size=buffer_size,
             hand_off_timeout_s=hand_off_timeout_s,
         )
-        kind = Kind(actor, tuple(args), supervision, store, mailbox_max)
+        kind = EntityKind(actor, tuple(args), supervision, store, mailbox_max)
         return self._begin(type_name, settings, kind, lease)
 
     @overload
@@ -256,7 +256,7 @@ class Sharding:
             daemons=True,
             idle_s=None,
         )
-        kind = Kind(actor, tuple(args), supervision, mailbox_max=mailbox_max)
+        kind = EntityKind(actor, tuple(args), supervision, mailbox_max=mailbox_max)
         return self._begin(type_name, settings, kind, lease)
 
     @overload
@@ -399,7 +399,7 @@ class Sharding:
         self,
         type_name: str,
         settings: ShardingSettings,
-        kind: Kind,
+        kind: EntityKind,
         lease: str | bool | LeaseBackend | None,
     ) -> Entities[Any]:
         what: dict[str, object] = {
@@ -490,7 +490,7 @@ class Sharding:
                 f"daemons={known.settings.daemons}, which maps ids differently; use the same value"
             )
 
-    def _check_store(self, type_name: str, kind: Kind) -> None:
+    def _check_store(self, type_name: str, kind: EntityKind) -> None:
         """Refuse another store while closing shards still write to the previous one."""
         region = self._regions.by_type.get(type_name)
         known = None if region is None else region.lifecycle.kind

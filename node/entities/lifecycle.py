@@ -25,7 +25,7 @@ from node.actors.mailbox import Delivery
 from node.actors.parts import State
 from node.actors.runtime import Runtime
 from node.actors.supervision import StopCause, StopMode, StopReason
-from node.entities.entity import PREFIX, Entity, Kind, LocalShard, escaped, unescaped
+from node.entities.entity import PREFIX, Entity, EntityKind, LocalShard, escaped, unescaped
 from node.entities.pacing import Job, Pacer
 from node.entities.passivation import Passivation
 from node.entities.remembering import Remembering
@@ -58,7 +58,7 @@ class EntityLifecycle:
         closed: Callable[[int], None],
         requeue: Callable[[int, Held], None],
     ) -> None:
-        self.kind: Kind | None = None  # None while this member has only been a proxy
+        self.kind: EntityKind | None = None  # None while this member has only been a proxy
         self.entity_count = 0
         self.here: list[LocalShard | None] = [None] * shard_count
         self._authority = Authority(runtime.gate)
@@ -86,7 +86,7 @@ class EntityLifecycle:
         self._are_daemons = False
         self._is_closed = False
 
-    def configure(self, settings: ShardingSettings, kind: Kind | None) -> None:
+    def configure(self, settings: ShardingSettings, kind: EntityKind | None) -> None:
         """Apply the arguments of a start; `kind` is None for a proxy."""
         self._are_daemons = settings.daemons
         if kind is not None:

@@ -17,7 +17,7 @@ from gossip.membership import NodeId
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
-from node.entities.entity import ID_MAX, PREFIX, Entity, Kind, unescaped
+from node.entities.entity import ID_MAX, PREFIX, Entity, EntityKind, unescaped
 from node.entities.lifecycle import EntityLifecycle
 from node.entities.waking import Waking
 from node.routing.hold_queue import Held, HoldQueue, move_ahead
@@ -97,7 +97,7 @@ class Region:
         self._delayed: set[int] = set()  # shards that start once their backlog has arrived
         self._is_closed = False
 
-    def configure(self, settings: ShardingSettings, kind: Kind | None) -> None:
+    def configure(self, settings: ShardingSettings, kind: EntityKind | None) -> None:
         """Apply the arguments of a start; `kind` is None for a proxy."""
         self.settings = settings
         self.buffer.size = settings.buffer_size

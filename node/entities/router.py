@@ -12,7 +12,7 @@ from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
 from node.actors.runtime import Runtime
 from node.entities.declaration import EntityType
-from node.entities.entity import PREFIX, Entity, Kind, escaped, unescaped
+from node.entities.entity import PREFIX, Entity, EntityKind, escaped, unescaped
 from node.entities.listing import ListIds
 from node.entities.ref import EntityRef
 from node.entities.region import DrainMark, Region
@@ -47,7 +47,7 @@ class Regions(PathRouter):
         self._feed = feed
         runtime.add_router(self)
 
-    def add(self, type_name: str, settings: ShardingSettings, kind: Kind | None) -> Region:
+    def add(self, type_name: str, settings: ShardingSettings, kind: EntityKind | None) -> Region:
         """Create or reconfigure the region of a type."""
         region = self.by_type.get(type_name)
         if region is None:

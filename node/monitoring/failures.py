@@ -50,7 +50,7 @@ class Failure(NamedTuple):
 
 
 @dataclass(slots=True)
-class Kind:
+class FailureKind:
     """The failures with the same type of actor, message and exception."""
 
     count: int = 0
@@ -85,7 +85,7 @@ class Failures:
     def __init__(self, clock: Callable[[], float]) -> None:
         self.count = 0
         self.by_path: OrderedDict[str, Failure] = OrderedDict()
-        self.kinds: OrderedDict[tuple[str, str, str], Kind] = OrderedDict()
+        self.kinds: OrderedDict[tuple[str, str, str], FailureKind] = OrderedDict()
         self._clock = clock
 
     def record(self, event: ActorFailed, error: BaseException) -> None:
@@ -97,7 +97,7 @@ class Failures:
         if len(self.by_path) > ACTORS_MAX:
             self.by_path.popitem(last=False)
         key = (actors_of(path), event.during, event.type_name)
-        self.kinds.setdefault(key, Kind()).add(path, now)
+        self.kinds.setdefault(key, FailureKind()).add(path, now)
         self.kinds.move_to_end(key)
         if event.outcome != REFUSED:  # a job's `DomainError` is listed, but is a regular end
             self.count += 1

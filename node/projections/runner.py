@@ -85,7 +85,7 @@ class Plan:
         return self.handler if isinstance(self.handler, Table) else None
 
 
-class _Step:
+class _Advance:
     pass
 
 
@@ -182,10 +182,10 @@ class Runner(DurableActor[Progress]):
     def _step_soon(self, delay_s: float) -> None:
         if (at := self.context.now() + delay_s) < self._step_at - 0.001:
             self._step_at = at
-            self.context.timers.once("step", delay_s, _Step())
+            self.context.timers.once("step", delay_s, _Advance())
 
-    @on(_Step)
-    async def _step(self, _step: _Step) -> None:
+    @on(_Advance)
+    async def _step(self, _step: _Advance) -> None:
         self._step_at = math.inf
         limit = self._executions.limit = asyncio.timeout(self._plan.timeout_s)
         self._attempted = []

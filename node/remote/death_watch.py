@@ -21,7 +21,7 @@ from node.actors.supervision import StopCause, StopReason
 from node.actors.watches import notify_terminated
 from node.remote.codec import (
     Envelope,
-    Kind,
+    EnvelopeKind,
     printable,
 )
 from node.remote.links import Links
@@ -53,9 +53,9 @@ class RemoteDeathWatch:
 
     def receive(self, node: NodeId, envelope: Envelope) -> None:
         """Handle a WATCH, UNWATCH or TERMINATED envelope."""
-        if envelope.kind is Kind.WATCH:
+        if envelope.kind is EnvelopeKind.WATCH:
             self._on_watch(node, envelope)
-        elif envelope.kind is Kind.UNWATCH:
+        elif envelope.kind is EnvelopeKind.UNWATCH:
             self._on_unwatch(node, envelope)
         else:
             self._on_terminated(node, envelope)
@@ -66,7 +66,7 @@ class RemoteDeathWatch:
 
     def dropped(self, node: NodeId, envelope: Envelope) -> None:
         """End a watch whose first envelope was not sent. Anything else is resent later."""
-        if envelope.kind is Kind.WATCH and not envelope.hops:
+        if envelope.kind is EnvelopeKind.WATCH and not envelope.hops:
             reason = StopReason(StopCause.GONE, f"{node.address} cannot be reached")
             self._end_watches(node, (envelope.path, envelope.uid), reason)
 
@@ -82,7 +82,7 @@ class RemoteDeathWatch:
             return
         number = next(self._links.numbers)
         watched.setdefault((ref.path, ref.uid), {})[cell] = (ref, number)
-        self._post(ref.node, _envelope(Kind.WATCH, ref.path, ref.uid, cell.ref, number))
+        self._post(ref.node, _envelope(EnvelopeKind.WATCH, ref.path, ref.uid, cell.ref, number))
 
     def unwatch(self, cell: Cell, ref: ActorRef[Any]) -> None:
         """Undo `watch`."""
@@ -95,7 +95,7 @@ class RemoteDeathWatch:
             del watched[(ref.path, ref.uid)]
         if not watched:
             del self._watched[ref.node]
-        self._post(ref.node, _envelope(Kind.UNWATCH, ref.path, ref.uid, cell.ref, watch[1]))
+        self._post(ref.node, _envelope(EnvelopeKind.UNWATCH, ref.path, ref.uid, cell.ref, watch[1]))
 
     def node_reachable(self, node: NodeId) -> None:
         """Resend the watches and unconfirmed notices that a lost link may have dropped."""
@@ -113,7 +113,7 @@ class RemoteDeathWatch:
         for node, target, cell in watches[:AT_ONCE]:
             watch = self._watched.get(node, {}).get(target, {}).get(cell)
             if watch is not None:
-                self._post(node, _envelope(Kind.WATCH, *target, cell.ref, watch[1], hops=1))
+                self._post(node, _envelope(EnvelopeKind.WATCH, *target, cell.ref, watch[1], hops=1))
         if len(watches) > AT_ONCE and not self._links.is_closed:
             self._runtime.loop.call_later(NEXT_S, self._watch_again, watches[AT_ONCE:])
 
@@ -179,7 +179,9 @@ class RemoteDeathWatch:
             return
         node = watcher.node
         body = [path, uid, int(reason.cause), printable(reason.detail)]
-        envelope = Envelope(Kind.TERMINATED, watcher.path, watcher.uid, None, number, "", body, 0)
+        envelope = Envelope(
+            EnvelopeKind.TERMINATED, watcher.path, watcher.uid, None, number, "", body, 0
+        )
         ends = self._ends.setdefault(node, {})
         if len(ends) >= ENDS_MAX:
             del ends[next(iter(ends))]
@@ -217,7 +219,7 @@ class RemoteDeathWatch:
             ended = StopReason(cause, detail)
             self._end_watches(node, (path, uid), ended, only=watcher, number=envelope.corr)
         watcher_ref: ActorRef[Any] = ActorRef(self._runtime, None, envelope.path, envelope.uid)
-        self._post(node, _envelope(Kind.UNWATCH, path, uid, watcher_ref, envelope.corr))
+        self._post(node, _envelope(EnvelopeKind.UNWATCH, path, uid, watcher_ref, envelope.corr))
 
     def _end_watches(
         self,
@@ -260,6 +262,6 @@ class RemoteDeathWatch:
 
 
 def _envelope(
-    kind: Kind, path: str, uid: int, sender: ActorRef[Any], corr: int, hops: int = 0
+    kind: EnvelopeKind, path: str, uid: int, sender: ActorRef[Any], corr: int, hops: int = 0
 ) -> Envelope:
     return Envelope(kind, path, uid, sender, corr, "", [], hops)

@@ -18,7 +18,7 @@ from node.cluster.hosts import spans_hosts
 from node.member_names import LOGGED
 from node.settings.model import Settings
 from node.system.delayed_warning import DelayedWarning
-from node.system.history import History
+from node.system.history import HistoryFile
 from node.transport.wire import DATA_VERSION_MIN
 from sharding.events import RegionNotAdmitted, ShardsMoved, ShardsNotProven, TermBegan
 from singleton import events as singleton
@@ -52,10 +52,10 @@ class EventLog:
         self._has_downing = settings.strategy() is not None
         # Simulated members have a host each, and no test needs advice about deploying.
         self._warns_of_hosts = is_real and not self._has_downing
-        self._history: History | None = None
+        self._history: HistoryFile | None = None
         if settings.history is not None:
             address = runtime.here.address
-            self._history = History(settings.history, node=address, clock=runtime.clock)
+            self._history = HistoryFile(settings.history, node=address, clock=runtime.clock)
 
     def record(self, event: object) -> None:
         """Record an event, if it is of a kind that operators see."""

@@ -27,7 +27,7 @@ def boottime_s() -> float:
     return boot_time_s()
 
 
-class History:
+class HistoryFile:
     """Appends events to `path`, each marked with the writer's address `node`.
 
     The constructor raises `SettingsError` if the file cannot be opened. `write` never raises: a

@@ -242,7 +242,7 @@ async def ask_with_retries(
         call.execution = execution
         execution.pending_calls += 1
         call.series = FIRST_SERIES if execution.pending_calls > BURST else 0
-        call.is_background = not call.series and execution.lane is not None
+        call.is_background = not call.series and execution.background_key is not None
     elif cell is None:
         call.series = UNORDERED if FAILS_FAST.get() else FIRST_SERIES
     is_inner = cell is not None and type(cell.current) is Delivery

@@ -118,7 +118,7 @@ class _CallbackAsk(LocalAsk):
             self.owner.later(0.0, self.failed, error)
 
 
-class Lane:
+class RequestLimit:
     """Starts jobs with at most `limit` in progress. Each job calls `done` once.
 
     Jobs stop counting when none has ended for `STALLED_S`, so that a silent host does not hold up

@@ -19,7 +19,7 @@ from node.feeds.protocol import Update
 from node.feeds.subscriber.links import HostLink
 from node.feeds.subscriber.pages import Cache
 from node.feeds.subscriber.reader import Reader
-from node.feeds.subscriber.requests import Lane, Requests
+from node.feeds.subscriber.requests import RequestLimit, Requests
 from node.feeds.subscriber.shared import SharedSubscription
 from node.settings.model import is_unicode
 
@@ -33,8 +33,8 @@ class Subscriber:
     def __init__(self, runtime: Runtime) -> None:
         self.process = 0
         self.requests = Requests(runtime)
-        self.attaches = Lane(self.requests, ATTACHES_TOGETHER)
-        self.reads = Lane(self.requests, READS_TOGETHER)
+        self.attaches = RequestLimit(self.requests, ATTACHES_TOGETHER)
+        self.reads = RequestLimit(self.requests, READS_TOGETHER)
         self.cache = Cache()
         self.subscriptions: dict[int, SharedSubscription] = {}
         self._by_feed: dict[tuple[str, str], SharedSubscription] = {}

@@ -12,7 +12,7 @@ from node.actors.mailbox import Signal, message_of
 from node.actors.parts import State
 from node.actors.spawning import is_persistent
 from node.actors.supervision import describe
-from node.entities.entity import PREFIX, Kind, escaped, unescaped
+from node.entities.entity import PREFIX, EntityKind, escaped, unescaped
 from node.journal.errors import JournalError
 from node.journal.store import Head, Journal, Name
 from node.monitoring.failovers import STAND_IN
@@ -182,7 +182,7 @@ class Responder:
             }
         return found
 
-    def _kind(self, type_name: str, is_sharded: bool) -> Kind | SingletonKind | None:
+    def _kind(self, type_name: str, is_sharded: bool) -> EntityKind | SingletonKind | None:
         if not is_sharded:
             return self._sources.cluster.singleton_kind(type_name)
         region = self._sources.regions.by_type.get(type_name)

@@ -40,7 +40,7 @@ class Stamp(NamedTuple):
     is_whole: bool
 
 
-class History:
+class ClassHistory:
     """The classes of a type's state, or of its map's values, in each version."""
 
     def __init__(self, part: str, type_name: str, form: StateForm, oldest: int) -> None:
@@ -66,8 +66,8 @@ class Histories:
 
     def __init__(self) -> None:
         self._actors = list(DURABLE_CLASSES)  # kept alive, so that only a new one alters the count
-        self.by_owner: dict[str, History] = {}
-        self.by_class: dict[Any, dict[str, History]] = {}
+        self.by_owner: dict[str, ClassHistory] = {}
+        self.by_class: dict[Any, dict[str, ClassHistory]] = {}
         self.versions: dict[str, int] = {}  # the highest of each type that has migrations
         self._applied: dict[type, dict[Any, None]] = {}
         self._stamped: dict[tuple[Target, bytes], bytes] = {}
@@ -146,16 +146,16 @@ def type_name_of(actor: type) -> str:
 
 
 @functools.cache
-def _histories_of(actor: Any) -> list[History]:
+def _histories_of(actor: Any) -> list[ClassHistory]:
     if state_annotation(actor) is Any:
         return []
     name = type_name_of(actor)
     try:
         form = form_of(actor)
-        found = [History("state", name, form, form.upgrades.oldest)]
+        found = [ClassHistory("state", name, form, form.upgrades.oldest)]
         if actor._tenure_map is not None:
             values = actor._tenure_map._form(form.upgrades.of_values()).values
-            found.append(History("map", name, values, form.upgrades.oldest))
+            found.append(ClassHistory("map", name, values, form.upgrades.oldest))
     except TenureError:  # a member that hosts it reports that
         return []
     return found

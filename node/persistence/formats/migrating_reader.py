@@ -12,7 +12,7 @@ from typing import Any, get_origin
 
 from node.errors import MessageError
 from node.persistence.formats.class_versions import (
-    History,
+    ClassHistory,
     Stamp,
     Target,
     histories,
@@ -121,7 +121,7 @@ class _Reader(ShapeReader):
         self._is_lenient = lenient
         self._within = within
         self._known = histories()
-        self._plans: dict[tuple[str, Any], tuple[History, int] | None] = {}
+        self._plans: dict[tuple[str, Any], tuple[ClassHistory, int] | None] = {}
 
     def read_class(self, values: list[Any], written: Any, cls: type, depth: int) -> Any:
         if (written.name, cls) not in self._plans:
@@ -137,7 +137,13 @@ class _Reader(ShapeReader):
             raise
 
     def _migrate(
-        self, values: list[Any], written: Any, cls: type, depth: int, history: History, version: int
+        self,
+        values: list[Any],
+        written: Any,
+        cls: type,
+        depth: int,
+        history: ClassHistory,
+        version: int,
     ) -> object:
         form, last = history.form, history.last[cls]
         inner = self._inside(history)
@@ -147,14 +153,14 @@ class _Reader(ShapeReader):
         schema.check(_instance(new, cls))
         return new
 
-    def _inside(self, history: History) -> _Reader:
+    def _inside(self, history: ClassHistory) -> _Reader:
         return _Reader(self._stamps, self._is_lenient, *self._within, _type_of(history.owner))
 
     def _stamps_of(self, name: str) -> list[Stamp]:
         found = (each for each in self._stamps if each.class_name == name)
         return [each for each in found if _type_of(each.owner) not in self._within]
 
-    def plan(self, name: str, cls: type) -> tuple[History, int] | None:
+    def plan(self, name: str, cls: type) -> tuple[ClassHistory, int] | None:
         """Return the history whose functions an instance needs, and its version in that."""
         if meanings := self._known.meanings(cls):
             if any(self.plan(name, each) for each in meanings) and not self._is_lenient:
@@ -164,7 +170,7 @@ class _Reader(ShapeReader):
                 )
             return None
         own, stamps = self._known.by_class.get(cls, {}), self._stamps_of(name)
-        plans: dict[object, tuple[History, int]] = {}
+        plans: dict[object, tuple[ClassHistory, int]] = {}
         doubts: list[UnknownVersionError] = []
         for stamp in stamps:
             try:
@@ -225,11 +231,11 @@ class _ReplyReader(_Reader):
         super().__init__((), True)
         self._versions = versions
 
-    def _inside(self, history: History) -> _Reader:
+    def _inside(self, history: ClassHistory) -> _Reader:
         others = {name: each for name, each in self._versions.items() if name != history.type_name}
         return _ReplyReader(others)
 
-    def plan(self, name: str, cls: type) -> tuple[History, int] | None:
+    def plan(self, name: str, cls: type) -> tuple[ClassHistory, int] | None:
         """Only a whole state or value of a map has functions that lead to it."""
         for history in self._known.by_class.get(cls, {}).values():
             version, stamp = self._versions.get(history.type_name), history.stamp(cls)
@@ -244,7 +250,7 @@ def _type_of(owner: str) -> str:
     return owner.partition(" of ")[2]
 
 
-def _is_migrated_to(history: History, cls: type) -> bool:
+def _is_migrated_to(history: ClassHistory, cls: type) -> bool:
     stamp, steps = history.stamp(cls), history.form.upgrades.steps
     return stamp.is_whole and any(each.version < stamp.version for each in steps)
 

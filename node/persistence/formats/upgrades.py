@@ -28,7 +28,7 @@ class ValueUpgrade:
         return self.function(old)
 
 
-class Step(NamedTuple):
+class Migration(NamedTuple):
     """A function that takes the type `old`, as it was up to `version`."""
 
     version: int
@@ -55,14 +55,14 @@ class Upgrades(NamedTuple):
 
     version: int = 1
     oldest: int = 1  # the migrations of earlier versions have been removed
-    steps: tuple[Step, ...] = ()
-    value_steps: tuple[Step, ...] = ()
+    steps: tuple[Migration, ...] = ()
+    value_steps: tuple[Migration, ...] = ()
 
     def of_values(self) -> Upgrades:
         """Return those of the map. An entry keeps its version until a step concerns it."""
         return Upgrades(self.version, 1, self.value_steps)
 
-    def steps_from(self, version: int) -> list[Step]:
+    def steps_from(self, version: int) -> list[Migration]:
         """Return the steps that a record needs. Raises `MessageError`."""
         if version > self.version:
             raise MessageError(
@@ -106,8 +106,8 @@ def upgrades_of(cls: type, state_type: Any) -> Upgrades:
     removed = [version for version, each in enumerate(declared, 1) if each is None]
     if removed != list(range(1, len(removed) + 1)):
         raise MessageError("None may replace only the oldest functions in upgrades=")
-    steps: list[Step] = []
-    value_steps: list[Step] = []
+    steps: list[Migration] = []
+    value_steps: list[Migration] = []
     for version in range(len(declared), len(removed), -1):
         function = declared[version - 1]
         if not isinstance(function, ValueUpgrade):
@@ -123,7 +123,7 @@ def upgrades_of(cls: type, state_type: Any) -> Upgrades:
     return Upgrades(len(declared) + 1, len(removed) + 1, tuple(steps), tuple(value_steps))
 
 
-def _step(version: int, function: Any, wanted: Any, *, may_add: bool) -> Step:
+def _step(version: int, function: Any, wanted: Any, *, may_add: bool) -> Migration:
     name = _name_of(function)
     usage = "write `def from_v1(old: StateV1) -> State`"
     if not inspect.isroutine(function) or inspect.iscoroutinefunction(function):
@@ -140,7 +140,7 @@ def _step(version: int, function: Any, wanted: Any, *, may_add: bool) -> Step:
             f"{version + 1} is {inspect.formatannotation(wanted)}: list upgrades= oldest first, "
             f"and pass a function for the map's values to DurableMap.upgrade"
         )
-    return Step(version, function, hints[parameters[0]], adds)
+    return Migration(version, function, hints[parameters[0]], adds)
 
 
 def _fits(given: Any, wanted: Any) -> bool:

@@ -29,9 +29,9 @@ from node.actors.mailbox import (
 )
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, StopReason
-from node.actors.turns import Lane
+from node.actors.turns import BackgroundKey
 from node.persistence.commits.transaction import StoredMessage
-from node.persistence.instance.queries import QueryLane
+from node.persistence.instance.queries import OvertakingQueries
 from node.persistence.receipts.keys import Receipts, valid_key_of
 from node.persistence.work.begun import BegunEntry
 from node.persistence.work.inbox import Inbox, keyed_content
@@ -58,10 +58,10 @@ class Admission:
     _executor: PersistentExecutor
     receipts: Receipts | None = None  # of this instance, from its first keyed message
     begun: BegunEntry | None = None  # while the actor has that row
-    lane: Lane = None  # of the item that was last considered
+    background_key: BackgroundKey = None  # of the item that was last considered
     is_awaited: bool = False  # a caller has found the actor busy, and it has been since
     _has_background_turn: bool = False
-    _queries: QueryLane | None = None
+    _queries: OvertakingQueries | None = None
     _is_held: bool = False
 
     def admit(self, item: Any) -> bool:
@@ -90,7 +90,7 @@ class Admission:
             is_background = kind is Progress or isinstance(item, MessageEntry)
         else:
             is_background = item.asker is not None and item.asker.is_background
-        self.lane = (executor.cell.cls, type(message)) if is_background else None
+        self.background_key = (executor.cell.cls, type(message)) if is_background else None
         if is_background and self._yields():
             writer.pause()
             return False
@@ -135,7 +135,7 @@ class Admission:
             return False
         if not self._has_background_turn:
             self._has_background_turn = True
-            runtime.steps.add(cell, self.lane, self._take_background_turn)
+            runtime.resumptions.add(cell, self.background_key, self._take_background_turn)
         return True
 
     def _take_background_turn(self) -> None:
@@ -146,8 +146,8 @@ class Admission:
     def hurry(self) -> None:
         """Leave the background until the mailbox is empty."""
         self.is_awaited = True
-        if self.lane is not None:
-            self._executor.cell.runtime.steps.hurry(self._executor.cell, self.lane)
+        if self.background_key is not None:
+            self._executor.cell.runtime.resumptions.hurry(self._executor.cell, self.background_key)
 
     def _choose(self, begun: BegunEntry) -> bool:
         """Let only a begun command or a query start, and bring it to the head of the mailbox."""
@@ -205,7 +205,7 @@ class Admission:
         if not (self.is_awaited or delivery.asker is None or delivery.asker.is_background):
             self.hurry()
         if type(delivery.message) in READ_ONLY:
-            queries = self._queries = self._queries or QueryLane(self._executor)
+            queries = self._queries = self._queries or OvertakingQueries(self._executor)
             queries.add(type(delivery.message))
             if self.begun is not None:
                 self._executor.writer.resume()

@@ -20,7 +20,7 @@ from node.actors.calls.addressed import Addressed
 from node.actors.calls.digests import call_digest
 from node.actors.calls.execution import Execution, Send, cancel_caller, hash_of
 from node.actors.mailbox import message_of
-from node.actors.turns import Lane
+from node.actors.turns import BackgroundKey
 from node.errors import AskTimeoutError, HostLostError, MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Receipt
@@ -214,10 +214,10 @@ class HandlerExecution(Repeatable):
     """One run of a handler. `item` is what returns to the mailbox if it `must_repeat`."""
 
     __slots__ = (
+        "_background_key",
         "_began_at",
         "_is_interrupted",
         "_is_stored",
-        "_lane",
         "_may_repeat",
         "_message",
         "_paths",
@@ -244,13 +244,15 @@ class HandlerExecution(Repeatable):
         self._began_at = transaction.runtime.looked_at
         self._message: object = None  # what runs it again, until it is stored as begun
         self._is_stored: asyncio.Future[bool] | None = None  # the last commit of that row
-        self._lane = executor.admission.lane
+        self._background_key = executor.admission.background_key
         self._paths: set[str] | None = None  # that it has called
 
     @property
-    def lane(self) -> Lane:
+    def background_key(self) -> BackgroundKey:
         """It leaves the background when its actor does."""
-        return None if self.has_ended or self._executor.admission.is_awaited else self._lane
+        return (
+            None if self.has_ended or self._executor.admission.is_awaited else self._background_key
+        )
 
     def is_first_call(self, path: str) -> bool:
         paths = self._paths = self._paths or set()

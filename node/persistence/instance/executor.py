@@ -21,7 +21,7 @@ from node.actors.mailbox import (
 )
 from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.supervision import StopMode, StopReason
-from node.actors.turns import Lane
+from node.actors.turns import BackgroundKey
 from node.journal.store import Journal, Name, RowKind
 from node.persistence.commits.transaction import (
     AWAIT_AFTER_PERSIST,
@@ -113,9 +113,9 @@ class PersistentExecutor:
         return self.reads is not None and self.reads.is_ready
 
     @property
-    def lane(self) -> Lane:
+    def background_key(self) -> BackgroundKey:
         execution = None if self.transaction is None else self.transaction.execution
-        return None if execution is None else execution.lane
+        return None if execution is None else execution.background_key
 
     @property
     def visible_sequence_number(self) -> int:
@@ -135,7 +135,7 @@ class PersistentExecutor:
         cell, location = self.cell, self.persistence.client.journal.location
         if (begun := self.admission.begun) is not None and self.writer.is_settled:
             return f"it has begun {begun.label}, which must end before any other command"
-        if self.admission.lane is not None and cell.runtime.steps.has(cell):
+        if self.admission.background_key is not None and cell.runtime.resumptions.has(cell):
             return "it is background work, and its member is busy"
         if self.writer.is_blocked:
             return f"it is waiting for the journal {location}"

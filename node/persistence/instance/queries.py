@@ -25,7 +25,7 @@ FULL_S = 0.01  # the pause while too many commits are unconfirmed
 
 
 @dataclass(slots=True, eq=False, repr=False)
-class QueryLane:
+class OvertakingQueries:
     """Exists from the first query that has to wait until the mailbox is empty."""
 
     _executor: PersistentExecutor

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, cast
 
 from node.actors.runtime import Runtime
 from node.journal.store import Loaded, Name, Span
-from node.persistence.work.due.lanes import DueRow
+from node.persistence.work.due.due_queue import DueRow
 from node.persistence.work.due.poller import PolledType
 from node.persistence.work.job.entry import is_exclusive_row
 from node.persistence.work.withholding import may_stand_in

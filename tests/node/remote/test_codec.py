@@ -8,7 +8,7 @@ import msgpack
 import pytest
 
 from node.errors import MessageError
-from node.remote.codec import ITEMS_MAX, Codec, Envelope, Kind
+from node.remote.codec import ITEMS_MAX, Codec, Envelope, EnvelopeKind
 from node.serialization.payloads import PATH_MAX
 from tests.support.runtimes import A, Pair, Stage
 
@@ -28,7 +28,7 @@ GOOD = [0, "/user/a", 0, None, 0, "test.greet", ["x"], 0]
 
 def test_appended_fields_are_ignored() -> None:
     found, refused = read(msgpack.packb([*GOOD, "new", 3]))
-    assert found == [Envelope(Kind.TELL, "/user/a", 0, None, 0, "test.greet", ["x"], 0)]
+    assert found == [Envelope(EnvelopeKind.TELL, "/user/a", 0, None, 0, "test.greet", ["x"], 0)]
     assert refused == []
 
 
@@ -103,14 +103,14 @@ def test_size_limits_apply_to_encoding_and_decoding() -> None:
     assert (found, refused) == ([], ["frame too large"])
     _, refused = read(b"\xdd" + (ITEMS_MAX + 1).to_bytes(4, "big"))
     assert refused == ["bad frame"]
-    envelope = Envelope(Kind.TELL, "/user/a", 0, None, 0, "t", ["x" * 200], 0)
+    envelope = Envelope(EnvelopeKind.TELL, "/user/a", 0, None, 0, "t", ["x" * 200], 0)
     with pytest.raises(MessageError, match=r"t: 2.. bytes encoded, and the limit is 100"):
         codec(envelope_bytes_max=100).encode(envelope)
 
 
 def test_failed_encoding_leaves_the_packer_usable() -> None:
     writer = codec()
-    good = Envelope(Kind.TELL, "/user/a", 0, None, 0, "t", ["x"], 0)
+    good = Envelope(EnvelopeKind.TELL, "/user/a", 0, None, 0, "t", ["x"], 0)
     with pytest.raises(MessageError, match="object is not serializable"):
         writer.encode(good._replace(body=["x", object()]))
     assert writer.encode(good) == msgpack.packb([0, "/user/a", 0, None, 0, "t", ["x"], 0])
@@ -119,7 +119,7 @@ def test_failed_encoding_leaves_the_packer_usable() -> None:
 def test_refs_are_serialized_as_a_msgpack_extension() -> None:
     pair = Pair()
     far = pair.far.ref_at(None, "/user/a", 7)
-    envelope = Envelope(Kind.TELL, "/user/a", 0, far, 0, "t", [], 0)
+    envelope = Envelope(EnvelopeKind.TELL, "/user/a", 0, far, 0, "t", [], 0)
     payload = Codec(pair.far.ref_at).encode(envelope)
     (read_back,) = Codec(pair.runtime.ref_at).decode(payload, lambda *_: None)
     assert read_back.sender == pair.to_far("/user/a", 7)

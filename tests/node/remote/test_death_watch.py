@@ -11,7 +11,7 @@ from node.actors.actor import Actor, Terminated, on
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopCause, StopReason
 from node.remote import death_watch as remote
-from node.remote.codec import Codec, Envelope, Kind
+from node.remote.codec import Codec, Envelope, EnvelopeKind
 from node.remote.death_watch import AT_ONCE, ENDS_RETRY_S
 from node.serialization.messages import message
 from node.transport.interface import LinkMemory
@@ -334,9 +334,9 @@ def test_watch_and_termination_on_behalf_of_another_node_are_ignored() -> None:
     impostor = NodeId("10.0.0.3", 25520, 3)
     codec = Codec(lambda node, path, uid: pair.runtime.ref_at(node, path, uid))
     body = ["/user/t", target.uid, 0, ""]
-    ended = Envelope(Kind.TERMINATED, watcher.path, watcher.uid, None, 0, "", body, 0)
+    ended = Envelope(EnvelopeKind.TERMINATED, watcher.path, watcher.uid, None, 0, "", body, 0)
     pair.runtime.remote.inbound.frame(impostor, codec.encode(ended), LinkMemory(1 << 20))
-    watch = Envelope(Kind.WATCH, "/user/t", 0, watcher, 0, "", [], 0)
+    watch = Envelope(EnvelopeKind.WATCH, "/user/t", 0, watcher, 0, "", [], 0)
     pair.far.remote.inbound.frame(impostor, codec.encode(watch), LinkMemory(1 << 20))
     pair.run_for(0.01)
     assert seen == []

@@ -9,7 +9,7 @@ from node.actors.actor import Actor, on
 from node.actors.calls.ask import WITHDRAWN, LocalAsk
 from node.actors.ref import ActorRef
 from node.errors import DeadActorError
-from node.remote.codec import Codec, Envelope, Kind
+from node.remote.codec import Codec, Envelope, EnvelopeKind
 from node.serialization.messages import Ask, message
 from node.serialization.schema import answer_schema
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair
@@ -27,9 +27,9 @@ def test_golden_envelopes(name: str) -> None:
     pair = Pair()
     ref = ActorRef[object](pair.runtime, B, "/user/hello", 7)
     envelope = {
-        "watch": Envelope(Kind.WATCH, "/user/hello", 7, ref, 0, "", [], 0),
+        "watch": Envelope(EnvelopeKind.WATCH, "/user/hello", 7, ref, 0, "", [], 0),
         "terminated": Envelope(
-            Kind.TERMINATED, "/user/hello", 7, None, 0, "", ["/user/x", 3, 6, "bye"], 0
+            EnvelopeKind.TERMINATED, "/user/hello", 7, None, 0, "", ["/user/x", 3, 6, "bye"], 0
         ),
     }[name]
     codec = Codec(pair.runtime.ref_at)

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from node.errors import SettingsError
-from node.system.history import LINE_BYTES_MAX, History, boottime_s
+from node.system.history import LINE_BYTES_MAX, HistoryFile, boottime_s
 
 
 def lines(path: Path) -> list[dict[str, object]]:
@@ -22,7 +22,7 @@ def lines(path: Path) -> list[dict[str, object]]:
 def test_a_line_has_all_fields(tmp_path: Path) -> None:
     """Omitted values are null."""
     path = tmp_path / "history"
-    history = History(str(path), node="127.0.0.1:25520", clock=lambda: 12.3456789)
+    history = HistoryFile(str(path), node="127.0.0.1:25520", clock=lambda: 12.3456789)
     history.write("started", singleton="counter", instance_id="7", detail="taken over")
     history.write("bound")
     history.close()
@@ -52,7 +52,7 @@ def test_timestamps_use_the_boot_time_clock(tmp_path: Path) -> None:
     """CLOCK_BOOTTIME makes the histories of processes on one host comparable."""
     path = tmp_path / "history"
     before_s = boottime_s()
-    History(str(path)).write("bound")
+    HistoryFile(str(path)).write("bound")
     at_s = lines(path)[0]["at_s"]
     assert isinstance(at_s, float)
     assert before_s - 1e-6 <= at_s <= boottime_s() + 1e-6
@@ -61,7 +61,7 @@ def test_timestamps_use_the_boot_time_clock(tmp_path: Path) -> None:
 def test_reopened_history_appends(tmp_path: Path) -> None:
     path = tmp_path / "history"
     for event in ("first", "second"):
-        history = History(str(path))
+        history = HistoryFile(str(path))
         history.write(event)
         history.close()
     assert [line["event"] for line in lines(path)] == ["first", "second"]
@@ -69,7 +69,7 @@ def test_reopened_history_appends(tmp_path: Path) -> None:
 
 def test_detail_is_escaped_and_truncated_to_one_line(tmp_path: Path) -> None:
     path = tmp_path / "history"
-    history = History(str(path))
+    history = HistoryFile(str(path))
     history.write("downed", detail="one\ntwo ü \x00")
     history.write("downed", detail="\x00" * 10 * LINE_BYTES_MAX)
     data = path.read_bytes().splitlines()
@@ -82,7 +82,7 @@ def test_detail_is_escaped_and_truncated_to_one_line(tmp_path: Path) -> None:
 def test_lines_survive_sigkill(tmp_path: Path) -> None:
     path = tmp_path / "history"
     program = (
-        "import sys; from node.system.history import History; h = History(sys.argv[1])\n"
+        "import sys; from node.system.history import HistoryFile; h = HistoryFile(sys.argv[1])\n"
         "n = 0\n"
         "while True:\n"
         "    n += 1; h.write('event', detail=str(n))\n"
@@ -104,13 +104,13 @@ def test_lines_survive_sigkill(tmp_path: Path) -> None:
 def test_unopenable_file_raises_with_the_setting_and_a_fix(tmp_path: Path) -> None:
     missing = str(tmp_path / "nowhere" / "history")
     with pytest.raises(SettingsError, match=r"history='.*nowhere/history'.*existing directory"):
-        History(missing)
+        HistoryFile(missing)
 
 
 @pytest.mark.linux("writes to /dev/full")
 def test_a_lost_line_is_counted_and_logged_once(caplog: pytest.LogCaptureFixture) -> None:
     """A full disk neither stops the node nor floods its log."""
-    history = History("/dev/full")
+    history = HistoryFile("/dev/full")
     with caplog.at_level(logging.WARNING):
         for _ in range(3):
             history.write("bound")
@@ -120,7 +120,7 @@ def test_a_lost_line_is_counted_and_logged_once(caplog: pytest.LogCaptureFixture
 
 def test_writing_after_close_is_counted(tmp_path: Path) -> None:
     """Closing twice is also harmless."""
-    history = History(str(tmp_path / "history"))
+    history = HistoryFile(str(tmp_path / "history"))
     history.close()
     history.close()
     history.write("late")

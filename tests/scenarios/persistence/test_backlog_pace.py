@@ -24,8 +24,8 @@ def test_a_slow_journal_gets_one_window_and_the_backlog_holds_one_page():
         herd.until_all_up().run_for(s=4.0)
         persistence = herd.system().runtime.persistence()
         assert len(persistence.executors) == WINDOW
-        (lane,) = persistence.poller.sources["subscription"].lanes.values()
-        assert len(lane.waiting) <= PAGE
+        (queue,) = persistence.poller.sources["subscription"].queues.values()
+        assert len(queue.waiting) <= PAGE
         faults.busy = set()
         herd.run_until(herd.is_done, within_s=10)
 

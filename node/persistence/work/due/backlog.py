@@ -3,8 +3,8 @@
 A `Window` limits how many entities of a type are being started at once. A caller's requests to the
 journal then share their batches with that many at most, however long the backlog is.
 
-Each kind of work waits in a `Lane` of its own. The next place goes to the lane with the fewest busy
-entities, and throttled jobs start only shortly before their turn.
+Each kind of work waits in a `DueQueue` of its own. The next place goes to the queue with the
+fewest busy entities, and throttled jobs start only shortly before their turn.
 """
 
 from __future__ import annotations
@@ -19,11 +19,13 @@ from node.actors.parts import State
 from node.actors.routing import Starter
 from node.actors.runtime import Runtime
 from node.journal.store import Name, RowKind
-from node.persistence.work.due.lanes import DueRow, Lane
+from node.persistence.work.due.due_queue import DueQueue, DueRow
 from node.persistence.work.due.turns import Turns, Window
 
-REVIEWED_MAX = 64  # entities of a lane per check
-ASSURED_PART = 10  # a lane may have a tenth as many busy entities as the largest, even without room
+REVIEWED_MAX = 64  # entities of a queue per check
+ASSURED_PART = (
+    10  # a queue may have a tenth as many busy entities as the largest, even without room
+)
 
 
 class Wakeable(Protocol):
@@ -46,7 +48,7 @@ class Backlog:
     """The entities of one type that polls have found.
 
     `started` is called for a row that starts its entity, `served` for one whose job gets a slot,
-    and `hurry` when a lane needs its next page.
+    and `hurry` when a queue needs its next page.
     """
 
     def __init__(
@@ -60,7 +62,7 @@ class Backlog:
         served: Callable[[DueRow], None],
         hurry: Callable[[], None],
     ) -> None:
-        self.lanes: dict[RowKind, Lane] = {}  # the one that was served last is at the end
+        self.queues: dict[RowKind, DueQueue] = {}  # the one that was served last is at the end
         self._turns = turns
         self._window = Window(runtime)
         self._starter = starter
@@ -73,67 +75,68 @@ class Backlog:
     def advance(self) -> None:
         """Start as many waiting entities as there is room for, and the others later."""
         places, starting = self._window.room(), self._starting
-        lanes, before = self.lanes.values(), len(starting)
-        for lane in list(lanes):
-            self._review(lane)
-        room = self._starter.make_room(min(places, sum(each.wanted for each in lanes)))
+        queues, before = self.queues.values(), len(starting)
+        for queue in list(queues):
+            self._review(queue)
+        room = self._starter.make_room(min(places, sum(each.wanted for each in queues)))
         while len(starting) - before < places and (
-            ready := [each for each in lanes if each.wanted]
+            ready := [each for each in queues if each.wanted]
         ):
-            lane = min(ready, key=lambda each: len(each.busy))
-            if len(starting) - before >= room and not self._is_assured(lane):
+            queue = min(ready, key=lambda each: len(each.busy))
+            if len(starting) - before >= room and not self._is_assured(queue):
                 break
-            self._take(lane)
-            self._take_running(lane)
+            self._take(queue)
+            self._take_running(queue)
         # An entity that was called may turn out to need no slot, which only a check shows.
         if any(
-            lane.wanted or (lane.waiting and not starting.isdisjoint(lane.called)) for lane in lanes
+            queue.wanted or (queue.waiting and not starting.isdisjoint(queue.called))
+            for queue in queues
         ):
             self._turns.check_again(self.advance, has_advanced=len(starting) > before)
 
     def clear(self) -> None:
         """Forget the entities that wait."""
-        for lane in self.lanes.values():
-            lane.clear()
+        for queue in self.queues.values():
+            queue.clear()
 
-    def _review(self, lane: Lane) -> None:
-        for name in list(itertools.islice(lane.busy, REVIEWED_MAX)):
+    def _review(self, queue: DueQueue) -> None:
+        for name in list(itertools.islice(queue.busy, REVIEWED_MAX)):
             if self._is_busy(name):
-                lane.busy.move_to_end(name)
+                queue.busy.move_to_end(name)
             else:
-                del lane.busy[name]
-        for name, row in list(itertools.islice(lane.called.items(), REVIEWED_MAX)):
-            del lane.called[name]
+                del queue.busy[name]
+        for name, row in list(itertools.islice(queue.called.items(), REVIEWED_MAX)):
+            del queue.called[name]
             if self._may_need_slot(row):
-                lane.called[name] = row
-            elif lane.slots is not None:
-                lane.slots.cancel_call(name)
-        self._take_running(lane)
+                queue.called[name] = row
+            elif queue.slots is not None:
+                queue.slots.cancel_call(name)
+        self._take_running(queue)
 
-    def _is_assured(self, lane: Lane) -> bool:
-        return ASSURED_PART * len(lane.busy) < max(len(each.busy) for each in self.lanes.values())
+    def _is_assured(self, queue: DueQueue) -> bool:
+        return ASSURED_PART * len(queue.busy) < max(len(each.busy) for each in self.queues.values())
 
-    def _take_running(self, lane: Lane) -> None:
+    def _take_running(self, queue: DueQueue) -> None:
         """Entities that are in memory need no room."""
-        while lane.wanted and next(iter(lane.waiting)) in self._executors:
-            self._take(lane)
+        while queue.wanted and next(iter(queue.waiting)) in self._executors:
+            self._take(queue)
 
-    def _take(self, lane: Lane) -> None:
-        name, rows = lane.waiting.popitem(last=False)
+    def _take(self, queue: DueQueue) -> None:
+        name, rows = queue.waiting.popitem(last=False)
         row = rows[0]
-        self.lanes[row.kind] = self.lanes.pop(row.kind)
+        self.queues[row.kind] = self.queues.pop(row.kind)
         if name not in self._executors or name in self._starting:
             for each in rows:
                 self._started(each)
         if name not in self._executors:
             self._starting.add(name)
             self._window.add(functools.partial(self._is_started, name))
-            lane.busy[name] = None
+            queue.busy[name] = None
             self._starter.start(name.entity_id.decode(errors="replace"))
-        if lane.slots is not None and self._may_need_slot(row):
-            lane.called[name] = row
-            lane.slots.call(name, functools.partial(self._got_slot, lane, rows))
-        if lane.needs_page:
+        if queue.slots is not None and self._may_need_slot(row):
+            queue.called[name] = row
+            queue.slots.call(name, functools.partial(self._got_slot, queue, rows))
+        if queue.needs_page:
             self._hurry()
 
     def _may_need_slot(self, row: DueRow) -> bool:
@@ -142,11 +145,11 @@ class Backlog:
         executor = self._executors.get(row.name)
         return executor is not None and row.kind in executor.waiting_jobs()
 
-    def _got_slot(self, lane: Lane, rows: list[DueRow]) -> None:
-        lane.called.pop(rows[0].name, None)
+    def _got_slot(self, queue: DueQueue, rows: list[DueRow]) -> None:
+        queue.called.pop(rows[0].name, None)
         for row in rows:
             self._served(row)
-        if lane.waiting:
+        if queue.waiting:
             self._turns.check_again(self.advance, has_advanced=True)
 
     def _is_busy(self, name: Name) -> bool:

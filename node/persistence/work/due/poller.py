@@ -7,7 +7,7 @@ The rows of running jobs stay due, so that the next host finds them at once. If 
 poll reads only the rows that have become due since the last one. A scan of all rows follows when a
 shard opens, when an actor stops with due work, and otherwise at a bounded rate.
 
-Polls never wait for a `Backlog`. A `Lane` that was full reads its further rows by itself.
+Polls never wait for a `Backlog`. A `DueQueue` that was full reads its further rows by itself.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ from node.journal.store import Due, Name, RowKind
 from node.persistence.commits.client import JournalClient
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.due.backlog import Backlog, Wakeable
-from node.persistence.work.due.lanes import DueRow, Lane
+from node.persistence.work.due.due_queue import DueQueue, DueRow
 from node.persistence.work.due.slots import Slots
 from node.persistence.work.due.turns import Turns
 from node.persistence.work.job.surveys import longest_drain_s
@@ -68,9 +68,9 @@ class PolledType:
     still_due: dict[DueRow, tuple[int, float]] = field(default_factory=dict)
 
     @property
-    def lanes(self) -> dict[RowKind, Lane]:
+    def queues(self) -> dict[RowKind, DueQueue]:
         """Those of its backlog."""
-        return {} if self.backlog is None else self.backlog.lanes
+        return {} if self.backlog is None else self.backlog.queues
 
     def starts_of(self, row: DueRow) -> tuple[int, float]:
         """Return how often a row has started its entity, and when it may again."""
@@ -78,7 +78,7 @@ class PolledType:
 
     def keep_starts(self, due: Due) -> None:
         """Remember the starts of rows that are still due beyond the end of the scan."""
-        for kind in self.lanes if self.starts else ():
+        for kind in self.queues if self.starts else ():
             if (row := DueRow(due, kind)) in self.starts:
                 self.still_due.setdefault(row, self.starts[row])
 
@@ -90,7 +90,7 @@ class PolledType:
 
 class _Page(NamedTuple):
     listed: list[Due]
-    rows: list[DueRow]  # those that may need a lane
+    rows: list[DueRow]  # those that may need a queue
     is_full: bool
 
 
@@ -128,7 +128,7 @@ class DuePoller:
     def rewind(self, type_name: str, kind: RowKind) -> None:
         """Scan a type's due rows again, as soon as one of this kind could start its entity."""
         for source in filter(None, (self._for_others.get(type_name), self.sources.get(type_name))):
-            (source.lanes.get(kind) or source).must_scan = True
+            (source.queues.get(kind) or source).must_scan = True
 
     def shard_opened(self, type_name: str) -> None:
         """Scan a type's due rows again. That begins a little later, as shards open in groups."""
@@ -235,17 +235,17 @@ class DuePoller:
                 return False
             await self._offer(source, page)
             has_more |= page.is_full
-        for kind, lane in list(source.lanes.items()):
-            if lane.needs_page and (first := lane.unread) is not None:
+        for kind, queue in list(source.queues.items()):
+            if queue.needs_page and (first := queue.unread) is not None:
                 if (page := await read(first._replace(stream=first.stream - 1))) is None:
                     return False
-                lane.has_read(page.listed[-1] if page.is_full else None)
+                queue.has_read(page.listed[-1] if page.is_full else None)
                 await self._add(source, [row for row in page.rows if row.kind == kind])
-                has_more |= lane.needs_page
+                has_more |= queue.needs_page
         return has_more
 
     def _begin_scan_if_due(self, source: PolledType) -> None:
-        is_asked = any(lane.must_scan and lane.is_drained for lane in source.lanes.values())
+        is_asked = any(queue.must_scan and queue.is_drained for queue in source.queues.values())
         is_due = is_asked or source.must_scan or self._client.runtime.clock() >= source.scan_at
         if not is_due or source.scanned is not None:
             return
@@ -254,10 +254,10 @@ class DuePoller:
         source.must_scan = False
         source.is_taking_over = source.has_new_shard
         source.has_new_shard = False
-        for lane in source.lanes.values():
-            lane.must_scan = False
+        for queue in source.queues.values():
+            queue.must_scan = False
             if source.is_taking_over:  # the new shard's rows may be the oldest
-                lane.clear()
+                queue.clear()
 
     def _scanned(self, source: PolledType, page: _Page) -> bool:
         """Move the scan past a page, and return whether another should follow soon."""
@@ -292,10 +292,10 @@ class DuePoller:
         if page is None:
             return None
         for row in page.rows:
-            if row.kind not in source.lanes:
-                source.lanes[row.kind] = Lane(PAGE, self._slots_of(type_name, row.kind))
+            if row.kind not in source.queues:
+                source.queues[row.kind] = DueQueue(PAGE, self._slots_of(type_name, row.kind))
         now = self._client.runtime.clock()
-        rows = [row for row in page.rows if not source.lanes[row.kind].has(row)]
+        rows = [row for row in page.rows if not source.queues[row.kind].has(row)]
         return page._replace(rows=[row for row in rows if now >= source.starts_of(row)[1]])
 
     async def _rows_of(self, source: PolledType, listed: list[Due]) -> list[DueRow]:
@@ -316,7 +316,7 @@ class DuePoller:
         ]
 
     async def _offer(self, source: PolledType, page: _Page) -> None:
-        """Pass a page to the running actors and to all lanes."""
+        """Pass a page to the running actors and to all queues."""
         rows = []
         for due in page.listed:
             source.keep_starts(due)
@@ -327,7 +327,7 @@ class DuePoller:
             newest = source.newest = max(page.listed[-1], source.newest or page.listed[-1])
             if source.is_taking_over or source.has_new_shard:
                 source.taken_over = newest
-            rows = [row for row in page.rows if not source.lanes[row.kind].defers(row, newest)]
+            rows = [row for row in page.rows if not source.queues[row.kind].defers(row, newest)]
         await self._add(source, rows)
 
     async def _add(self, source: PolledType, rows: list[DueRow]) -> None:
@@ -335,7 +335,7 @@ class DuePoller:
             wanted = set(await source.screen([r for r in rows if r.name not in self._executors]))
             rows = [row for row in rows if row.name in wanted]
         for row in rows:
-            source.lanes[row.kind].add(row)
+            source.queues[row.kind].add(row)
         if source.backlog is not None:
             source.backlog.advance()
 

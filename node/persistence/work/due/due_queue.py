@@ -1,6 +1,6 @@
 """The due rows of one kind that wait for their entities to start.
 
-A lane holds a bounded number. It leaves the others in the journal, and remembers where to read on.
+A queue holds a bounded number. It leaves the others in the journal, and remembers where to read on.
 It reads in passes, so rows that stay due at the front cannot starve later ones, nor the reverse.
 """
 
@@ -25,7 +25,7 @@ class DueRow(NamedTuple):
         return self.due.name
 
 
-class Lane:
+class DueQueue:
     """Holds up to `size` entities. It has `slots` if its rows are jobs with a `running_max`."""
 
     def __init__(self, size: int, slots: Slots | None) -> None:

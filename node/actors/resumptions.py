@@ -1,8 +1,8 @@
 """Make actors' coroutines share the time of the run queue, so that no burst blocks the event loop.
 
-A *step* is the code between two awaits. It runs at once while the loop's iteration has time left,
-and otherwise waits in the run queue. The steps of an actor keep their order, and take turns with
-other actors like its messages do.
+A *resumption* is the code between two awaits. It runs at once while the loop's iteration has time
+left, and otherwise waits in the run queue. The resumptions of an actor keep their order, and take
+turns with other actors like its messages do.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from contextvars import Context
 from dataclasses import dataclass, field
 from typing import Any
 
-from node.actors.turns import ITERATION_S, Lane, TurnQueue
+from node.actors.turns import ITERATION_S, BackgroundKey, TurnQueue
 
 
 class Place(asyncio.Future[None]):
@@ -49,7 +49,7 @@ class Place(asyncio.Future[None]):
         super().add_done_callback(fn, context=context)
 
     def resume(self) -> None:
-        """Run the task's step within this call, so that the run queue can time it."""
+        """Run the task's resumption within this call, so that the run queue can time it."""
         waking, self._wake = self._wake, None
         if self.cancelled():
             return
@@ -65,81 +65,84 @@ class Place(asyncio.Future[None]):
 @dataclass(slots=True, eq=False)
 class _Queue:
     actor: object
-    lane: Lane
+    key: BackgroundKey
     is_hurried: bool = False
-    steps: deque[Callable[[], None]] = field(default_factory=deque)
+    resumptions: deque[Callable[[], None]] = field(default_factory=deque)
 
 
-class Steps:
-    """One per runtime. Before its `steps_until`, no step waits unless the run queue has turns."""
+class Resumptions:
+    """The queued resumptions of one runtime. Before the runtime's `resume_until`, none waits unless
+    the run queue has turns."""
 
     __slots__ = ("_is_same_iteration", "_runtime", "_waiting")
 
     def __init__(self, runtime: TurnQueue) -> None:
         self._runtime = runtime
-        self._waiting: dict[object, dict[Lane, _Queue]] = {}  # by actor
+        self._waiting: dict[object, dict[BackgroundKey, _Queue]] = {}  # by actor
         self._is_same_iteration = False  # as the one in which the slice began
 
-    def place(self, actor: object, lane: Lane, is_urgent: Callable[[], bool]) -> Place | None:
-        """Return what the running task must await before its step, or None if it may go on."""
-        if lane not in self._waiting.get(actor, ()) and self._has_time(lane):
+    def place(
+        self, actor: object, key: BackgroundKey, is_urgent: Callable[[], bool]
+    ) -> Place | None:
+        """Return what the running task must await before it goes on, or None if it need not."""
+        if key not in self._waiting.get(actor, ()) and self._has_time(key):
             return None
         place = Place(self._runtime.loop, is_urgent)
-        self.add(actor, lane, place.resume)
+        self.add(actor, key, place.resume)
         return place
 
-    def add(self, actor: object, lane: Lane, step: Callable[[], None]) -> None:
-        """Queue a step behind the actor's others."""
+    def add(self, actor: object, key: BackgroundKey, resumption: Callable[[], None]) -> None:
+        """Queue a resumption behind the actor's others."""
         queues = self._waiting.setdefault(actor, {})
-        if lane not in queues:
-            queues[lane] = _Queue(actor, lane)
-            self._schedule(queues[lane])
-        queues[lane].steps.append(step)
+        if key not in queues:
+            queues[key] = _Queue(actor, key)
+            self._schedule(queues[key])
+        queues[key].resumptions.append(resumption)
 
     def has(self, actor: object) -> bool:
-        """Return whether any of an actor's steps wait."""
+        """Return whether any of an actor's resumptions wait."""
         return actor in self._waiting
 
-    def hurry(self, actor: object, lane: Lane) -> None:
-        """Move an actor's steps out of the background, because a caller waits for them."""
-        queue = self._waiting.get(actor, {}).get(lane)
+    def hurry(self, actor: object, key: BackgroundKey) -> None:
+        """Move an actor's resumptions out of the background, because a caller waits for them."""
+        queue = self._waiting.get(actor, {}).get(key)
         if queue is not None and not queue.is_hurried:
             queue.is_hurried = True
             self._schedule(queue)
 
-    def _has_time(self, lane: Lane) -> bool:
+    def _has_time(self, key: BackgroundKey) -> bool:
         runtime = self._runtime
-        if lane is not None and runtime.turns:
+        if key is not None and runtime.turns:
             return False
         now = runtime.clock()
-        if now >= runtime.steps_until and not self._is_same_iteration:
-            runtime.steps_until = now + ITERATION_S
+        if now >= runtime.resume_until and not self._is_same_iteration:
+            runtime.resume_until = now + ITERATION_S
             self._is_same_iteration = True
             runtime.loop.call_soon(setattr, self, "_is_same_iteration", False, context=Context())
-        return now < runtime.steps_until
+        return now < runtime.resume_until
 
     def _schedule(self, queue: _Queue) -> None:
         turn = functools.partial(self._run, queue)
-        if queue.lane is None or queue.is_hurried:
+        if queue.key is None or queue.is_hurried:
             self._runtime.ready(turn)
         else:
-            self._runtime.ready_in_background(queue.lane, turn)
+            self._runtime.ready_in_background(queue.key, turn)
 
     def _run(self, queue: _Queue) -> None:
-        if not queue.steps:  # `hurry` has left this turn behind
+        if not queue.resumptions:  # `hurry` has left this turn behind
             return
         runtime, until = self._runtime, self._runtime.until
         try:
-            for _ in range(len(queue.steps)):
-                queue.steps.popleft()()
+            for _ in range(len(queue.resumptions)):
+                queue.resumptions.popleft()()
                 runtime.looked_at = runtime.clock()
                 runtime.until = min(runtime.until, until)  # a resumed handler starts a new slice
                 if runtime.looked_at >= runtime.until:
                     break
         finally:
-            if queue.steps:
+            if queue.resumptions:
                 self._schedule(queue)
             elif len(self._waiting[queue.actor]) > 1:
-                del self._waiting[queue.actor][queue.lane]
+                del self._waiting[queue.actor][queue.key]
             else:
                 del self._waiting[queue.actor]
