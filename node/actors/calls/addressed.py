@@ -14,7 +14,7 @@ class Addressed:
 
 
 class Uncalled:
-    """The base of a method, which is easily passed in place of its message."""
+    """The base of an actor's method object, which users easily pass in place of its message."""
 
     __slots__ = ()
 
@@ -24,7 +24,7 @@ class Uncalled:
 
 
 def address(message: object, path: str) -> None:
-    """Note the recipient of an `Addressed`, although it is frozen."""
+    """Record in an `Addressed` message, which is frozen, the path of the actor it is meant for."""
     object.__setattr__(message, "_tenure_recipient", path)
 
 

@@ -61,7 +61,7 @@ class LocalAsk:
     is_background = False
     ticket = 0
     tallies = NO_TALLIES
-    is_held_back = False  # from stand-ins, because an earlier copy may have ended a process
+    is_held_back = False  # no stand-in may get it: an earlier copy may have ended a process
     future: asyncio.Future[None]
     schema: ValueSchema
     asked: ActorRef[Any] | None = None  # for the timeout error, like `timeout_s`
@@ -110,7 +110,7 @@ class LocalAsk:
 
     @property
     def why_sent(self) -> str:
-        """The cause of its timeout if it has left this process, or else empty."""
+        """Where the ask was sent, as text for its timeout error; empty if it is still local."""
         if not self.corr or self.node is None:
             return ""
         return f"sent to {self.node.address}, which did not reply"
@@ -191,7 +191,7 @@ Asker = LocalAsk | RemoteAsk
 
 
 def uncount(asker: Asker) -> None:
-    """Free an admitted call's place on this member."""
+    """Remove an ask from the tallies of admission control, which makes room for another."""
     for tally in asker.tallies:
         tally.pop(asker, None)
 

@@ -37,15 +37,15 @@ class Copy(LocalAsk):
     sent_at: float = 0.0
     retries: Retries | None = None
     link: object = None  # the connection that carried it, once that is known
-    is_diverted: bool = False  # to a stand-in
+    is_diverted: bool = False  # the copy went to a stand-in
     is_held_back: bool = False
     is_background: bool = False
     ticket: int = 0
     tallies: Tallies = ()
-    series: int = 0  # of its ticket; 0 if it cannot be refused
+    series: int = 0  # of the admission ticket; 0 if no host may refuse the copy
 
     def send(self, now: float, life_s: float) -> None:
-        """Route it to the recipient or to a stand-in. Raises `MessageError`."""
+        """Route this copy to the recipient or to a stand-in. Raises `MessageError`."""
         runtime, ref = self.runtime, self.asked
         assert ref is not None
         self.sent_at = now
@@ -92,12 +92,12 @@ class Copy(LocalAsk):
             self.ensure_retries().copy_failed(self, error)
 
     def ensure_retries(self) -> Retries:
-        """Return the retries of its call. Only the first copy can lack them."""
+        """Return the `Retries` of the call that this copy belongs to."""
         assert self.retries is not None
         return self.retries
 
     def release(self) -> None:
-        """Stop expecting its reply."""
+        """Stop expecting a reply to this copy, and remove it from the tables that route one."""
         if (diversion := self.runtime.diversion) is not None:
             diversion.covered.pop(self, None)
         if self.corr:

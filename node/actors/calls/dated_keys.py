@@ -20,7 +20,7 @@ is_dated = re.compile(rb"~[0-9a-f]{8}~[0-9a-f]{22}").fullmatch
 
 
 def new_key(rng: random.Random, now_s: float | None = None) -> str:
-    """Return a random key. Those with a time are in order, so their index writes fewer pages."""
+    """Return a random key, dated if `now_s` is given. Dated keys ascend, which suits an index."""
     if now_s is None:
         return rng.randbytes(16).hex()
     return f"~{int(now_s):08x}~{rng.getrandbits(88):022x}"

@@ -1,6 +1,6 @@
 """The digest of a keyed message: one hash, which is all that release 0.2 stores and compares.
 
-A receipt with a fingerprint is judged by that instead. `node.actors.calls.outcomes` uses it too.
+A digest shows whether a repeated key came with the same content. Newer receipts have a fingerprint.
 """
 
 from __future__ import annotations
@@ -27,11 +27,11 @@ SPELLINGS_MAX = 256
 Spell = Callable[[type, str], str]  # the name to use for a field or a member of a class
 
 
-def _current(_cls: type, name: str) -> str:
+def _current_name(_cls: type, name: str) -> str:
     return name
 
 
-def digest_of(message: object, spell: Spell = _current) -> bytes:
+def digest_of(message: object, spell: Spell = _current_name) -> bytes:
     """Return a hash of a message's content that is the same in every process and release.
 
     It ignores refs, and fields that have their default value, so adding a field keeps it.
@@ -42,10 +42,10 @@ def digest_of(message: object, spell: Spell = _current) -> bytes:
 
 def call_digest(path: str, message: object) -> bytes:
     """Identify a call by its recipient and content. A declared rename of a field keeps it."""
-    return path.encode() + digest_of(message, _first_name)
+    return path.encode() + digest_of(message, _original_field_name)
 
 
-def _first_name(cls: type, name: str) -> str:
+def _original_field_name(cls: type, name: str) -> str:
     former: dict[str, str | None] = getattr(cls, "__former_fields__", {})
     return next((old for old, new in former.items() if new == name), name)
 
@@ -54,7 +54,7 @@ def has_digest(message: object, digest: bytes) -> bool:
     """Return whether the message has this digest, with its current or its former names."""
     choices: dict[tuple[type, str], list[str]] = {}
 
-    def collect(cls: Any, name: str) -> str:
+    def note_former_names(cls: Any, name: str) -> str:
         if issubclass(cls, enum.Enum):
             members = cls.__members__
             former = [old for old, each in members.items() if each.name == name != old]
@@ -65,17 +65,17 @@ def has_digest(message: object, digest: bytes) -> bool:
         choices[cls, name] = [name, *former]
         return name
 
-    def spelled(names: tuple[str, ...]) -> Spell:
+    def spelling_with(names: tuple[str, ...]) -> Spell:
         chosen = dict(zip(choices, names, strict=True))
         return lambda cls, name: chosen[cls, name]
 
-    if digest_of(message, collect) == digest:
+    if digest_of(message, note_former_names) == digest:
         return True
     others = itertools.islice(itertools.product(*choices.values()), 1, SPELLINGS_MAX)
-    return any(digest_of(message, spelled(names)) == digest for names in others)
+    return any(digest_of(message, spelling_with(names)) == digest for names in others)
 
 
-def canonical(value: Any, spell: Spell = _current) -> object:
+def canonical(value: Any, spell: Spell = _current_name) -> object:
     """Return a form of a value that leaves out what serialization may change."""
     cls: Any = type(value)
     if value is None or cls in (str, int, bool, bytes):

@@ -18,17 +18,17 @@ def job_request(run_id: bytes) -> bytes:
 
 
 def step_request(of_job: bytes) -> bytes:
-    """Mark a `job_request` for a call that is a whole step, whose key alone identifies it."""
+    """Turn a `job_request` into the id of a call that is a whole step, and is known by its key."""
     return _OF_A_STEP + of_job.removeprefix(_OF_A_JOB)
 
 
 def is_whole_step(asker: Asker | None) -> bool:
-    """Return whether an ask has a `step_request`."""
+    """Return whether an ask is the one call that a job's step consists of."""
     return asker is not None and request_id(asker).startswith(_OF_A_STEP)
 
 
 def lasting_request(asker: Asker) -> bytes:
-    """Return the request id that a call keeps if a deploy turns it into a step."""
+    """Return an ask's request id without the mark of `step_request`, which a deploy may add."""
     request = request_id(asker)
     return _OF_A_JOB + request[len(_OF_A_STEP) :] if is_whole_step(asker) else request
 

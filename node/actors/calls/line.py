@@ -12,7 +12,7 @@ from collections.abc import Awaitable
 
 
 class Line:
-    """The tasks of one execution, on one event loop."""
+    """The calls of one execution that are being prepared, in the order in which they were made."""
 
     __slots__ = ("_places",)
 
@@ -20,7 +20,7 @@ class Line:
         self._places = OrderedDict[object, asyncio.Future[None] | None]()  # None while it prepares
 
     async def after(self, preparation: Awaitable[None]) -> None:
-        """Await `preparation`, and return once the earlier callers of this method have."""
+        """Await `preparation`, and then wait until all earlier calls of `after` have returned."""
         places = self._places
         places[preparation] = None
         try:
@@ -35,7 +35,7 @@ class Line:
                 self._release()
 
     def _release(self) -> None:
-        """Wake all that are ready together, or each would wait for a turn of its own."""
+        """Wake the prepared tasks at the head of the line together, so that they share a turn."""
         for ready in self._places.values():
             if ready is None or ready.done():
                 return

@@ -51,7 +51,7 @@ class Outcomes:
     def find(self, path: str, message: object, asker: Asker) -> Repeat | None:
         """Return an earlier copy's outcome, if this ask is a new copy."""
         assert asker.request is not None
-        kept = self.kept.get(_key(path, message, asker)) if self.kept else None
+        kept = self.kept.get(_outcome_key(path, message, asker)) if self.kept else None
         if kept is None or asker.request in kept.served:
             return None
         kept.served.add(asker.request)
@@ -62,7 +62,7 @@ class Outcomes:
     ) -> Callable[[], object]:
         """Keep an outcome until the ask expires, and return the function that forgets it."""
         assert asker.request is not None
-        key, now = _key(path, message, asker), self._clock()
+        key, now = _outcome_key(path, message, asker), self._clock()
         served = self._forget(key) | {asker.request}
         until = now + min(time_left_s(asker, now), KEPT_MAX_S)
         self.kept[key] = Repeat(apply, size, until, served)
@@ -77,6 +77,7 @@ class Outcomes:
             self._forget(key)
 
     def _forget(self, key: _Key) -> set[bytes]:
+        """Drop a kept outcome, and return the ids of the copies that have received it."""
         kept = self.kept.pop(key, None)
         if kept is None:
             return set()
@@ -89,7 +90,7 @@ class Outcomes:
         return len(self.kept)
 
 
-def _key(path: str, message: object, asker: Asker) -> _Key:
+def _outcome_key(path: str, message: object, asker: Asker) -> _Key:
     key = getattr(message, KEYED.get(type(message), ""), None)
     request = request_id(asker)
     if is_from_job(asker):  # all its asks have one request id, so only the content tells them apart

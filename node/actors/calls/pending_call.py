@@ -65,13 +65,13 @@ class PendingCall(Copy):
     is_measured: ClassVar[bool] = True
     execution: Execution | None = None  # of the caller
     own_trace: bytes | None = None  # a local handler replaces `trace`
-    outer: Delivery | None = None  # whose handler makes it, if its wait is a sign of load
+    outer: Delivery | None = None  # the message whose handler calls, if a wait here indicates load
     number: int = 0  # among the calls of this process
-    # These are set once it is subject to `WaitingCalls`, by `prepare_to_wait`.
-    recipient: Recipient = ("", False)  # what it shares with the calls that it must not overtake
+    # These are set only once the call may have to wait for admission, in `WaitingCalls`.
+    recipient: Recipient = ("", False)  # calls with an equal value keep their order
     deadline: float = inf
-    held_by: NotAdmittedError | None = None  # while its first copy has not been sent
-    held_s: float = -1.0  # for how long that was, if it was
+    held_by: NotAdmittedError | None = None  # the expected refusal that delays the first copy
+    held_s: float = -1.0  # for how long the first copy was delayed; negative if it was not
 
     def ensure_retries(self) -> Retries:
         """Return the call's `Retries`, which are created on first use."""
@@ -80,26 +80,26 @@ class PendingCall(Copy):
         return self.retries
 
     def prepare_to_wait(self, began_at: float) -> None:
-        """Set `recipient` and `deadline`."""
+        """Set `recipient` and `deadline`, which only a call that waits or is retried needs."""
         assert self.asked is not None
         self.recipient = self.asked.path, type(self.message) in READ_ONLY
         self.deadline = began_at + self.timeout_s
 
     @property
     def route(self) -> tuple[NodeId | None, type, str]:
-        """What it shares with the calls that meet the same limit of a member."""
+        """The host, message class and actor type. Equal routes meet the same admission limit."""
         ref = self.asked
         assert ref is not None
         return ref.destination(), type(self.message), ref.path[: ref.path.rfind("/")]
 
     @property
     def began_at(self) -> float:
-        """When its caller made it."""
+        """The time at which the caller made the call, before any wait for admission."""
         return self.sent_at - self.held_s if self.held_s > 0 else self.sent_at
 
     @property
     def was_refused(self) -> bool:
-        """Whether it waits for admission, or has just done so."""
+        """Whether the call's latest obstacle was a host's refusal to admit it."""
         error = self.held_by if self.retries is None else self.retries.last_error
         return isinstance(error, NotAdmittedError)
 
@@ -122,7 +122,7 @@ class PendingCall(Copy):
         self.send(now, timeout_s)
 
     def _hold(self) -> bool:
-        """Wait without being sent if calls like it wait. Most then never need `Retries`."""
+        """Queue the call unsent if its host would refuse it, and return whether it was queued."""
         runtime, now = self.runtime, self.runtime.clock()
         self.prepare_to_wait(now)
         if (refusal := runtime.waiting.expected_refusal(self)) is None:
@@ -140,7 +140,7 @@ class PendingCall(Copy):
         return True
 
     def resume(self, series: int, now: float) -> None:
-        """Send a waiting call."""
+        """Send a call that has waited for admission, with a ticket of this `series`."""
         if self.retries is not None:
             self.retries.send_at = -inf
             self.retries.check()
@@ -157,7 +157,8 @@ class PendingCall(Copy):
             self.fail(error)
 
     def has_time(self, latest_deadline: float, now: float) -> bool:
-        """Return whether a waiting call is worth sending, beside one with `latest_deadline`."""
+        """Return whether a waiting call has enough time left to be sent. It needs more if another
+        waiting call, with `latest_deadline`, has a better chance."""
         if self.retries is not None:
             self.retries.stretch(now)
         needed_s = min(SPARE_S, self.timeout_s / 2)
@@ -166,7 +167,8 @@ class PendingCall(Copy):
         return now + needed_s < self.deadline and not self.future.done()
 
     def recall(self, refusal: NotAdmittedError) -> None:
-        """Take back a copy that is buffered here. Its next host would not know its series."""
+        """Refuse the latest copy if it is still buffered: its next host would not know its
+        series."""
         copy = self if self.retries is None else self.retries.latest
         if copy is not None and copy.ticket and not copy.corr:
             copy.late_at = WITHDRAWN
@@ -180,7 +182,7 @@ class PendingCall(Copy):
             self.ensure_retries().end(error)
 
     def expire(self) -> None:
-        """Handle the call's only timer."""
+        """Handle the call's only timer: check the route, send another copy or time out."""
         if not self.future.done():
             self.ensure_retries().check()
 
@@ -202,7 +204,7 @@ class PendingCall(Copy):
             runtime.waiting.made_room(self)
         if self.retries is not None:
             self.retries.release()
-            self.retries = None  # which would be a cycle for the garbage collector
+            self.retries = None  # breaks a reference cycle
         elif self.corr or runtime.diversion is not None:
             self.release()
 
@@ -217,8 +219,8 @@ async def ask_with_retries(
 ) -> Any:
     """Ask `ref` until a reply, a final error or the timeout.
 
-    Calls that pass the same `request` and key count as copies of one ask. The caller's execution
-    first decides on the call, and passes itself if it makes it.
+    Calls that pass the same `request` and key count as copies of one ask. A call from within an
+    `Execution` goes through its `ask` first, which comes back here with `execution` set.
     """
     try:
         is_bounded = 0.0 < timeout_s < TIMEOUT_MAX_S
@@ -272,6 +274,8 @@ async def ask_with_retries(
 def _ask_through(
     execution: Execution, runtime: Runtime, ref: ActorRef[Any], message: object, timeout_s: float
 ) -> Awaitable[Any]:
+    """Let the caller's execution make a call. Cancel the caller if it no longer counts."""
+
     def send(sent: object, request: bytes) -> Awaitable[Any]:
         return ask_with_retries(runtime, ref, sent, timeout_s, request, execution)
 

@@ -48,7 +48,7 @@ class Post:
 def read_post(post: Post, packed: object) -> object:
     """Build a post's message by the rules for evolving events. Raises `MessageError`."""
     cls = message_class(post.name)
-    is_same = cls is None or _layout(post.shape) == SHAPES[cls]
+    is_same = cls is None or _without_note(post.shape) == SHAPES[cls]
     return message_from(post.name, packed, None if is_same else strict_shape(post.shape))
 
 
@@ -63,14 +63,14 @@ def open_post(post: Post, read: Callable[[Post, object], object] = read_post) ->
 
 
 @functools.lru_cache(maxsize=1024)
-def _layout(shape: bytes) -> bytes:
+def _without_note(shape: bytes) -> bytes:
     return split_note(shape)[0]
 
 
 def accept_post(cell: Any, post: Any, asker: Asker | None) -> object:
-    """Return the message for an actor without marks, or else end its ask and return None."""
+    """Open a post for a non-persistent actor. Answer a repeat or a bad post, and return None."""
     slow = cell.runtime.outcomes.slow_posts.get((cell.path, post.queue))
-    if slow is not None and slow == _identity(post) and asker is not None:
+    if slow is not None and slow == _hash_of_post(post) and asker is not None:
         asker.answer(None)
         return None
     try:
@@ -83,12 +83,12 @@ def accept_post(cell: Any, post: Any, asker: Asker | None) -> object:
         return None
 
 
-def _identity(post: Post) -> int:
+def _hash_of_post(post: Post) -> int:
     return hash((post.number, post.name, post.data))
 
 
 def without_result(handler: Handler, cell: Any, post: Any) -> Handler:
-    """Wrap the handler of a post, whose sender needs to know only that it has returned."""
+    """Wrap a post's handler to drop its result. The sender needs only to know that it returned."""
 
     def call(actor: object, content: object) -> object:
         result = handler(actor, content)
@@ -98,12 +98,13 @@ def without_result(handler: Handler, cell: Any, post: Any) -> Handler:
 
 
 async def _finish(coroutine: Any, cell: Any, post: Post) -> None:
+    """Await a post's async handler, and remember the post if its sender may repeat it by now."""
     call, runtime = cell.reply_to, cell.runtime
     await coroutine
     # No reply is owed if the handler has stashed, dropped or forwarded the post.
     if getattr(call, "owes_reply", False) and call.asker.late_at <= runtime.clock():
         slow_posts = runtime.outcomes.slow_posts
         slow_posts.pop((cell.path, post.queue), None)
-        slow_posts[cell.path, post.queue] = _identity(post)
+        slow_posts[cell.path, post.queue] = _hash_of_post(post)
         if len(slow_posts) > SLOW_POSTS_MAX:
             del slow_posts[next(iter(slow_posts))]

@@ -87,15 +87,15 @@ class Retries:
         self.message = call.message
         call.prepare_to_wait(call.began_at)
         self.pending: list[Copy] = [call]  # the copies that may still get an outcome
-        self.latest: Copy | None = call  # the one that is expected to; None during a backoff
+        self.latest: Copy | None = call  # the copy whose reply is expected; None in a backoff
         self.send_at = call.sent_at + SILENCE_S  # when the backoff or that copy's silence ends
-        self.refused_at = inf  # for the first time
+        self.refused_at = inf  # when a host first refused to admit a copy
         self.delay_s = RETRY_S
         self.silence_s = SILENCE_S
         self.is_in_doubt = False  # a copy that has ended may have taken effect
         self.last_error: TenureError | None = None
         self.lost: tuple[HostLostError, ...] = ()
-        self.node: NodeId | None = None  # that had the last copy to end
+        self.node: NodeId | None = None  # the recipient of the copy that ended last
         if call.held_by is not None:
             self.pending.clear()
             self.latest = None
@@ -117,13 +117,13 @@ class Retries:
         elif now < self.send_at or self._is_queued(copy, now) or self._must_hold():
             if copy is not None and copy.corr and copy.node is not None:
                 copy.link = self.runtime.remote.link_to(copy.node)
-            self._wait(self.runtime.backlog.check_s(), now)
+            self._check_after(self.runtime.backlog.check_s(), now)
         elif execution and execution.is_superseded and type(self.message) not in READ_ONLY:
             self.withdraw()
             self.call.future.cancel()
         else:
             self.silence_s = SILENCE_S if copy is None else 2 * self.silence_s
-            self._send(now)
+            self._send_copy(now)
 
     def stretch(self, now: float) -> None:
         """Move the deadline by the time that `World(interrupt=True)` has spent on repeats."""
@@ -131,7 +131,7 @@ class Retries:
         if interrupter and (left_s := interrupter.left_s(now - call.sent_at, call.timeout_s)):
             self.call.deadline = max(self.call.deadline, now + left_s)
 
-    def _send(self, now: float) -> None:
+    def _send_copy(self, now: float) -> None:
         call, runtime = self.call, self.runtime
         copy = self.latest = Copy(
             runtime.loop.create_future(),
@@ -151,13 +151,13 @@ class Retries:
             copy.series = runtime.waiting.series_of(call.recipient)
         self.pending.append(copy)
         self.send_at = now + self.silence_s
-        self._wait(runtime.backlog.check_s(), now)
+        self._check_after(runtime.backlog.check_s(), now)
         try:
             copy.send(now, self.call.deadline - now)
         except MessageError as error:  # the caller has modified a field since
             copy.fail(error)
 
-    def _wait(self, delay_s: float, now: float) -> None:
+    def _check_after(self, delay_s: float, now: float) -> None:
         self.runtime.ask_timers.remove(self.call)
         self.runtime.ask_timers.add(self.call, max(0.0, min(delay_s, self.call.deadline - now)))
 
@@ -187,17 +187,19 @@ class Retries:
         self.latest = None
         self.last_error = error
         self.send_at = now + self.delay_s
-        self._wait(self.delay_s, now)
+        self._check_after(self.delay_s, now)
         self.delay_s = min(2 * self.delay_s, RETRY_MAX_S)
 
     def _time_out(self) -> None:
+        """End the call at its deadline: as overloaded if no copy was admitted, else as a
+        timeout."""
         if self.latest is not None:
             late = self.latest.timeout_error()
             if self.last_error is not None:
                 late.args = (f"{late}; an earlier attempt: {self.last_error}",)
-            self._finish(None, late)
+            self._complete_call(None, late)
             return
-        if isinstance(self.last_error, NotAdmittedError) and self._is_unhandled:
+        if isinstance(self.last_error, NotAdmittedError) and self._is_surely_unhandled:
             self.give_up(self.last_error)
             return
         text = f"no answer from {self.ref.address} within {self.call.timeout_s:g} s"
@@ -205,25 +207,27 @@ class Retries:
             text += "; it was not sent again, because two members fell silent while they had it"
         error = AskTimeoutError(f"{text}; the last attempt: {self.last_error}")
         error.__cause__ = self.last_error
-        self._finish(None, error)
+        self._complete_call(None, error)
 
     # Admission
 
     @property
-    def _is_unhandled(self) -> bool:
+    def _is_surely_unhandled(self) -> bool:
         return not (self.is_in_doubt or self.pending or self.call.future.done())
 
     @property
     def fails_fast(self) -> bool:
-        """Whether an overload ends it now. One that may have taken effect awaits its outcome,
-        and one that has waited for an outage is not failed by the backlog."""
+        """Whether an overload ends the call instead of delaying it. A call that may have taken
+        effect awaits its outcome, and one that has outlasted an outage is not failed by the
+        backlog."""
         return (
             self.call.series == UNORDERED
-            and self._is_unhandled
+            and self._is_surely_unhandled
             and self.runtime.clock() < self.refused_at + STALL_S
         )
 
     def _refused(self, copy: Copy, refusal: NotAdmittedError) -> None:
+        """Queue the call after its host has not admitted `copy`, or end it if it `fails_fast`."""
         waiting = self.runtime.waiting
         self.latest = None
         self.last_error = refusal
@@ -234,19 +238,21 @@ class Retries:
             self.give_up(refusal)
         else:
             self.send_at = inf
-            self._wait(inf, self.runtime.clock())
+            self._check_after(inf, self.runtime.clock())
             waiting.add(self.call, refusal, copy.series)
 
     def give_up(self, refusal: NotAdmittedError) -> None:
-        """End a call of which no copy was admitted."""
+        """Fail the call with `OverloadedError`, because no copy was admitted."""
         waited_s = self.runtime.clock() - self.call.began_at
         text = f"{self.ref.address}: the call was not handled after {waited_s:.1f} s, because"
-        self._finish(None, OverloadedError(f"{text} {refusal}; it is safe to try again later"))
+        self._complete_call(
+            None, OverloadedError(f"{text} {refusal}; it is safe to try again later")
+        )
 
     # Lost members
 
     def _gives_up(self) -> bool:
-        """Fail the ask if it was in flight on too many members that are known to be lost."""
+        """Fail the call and return True if too many members were lost while they had a copy."""
         if len(self.lost) < HOSTS_LOST_MAX:
             return False
         presence = self._presence
@@ -268,7 +274,7 @@ class Retries:
         return True
 
     def _must_hold(self) -> bool:
-        """Return whether the ask would give up if its silent members turned out to be lost."""
+        """Return whether to send no further copy, because too many members fell silent with one."""
         if len(self.lost) + len(self.pending) < HOSTS_LOST_MAX:
             return False
         presence = self._presence
@@ -286,23 +292,23 @@ class Retries:
     # Outcomes of copies
 
     def replied(self, copy: Copy, value: object) -> None:
-        """Take the reply of a copy, unless that has failed before."""
+        """End the call with the reply to `copy`, unless that copy or the call has already ended."""
         if not self.call.future.done() and copy in self.pending:
-            self._remove(copy)
+            self._forget_copy(copy)
             self.withdraw()
-            self._finish(value, None)
+            self._complete_call(value, None)
 
     def copy_failed(self, copy: Copy, error: TenureError) -> None:
-        """End the ask with the error of a copy, or go on."""
+        """End the call if the error of `copy` is final. Otherwise arrange for the next copy."""
         if self.call.future.done() or copy not in self.pending:
             return
-        self._remove(copy)
+        self._forget_copy(copy)
         if isinstance(error, NotAdmittedError):
             if copy is self.latest:
                 self._refused(copy, error)
             return
         if isinstance(error, ActorFailedError) and error.type_name == dated_keys.EXPIRED:
-            self._key_expired(error, is_only_copy=copy is self.latest and self._is_unhandled)
+            self._key_expired(error, is_only_copy=copy is self.latest and self._is_surely_unhandled)
             return
         if isinstance(error, HostLostError):
             self.lost += (error,)
@@ -319,7 +325,8 @@ class Retries:
             self.back_off(error)
 
     def _key_expired(self, error: ActorFailedError, *, is_only_copy: bool) -> None:
-        """Handle a host's view that the timeout has long passed: a clock has stopped or jumped."""
+        """Retry with a new key if the call was surely not handled, or else time out. A host finds a
+        dated key expired only if a clock has stopped or jumped."""
         key = getattr(self.message, KEY_FIELD, None)
         is_dated = type(key) is str and dated_keys.is_dated(key.encode(errors="replace"))
         # With another path, the recipient has handled the call and forwarded it.
@@ -329,7 +336,7 @@ class Retries:
         else:
             self.end(AskTimeoutError(f"no answer from {error.text}"))
 
-    def _remove(self, copy: Copy) -> None:
+    def _forget_copy(self, copy: Copy) -> None:
         self.pending.remove(copy)
         self.node = copy.node or self.node
         copy.release()
@@ -337,10 +344,11 @@ class Retries:
             LocalAsk.complete(copy, None)
 
     def end(self, error: TenureError) -> None:
+        """Fail the call with `error`, and withdraw its remaining copies."""
         self.withdraw()
-        self._finish(None, error)
+        self._complete_call(None, error)
 
-    def _finish(self, value: object, error: TenureError | None) -> None:
+    def _complete_call(self, value: object, error: TenureError | None) -> None:
         call, node = self.call, self.node
         call.value = value
         call.error = error
@@ -354,7 +362,7 @@ class Retries:
             copy.late_at = WITHDRAWN
 
     def release(self) -> None:
-        """Stop expecting any reply."""
+        """Stop expecting a reply to any copy, and leave the queue of the calls that wait."""
         self.latest = None
         if self.runtime.waiting.queues:
             is_late = isinstance(self.call.error, AskTimeoutError) and self.call.series != UNORDERED
@@ -364,7 +372,7 @@ class Retries:
         for copy in self.pending[::-1]:
             if self.call.error is None:
                 copy.future.cancel()
-            self._remove(copy)
+            self._forget_copy(copy)
 
 
 def _is_outcome(error: TenureError) -> bool:

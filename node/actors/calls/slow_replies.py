@@ -29,7 +29,7 @@ class Backlog:
 
     def __init__(self) -> None:
         self.pending = 0
-        self.is_slow = False  # a recent reply was. Otherwise a prompt one need not be noted.
+        self.is_slow = False  # a recent reply was slow; only then are prompt ones noted too
         self._slow_until = 0.0
         self._means: _Means = {}  # of the period until `_ends_at`
         self._earlier: _Means = {}  # of the period before
@@ -45,14 +45,14 @@ class Backlog:
         if waited_s >= CHECK_S:
             self._slow_until = now + 2 * RECENT_S
         self.is_slow = now < self._slow_until
-        mean_s = self._mean_s(node, cls, now)
+        mean_s = self._mean_wait_s(node, cls, now)
         self._means[node, cls] = mean_s + WEIGHT * (waited_s - mean_s)
 
     def explains(self, node: NodeId, cls: type, waited_s: float, now: float) -> bool:
         """Return whether a copy is probably still queued, because replies are about as late."""
-        return waited_s < MARGIN * self._mean_s(node, cls, now)
+        return waited_s < MARGIN * self._mean_wait_s(node, cls, now)
 
-    def _mean_s(self, node: NodeId, cls: type, now: float) -> float:
+    def _mean_wait_s(self, node: NodeId, cls: type, now: float) -> float:
         if now >= self._ends_at:
             self._earlier = self._means if now < self._ends_at + RECENT_S else {}
             self._means = {}
