@@ -5,7 +5,6 @@ from __future__ import annotations
 import argparse
 import json
 import sys
-from datetime import UTC, datetime
 from typing import Any
 
 from lease.terminal import note, printable
@@ -15,6 +14,7 @@ from node.cli.usage import fail
 from node.cli.work import COMMAND_S, Post
 from node.errors import MessageError
 from node.exit_codes import OK, USAGE
+from node.times import parse_time
 
 FILE_BYTES_MAX = 64 << 20  # with its indentation
 _EXPORT = frozenset({"name", "seq", "version"})
@@ -51,13 +51,9 @@ def add_state_arguments(parser: argparse.ArgumentParser) -> None:
 def _time(text: str) -> str:
     """Return one spelling of each time, because it is part of a repair's name."""
     try:
-        if (time := datetime.fromisoformat(text)).tzinfo is not None:
-            return time.astimezone(UTC).isoformat()
-    except (ValueError, OverflowError):
-        pass
-    raise argparse.ArgumentTypeError(
-        f"invalid time {text!r:.40}: expected one with Z or an offset, such as 2026-03-01T09:30:00Z"
-    )
+        return parse_time(text).isoformat()
+    except ValueError as error:
+        raise argparse.ArgumentTypeError(str(error)) from None
 
 
 def misuse_of_state(arguments: argparse.Namespace) -> str:

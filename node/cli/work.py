@@ -19,7 +19,7 @@ ACTIONS = ("list", "retry", "cancel", "discard")
 LIST_S = 35.0  # a member waits for the others, and for two searches of the journal
 COMMAND_S = 15.0  # beyond its own timeout, for finding the host and for its reply
 LIMIT_MAX = 1_000  # of a list
-_FILTERS = ("kind", "status", "long_s", "limit")
+_FILTERS = ("kind", "status", "long_s", "limit", "job")
 
 Json = dict[str, Any]
 Post = Callable[[str, Json, float], Any]  # takes a path, a body and the extra time for its response
@@ -37,6 +37,7 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
     add("name", metavar="NAME", nargs="?", help=text)
     add("item", metavar="ITEM", nargs="?", help="the item, as list shows it with the token")
     add("--kind", help="job, reminder, outbox or command (all)")
+    add("--job", metavar="NAME", help="only the jobs of this method, such as settle (all)")
     add(
         "--status",
         help="failing, parked, postponed, running, overdue or failed (all), or waiting",
@@ -45,7 +46,7 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
     add("--limit", metavar="N", help="for list: print the oldest N items, at most 1000 (100)")
     text = "cancel an outbox message that may still be handled, or discard a whole job queue"
     add("--force", action="store_true", help=text)
-    text = "act on every item that list shows for NAME, --status, --kind and --long-s"
+    text = "act on every item that list shows for NAME, --status, --kind, --job and --long-s"
     add("--all", action="store_true", help=text)
     add("--dry-run", action="store_true", help="with --all: print the items, and change nothing")
 
@@ -80,6 +81,8 @@ def _why_no_selection(arguments: argparse.Namespace) -> str:
     type_name = (name or "").partition("/")[0]
     if name is not None and (not type_name or name == f"{type_name}/"):
         return f"invalid name {name!r:.80}: expected TYPE or TYPE/ID"
+    if arguments.job == "":  # an unset shell variable must not select every job
+        return "--job is empty: pass the name of a job's method"
     if arguments.all and not (name and arguments.status):
         return "--all needs a TYPE and a --status, so that it hits no other work"
     if arguments.all and arguments.limit is not None:
@@ -89,7 +92,7 @@ def _why_no_selection(arguments: argparse.Namespace) -> str:
 
 def _search(arguments: argparse.Namespace, get: Get) -> Json:
     type_name, _, entity_id = (arguments.name or "").partition("/")
-    query = {each: getattr(arguments, each) or "" for each in _FILTERS}
+    query = {each: value for each in _FILTERS if (value := getattr(arguments, each))}
     query |= {"limit": str(LIMIT_MAX)} if arguments.all else {}
     found: Json = get(route("/work", type=type_name, id=entity_id, **query), LIST_S)
     return found
@@ -142,7 +145,7 @@ def _list(arguments: argparse.Namespace, get: Get) -> int:
     elif found["count"] > len(items):
         note(f"these are {len(items)} of {found['count']} items: raise --limit, or filter them")
     elif not items and not found["incomplete"]:
-        is_filtered = arguments.name or arguments.kind or arguments.status or arguments.long_s
+        is_filtered = any(getattr(arguments, e) for e in ("name", *_FILTERS) if e != "limit")
         note(f"no {'such ' if is_filtered else ''}work needs attention")
     if items and found["restricted"]:
         note(f"items and the text of errors are hidden; {found['restricted']}")

@@ -15,6 +15,7 @@ from node.management.messages import (
     parse_count,
     parse_query,
 )
+from node.times import EXPECTED, parse_time
 
 if TYPE_CHECKING:
     from node.monitoring.inspection.state_desk import StateDesk
@@ -68,10 +69,9 @@ async def get_history(desk: OpenDesk, request: Request) -> Json:
 
 def _time_us(text: str) -> int:
     try:
-        since = datetime.fromisoformat(text) - datetime.fromtimestamp(0, UTC)
-    except (ValueError, TypeError, OverflowError):
-        hint = "pass one with Z or an offset, such as 2026-03-01T09:30:00Z"
-        raise RequestError(400, f"invalid time {text!r:.40}", hint) from None
+        since = parse_time(text) - datetime.fromtimestamp(0, UTC)
+    except (ValueError, TypeError):
+        raise RequestError(400, f"invalid time {text!r:.40}", f"pass {EXPECTED}") from None
     return since // timedelta(microseconds=1)
 
 

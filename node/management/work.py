@@ -31,7 +31,7 @@ async def list_work(desk: WorkDesk, request: Request, *, is_private: bool) -> di
     from node.monitoring.inspection.troubles import Query
     from node.monitoring.inspection.work_desk import LONG_S
 
-    query = parse_query(request, None, "type", "id", "kind", "status", "long_s", "limit")
+    query = parse_query(request, None, "type", "id", "kind", "status", "long_s", "limit", "job")
     for name, choices in (("kind", KINDS), ("status", STATUSES)):
         if query[name] not in ("", *choices):
             what = f"invalid {name}={query[name][:40]!r}"
@@ -39,7 +39,7 @@ async def list_work(desk: WorkDesk, request: Request, *, is_private: bool) -> di
     long_s = parse_count("long_s", query["long_s"], int(LONG_S), range(10**9))
     limit = parse_count("limit", query["limit"], LIMIT_DEFAULT, range(1, LIMIT_MAX + 1))
     wanted = Query(query["type"], query["id"], query["kind"], query["status"], long_s, limit)
-    return await desk.list(wanted, is_private=is_private)
+    return await desk.list(wanted._replace(job=query["job"]), is_private=is_private)
 
 
 async def change_work(desk: WorkDesk, request: Request) -> dict[str, Any]:

@@ -26,9 +26,10 @@ from node.serialization.models import EXTRA, FIELDS_SET
 from node.serialization.pydantic_json import naive_datetime, packed_from_pydantic, unfolded
 from node.serialization.shape_format import ANY_TUPLE, SCALAR_WIRES, Untyped, packed_as, wire_of
 from node.serialization.shape_reader import concrete, item_types
+from node.times import unambiguous
 
 _EXTENSIONS: dict[str, tuple[Callable[[str], FieldKind], Callable[[Any], object]]] = {
-    "datetime": (scalars.datetime_kind, dt.datetime.fromisoformat),
+    "datetime": (scalars.datetime_kind, lambda text: dt.datetime.fromisoformat(unambiguous(text))),
     "date": (scalars.date_kind, dt.date.fromisoformat),
     "timedelta": (scalars.timedelta_kind, lambda seconds: dt.timedelta(seconds=seconds)),
     "uuid": (scalars.uuid_kind, UUID),
@@ -126,7 +127,7 @@ def _packed(value: Any, written: Any, where: str, old: Any) -> Any:
             return base64.b64decode(value, validate=True)
         case "datetime", str() if naive_datetime(old):  # it may stay without a zone
             return packed_from_pydantic(
-                dt.datetime.fromisoformat(value).isoformat(), written, where
+                dt.datetime.fromisoformat(unambiguous(value)).isoformat(), written, where
             )
         case ("datetime" | "date" | "uuid" | "decimal", str()) | ("timedelta", int() | float()):
             kind_at, parse = _EXTENSIONS[form]

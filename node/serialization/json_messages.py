@@ -18,10 +18,11 @@ from node.serialization.messages import message_class, wire_name
 from node.serialization.model_input import check_keys, model_from_json
 from node.serialization.models import by_alias, is_model, is_root_model
 from node.serialization.schema import CHECKS, schema_of
+from node.times import unambiguous
 
 _NOT_FINITE = ("NaN", "Infinity", "-Infinity")
 _FROM_TEXT: dict[str, Callable[[Any, str], object]] = {
-    "datetime": lambda cls, text: cls.fromisoformat(text),
+    "datetime": lambda cls, text: cls.fromisoformat(unambiguous(text)),
     "date": lambda cls, text: cls.fromisoformat(text),
     "uuid": lambda cls, text: cls(text),
     "decimal": lambda cls, text: cls(text),
@@ -125,7 +126,7 @@ def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object
         case "bytes", str():
             return kind.unpack(base64.b64decode(value, validate=True), 0)
         case "str", str():
-            return kind.unpack(value, 0)
+            return kind.unpack(unambiguous(value) if dt.time in kind.types else value, 0)
         case "float", str() if value in _NOT_FINITE:
             return float(value)
         case "float", int() if type(value) is int:

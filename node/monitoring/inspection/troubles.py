@@ -56,6 +56,7 @@ class Query(NamedTuple):
     status: str
     long_s: float
     limit: int
+    job: str = ""  # its wire name, or the last part of that
 
 
 def oldest(rows: Iterable[Json], limit: int) -> list[Json]:
@@ -252,6 +253,9 @@ class Search:
             return
         if not (status.error or is_waiting) and item.due > now:
             return
+        kind, names = kind_of(item.key), (item.kind.name, item.kind.name.rpartition(".")[2])
+        if query.job and not (kind == "job" and query.job in names):
+            return
         path = _path_of(stream) if work is None else work.cell.path
         is_started = work is not None and work.cell.state is State.RUNNING
         error = status.error or ("" if is_started else self._start_error(path))
@@ -268,10 +272,12 @@ class Search:
             for_s = self._runtime.wall_clock() - status.since
         elif error:
             word = "failing"
+        elif kind == "reminder" and self._runtime.held_s():
+            return
         if isinstance(item, BegunEntry) and item.begun is not None and not error:
             # It blocks its actor just as long if restarts keep each of its runs short.
             for_s = max(for_s, self._runtime.wall_clock() - item.begun.began_at)
-        is_wanted = query.status in ("", word) and query.kind in ("", kind_of(item.key))
+        is_wanted = query.status in ("", word) and query.kind in ("", kind)
         if not is_wanted or (not (error or is_waiting) and for_s < query.long_s):
             return
         awaits = running[1] if running else None
@@ -283,7 +289,7 @@ class Search:
                 "name": Target(path, stream.type_name, stream.entity_id.decode()).name,
                 "path": short(path, PATH_MAX),
                 "item": item_id(item),
-                "kind": kind_of(item.key),
+                "kind": kind,
                 "key": short(item.label, PATH_MAX),
                 "message": short(item.kind.name),
                 "is_outcome": isinstance(item, EndedEntry | RefusedEntry),

@@ -36,6 +36,19 @@ def test_only_the_selected_items_are_cancelled_however_many_pages_they_fill(oper
     assert {row["name"] for row in operator.items()} == {"office", "shop/bill"}
 
 
+def test_job_selects_by_name_also_behind_a_page_of_other_jobs(operator, monkeypatch):
+    monkeypatch.setattr(work, "LIMIT_MAX", 2)
+    for name in "123":
+        operator.do(name, "hang", then_s=1)
+    operator.do("hook", "call")
+    operator.do("bill", "once", then_s=3)
+    for job, names in (("call", ["shop/hook"]), ("work-commands.call", ["shop/hook"]), ("all", [])):
+        found = operator.items("--job", job, "--long-s", "0", "--limit", "2")
+        assert [row["name"] for row in found] == names
+    for job, count in (("hang", 0), ("note", 0), ("call", 1)):
+        assert f"{count} done" in operator.run("work", "cancel", *FAILING, "--job", job)
+
+
 def test_poison_messages_behind_each_other_end_but_good_and_later_ones_do_not(
     operator, monkeypatch
 ):
@@ -92,6 +105,7 @@ def test_a_vague_selection_or_a_missing_token_changes_nothing(operator):
         ("cancel", *FAILING, "--limit", "1"),
         ("cancel", "shop/hook", operator.items()[0]["item"], "--dry-run"),
         ("cancel", "shop/hook", "0" * 12, "--status", "failing", "--all"),
+        ("cancel", *FAILING, "--job", ""),
         ("list", *FAILING),
     ):
         operator.run("work", *arguments, code=2)

@@ -266,7 +266,8 @@ class DuePoller:
         source.cursor = page.listed[-1] if page.listed else source.cursor
         if page.is_full:
             return True
-        pause_s = min(scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S)
+        held_s = self._client.runtime.held_s()
+        pause_s = min(scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S, held_s or math.inf)
         source.scan_at = self._client.runtime.clock() + pause_s
         source.newest = source.cursor  # the store's clock may have gone back
         source.is_taking_over = False
@@ -308,6 +309,8 @@ class DuePoller:
             return []
         found = await self._client.journal._due_kinds(wanted)
         self.knows_kinds = found is not None
+        if found and self._client.runtime.held_s():  # a reminder would start its entity in vain
+            found = [[kind for kind in kinds if kind.prefix] for kinds in found]
         return [
             DueRow(due, kind)
             for due, kinds in zip(wanted, found or [[_ANY_KIND]] * len(wanted), strict=True)
@@ -345,4 +348,5 @@ class DuePoller:
         if is_taken_over and not count and row.name not in self._executors:
             self.suspects.add(row.name)
         delay_s = doubled_s(WAKE_BACKOFF_S, count, WAKE_BACKOFF_MAX_S)
-        source.still_due[row] = count + 1, self._client.runtime.clock() + delay_s
+        may_be_held = row.kind == _ANY_KIND and self._client.runtime.held_s() > 0
+        source.still_due[row] = count + (not may_be_held), self._client.runtime.clock() + delay_s
