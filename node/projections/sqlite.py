@@ -5,10 +5,12 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import functools
+import os
 import re
 import sqlite3
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
 from typing import Any, TypeVar
+from weakref import WeakValueDictionary
 
 from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import (
@@ -24,8 +26,10 @@ from node.projections.handlers import Callback, call, is_async
 T = TypeVar("T")
 
 BUSY_TIMEOUT_S = 5.0
+GAP_S = 0.002  # before a transaction; other writers poll the file's lock every millisecond
 
 _NUMBERED = re.compile(r"""'[^']*'|"[^"]*"|--.*|/\*[\s\S]*?\*/|(\$\d)""")
+_turns = WeakValueDictionary[tuple[object, str], asyncio.Lock]()  # by event loop and file
 
 
 class SqliteConnection:
@@ -185,6 +189,16 @@ class SqliteFileDatabase(SqliteDatabase):
         place = checked_place(path, "projection's store")
         self._file = SqliteFile(place, _prepare, timeout_s=BUSY_TIMEOUT_S)
         self._thread = StoreThread("tenure-projection")
+        self._real_path = os.path.realpath(place)
+
+    @contextlib.asynccontextmanager
+    async def transaction(self) -> AsyncIterator[SqliteConnection]:
+        """Take turns with the file's other projections, which together would starve a journal."""
+        turn = _turns.setdefault((asyncio.get_running_loop(), self._real_path), asyncio.Lock())
+        async with turn:
+            await asyncio.sleep(GAP_S)
+            async with super().transaction() as connection:
+                yield connection
 
     async def close(self) -> None:
         closed = asyncio.wrap_future(self._thread.submit(self._file.close))
