@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import datetime as dt
+import functools
 import json
 import re
 from typing import Any
@@ -134,6 +135,20 @@ def _has_keys(value: dict[str, Any], written: Any) -> bool:
     return bool(written.is_root or {*written.field_names} - value.keys() <= {FIELDS_SET, EXTRA})
 
 
+@functools.lru_cache(maxsize=256)
+def _by_tag(union: Any) -> tuple[str, dict[object, dict[Any, Any]]]:
+    """Return a literal field that tells all of a union's members apart, and them by its values."""
+    tags: dict[str, list[tuple[object, Any]]] = {}
+    for key, member in union.choices.items():
+        for name, part in zip(getattr(member, "field_names", ()), member.parts, strict=False):
+            if part.form == "literal":
+                tags.setdefault(name, []).extend((value, key) for _, value in part.choices)
+    for name, pairs in tags.items():
+        if len(dict(pairs)) == len(pairs) and {key for _, key in pairs} == union.choices.keys():
+            return name, {value: {key: union.choices[key]} for value, key in pairs}
+    return "", {}
+
+
 def _member(value: Any, written: Any, where: str, depth: int) -> Any:
     """Like pydantic, take the member that has the value's own type, or else the first that fits."""
     same = written.choices.get(type(value))
@@ -141,7 +156,12 @@ def _member(value: Any, written: Any, where: str, depth: int) -> Any:
         return value
     if written.form == "literal" and type(value) is str and (str, value) in written.choices:
         return value
-    for key, member in written.choices.items():
+    members = written.choices
+    if written.form == "tagged" and type(value) is dict:
+        name, by_tag = _by_tag(written)
+        if isinstance(tag := value.get(name), str | int):
+            members = by_tag.get(tag, members)
+    for key, member in members.items():
         if type(value) is dict and member.form == "class" and not _has_keys(value, member):
             continue  # an exception would cost more
         try:
