@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import itertools
 import json
 import logging
 import multiprocessing.pool
@@ -12,7 +13,7 @@ import signal
 import statistics
 import sys
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Generator, Mapping, Sequence
 from typing import Any
 
 from lease.terminal import show
@@ -63,7 +64,7 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         given = {name: getattr(flags, name) for name in setting_types()}
         values = load_values(given, environ, flags.config)
         settings = {level: Settings(**settings_at(level, values, _STORE)) for level in LEVELS}
-        rounds = _simulate(settings, arguments.members, arguments.timeout_s)
+        rounds = _report(settings, arguments)
     except SettingsError as error:
         return fail(error, USAGE)
     except WorldError as error:
@@ -71,42 +72,53 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         return fail(f"the simulated cluster failed ({what}): try longer timings", FAILED)
     except KeyboardInterrupt:
         return INTERRUPTED
+    except BrokenPipeError:
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit
+        return OUTPUT_CLOSED
     if not rounds:
-        what = f"simulating {arguments.members} members takes over {arguments.timeout_s:g} s"
+        what = f"a round of {arguments.members} members takes over {arguments.timeout_s:g} s"
         return fail(f"{what} with these timings: raise --timeout-s, or lower --members", FAILED)
+    return OK
+
+
+def _report(settings: Mapping[str, Settings], arguments: argparse.Namespace) -> int:
+    """Print each result and then their summary. Return the number of complete rounds."""
+    found: dict[tuple[str, str], list[Window]] = {}
+    windows = _simulate(settings, arguments.members, arguments.timeout_s)
+    with contextlib.closing(windows):
+        for (fault, level), window in zip(itertools.cycle(_CELLS), windows):
+            found.setdefault((fault, level), []).append(window)
+            if not arguments.json:
+                what = f"round {len(found[fault, level])}, {fault} at level {level}"
+                gap = "no takeover" if window.gap_s is None else f"gap {window.gap_s:.2f} s"
+                show(f"{what}: {gap}, overlap {window.overlap_s:.2f} s", flush=True)
+    rounds = len(found.get(_CELLS[-1], ()))
     report = {
         "simulated": True,
         "members": arguments.members,
         "preset": settings["downing"].preset,
         "downing": str(settings["downing"].strategy()),
-        "rounds": len(rounds),
-        "windows": [_summary(cell, each) for cell, *each in zip(_CELLS, *rounds, strict=True)],
+        "rounds": rounds,
+        "windows": [_summary(cell, each[: rounds or 1]) for cell, each in found.items()],
     }
-    text = json.dumps(report, indent=2) if arguments.json else _table(report)
-    try:
-        for line in text.split("\n"):
-            show(line, flush=True)
-    except BrokenPipeError:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes at exit
-        return OUTPUT_CLOSED
-    return OK
+    text = json.dumps(report, indent=2) if arguments.json else f"\n{_table(report)}"
+    for line in text.split("\n") if found else ():
+        show(line, flush=True)
+    return rounds
 
 
-def _simulate(settings: Mapping[str, Settings], members: int, for_s: float) -> list[list[Window]]:
-    """Return the rounds that finish within `for_s`, each with a window for every cell."""
+def _simulate(settings: Mapping[str, Settings], members: int, for_s: float) -> Generator[Window]:
+    """Yield the windows that finish within `for_s`, round by round, in the order of the cells."""
     until = time.monotonic() + for_s
     tasks = [
         (settings[level], members, fault, number)
         for number in range(len(PHASES))
         for fault, level in _CELLS
     ]
-    rounds: list[list[Window]] = []
-    with _start_workers() as pool:
+    with _start_workers() as pool, contextlib.suppress(multiprocessing.TimeoutError):
         windows = pool.imap(_measure, tasks)
-        with contextlib.suppress(multiprocessing.TimeoutError):
-            while len(rounds) < len(PHASES):
-                rounds.append([windows.next(max(0.0, until - time.monotonic())) for _ in _CELLS])
-    return rounds
+        for _ in tasks:
+            yield windows.next(max(0.0, until - time.monotonic()))
 
 
 def _start_workers() -> multiprocessing.pool.Pool:
@@ -162,9 +174,10 @@ def _parser() -> argparse.ArgumentParser:
         allow_abbrev=False,
     )
     add = parser.add_argument
-    add("--members", metavar="N", type=_members, default=3, help="the size of the cluster (3)")
+    text = "the size of the cluster (3); above 10, or on a busy machine, raise --timeout-s"
+    add("--members", metavar="N", type=_members, default=3, help=text)
     add("--json", action="store_true", help="print JSON")
-    text = f"report the rounds that have finished after this time ({TIMEOUT_S:g})"
+    text = f"summarize what has finished after this time ({TIMEOUT_S:g})"
     add("--timeout-s", metavar="S", type=admin.timeout, default=TIMEOUT_S, help=text)
     return parser
 

@@ -178,13 +178,31 @@ def test_ctrl_c_in_a_starting_worker_and_a_closed_pipe_print_nothing(tmp_path):
     assert (done.returncode, done.stderr) == (OUTPUT_CLOSED, "")
 
 
+def test_results_are_printed_as_they_arrive_also_without_a_whole_round(monkeypatch, capsys):
+    def two_in_time(*_):
+        yield Window(1.0, 0.0)
+        printed.append(capsys.readouterr().out)
+        yield Window(2.0, 0.0)
+
+    printed = []
+    monkeypatch.setattr(command, "_simulate", two_in_time)
+    assert main(["failover", "--json"]) == 1
+    assert [each["worst_gap_s"] for each in json.loads(capsys.readouterr().out)["windows"]] == [
+        1,
+        2,
+    ]
+    assert main(["failover"]) == 1
+    assert printed == ["", "round 1, leave at level none: gap 1.00 s, overlap 0.00 s\n"]
+
+
 def test_the_table_shows_the_worst_round_and_says_that_it_is_simulated(monkeypatch, capsys):
     cells = len(FAULTS) * len(LEVELS)
     rounds = [[Window(gap_s, 0.0)] * cells for gap_s in (1.0, 9.0, 2.0)]
     rounds[1][-1] = Window(None, 0.5)
-    monkeypatch.setattr(command, "_simulate", lambda *_: rounds)
+    monkeypatch.setattr(command, "_simulate", lambda *_: (w for each in rounds for w in each))
     assert main(["failover"]) == 0
     lines = [" ".join(line.split()) for line in capsys.readouterr().out.splitlines()]
+    lines = lines[lines.index("") + 1 :]
     assert lines[0].startswith("Simulated failover")
     assert lines[0].endswith("3 of 5 rounds")
     assert "Machine lost none 2.00 s 9.00 s -" in lines
@@ -202,7 +220,7 @@ def test_the_table_shows_the_worst_round_and_says_that_it_is_simulated(monkeypat
         ("--contact-s 60", 2, "contact_s"),
         ("--hand-over-timeout-s 0.1", 2, "raise hand_over_timeout_s"),
         ("cluster.toml", 2, "pass a file with --config"),
-        ("--lease-ttl-s 0.01 --timeout-s 3600", 1, "answers in time): try longer timings"),
+        ("--lease-ttl-s 0.01 --json --timeout-s 3600", 1, "answers in time): try longer timings"),
         ("--members 100 --timeout-s 0.1", 1, "raise --timeout-s, or lower --members"),
     ],
 )
