@@ -159,6 +159,15 @@ groups:
         annotations:
           summary: "More than 1 % of the calls of {{ $labels.type }}.{{ $labels.method }} raise."
 
+      - alert: TenureQueriesFailing
+        expr: >
+          sum by (job, type, method) (rate(tenure_method_calls_total{kind="query",outcome="failed"}[5m]))
+          / sum by (job, type, method) (rate(tenure_method_calls_total{kind="query"}[5m])) > 0.01
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than 1 % of the calls of {{ $labels.type }}.{{ $labels.method }} raise."
+
       # In the next three, the second term catches what a member counts before its first scrape.
       - alert: TenureJobsFailed
         expr: >

@@ -11,7 +11,7 @@ import uuid
 from collections.abc import Mapping, Sequence
 
 from node import exit_codes
-from node.cli.dev_files import dev_settings
+from node.cli.dev_files import dev_settings, wait_for_dev
 from node.cli.parser import ASK, ASK_TEXT
 from node.cli.usage import Parser, fail
 from node.client.api import Client
@@ -50,6 +50,7 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
         fields = _fields(_text_of(arguments.fields))
         settings = configured(arguments.config, flags, environ)
         if not (settings.get("seeds") or settings.get("store")):
+            wait_for_dev(arguments.timeout_s or TIMEOUT_S)
             settings = dev_settings("cluster_name") | settings | dev_settings("seeds")
         client = Client(**settings, connect_timeout_s=arguments.timeout_s or TIMEOUT_S)
         message = JsonAsk(arguments.message, fields)

@@ -6,6 +6,7 @@ import contextlib
 import fcntl
 import json
 import os
+import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -16,6 +17,7 @@ DIRECTORY = Path(".tenure")
 TOKEN_FILE = DIRECTORY / "token"
 _HTTP_FILE = DIRECTORY / "http"  # locked while the command runs
 _SETTINGS_FILE = DIRECTORY / "settings.json"
+_LAUNCH_S = 1.0  # which a first `dev` may need to create its directory
 
 
 @contextlib.contextmanager
@@ -40,6 +42,7 @@ def occupy(http: str) -> Iterator[None]:
                 f"cannot write to {DIRECTORY.absolute()} ({error.strerror}): start in a directory "
                 f"that you may write to"
             ) from None
+        stack.callback(_SETTINGS_FILE.unlink, missing_ok=True)
         yield
 
 
@@ -52,10 +55,19 @@ def publish(*, seed: str, cluster_name: str, journal: str) -> None:
 def dev_settings(*names: str) -> dict[str, object]:
     """Return these settings of the `dev` that runs in this directory, or none without one."""
     with contextlib.suppress(OSError, ValueError):
-        if running_dev():
-            values = json.loads(_SETTINGS_FILE.read_text())
+        values = json.loads(_SETTINGS_FILE.read_text())
+        if running_dev():  # only now, because its lock would refuse a `dev` that starts
             return {name: values[name] for name in names}
     return {}
+
+
+def wait_for_dev(timeout_s: float) -> None:
+    """Give a `dev` that may be starting in this directory the time to publish its settings."""
+    began = time.monotonic()
+    while not dev_settings("seeds") and (waited_s := time.monotonic() - began) < timeout_s:
+        if waited_s > _LAUNCH_S and not DIRECTORY.exists():
+            return
+        time.sleep(0.05)
 
 
 def running_dev() -> tuple[str, str] | None:

@@ -125,9 +125,7 @@ def _declare(cls: type[MethodActor], kind: type, name: str | None, **options: ob
         setattr(cls, f"_tenure_on_{attribute}", register(handler))
     cls._tenure_methods = methods
     cls._tenure_calls = {key: each for key, each in methods.items() if each.options.kind != "job"}
-    json_calls.METHODS.setdefault(declared._tenure_prefix + declared.name, {}).update(
-        cls._tenure_calls
-    )
+    json_calls.METHODS.setdefault(declared._tenure_prefix + declared.name, {}).update(methods)
 
 
 def _marked_in(cls: type) -> dict[str, Marked]:

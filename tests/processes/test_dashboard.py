@@ -163,7 +163,8 @@ def test_failing_entity_is_found_and_explained_only_with_the_token(tmp_path, mon
         shop.shows("#sharded .legend", server.address, other.address)
         shop.shows("#failures tr", "ZeroDivisionError in Account.post", "/ min", "account/")
         shop.shows("#blocks tr", "start", "auditor", " s")
-        shop.shows("#work", "4 jobs", "4 failing", "transfer/0", "job move")
+        shop.shows("#work", "4 jobs in memory", "4 failing", "transfer/0", "job move")
+        shop.shows("#work a", "list waiting jobs")
         shop.shows("#projections tr", "balances of account")
         shop.shows("#traceback", "Hidden")
         submit("unlock", "guess")
@@ -256,3 +257,15 @@ def test_dashboard_says_what_an_outage_means_under_the_strategy_store(members, t
         damage_record(path)
         shop.shows("#notices", "lease store is unavailable", "entities are suspended", "damaged")
         shop.shows("#singletons tr", "counter suspended")
+
+
+@pytest.mark.chromium
+def test_dashboard_shows_a_hold_and_the_members_without_it(members, tmp_path):
+    with chromium(tmp_path) as page:
+        shop, flags = Shop(members, page), ["--hold-timers-until", "2999-01-01T00:00Z"]
+        seeds = shop.ports[:1]
+        server = members.start("a", port=shop.ports[0], seeds=seeds, http=True, arguments=flags)
+        other = members.start("b", port=shop.ports[1], seeds=seeds)
+        members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
+        page.call("Page.navigate", url=f"http://{server.http}/")
+        shop.shows("#notices", "Timers are held for another", "still fire on", other.address)

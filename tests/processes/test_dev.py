@@ -7,6 +7,8 @@ import socket
 import subprocess
 import sys
 import time
+from contextlib import ExitStack
+from types import SimpleNamespace
 
 import pytest
 
@@ -143,6 +145,18 @@ def test_ask_and_journal_find_it_unless_told_otherwise(tmp_path, monkeypatch, ca
             assert "/journal.db" in error("journal", "streams")
     assert "needs seeds" in error(*ask)
     assert "/journal.db" in error("journal", "streams")
+
+
+def test_ask_waits_for_one_that_is_starting(tmp_path, monkeypatch, capsys):
+    def start(_pause_s):
+        stack.enter_context(dev_files.occupy("127.0.0.1:1"))
+        dev_files.publish(seed="127.0.0.1:2", cluster_name="shop", journal="sqlite:dev.db")
+
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(dev_files, "time", SimpleNamespace(monotonic=lambda: 0.0, sleep=start))
+    with ExitStack() as stack:
+        assert main(["ask", "counter/a", "dev.add", "--timeout-s", "0.05"]) == 69
+    assert "127.0.0.1:2" in capsys.readouterr().err
 
 
 async def test_only_sources_outside_environments_are_watched(tmp_path, monkeypatch):

@@ -1,5 +1,7 @@
 """A member refuses a client's call of an internal method, and nothing else changes."""
 
+import json
+import shlex
 import uuid
 
 import pytest
@@ -192,6 +194,17 @@ def test_the_methods_that_a_client_is_offered_are_not_internal(world):
     ref = ref_of(world.client("web").entities(Purse)["ann"])
     with pytest.raises(UnhandledMessageError, match=r"methods: balance, earn$"):
         world.run(ref.ask(JsonCall("credt", "{}", "k")), node="web")
+
+
+def test_the_name_of_an_open_job_is_answered_with_the_way_to_its_result(world):
+    opened = world.client("web").entities(Opened)["ann"]
+    world.run(opened.earn(), node="web")
+    with pytest.raises(UnhandledMessageError, match="is a job") as refusal:
+        world.run(ref_of(opened).ask(JsonCall("audit", "{}", "k")), node="web")
+    name, fields = shlex.split(str(refusal.value).partition("ask for ")[2])
+    advised = ref_of(opened).ask(JsonAsk(name, fields.replace("KEY", "audit")))
+    result = world.run(opened.audit.result("audit"), node="web")
+    assert json.loads(world.run(advised, node="web")) == result
 
 
 def test_a_topic_does_not_carry_it():
