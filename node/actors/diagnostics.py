@@ -8,6 +8,7 @@ import logging
 from collections.abc import Callable, Coroutine, Iterator
 from typing import Any
 
+from node import interpreter
 from node.actors.calls.ask import WITHDRAWN, uncount
 from node.actors.events import ActorFailed, DeadLetter, EventStream, LoopBlocked, Unreadable, Why
 from node.actors.log_limiter import LogLimiter
@@ -151,7 +152,7 @@ class Diagnostics:
                 level=logging.ERROR,
                 coroutine=getattr(coroutine, "__qualname__", ""),
             )
-        chain = await_chain(coroutine)
+        chain = interpreter.await_chain(coroutine)
         try:
             coroutine.close()
         except KeyboardInterrupt as error:
@@ -176,16 +177,6 @@ class Diagnostics:
         except BaseException:  # noqa: BLE001 - the callback may be user code
             self.count("failed callbacks")
             _log.exception("callback failed")
-
-
-def await_chain(coroutine: object) -> list[object]:
-    """Return a coroutine and all that it awaits, outermost first."""
-    chain: list[object] = []
-    while coroutine is not None:
-        chain.append(coroutine)
-        inner = getattr(coroutine, "cr_await", None)
-        coroutine = inner if inner is not None else getattr(coroutine, "gi_yieldfrom", None)
-    return chain
 
 
 def ask_error(message: object, path: str, why: Why, detail: str) -> TenureError:

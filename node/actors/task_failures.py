@@ -8,6 +8,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
+from node import interpreter
 from node.actors.cell import Cell
 from node.actors.driving import cancelled_by_others
 from node.actors.parts import State
@@ -27,8 +28,7 @@ def watch_task(task: asyncio.Task[Any], cell: Cell, during: str, *, is_supervise
                 lifecycle = cell.lifecycle
                 lifecycle.task_failed(cancelled_by_others(), during, is_supervised=is_supervised)
             return
-        # asyncio has no public way to ask whether there is an exception that no one has retrieved.
-        if not (is_supervised or getattr(task, "_log_traceback", True)):
+        if not (is_supervised or interpreter.has_unretrieved_error(task)):
             return
         if passes and not is_supervised:
             runtime.loop.call_soon(ended, task, passes - 1)

@@ -7,24 +7,11 @@ Starlette does that to a streaming response's generator, and leaves it in a refe
 from __future__ import annotations
 
 import gc
-import inspect
 import time
-from types import FrameType
 
 UNREAD_S = 5.0
 TIME_SHARE_MAX = 0.02
-_FRAMES = 4  # a caller may have wrapped the subscription, as in an `ExitStack`
-
-
-def is_in_generator(frame: FrameType | None) -> bool:
-    """Return whether a frame or one of its nearest callers is a generator."""
-    for _ in range(_FRAMES):
-        if frame is None:
-            break
-        if frame.f_code.co_flags & inspect.CO_GENERATOR:
-            return True
-        frame = frame.f_back
-    return False
+CALLERS_MAX = 3  # searched for the generator, which may subscribe through an `ExitStack`
 
 
 class Collector:

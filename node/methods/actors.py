@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import inspect
-import sys
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeVar, cast
 
+from node import interpreter
 from node.actors.actor import Actor, on
 from node.entities.declaration import EntityType
 from node.methods import json_calls
@@ -166,10 +166,7 @@ def _check_override(where: str, marked: Marked, inherited: Generated) -> None:
 
 def _scope_of(cls: type) -> dict[str, Any]:
     """Return the names that a quoted annotation in the class statement may use, except globals."""
-    frame = sys._getframe(2)
-    while frame.f_code.co_name in ("__init_subclass__", "__new__") and frame.f_back is not None:
-        frame = frame.f_back
-    local = {} if frame.f_locals is frame.f_globals else dict(frame.f_locals)
+    local = interpreter.variables_around_class(depth=2)
     return local | {name: each for name, each in vars(cls).items() if isinstance(each, type)}
 
 

@@ -7,7 +7,6 @@ import functools
 import inspect
 import logging
 import re
-import sys
 import types
 from collections.abc import Callable, Collection
 from typing import (
@@ -18,6 +17,7 @@ from typing import (
     dataclass_transform,
 )
 
+from node import interpreter
 from node.errors import MessageError, TenureError
 from node.serialization import definitions
 from node.serialization.definitions import qualified
@@ -101,7 +101,7 @@ def message(
             f"{name}: invalid from_memory={from_memory!r}: expected False, or True together with "
             f"read_only=True, because only a query can do without the journal"
         )
-    scope = sys._getframe(1).f_locals
+    scope = interpreter.variables_of_caller()
 
     def register(cls: type[T]) -> type[T]:
         result, field_names = _as_record(cls)

@@ -8,11 +8,11 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import sys
 import threading
-import traceback
-from types import FrameType
+from collections.abc import Iterable
+from typing import cast
 
+from node import interpreter
 from node.actors.actor import Actor
 from node.actors.cell import Cell
 from node.actors.handler_task import HandlerTask
@@ -64,10 +64,9 @@ class Watchdog:
                     self._report(blocked_s)
 
     def _report(self, blocked_s: float) -> None:
-        frame = sys._current_frames().get(self._loop_thread)
-        cell = _cell_in(frame)
+        stack, objects = interpreter.running_in(self._loop_thread, FRAMES_MAX)
+        cell = _first_cell(objects)
         fields = {} if cell is None else {"path": cell.path, "handler": cell.handling()}
-        stack = "".join(traceback.format_stack(frame, FRAMES_MAX)) if frame else ""
         text = "the event loop is blocked, so this member may be downed; await, or use a thread"
         extra = {**fields, "blocked_s": round(blocked_s, 3)}
         if logger.isEnabledFor(logging.ERROR):  # `logger.error` can only attach its own stack
@@ -77,16 +76,13 @@ class Watchdog:
             )
 
 
-def _cell_in(frame: FrameType | None) -> Cell | None:
-    """Return the cell whose code is innermost on a stack."""
-    while frame is not None:
-        if frame.f_code.co_varnames[:1] == ("self",):
-            owner = frame.f_locals.get("self")
-            if issubclass(type(owner), Actor):  # `isinstance` could run a proxy's code
-                owner = getattr(getattr(owner, "context", None), "_cell", None)
-            elif type(owner) is HandlerTask:
-                owner = owner._cell
-            if issubclass(type(owner), Cell):
-                return owner
-        frame = frame.f_back
+def _first_cell(objects: Iterable[object]) -> Cell | None:
+    """Return the cell of the first actor, handler task or cell among `objects`."""
+    for owner in objects:
+        if issubclass(type(owner), Actor):  # `isinstance` could run a proxy's code
+            owner = getattr(getattr(owner, "context", None), "_cell", None)
+        elif type(owner) is HandlerTask:
+            owner = owner._cell
+        if issubclass(type(owner), Cell):
+            return cast(Cell, owner)
     return None

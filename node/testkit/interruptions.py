@@ -6,11 +6,11 @@ Each is interrupted a bounded number of times, so correct code still finishes.
 from __future__ import annotations
 
 import random
-import sys
 from collections import Counter
 from collections.abc import Callable
 from itertools import accumulate, takewhile
 
+from node import interpreter
 from node.actors.calls.execution import EXECUTION
 
 # The effects between two interruptions of a job. Its first ones are all tried.
@@ -61,10 +61,11 @@ class Interruptions:
 
     def clock_was_read(self) -> None:
         """Note that the caller of a `Context` has asked for the time."""
-        execution, caller = EXECUTION.get(), sys._getframe(2)
+        execution = EXECUTION.get()
         if execution is None or execution.key in self._readers:
             return
-        place = execution.name, caller.f_code.co_filename, caller.f_lineno
+        caller = interpreter.caller(depth=2)
+        place = execution.name, caller.file, caller.line
         if self._reads[place] < READERS_MAX:
             self._reads[place] += 1
             self._readers.add(execution.key)

@@ -17,6 +17,7 @@ import math
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
+from node import interpreter
 from node.entities.passivation import Passivation
 from node.journal import rows
 from node.journal.memory import MemoryDatabase, MemoryJournal
@@ -213,26 +214,19 @@ def _latest(timer: asyncio.TimerHandle, kind: Timer) -> float:
     return timer.when() if kind is Timer.EXACT else math.inf
 
 
-def _callback(timer: Any) -> Any:
-    callback = timer._callback
-    while isinstance(callback, functools.partial):
-        callback = callback.func
-    return callback
-
-
 def _owner(timer: asyncio.TimerHandle) -> Any:
-    return getattr(_callback(timer), "__self__", None)
+    return getattr(interpreter.callback_of(timer), "__self__", None)
 
 
 def _classify(timer: asyncio.TimerHandle) -> Timer:
-    callback, owner = _callback(timer), _owner(timer)
+    callback, owner = interpreter.callback_of(timer), _owner(timer)
     actor = getattr(getattr(owner, "_cell", None), "actor", None)
     if isinstance(actor, Runner) and actor.is_idle:
         return Timer.LATE
-    task = _waiting_task(timer, owner)
+    task = interpreter.task_woken_by(timer)
     if task is None:
         return _by_name(f"{getattr(callback, '__module__', '')}.{_qualified(callback)}")
-    names = list(_awaiting(task))
+    names = [f"{at.module}.{at.function}" for at in interpreter.suspended_at(task.get_coro())]
     if not all(name.startswith(_LIBRARIES) for name in names):
         return Timer.EXACT  # the application waits, even if that is for a lease
     return _by_name(names[0]) if names else Timer.EXACT
@@ -246,21 +240,3 @@ def _qualified(callback: object) -> str:
 def _by_name(name: str) -> Timer:
     kinds = (kind for start, kind in _HOUSEKEEPING.items() if name.startswith(start))
     return next(kinds, Timer.EXACT)
-
-
-def _waiting_task(timer: Any, owner: object) -> asyncio.Task[Any] | None:
-    """Return the task of an `asyncio.timeout`, `sleep` or `wait`."""
-    task: object = None
-    if isinstance(owner, asyncio.Timeout):
-        task = owner._task  # type: ignore[attr-defined]
-    elif timer._args and isinstance(future := timer._args[0], asyncio.Future):
-        task = next((getattr(wake, "__self__", None) for wake, _ in future._callbacks or ()), None)
-    return task if isinstance(task, asyncio.Task) else None
-
-
-def _awaiting(task: asyncio.Task[Any]) -> Iterator[str]:
-    """Yield the qualified names of a task's coroutines, from the outermost one."""
-    coroutine: Any = task.get_coro()
-    while frame := getattr(coroutine, "cr_frame", None):
-        yield f"{frame.f_globals.get('__name__')}.{coroutine.__qualname__}"
-        coroutine = coroutine.cr_await

@@ -16,7 +16,7 @@ import contextlib
 import contextvars
 from typing import Any
 
-from node.actors.gating import frames
+from node import interpreter
 
 _MODULE = "httpcore._async.connection_pool"
 
@@ -26,17 +26,13 @@ Interrupted = list[tuple[Any, object]]
 _closing: set[asyncio.Task[None]] = set()
 
 
-def interrupted_pools(stack: list[frames.Call]) -> Interrupted:
+def interrupted_pools(stack: list[interpreter.Call]) -> Interrupted:
     """Return the pools whose code is on a stack that is about to be cancelled."""
     found: Interrupted = []
-    for call in stack:
-        frame = frames.frame_of(call)
-        if frame is None or frame.f_globals.get("__name__") != _MODULE:
-            continue
-        owner = frame.f_locals.get("self")
-        if frame.f_code.co_qualname == "AsyncConnectionPool.handle_async_request":
+    for method, owner in interpreter.methods_on(stack, _MODULE):
+        if method == "AsyncConnectionPool.handle_async_request":
             found.append((owner, None))
-        elif frame.f_code.co_qualname == "PoolByteStream.aclose":
+        elif method == "PoolByteStream.aclose":
             found.append((getattr(owner, "_pool", None), getattr(owner, "_pool_request", None)))
     return found
 

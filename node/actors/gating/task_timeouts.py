@@ -11,34 +11,28 @@ import math
 from collections.abc import Callable
 from typing import Any
 
-from node.actors.gating import frames
+from node import interpreter
 
 Restart = Callable[[], None]
 """Starts a paused timeout again, with the time that it had left."""
 
 _REPLACEMENT = "_tenure_timer"
 _DELAY_MIN_S = 0.001
-# These keep a timer that completes the future `waiter`. `wait_for` does so only in Python 3.11.
-_TIMED_WAITS = (asyncio.wait_for.__code__, vars(asyncio.tasks)["_wait"].__code__)
 
 
 def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
     """Pause the timeouts that the coroutine is inside of and that have not expired yet."""
-    stack = frames.stack_of(coroutine)
-    restarts = [_pause_wait(call, loop) for call in stack]
-    for manager in frames.entered(stack):
+    stack = interpreter.stack_of(coroutine)
+    restarts = [
+        _pause_wait(timer, waiter, loop) for timer, waiter in interpreter.timed_waits(stack)
+    ]
+    for manager in interpreter.entered(stack):
         kind = type(manager)
         if kind is asyncio.Timeout:
             restarts.append(_pause_timeout(manager, loop))
         elif kind.__name__ == "CancelScope" and kind.__module__.startswith("anyio."):
             restarts.append(_pause_cancel_scope(manager, loop))
     return [restart for restart in restarts if restart is not None]
-
-
-def has_expired(coroutine: object) -> bool:
-    """Return whether a suspended coroutine is inside an `asyncio.timeout` that has expired."""
-    managers = frames.entered(frames.stack_of(coroutine))
-    return any(type(each) is asyncio.Timeout and each.expired() for each in managers)
 
 
 def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
@@ -72,15 +66,8 @@ def _pause_cancel_scope(scope: Any, loop: asyncio.AbstractEventLoop) -> Restart 
     return restart
 
 
-def _pause_wait(call: frames.Call, loop: asyncio.AbstractEventLoop) -> Restart | None:
-    frame = frames.frame_of(call)
-    if frame is None or frame.f_code not in _TIMED_WAITS:
-        return None
-    timer: Any = frame.f_locals.get("timeout_handle")
-    waiter = frame.f_locals.get("waiter")
-    if waiter is None or waiter.done() or not hasattr(timer, "when"):
-        return None
-    # The frame still refers to the first timer after an earlier pause has replaced it.
+def _pause_wait(timer: Any, waiter: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    # The `wait` still refers to the first timer after an earlier pause has replaced it.
     timer = getattr(waiter, _REPLACEMENT, timer)
     left_s = timer.when() - loop.time()
     if left_s <= _DELAY_MIN_S and hasattr(waiter, _REPLACEMENT):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import islice
 from typing import TYPE_CHECKING, cast
 
-from node.actors.diagnostics import await_chain
+from node import interpreter
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal, Reminder
 from node.monitoring.inspection.preview import preview
@@ -105,15 +105,11 @@ def step_of(item: WorkItem, now: float, time_s: float, *, is_private: bool) -> J
 def awaited_at(coroutine: object) -> list[str]:
     """Return where a coroutine is suspended, from its outermost call that is not the runtime's."""
     places = []
-    for link in await_chain(coroutine):
-        frame = getattr(link, "cr_frame", None) or getattr(link, "gi_frame", None)
-        if frame is None:
-            continue
-        module, code = frame.f_globals.get("__name__", ""), frame.f_code
+    for module, function, _, line in interpreter.suspended_at(coroutine):
         if module == threads.__name__:
             return ["a thread"]
         if not module.startswith(_RUNTIME):
-            places.append(short(f"{module}:{frame.f_lineno} in {code.co_qualname}"))
+            places.append(short(f"{module}:{line} in {function}"))
     return places[:PLACES_MAX]
 
 

@@ -9,23 +9,21 @@ from __future__ import annotations
 
 import copy
 import dataclasses
-import gc
-import sys
-from collections import Counter, deque
+from collections import deque
 from enum import Enum
 from typing import Any
 
+from node import interpreter
+from node.interpreter import SCALARS
 from node.serialization.instances import attributes, set_attribute, shallow_copy
 from node.serialization.models import is_model
-
-_SCALARS = frozenset({type(None), bool, int, float, str, bytes})
 
 
 def own_state(actor: Any, *, keeps_aliases: bool) -> None:
     """With `keeps_aliases`, an attribute that was a part of the state becomes that part's copy."""
-    if type(getattr(actor, "state", None)) in _SCALARS:
+    if type(getattr(actor, "state", None)) in SCALARS:
         return
-    copier = _Copier(_owned_by(actor))
+    copier = _Copier(interpreter.owned_by(actor))
     state = copier.own(actor.state, is_root=True)
     if state is not actor.state:
         actor.state = state
@@ -33,29 +31,6 @@ def own_state(actor: Any, *, keeps_aliases: bool) -> None:
         for name, value in attributes(actor).items():
             if id(value) in copier.results:
                 set_attribute(actor, name, copier.results[id(value)])
-
-
-def _owned_by(root: object) -> set[int]:
-    """Return the ids of the objects that only `root` keeps alive. A cycle counts as shared."""
-    met: dict[int, object] = {0: object()}  # the first shows what counting itself adds
-    references = Counter[int]()
-    owned: set[int] = set()
-    level = [root]
-    while level:
-        keys = _meet(level, met)
-        references.update(keys)
-        overhead = sys.getrefcount(met[0])
-        found = {key for key in keys if sys.getrefcount(met[key]) - overhead == references[key]}
-        owned |= found
-        level = [met[key] for key in found]
-    return owned
-
-
-def _meet(level: list[object], met: dict[int, object]) -> list[int]:
-    """A function of its own, so that no variable refers to an object while that is counted."""
-    parts = [each for each in gc.get_referents(*level) if type(each) not in _SCALARS]
-    met.update(zip(map(id, parts), parts, strict=True))
-    return list(map(id, parts))
 
 
 class _Copier:
@@ -66,7 +41,7 @@ class _Copier:
         self._owned = owned
 
     def own(self, value: Any, *, is_root: bool = False) -> Any:
-        if type(value) in _SCALARS or isinstance(value, Enum | type):
+        if type(value) in SCALARS or isinstance(value, Enum | type):
             return value
         if id(value) not in self.results:
             self.results[id(value)] = value

@@ -14,7 +14,6 @@ import pytest
 
 from node import Actor, InstanceEndedError, Stop, on
 from node.actors.authority import GRACE_S
-from node.actors.gating import held_tasks
 from tests.node.actors.gating.test_authority import FAST, Do, Doer, DoLater, Gated, letters
 from tests.node.actors.gating.test_task_gating import begin, retried, worker
 
@@ -182,7 +181,9 @@ HOLDERS = {
     "namespace": lambda task: [types.SimpleNamespace(tasks={task})],
     "named tuple": lambda task: [collections.namedtuple("Pair", "name task")("name", task)],
     "dataclass": lambda task: {"name": Job(task)},
-    "long list": lambda task: [*([n] for n in range(2 * held_tasks.OBJECTS_MAX)), task],
+    "long list": lambda task: [[task if n == 6_000 else n] for n in range(12_000)],
+    "large dict": lambda task: {n: Job(task if n == 500 else None) for n in range(1_000)},
+    "long chain": lambda task: functools.reduce(lambda inner, _: [inner], range(6_000), task),
     "queue": in_queue,
     "gather": asyncio.gather,
 }
@@ -195,15 +196,6 @@ def test_task_in_an_attribute_is_owned(hold):
     rig.run_for(0.35)
     rig.take()
     assert_owned(rig)
-
-
-@pytest.mark.slow
-def test_walk_of_large_state_is_bounded(monkeypatch):
-    visited, contents = [], held_tasks._contents
-    monkeypatch.setattr(held_tasks, "_contents", lambda *a: visited.append(1) or contents(*a))
-    state = Job([[[] for _ in range(300)] for _ in range(300)])
-    assert not list(held_tasks.held_by(state, [types.SimpleNamespace(task=None, starter_id=0)]))
-    assert 0 < len(visited) <= held_tasks.OBJECTS_MAX
 
 
 class Poller:
