@@ -31,7 +31,7 @@ The others affect cleanup, timeouts, jobs, initial states and diagnostics:
   `_tasks`, and a semaphore's user in `Semaphore.acquire`.
 - *unretrieved errors*: a task's `_log_traceback` is true until its exception has been retrieved.
 - *reference counts*: each referent accounts for one reference in `sys.getrefcount`.
-- *running code*: the frames of a thread show their module, function and variables.
+- *running code*: each running call has a frame, which shows its module and its variables.
 """
 
 from __future__ import annotations
@@ -363,7 +363,7 @@ def pass_through_wait_for(stack: list[Call], cancellation: BaseException) -> Non
     """
     innermost = next((each for each in reversed(stack) if type(each) is CoroutineType), None)
     frame = _frame_of(innermost)
-    if frame is None or frame.f_code is not asyncio.wait_for.__code__:
+    if frame is None or frame.f_code is not asyncio.tasks.wait_for.__code__:
         return
     variables = frame.f_locals
     if "waiter" not in variables or not (future := variables["fut"]).done():

@@ -22,6 +22,7 @@ from typing import (
 from gossip.membership import NodeId
 from node.actors.actor import Actor, ActorClass
 from node.actors.flow.limits import bounds_of
+from node.actors.interpreter_check import check_interpreter
 from node.actors.keywords import by_keyword
 from node.actors.ref import ActorRef
 from node.actors.spawning import is_persistent
@@ -245,6 +246,7 @@ class Singletons:
         """
         lease = self._held.leases.get(type_name)
         if lease is None:
+            check_interpreter(self._settings, has_lease=True)
             lease = self._lease_of(type_name, kind.lease)
             self._leased_as[type_name] = kind.lease
             self._held.add(type_name, lease)

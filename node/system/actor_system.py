@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Self, TypeVar, TypeVarTuple, cast, overlo
 from gossip.events import Exit
 from node.actors.actor import Actor, ActorClass
 from node.actors.events import EventStream
+from node.actors.interpreter_check import check_interpreter
 from node.actors.mailbox import WhenFull
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
@@ -131,6 +132,7 @@ class ActorSystem:
         self._terminated.add_done_callback(self._ended)
         settings = self.settings
         report_unsupported()
+        check_interpreter(settings)
         if self._environment is None and (ignored := ignored_variables(settings, os.environ)):
             logger.warning(
                 "environment variables are set but ignored; to use them, create the system from "

@@ -14,9 +14,7 @@ from node import (
     message,
     on,
 )
-from node.actors.gating import versions
 from node.errors import MessageError, UnhandledMessageError
-from node.settings.model import Settings
 from node.testkit import World
 
 
@@ -86,16 +84,3 @@ def test_a_client_call_on_the_wrong_node():
         adder = world.client("web").entities("adder")["1"]
         with pytest.raises(WrongThreadError, match="pass node="):
             world.run(adder.ask(Add("1")))
-
-
-@pytest.mark.parametrize(
-    ("python", "protection", "warnings"),
-    [("cpython 3.99", "downing", 1), ("cpython 3.99", "none", 1), ("cpython 3.11", "downing", 0)],
-)
-def test_gating_warns_once_on_an_untested_python(python, protection, warnings, monkeypatch, caplog):
-    monkeypatch.setattr(versions, "RUNNING", python)
-    versions.warn_if_untested.cache_clear()
-    with World(nodes="a", settings=Settings(protection=protection)) as world:
-        entities = world.run(start(world.until_all_up().system()))
-        assert [world.run(entities.ask(Add(name))) for name in "ab"] == [1, 1]
-    assert caplog.text.count("not tested on this Python") == warnings

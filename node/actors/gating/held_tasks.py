@@ -15,6 +15,7 @@ from types import ModuleType, SimpleNamespace
 
 from node import interpreter
 from node.actors.gating.guard import Guard
+from node.serialization.instances import attributes
 
 _CONTAINERS = (list, tuple, set, frozenset, deque, SimpleNamespace)
 
@@ -23,7 +24,7 @@ def held_by(actor: object, guards: list[Guard]) -> Iterator[Guard]:
     """Yield those of `guards` whose tasks the actor's attributes hold, at any depth."""
     wanted = {id(guard.task): guard for guard in guards}
     seen = {id(actor), *(guard.starter_id for guard in guards)}
-    queue = interpreter.parts_of(actor)
+    queue = list(attributes(actor).values())
     for value in queue:  # grows while it is read
         if not wanted:
             return

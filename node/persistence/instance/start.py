@@ -18,6 +18,7 @@ from node.persistence.commits.transaction import (
     Transaction,
 )
 from node.persistence.errors import PersistError, RecoveryError
+from node.persistence.formats.state_forms import DURABLE_CLASSES
 from node.persistence.instance import erasure
 from node.persistence.instance.memory_reads import MemoryReads, has_memory_reads
 from node.persistence.receipts.keys import first_keys
@@ -57,6 +58,12 @@ class Start:
     def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
         """Let the guard postpone a start that has ended its members."""
         return self._guard if self._guard is not None and self._guard.holds(start) else None
+
+    def _own_state(self, actor: object, *, keeps_aliases: bool) -> None:
+        """Copy what the actor's state shares, and warn where that gives wrong results."""
+        diagnostics = self._executor.cell.runtime.diagnostics
+        for text in own_state(actor, keeps_aliases=keeps_aliases):
+            diagnostics.warn(type(actor).__name__, text)
 
     def _end_guard(self, then: Callable[[], None]) -> None:
         """Let the first message wait for this, or a crash in its handler would blame the start."""
@@ -99,6 +106,8 @@ class Start:
             await executor.persistence.start_checks.admit(executor.name)
         await executor.persistence.holds.wait(executor.name)
         async with executor.persistence.recoveries:
+            if type(actor) not in DURABLE_CLASSES:
+                self._own_state(actor, keeps_aliases=True)
             found = await recover(
                 executor.persistence.client,
                 executor.name,
@@ -186,7 +195,7 @@ class Start:
                 if cell.cls.pre_start is not Actor.pre_start and executor.policy.is_changed(
                     cell.actor
                 ):
-                    own_state(cell.actor, keeps_aliases=False)
+                    self._own_state(cell.actor, keeps_aliases=False)
                 if transaction.size:
                     transaction.emit(lambda: None)  # so that a fenced start is repeated
                 error = executor.running.commit(transaction, None, None)

@@ -35,7 +35,6 @@ from node.persistence.state.first_reads import FirstReads
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.loading import MapLoad
 from node.persistence.state.maps.stored import FIRST_PAGE
-from node.persistence.state.ownership import own_state
 from node.persistence.state.policies import (
     DurableState,
     EventState,
@@ -139,7 +138,6 @@ async def recover(
     if cls.retain_events is not None:
         _require(client, "retain_events")
         retention.check_policy(actor)
-    own_state(actor, keeps_aliases=True)
     snapshots = snapshots_of(actor)
     shape = retention.RETAINED if isinstance(snapshots, str) else snapshots.shape
     reads = await _claim(client, ClaimRequest(name, shape, keys), actor, claimed)

@@ -1,0 +1,46 @@
+"""Only `node/interpreter.py` reads frames, the collector's graph and the private state of tasks."""
+
+import ast
+import re
+
+from tests.style.sources import WHEEL_PACKAGES, files, tree
+
+INTERNALS = re.compile(
+    r"_getframe\w*|_current_frames|currentframe|(walk|extract|format|get|print)_stack"
+    r"|inspect\.(stack|trace)|get(inner|outer)frames|get(coroutine|generator|asyncgen)locals"
+    r"|f_(back|code|globals|locals|lineno|lasti)|(cr|gi|ag)_(frame|await|yieldfrom)"
+    r"|get_referents|get_referrers|get_objects|is_tracked|getrefcount|__flags__"
+    r"|_fut_waiter|_log_traceback|_must_cancel|_GatheringFuture|_exit_callbacks"
+)
+# These use documented attributes, and infer nothing from them.
+ALLOWED = {
+    "node/actors/gating/guard.py": {"cr_await", "cr_frame"},  # forwarded for debuggers
+    "node/persistence/instance/running.py": {"cr_frame"},  # None once a coroutine has ended
+    "node/cli/application.py": {"f_code"},  # the file names in a traceback
+    "node/cli/dev.py": {"f_code"},
+    "node/monitoring/failures.py": {"f_code"},
+}
+
+
+def internals_in(module):
+    names = set()
+    for node in ast.walk(module):
+        if isinstance(node, ast.Attribute):
+            names |= {node.attr, f"{getattr(node.value, 'id', '')}.{node.attr}"}
+        elif isinstance(node, ast.alias):
+            names.add(node.name)
+        elif isinstance(node, ast.Constant) and isinstance(node.value, str):
+            names.add(node.value)
+    return set(filter(INTERNALS.fullmatch, names))
+
+
+def test_one_module_reads_the_interpreters_internals():
+    found = {str(path): internals_in(tree(path)) for path in files(*WHEEL_PACKAGES)}
+    assert found.pop("node/interpreter.py")
+    assert {path: names for path, names in found.items() if names} == ALLOWED
+
+
+def test_each_spelling_is_found():
+    source = "from gc import is_tracked; inspect.stack(); a.b.f_back; getattr(task, '_fut_waiter')"
+    expected = {"is_tracked", "inspect.stack", "f_back", "_fut_waiter"}
+    assert internals_in(ast.parse(source)) == expected
