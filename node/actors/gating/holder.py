@@ -16,7 +16,7 @@ from node.actors.gating.scope import TaskScope
 
 
 class Holder:
-    """The task of one manager. It is gated only while it enters, as part of its caller.
+    """Keeps one async context manager open, in a task that is gated only while it enters.
 
     `fail` receives an exception that the manager raises after it has been entered.
     """
@@ -29,13 +29,13 @@ class Holder:
         fail: Callable[[BaseException], None],
     ) -> None:
         self.manager = manager
-        self.timeout_s = 0.0  # for leaving; the scope sets it when the instance ends
+        self.timeout_s = 0.0  # limits the exit; set by the scope when the instance ends
         self._scope = scope
         self._fail = fail
         loop = scope.runtime.loop
         self._entered: asyncio.Future[Any] = loop.create_future()
         self._released: asyncio.Future[None] = loop.create_future()
-        self._timer: asyncio.TimerHandle | None = None  # set while it is leaving
+        self._timer: asyncio.TimerHandle | None = None  # set while the manager is being left
         self._hook = TaskHook.of(loop)
         self._guard = Guard(self._hold(context), self._hook, scope)
         self.task = self._hook.start(self._guard)
@@ -43,7 +43,7 @@ class Holder:
         scope.holders += (self,)
 
     async def entered(self) -> Any:
-        """Return what `__aenter__` returns. If the caller is cancelled, so is the task."""
+        """Wait for the result of `__aenter__`. Cancelling the caller cancels the holder's task."""
         caller = self._hook.current
         if caller is not None:
             caller.claim(self._guard)
@@ -57,6 +57,7 @@ class Holder:
         return value
 
     async def _hold(self, context: object) -> None:
+        """Enter the manager, and stay inside until `leave`. `context` is the actor's."""
         async with self.manager as value:
             try:
                 if not self._entered.done():
@@ -66,23 +67,26 @@ class Holder:
                 STOPPING.set(context)  # the exit may call the actor's methods, like `post_stop`
 
     def leave(self) -> None:
-        """Leave the manager. An exit that exceeds `timeout_s` is cancelled, and then abandoned."""
+        """Begin to leave the manager. An exit beyond `timeout_s` is cancelled, then abandoned."""
         if self._timer is None:
             self._timer = self._scope.runtime.loop.call_later(self.timeout_s, self._cancel)
             if not self._released.done():
                 self._released.set_result(None)
 
     def _cancel(self) -> None:
+        """Report and cancel an exit that has timed out."""
         self._timer = self._scope.runtime.loop.call_later(self.timeout_s / 3, self._abandon)
         self._fail(TimeoutError(f"{self.manager!r} was not left within the stop timeout"))
         self.task.cancel()
 
     def _abandon(self) -> None:
+        """Close an exit that has ignored its cancellation, so that the instance can end."""
         self._scope.runtime.abandon(self._guard, self._scope.path)
         self.task.cancel()
         self._scope.forget(self)
 
     def _finished(self, task: asyncio.Task[None]) -> None:
+        """Pass the ended task's error to `entered` or `fail`, and take the holder off the scope."""
         if self._timer is not None:
             self._timer.cancel()
         error = None if task.cancelled() else task.exception()

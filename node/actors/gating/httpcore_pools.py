@@ -27,7 +27,7 @@ _closing: set[asyncio.Task[None]] = set()
 
 
 def interrupted_pools(stack: list[interpreter.Call]) -> Interrupted:
-    """Return the pools whose code is on a stack that is about to be cancelled."""
+    """Return the httpcore pools in which cancelling this stack could lose a connection."""
     found: Interrupted = []
     for method, owner in interpreter.methods_on(stack, _MODULE):
         if method == "AsyncConnectionPool.handle_async_request":

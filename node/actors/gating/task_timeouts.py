@@ -21,7 +21,7 @@ _DELAY_MIN_S = 0.001
 
 
 def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
-    """Pause the timeouts that the coroutine is inside of and that have not expired yet."""
+    """Pause a suspended coroutine's running timeouts, and return a function to restart each."""
     stack = interpreter.stack_of(coroutine)
     restarts = [
         _pause_wait(timer, waiter, loop) for timer, waiter in interpreter.timed_waits(stack)
@@ -36,13 +36,14 @@ def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
 
 
 def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    """Pause an `asyncio.timeout`. Return None if it has no deadline or has expired."""
     when = timeout.when()
     if when is None:
         return None
     left_s = when - loop.time()
     try:
         timeout.reschedule(None)
-    except (RuntimeError, AssertionError):  # it has expired; early 3.11 releases assert
+    except (RuntimeError, AssertionError):  # the timeout has expired; early 3.11 releases assert
         return None
 
     def restart() -> None:
@@ -54,6 +55,7 @@ def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | N
 
 
 def _pause_cancel_scope(scope: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    """Pause an anyio cancel scope. Return None if it has no deadline ahead or is cancelled."""
     left_s = scope.deadline - loop.time()
     if not 0 < left_s < math.inf or scope.cancel_called:
         return None
@@ -67,11 +69,12 @@ def _pause_cancel_scope(scope: Any, loop: asyncio.AbstractEventLoop) -> Restart 
 
 
 def _pause_wait(timer: Any, waiter: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    """Pause the timer that ends a `wait` by completing `waiter`. Return None if it must fire."""
     # The `wait` still refers to the first timer after an earlier pause has replaced it.
     timer = getattr(waiter, _REPLACEMENT, timer)
     left_s = timer.when() - loop.time()
     if left_s <= _DELAY_MIN_S and hasattr(waiter, _REPLACEMENT):
-        return None  # or a task that is paused at every step would never time out
+        return None  # otherwise a task that is paused at each resumption would never time out
     timer.cancel()
 
     def expire(waiter: asyncio.Future[None]) -> None:  # a job knows its timers by this argument
