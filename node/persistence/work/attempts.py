@@ -45,7 +45,7 @@ class Record(NamedTuple):
 
     status: Status = NEW
     uid: int = 0  # of the member whose attempt is in progress
-    key: bytes = b""  # of the row, if it has a history and the key is short enough
+    key: bytes = b""  # the row's key, if the row has had trouble and the key is short enough
 
 
 def record_key(key: bytes) -> bytes:
@@ -77,14 +77,14 @@ def read_record(found: object) -> Record:
     uid, failed, lost, blamed = _COUNTS.unpack(found.answer)
     if found.digest:
         try:
-            return _detailed(msgpack.unpackb(found.digest), uid, blamed)
+            return _record_from_details(msgpack.unpackb(found.digest), uid, blamed)
         except (ValueError, TypeError, msgpack.UnpackException):
             pass  # a later release wrote it, and the counts still hold
     phase = Phase.RUNNING if uid else Phase.BACKING_OFF if failed else Phase.WAITING
     return Record(Status(phase, failed + lost, failed, lost, blamed), uid)
 
 
-def _detailed(details: Any, uid: int, blamed: int) -> Record:
+def _record_from_details(details: Any, uid: int, blamed: int) -> Record:
     phase, used, failures, lost, error, since, is_postponed, committed, _, key, *rest = details
     net_change, commits, run_id, *later = rest or (committed, (), b"")
     interruptions = later[0] if later else 0
@@ -95,7 +95,7 @@ def _detailed(details: Any, uid: int, blamed: int) -> Record:
 
 
 class Attempts:
-    """The records of one stream."""
+    """Reads and writes the attempt records of one actor's rows."""
 
     __slots__ = ("_member", "_writer")
 
@@ -110,7 +110,7 @@ class Attempts:
         return self._member.client.receipts.submit_all([(head, record_key(key)) for key in keys])
 
     def confirm(self, key: bytes, then: Callable[[], None]) -> None:
-        """Call back if a row still has its record, or else if the claim still holds.
+        """Call `then` if the row `key` still has its record, or else if the claim still holds.
 
         This notices an erasure. Checking the claim at once would also make two instances that
         compete interrupt each other's jobs.

@@ -129,14 +129,14 @@ class Outbox:
                 the outbox is full.
         """
         transaction = self._executor.writable("send through the outbox")
-        outbox.send(self._executor.work, transaction, _ref(recipient), message)
+        outbox.send(self._executor.work, transaction, _unwrap_proxy(recipient), message)
 
     def pending(self, recipient: ActorRef[Any] | HasRef | None = None) -> int:
         """Return how many messages are not known to be handled, by `recipient` or by any."""
-        return outbox.pending(self._executor.work, _ref(recipient))
+        return outbox.pending(self._executor.work, _unwrap_proxy(recipient))
 
 
-def _ref(recipient: object) -> Any:
+def _unwrap_proxy(recipient: object) -> Any:
     return getattr(recipient, "_tenure_ref", recipient)
 
 

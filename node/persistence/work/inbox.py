@@ -51,8 +51,8 @@ class Inbox:
         self._lookup: asyncio.Future[list[Any]] | None = None
 
     def prepare(self, post: Post, mailbox: Iterable[object]) -> bool:
-        """Return whether a post can be judged. If not, the writer is resumed when it may be."""
-        if post.queue in self.marks or not _is_valid(post) or self._client.journal.revision < 2:
+        """Return whether a post's mark is known. If not, look it up and resume the actor later."""
+        if post.queue in self.marks or not _has_queue_id(post) or self._client.journal.revision < 2:
             return True
         if self._lookup is not None:
             return False
@@ -68,14 +68,16 @@ class Inbox:
             ranges = [Range(self._head, self._unread, _END, MARKS_MAX)]
         else:
             items = (each.message for each in islice(mailbox, LOOKAHEAD) if type(each) is Delivery)
-            wanted = {each.queue: None for each in items if type(each) is Post and _is_valid(each)}
+            wanted = {
+                each.queue: None for each in items if type(each) is Post and _has_queue_id(each)
+            }
             queues = [queue for queue in wanted if queue not in self.marks]
-            ranges = [_range_of(self._head, queue) for queue in queues]
+            ranges = [_mark_range(self._head, queue) for queue in queues]
         self._lookup = self._client.values.submit_all(ranges)
-        self._lookup.add_done_callback(lambda lookup: self._fetched(lookup, queues))
+        self._lookup.add_done_callback(lambda lookup: self._cache_marks(lookup, queues))
         return False
 
-    def _fetched(self, lookup: asyncio.Future[list[Any]], queues: list[bytes]) -> None:
+    def _cache_marks(self, lookup: asyncio.Future[list[Any]], queues: list[bytes]) -> None:
         if lookup is not self._lookup:
             return
         pages = lookup.result()
@@ -99,7 +101,7 @@ class Inbox:
         return isinstance(mark, bytes) and _is_repeat(post, mark)
 
     def accept(self, post: Post, asker: Asker) -> Arrival | None:
-        """Return the `Arrival` of a new post. Answer any other, and return None."""
+        """Return the `Arrival` of a new post. Answer a repeated or bad post, and return None."""
         mark = self.marks.get(post.queue, b"")
         try:
             self._client.journal.require("an outbox")
@@ -118,7 +120,7 @@ class Inbox:
         return None
 
     def _repeat(self, asker: Asker, reply: object) -> None:
-        """Give the earlier reply, once the mark is known to be durable."""
+        """Give a repeated post its earlier reply, once the mark is known to be durable."""
         transaction = Transaction(self._writer.cell, None, _Acknowledging(asker), owes_reply=True)
         if isinstance(reply, TenureError):
             transaction.fail(reply)
@@ -139,7 +141,7 @@ async def stored_mark(client: JournalClient, name: Name, queue: bytes) -> bytes:
     (head,) = await client.insist("marks", lambda: client.journal.heads([name]))
     if head is None:
         return b""
-    (page,) = await client.values.submit_all([_range_of(head, queue)])
+    (page,) = await client.values.submit_all([_mark_range(head, queue)])
     return b"" if isinstance(page, JournalError) else _sole_value(page)
 
 
@@ -151,7 +153,7 @@ def reply_from(mark: bytes, number: bytes) -> object:
     return (payloads.decode_outcome(refusal)[1] or DomainError()) if refusal else True
 
 
-def _range_of(head: Head, queue: bytes) -> Range:
+def _mark_range(head: Head, queue: bytes) -> Range:
     return Range(head, _PREFIX + queue, _PREFIX + queue + b"\0")
 
 
@@ -170,7 +172,7 @@ def _read_migrated(post: Post, packed: object) -> object:
     return read_message(post.shape, packed, cls, strict=True, lenient=True)
 
 
-def _is_valid(post: Post) -> bool:
+def _has_queue_id(post: Post) -> bool:
     return len(post.queue) == QUEUE_ID_BYTES
 
 

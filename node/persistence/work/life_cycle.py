@@ -31,8 +31,8 @@ from lease.backoff import doubled_s
 
 DELAYS_S = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 60.0)
 JITTER = 0.25  # the largest part of a delay that is left out
-FAILURES_PER_DELAY = 4  # while the attempts advance
-COMMITS_KEPT = 16  # at each end: the next attempt starts from the top, or near the last commit
+FAILURES_PER_DELAY = 4  # attempts that advance move on to the next delay after this many failures
+COMMITS_KEPT = 16  # of the first and of the latest: a next attempt repeats one or the other
 STEADY_S = 60.0
 IDLE_LOSSES_MAX = 5  # in quick succession; beyond them, a job that seems idle is the likely cause
 POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0
@@ -93,71 +93,73 @@ class Status(NamedTuple):
 
     @property
     def has_history(self) -> bool:
-        """Whether anything has gone wrong with it."""
+        """Whether the item has used an attempt, has lost a member or has an error."""
         return bool(self.used or self.lost or self.error)
 
     def is_wait_stored(self, rules: Rules) -> bool:
-        """Return whether `wait_s` must outlast the instance, so that its entity may rest."""
+        """Return whether the backoff moves the row's due time, so that its entity can passivate."""
         is_long = self.is_postponed or self.wait_s >= rules.stored_from_s
         return self.phase is Phase.BACKING_OFF and is_long
 
     def due(self) -> Status:
-        """It can be read, and its time has come."""
+        """Return the status of an item that can be read, and whose time has come."""
         if self is NEW:
             return _DUE
         error = "" if self.phase is Phase.PARKED else self.error
         return self._replace(phase=Phase.DUE, error=error, is_postponed=False, wait_s=0.0)
 
     def started(self, rules: Rules) -> Status:
-        """An attempt begins, unless a deploy has lowered the limit to what it has used."""
+        """Return the status for a new attempt: RUNNING, or ENDED if a deploy has left it none."""
         if self is NEW or self is _DUE:
             return _RUNNING
-        phase = Phase.ENDED if self._is_spent(rules) else Phase.RUNNING
+        phase = Phase.ENDED if self._has_no_attempts_left(rules) else Phase.RUNNING
         return self._replace(phase=phase, is_idle=False)
 
     def idled(self, idle_s: float | None) -> Status:
-        """The attempt has only waited for that long, or works again."""
+        """Return the status of a job that has only waited for `idle_s`, or works again if None."""
         if idle_s is None:
             return self._replace(is_idle=False) if self.is_idle else self
         status = self._replace(is_idle=True, error="")
         return status._replace(lost=0, blamed=0) if idle_s >= STEADY_S else status
 
     def rested(self, *, keeps_failures: bool) -> Status:
-        """The job only waits. A wait for a permit `keeps_failures`, unless the job has advanced."""
+        """Return the status of a job that only waits. A wait for a permit `keeps_failures`."""
         if keeps_failures and (status := self._judged()).used:
             return status._replace(phase=Phase.WAITING, error="", is_idle=False)
         return Status(commits=self.commits)
 
     def spared(self) -> Status:
-        """The failure that follows uses no attempt."""
+        """Return the status with one attempt given back, so that the next failure uses none."""
         status = self._judged()
         return status._replace(used=status.used - 1)
 
     def interrupted(self) -> Status:
-        """The attempt has ended for a reason that is not its own."""
+        """Return the status after a move or restart has ended the attempt, which is not counted."""
         return self._replace(phase=Phase.DUE)
 
     def changed(self, change: int) -> Status:
-        """The attempt has committed a change, which matters only if it has attempts to get back."""
+        """Return the status with a commit's `change` added to `net_change`, if attempts are
+        used."""
         return self._replace(net_change=(self.net_change + change) % 2**64) if self.used else self
 
     def progressed(self, ran_s: float) -> Status:
-        """That change may be progress."""
+        """Return the status after a commit that may be progress, `ran_s` into the attempt."""
         if not self.used:
             return self
         committed = Committed.STEADY if ran_s >= STEADY_S else Committed.EARLY
         return self._replace(committed=max(committed, self.committed), error="")
 
     def with_commit(self, digest: int) -> Status:
-        """The attempt has made a commit without a key."""
+        """Return the status with the digest of a job's unkeyed commit added to `commits`."""
         first, later = self.commits[:COMMITS_KEPT], self.commits[COMMITS_KEPT:]
         return self._replace(commits=(*first, *later[1 - COMMITS_KEPT :], digest))
 
     def failed(self, rules: Rules, error: str, now: float, spread: float) -> Status:
-        """The attempt has raised. `now` is the Unix time, and `spread` is random in [0, 1)."""
+        """Return the status after the attempt has raised: BACKING_OFF, or ENDED after the last.
+        `now` is the Unix time, and `spread` is random in [0, 1)."""
         status = self._judged()._with_error(error, now)
         status = status._replace(used=status.used + 1, failures=status.failures + 1)
-        if status._is_spent(rules):
+        if status._has_no_attempts_left(rules):
             return status._replace(phase=Phase.ENDED)
         step = max(min(status.used, status.failures) - 1, status.failures // FAILURES_PER_DELAY)
         delay_s = rules.delays_s[min(step, len(rules.delays_s) - 1)]
@@ -166,11 +168,12 @@ class Status(NamedTuple):
     def was_lost(
         self, rules: Rules, uid: int, now: float, spread: float = 0.0, count: int = 1
     ) -> Status:
-        """`count` members were lost during the attempt. `uid` is the last one, or 0 if unknown."""
+        """Return the status after `count` members were lost during the attempt: due again,
+        postponed or ended. `uid` is the last of those members, or 0 if it is unknown."""
         status = self._judged()
         used = status.used + (0 if self.is_idle and status.lost < IDLE_LOSSES_MAX else count)
         status = status._replace(used=used, lost=status.lost + count, blamed=uid)
-        if status._is_spent(rules):
+        if status._has_no_attempts_left(rules):
             return status._replace(phase=Phase.ENDED)
         if status.lost < rules.lost_max:
             return status._replace(phase=Phase.DUE)
@@ -182,19 +185,20 @@ class Status(NamedTuple):
         return status._replace(phase=Phase.BACKING_OFF, is_postponed=True, wait_s=wait_s)
 
     def acquitted(self) -> Status:
-        """The member that was last taken for lost is alive."""
+        """Return the status without its latest loss, because that member is alive after all."""
         return self._replace(used=max(0, self.used - 1), lost=self.lost - 1, blamed=0)
 
     def parked(self, why: str, now: float) -> Status:
-        """This code cannot read or run it. That uses no attempt."""
+        """Return the status of an item that this code cannot read or run. No attempt is used."""
         status = self._with_error(why, now)
         return status._replace(phase=Phase.PARKED, is_postponed=False, wait_s=PARKED_S)
 
     def ended(self, error: str, now: float) -> Status:
-        """It has no attempts left, and only remains for operators to see."""
+        """Return the status of a job without attempts left, which is kept for operators to see."""
         return Status(Phase.ENDED, failures=self.failures + self.lost, error=error, since=now)
 
     def _judged(self) -> Status:
+        """Return the status with its attempts given back, if the ending attempt has advanced."""
         status = self._replace(committed=Committed.NO, net_change=0)
         if not (self.committed and self.net_change):
             return status
@@ -202,7 +206,7 @@ class Status(NamedTuple):
             return status._replace(used=0, failures=0, lost=0, blamed=0)
         return status._replace(used=0)
 
-    def _is_spent(self, rules: Rules) -> bool:
+    def _has_no_attempts_left(self, rules: Rules) -> bool:
         return rules.attempts is not None and self.attempt > rules.attempts
 
     def _with_error(self, error: str, now: float) -> Status:

@@ -81,7 +81,6 @@ class OutboxEntry(WorkItem):
 
     @property
     def rules(self) -> Rules:
-        """Those of all outbox messages."""
         return _RULES
 
     @property
@@ -90,7 +89,7 @@ class OutboxEntry(WorkItem):
 
     @property
     def number(self) -> bytes:
-        """Its place among the sender's messages."""
+        """The message's sequence number among those of its sender."""
         return self.key[len(self.PREFIX) :]
 
     @property
@@ -106,7 +105,7 @@ class OutboxEntry(WorkItem):
     def added(self, transaction: Transaction | None) -> None:
         """Join a queue after a recovery. `send` has done that for a new row."""
         if transaction is None:
-            queue = _queues(self.work).append(self)
+            queue = _ensure_queues(self.work).append(self)
             if queue.is_busy:
                 self.is_known = self.status is NEW  # only a head can have a record
             else:
@@ -114,14 +113,14 @@ class OutboxEntry(WorkItem):
                 self.work.arm(self)
 
     def withheld(self) -> None:
-        """Find out whether it has to hold up its queue."""
+        """Check whether this withheld message has to hold up its queue; see `examine`."""
         if self.is_current:
-            _queues(self.work).by_path[self.path].examine()
+            _ensure_queues(self.work).by_path[self.path].examine()
 
     def fire(self) -> None:
         """Begin a round after a recovery or a backoff."""
         if self.is_current:
-            _queues(self.work).by_path[self.path].start()
+            _ensure_queues(self.work).by_path[self.path].start()
 
 
 @dataclass(slots=True, eq=False)
@@ -150,7 +149,7 @@ class RefusedEntry(MessageEntry):
         return Undeliverable(recipient, payloads.decode_message(self.kind, payload), error)
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """See `StoredMessage`. Without a handler it has become a dead letter."""
+        """Retry after a failed handler. If the actor has no handler, log and delete the row."""
         if transaction is not None:
             MessageEntry.put_back(self, transaction, why)
             return
@@ -216,7 +215,7 @@ class OutboxQueue:
         try:
             ref = self.ref = self.ref or entries[0].recipient()
         except TenureError as error:
-            self._failed(entries[0], error)
+            self._retry_later(entries[0], error)
             return
         self._queues.sending += 1
         size, after, runtime = 0, b"", ref._runtime
@@ -242,7 +241,8 @@ class OutboxQueue:
         self._unanswered = len(self._asks)
 
     def examine(self) -> None:
-        """Go on past a withheld head, unless it may be what has ended the sender's host."""
+        """On a stand-in, unblock a withheld queue: send its messages if their recipient's member
+        has survived, or else delete those that the recipient has already handled."""
         work, head = self._queues.work, self.entries[0]
         absence = work.writer.absence
         runtime: Any = work.cell.runtime
@@ -258,7 +258,7 @@ class OutboxQueue:
             work.persistence.client.start(lambda: self._skip_handled(head, name))
 
     async def _skip_handled(self, head: OutboxEntry, recipient: Name) -> None:
-        """End the messages that were handled, but whose rows the host has not deleted."""
+        """Read the recipient's mark, and end the withheld messages that it shows as handled."""
         mark = await stored_mark(self._queues.work.persistence.client, recipient, self._id)
         if not (head.is_current and head.is_withheld):
             return
@@ -267,29 +267,30 @@ class OutboxQueue:
             self._finish(replies)
 
     def cancel(self) -> None:
-        """End the round in progress."""
+        """Cancel the asks of the round in progress. Their messages stay in the queue."""
         asks, self._asks = self._asks, []
         for ask in asks:
             ask.future.cancel()
-            self._release(ask)
+            self._forget_direct_ask(ask)
 
-    def _release(self, ask: LocalAsk) -> None:
+    def _forget_direct_ask(self, ask: LocalAsk) -> None:
         if self._is_direct and self.ref is not None:
             self.ref._runtime.ask_timers.remove(ask)
             if ask.corr:  # the recipient has moved meanwhile
                 self.ref._runtime.remote.forget(ask)
 
     def _replied(self, _outcome: object) -> None:
+        """Count one reply, and finish the round if that was the last."""
         self._unanswered -= 1
         if self._asks and not self._unanswered:
             asks, self._asks = self._asks, []
             self._queues.sending -= 1
             for ask in asks:
-                self._release(ask)
+                self._forget_direct_ask(ask)
             self._finish([ask.error or ask.value for ask in asks])
 
     def _finish(self, replies: list[object]) -> None:
-        """Delete the rows up to the first that was not handled, and go on."""
+        """End a round: delete the rows before the first that was not handled, and go on."""
         work = self._queues.work
         runtime = work.cell.runtime
         self._window = ROUND_MESSAGES if replies[0] is True else 1
@@ -304,16 +305,16 @@ class OutboxQueue:
                 if self._is_direct and not isinstance(reply, ActorFailedError):
                     self._is_direct = False
                     break
-                self._failed(entry, reply)
+                self._retry_later(entry, reply)
                 return
             self._queues.remove(entry)
             work.delete_soon(entry)
             runtime.count("outbox: delivered")
             self._timeout_s = TIMEOUT_S
-        self._go_on()
+        self._start_next_round()
 
     def _refused(self, error: DomainError) -> None:
-        """Store the refusal before the next round, at which the recipient forgets it."""
+        """Replace the refused head with an `Undeliverable`, before the recipient forgets why."""
         self._queues.work.cell.runtime.count("outbox: refused")
         self.drop_head(error)
 
@@ -331,18 +332,18 @@ class OutboxQueue:
         self._queues.remove(entry)
         self.is_busy = True
         self._dropping += 1
-        work.write(changes, self._dropped)
+        work.write(changes, self._drop_confirmed)
 
-    def _dropped(self) -> None:
+    def _drop_confirmed(self) -> None:
         self._dropping -= 1
         if not self._dropping:
-            self._go_on()
+            self._start_next_round()
 
-    def _go_on(self) -> None:
+    def _start_next_round(self) -> None:
         self.start()
         self._queues.drop_if_idle(self)
 
-    def _failed(self, head: OutboxEntry, error: Exception) -> None:
+    def _retry_later(self, head: OutboxEntry, error: Exception) -> None:
         work, waited_s = self._queues.work, 0.0
         cell = work.cell
         cell.runtime.count("outbox: failed attempts")
@@ -420,7 +421,7 @@ def queues_of(work: PendingWork) -> OutboxQueues | None:
     return cast("OutboxQueues | None", work.queues)
 
 
-def _queues(work: PendingWork) -> OutboxQueues:
+def _ensure_queues(work: PendingWork) -> OutboxQueues:
     queues = work.queues = queues_of(work) or OutboxQueues(work)
     return queues
 
@@ -428,7 +429,7 @@ def _queues(work: PendingWork) -> OutboxQueues:
 def send(
     work: PendingWork, transaction: Transaction, recipient: ActorRef[Any], message: object
 ) -> None:
-    """Add a message to the transaction."""
+    """Add an outbox message to the transaction. It is sent once that is durable."""
     persistence, claim = work.persistence, work.writer.claim
     assert claim is not None
     persistence.client.journal.require("an outbox")
@@ -441,7 +442,7 @@ def send(
     key = OutboxEntry.PREFIX + _NUMBER.pack(claim.head.epoch, next(persistence.numbers))
     entry = OutboxEntry(work, key, kind, data, work.now(), path)
     work.stage(transaction, key, entry)
-    queues = _queues(work)
+    queues = _ensure_queues(work)
     queue = queues.append(entry)
     if recipient.is_local and not recipient.uid:  # it is routed, and so outlives any instance
         queue.ref = recipient

@@ -33,7 +33,7 @@ def decode_message(kind: Kind, payload: bytes) -> object:
 
 
 def join(*parts: str | bytes | int | list[Any]) -> bytes:
-    """Return the data of a row."""
+    """Pack `parts` as a msgpack array, which is the form of a row's data."""
     data: bytes = _pack(parts)
     return data
 

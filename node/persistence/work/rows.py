@@ -45,7 +45,7 @@ class UnknownItem(WorkItem):
         return self.key.hex()
 
     def check(self) -> None:
-        """Always raise."""
+        """Raise `MessageError`, which keeps the row parked."""
         raise MessageError("its kind is unknown; a later release may have written it")
 
 

@@ -60,7 +60,7 @@ class Schedule(NamedTuple):
         return None if at is None else self.moved_to(at)
 
     def _at_by_current_rules(self, expression: str) -> float:
-        """Return when this run's local time is now, in case the zone's rules have changed."""
+        """Return the Unix time of this run's local time, by the zone's present rules."""
         zone = _zone_of(self.zone)
         if _is_hourly(expression):
             return self.at
@@ -97,7 +97,7 @@ def single(when: datetime) -> Schedule:
     try:
         when = _next_valid(when)
         offset = when.utcoffset() or timedelta()
-        schedule = Schedule(when.timestamp(), _key_of(when.tzinfo) or offset.total_seconds())
+        schedule = Schedule(when.timestamp(), _zone_name(when.tzinfo) or offset.total_seconds())
         schedule = schedule.moved_to(schedule.at)
     except (OverflowError, ValueError) as error:
         raise ValueError(f"invalid when={when}: {error}") from None
@@ -108,7 +108,7 @@ def recurring(expression: str, zone: str | tzinfo, now: float) -> Schedule:
     """Return the schedule of `reminders.cron`. Raises `TypeError` or `ValueError`."""
     from cronsim import CronSimError
 
-    name = zone if isinstance(zone, str) else "UTC" if zone is UTC else _key_of(zone)
+    name = zone if isinstance(zone, str) else "UTC" if zone is UTC else _zone_name(zone)
     if not isinstance(expression, str) or name is None:
         raise TypeError(
             f"invalid cron expression {expression!r:.80} or zone={zone!r:.80}: expected strings "
@@ -141,7 +141,7 @@ def _next_run(expression: str, zone: tzinfo, after: float) -> float | None:
 
 
 def _is_hourly(expression: str) -> bool:
-    """Such a schedule follows elapsed time. It would otherwise pause for an hour a year."""
+    """Return whether the hour field is `*`. Such a schedule ignores a change of the clocks."""
     return expression.split()[-4:-3] == ["*"]
 
 
@@ -156,7 +156,7 @@ def _next_valid(local: datetime) -> datetime:
     return local
 
 
-def _key_of(zone: object) -> str | None:
+def _zone_name(zone: object) -> str | None:
     from zoneinfo import ZoneInfo
 
     return zone.key if isinstance(zone, ZoneInfo) else None

@@ -49,18 +49,18 @@ def has_survived(absence: Absence, runtime: Runtime, host: NodeId | None) -> boo
 
 
 def bind_to_contact(writer: StreamWriter) -> None:
-    """Prepare an instance for an attempt at an exclusive job."""
+    """Make an instance end when its member loses contact, as an exclusive job requires."""
     if isinstance(authority := writer.cell.authority, FencedAuthority):
         authority.bind(writer.end_soon)
 
 
 def counts_as_lost(member: Member, writer: StreamWriter, uid: int) -> bool:
-    """Judge the member that a record names. A stand-in cannot wait for the failure detector."""
+    """Return whether the member `uid` is lost. A stand-in cannot await the failure detector."""
     return member.is_lost(uid) if writer.absence is None else not writer.absence.is_alive(uid)
 
 
 def may_blame(writer: StreamWriter, status: Status, rules: Rules, uid: int) -> bool:
-    """Return whether an instance may count a lost member, and go on.
+    """Return whether this instance may count the loss of the member `uid` against a row.
 
     A host that returns acquits itself. So a stand-in draws no conclusion that this could not undo.
     """

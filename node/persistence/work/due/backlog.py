@@ -100,6 +100,7 @@ class Backlog:
             queue.clear()
 
     def _review(self, queue: DueQueue) -> None:
+        """Forget a queue's entities that have become idle, or that no longer need a slot."""
         for name in list(itertools.islice(queue.busy, REVIEWED_MAX)):
             if self._is_busy(name):
                 queue.busy.move_to_end(name)
@@ -114,14 +115,16 @@ class Backlog:
         self._take_running(queue)
 
     def _is_assured(self, queue: DueQueue) -> bool:
+        """Return whether a queue has so few busy entities that it may start one without room."""
         return ASSURED_PART * len(queue.busy) < max(len(each.busy) for each in self.queues.values())
 
     def _take_running(self, queue: DueQueue) -> None:
-        """Entities that are in memory need no room."""
+        """Take the entities at the head of a queue that are in memory, and so need no room."""
         while queue.wanted and next(iter(queue.waiting)) in self._executors:
             self._take(queue)
 
     def _take(self, queue: DueQueue) -> None:
+        """Start a queue's first entity unless it runs, and call it for a slot if it needs one."""
         name, rows = queue.waiting.popitem(last=False)
         row = rows[0]
         self.queues[row.kind] = self.queues.pop(row.kind)
@@ -159,6 +162,7 @@ class Backlog:
         return name in self._starting or not executor.cell.is_idle
 
     def _is_started(self, name: Name, is_slow: bool) -> bool:
+        """Return whether an entity's start is far enough to give up its place in the window."""
         executor = self._executors.get(name)
         if executor is not None:
             is_recovering = not executor.is_reliable and not executor.cell.closed

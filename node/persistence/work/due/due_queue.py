@@ -21,7 +21,7 @@ class DueRow(NamedTuple):
 
     @property
     def name(self) -> Name:
-        """Their stream."""
+        """The name of the stream that has the rows."""
         return self.due.name
 
 
@@ -31,27 +31,27 @@ class DueQueue:
     def __init__(self, size: int, slots: Slots | None) -> None:
         self.slots = slots
         self.waiting = OrderedDict[Name, list[DueRow]]()
-        self.called: dict[Name, DueRow] = {}  # until they get a slot
-        self.busy = OrderedDict[Name, None]()  # those that it has started, until they are idle
-        self.must_scan = False  # once it is drained, because an actor has left a row behind
+        self.called: dict[Name, DueRow] = {}  # the entities that were taken, and await a slot
+        self.busy = OrderedDict[Name, None]()  # the entities that were started, until idle
+        self.must_scan = False  # an actor has left a due row behind; scan once drained
         self.unread: Due | None = None  # the first row that this pass has left in the journal
         self._size = size
         self._missed: Due | None = None  # the first row for the next pass
-        self._end: Due | None = None  # of this pass, once another is needed
+        self._end: Due | None = None  # where this pass ends, once another is needed
 
     @property
     def is_drained(self) -> bool:
-        """Whether it knows of no further row."""
+        """Whether no entity waits, either in this queue or unread in the journal."""
         return not self.waiting and self.unread is None
 
     @property
     def needs_page(self) -> bool:
-        """Whether its next rows are in the journal."""
+        """Whether the queue is empty, and has to read its next rows from the journal."""
         return not self.waiting and self.unread is not None
 
     @property
     def wanted(self) -> int:
-        """How many of its entities could begin their work soon."""
+        """How many of the waiting entities could begin their work soon."""
         if self.slots is None:
             return len(self.waiting)
         return min(len(self.waiting), self.slots.called_max - len(self.called))
@@ -61,7 +61,8 @@ class DueQueue:
         return row.name in self.waiting or row.name in self.called
 
     def defers(self, row: DueRow, newest: Due) -> bool:
-        """Leave a row to this pass or the next, if there is one. `newest` is the last known row."""
+        """Return whether a pass is in progress, and if so leave `row` to that pass or the next.
+        `newest` is the last known row, at which this pass then ends."""
         if self.unread is None:
             return False
         if row.due < self.unread:
@@ -70,14 +71,14 @@ class DueQueue:
         return True
 
     def add(self, row: DueRow) -> None:
-        """Give a row a place, or else begin a pass at it."""
+        """Queue a row's entity. If the queue is full, note the row as the place to read on from."""
         if len(self.waiting) < self._size:
             self.waiting.setdefault(row.name, []).append(row)
         elif self.unread is None:
             self.unread = row.due
 
     def has_read(self, last: Due | None) -> None:
-        """Go on after a page that ended with `last`, which is None for the final page."""
+        """Move `unread` past a page that ended with `last`, or end the pass if that is None."""
         if last is not None and (self._end is None or last < self._end):
             self.unread = last._replace(stream=last.stream + 1)
         else:

@@ -69,7 +69,7 @@ class PolledType:
 
     @property
     def queues(self) -> dict[RowKind, DueQueue]:
-        """Those of its backlog."""
+        """The due queues of this type, by kind of work."""
         return {} if self.backlog is None else self.backlog.queues
 
     def starts_of(self, row: DueRow) -> tuple[int, float]:
@@ -77,13 +77,13 @@ class PolledType:
         return self.still_due.get(row) or self.starts.get(row, (0, -math.inf))
 
     def keep_starts(self, due: Due) -> None:
-        """Remember the starts of rows that are still due beyond the end of the scan."""
+        """Carry the start counts of a row that is still due over to the next scan."""
         for kind in self.queues if self.starts else ():
             if (row := DueRow(due, kind)) in self.starts:
                 self.still_due.setdefault(row, self.starts[row])
 
     def forget_starts(self, row: DueRow) -> None:
-        """Note that a row has not started its entity in vain."""
+        """Reset a row's start count and backoff, because its job has got a slot."""
         self.starts.pop(row, None)
         self.still_due.pop(row, None)
 
@@ -183,6 +183,7 @@ class DuePoller:
                 await self._client.attempt("poll", self._client.journal.identity)
 
     def _report_busy(self) -> None:
+        """Tell each sharded type which of its entities run jobs, and their longest `drain_s`."""
         if (now := self._client.runtime.clock()) < self._report_at:
             return
         self._report_at = now + POLL_S / 2
@@ -196,6 +197,7 @@ class DuePoller:
                 source.report_busy(drains_s)
 
     def _next_sources(self) -> list[tuple[str, PolledType, list[int] | None]]:
+        """Return the types to poll now: all with local shards, and the next few of the others."""
         sharded: list[tuple[str, PolledType, list[int] | None]] = []
         others: list[tuple[str, PolledType, list[int] | None]] = []
         for type_name, source in (*self._for_others.items(), *self.sources.items()):
@@ -209,7 +211,8 @@ class DuePoller:
         return sharded + others[start : self._turn]
 
     async def _poll(self, type_name: str, source: PolledType, shards: list[int] | None) -> bool:
-        """Read a page for each purpose, and return whether more should follow soon."""
+        """Read a page each of a type's scan, its new rows and its empty queues. Return whether the
+        next poll should follow soon."""
         if source.backlog is None and source.start is not None:
             source.backlog = Backlog(
                 self._client.runtime,
@@ -240,7 +243,7 @@ class DuePoller:
                 if (page := await read(first._replace(stream=first.stream - 1))) is None:
                     return False
                 queue.has_read(page.listed[-1] if page.is_full else None)
-                await self._add(source, [row for row in page.rows if row.kind == kind])
+                await self._enqueue_rows(source, [row for row in page.rows if row.kind == kind])
                 has_more |= queue.needs_page
         return has_more
 
@@ -279,7 +282,7 @@ class DuePoller:
     async def _read(
         self, type_name: str, source: PolledType, shards: list[int] | None, after: Due | None
     ) -> _Page | None:
-        """Return None if the journal fails."""
+        """Return the page of due rows that follows `after`, or None if the journal fails."""
         journal, count = self._client.journal, source.shard_count if shards else None
 
         async def request(limit: int) -> _Page:
@@ -319,7 +322,7 @@ class DuePoller:
         ]
 
     async def _offer(self, source: PolledType, page: _Page) -> None:
-        """Pass a page to the running actors and to all queues."""
+        """Wake the running actors on a page of due rows, and queue the entities to start."""
         rows = []
         for due in page.listed:
             source.keep_starts(due)
@@ -331,9 +334,9 @@ class DuePoller:
             if source.is_taking_over or source.has_new_shard:
                 source.taken_over = newest
             rows = [row for row in page.rows if not source.queues[row.kind].defers(row, newest)]
-        await self._add(source, rows)
+        await self._enqueue_rows(source, rows)
 
-    async def _add(self, source: PolledType, rows: list[DueRow]) -> None:
+    async def _enqueue_rows(self, source: PolledType, rows: list[DueRow]) -> None:
         if source.screen is not None:
             wanted = set(await source.screen([r for r in rows if r.name not in self._executors]))
             rows = [row for row in rows if row.name in wanted]
@@ -343,6 +346,7 @@ class DuePoller:
             source.backlog.advance()
 
     def _started(self, source: PolledType, row: DueRow) -> None:
+        """Count that a row starts its entity, and back off before it may do so again."""
         count, _ = source.starts_of(row)
         is_taken_over = source.taken_over is not None and row.due <= source.taken_over
         if is_taken_over and not count and row.name not in self._executors:

@@ -20,11 +20,11 @@ class Slots:
 
     def __init__(self, size: int, clock: Callable[[], float]) -> None:
         self._short = max(size, KEPT_MIN)  # a queue of this length is not worth a recovery
-        self.called_max = 2 * self._short  # so that no slot is idle during one
+        self.called_max = 2 * self._short  # so that no slot is idle during a recovery
         self._free = size
         self._clock = clock
         self._waiting = OrderedDict[Name, dict["Slot", None]]()  # none is empty
-        self._since: dict[Name, float] = {}  # its job's due time, or else its last turn
+        self._since: dict[Name, float] = {}  # an actor's due time, or else its last turn
         self._kept = OrderedDict[Name, None]()
         self._called: dict[Name, Callable[[], None]] = {}
 
@@ -37,11 +37,11 @@ class Slots:
         elif actor in self._waiting:
             self._waiting[actor][slot] = None
         else:
-            self._join(actor, {slot: None}, due)
+            self._add_waiting(actor, {slot: None}, due)
         return slot
 
     def call(self, actor: Name, served: Callable[[], None]) -> None:
-        """Keep an actor, which may still be starting, and call back at its next turn."""
+        """Keep an actor in memory while it waits, and call `served` when it next gets a slot."""
         self._called[actor] = served
         if actor in self._waiting:
             self._kept[actor] = None
@@ -59,19 +59,19 @@ class Slots:
         if not slot.is_granted:
             del self._waiting[slot.actor][slot]
             if not self._waiting[slot.actor]:
-                self._leave(slot.actor)
+                self._pop_waiting(slot.actor)
         elif not self._waiting:
             self._free += 1
         else:
             # An actor that was called from the journal has joined last, but may be the oldest.
             heads = next(iter(self._waiting)), next(iter(self._kept or self._waiting))
             actor = min(heads, key=self._since.__getitem__)
-            slots = self._leave(actor)
+            slots = self._pop_waiting(actor)
             following = next(iter(slots))
             del slots[following]
             self._grant(following)
             if slots:
-                self._join(actor, slots, self._clock())
+                self._add_waiting(actor, slots, self._clock())
             following.granted()
 
     def _grant(self, slot: Slot) -> None:
@@ -79,13 +79,13 @@ class Slots:
         if served := self._called.pop(slot.actor, None):
             served()
 
-    def _join(self, actor: Name, slots: dict[Slot, None], since: float) -> None:
+    def _add_waiting(self, actor: Name, slots: dict[Slot, None], since: float) -> None:
         if actor in self._called or len(self._waiting) < self._short:
             self._kept[actor] = None
         self._waiting[actor] = slots
         self._since[actor] = since
 
-    def _leave(self, actor: Name) -> dict[Slot, None]:
+    def _pop_waiting(self, actor: Name) -> dict[Slot, None]:
         self._kept.pop(actor, None)
         del self._since[actor]
         return self._waiting.pop(actor)
@@ -104,9 +104,9 @@ class Slot:
 
     @property
     def is_near(self) -> bool:
-        """Whether it is granted, or will be so soon that its actor should stay in memory."""
+        """Whether the slot is granted, or will be so soon that its actor should stay in memory."""
         return self.is_granted or self._slots.keeps(self.actor)
 
     def release(self) -> None:
-        """Give it up."""
+        """Pass the slot to the next waiting job, or withdraw the request for it."""
         self._slots.release(self)

@@ -43,7 +43,7 @@ class StartGuard:
         self._attempts = Attempts(member, writer)
         self._status = NEW  # RUNNING while the stored record names this member
         self._may_start = False
-        self._step: asyncio.Handle | asyncio.Task[None] | None = None
+        self._pending: asyncio.Handle | asyncio.Task[None] | None = None
 
     def holds(self, start: Callable[[], None]) -> bool:
         """Return whether the start has to wait. If so, call `start` again later."""
@@ -52,13 +52,15 @@ class StartGuard:
             return False
         runtime = self._writer.cell.runtime
         self._writer.cell.state = State.STARTING
-        self._step = runtime.loop.create_task(self._prepare(start), context=runtime.context.copy())
+        self._pending = runtime.loop.create_task(
+            self._prepare(start), context=runtime.context.copy()
+        )
         return True
 
     def cancel(self) -> None:
-        """Do not call `start`."""
-        if self._step is not None:
-            self._step.cancel()
+        """Cancel the wait that `holds` has begun, so that its `start` is never called."""
+        if self._pending is not None:
+            self._pending.cancel()
 
     @property
     def head(self) -> Head | None:
@@ -72,10 +74,11 @@ class StartGuard:
         """Record that this member has survived the start. Return whether that needs a commit."""
         if self._status.phase is not Phase.RUNNING:
             return False
-        self._store(NEW if has_started else self._status.interrupted())
+        self._store_status(NEW if has_started else self._status.interrupted())
         return True
 
     async def _prepare(self, start: Callable[[], None]) -> None:
+        """Claim the stream, record the start if the actor has work, and schedule `start`."""
         client, loop = self._member.client, self._writer.cell.runtime.loop
         head = await client.claim(self._name)
         self._writer.open(head)
@@ -86,12 +89,12 @@ class StartGuard:
             record = read_record((await lookup)[0])
             if isinstance(page, Loaded) and page.reminders:
                 wait_s = self._begin(record)
-                await _settled(self._writer)
+                await _await_commits(self._writer)
         self._may_start = not wait_s
         if wait_s:
             self.has_waited = True
             self._writer.cell.state = State.BACKOFF
-        self._step = loop.call_soon(self._wait, start, loop.time() + wait_s)
+        self._pending = loop.call_soon(self._start_when_due, start, loop.time() + wait_s)
 
     def _begin(self, record: Record) -> float:
         """Store that this member starts the actor, or else return how long that is postponed."""
@@ -103,29 +106,29 @@ class StartGuard:
             status = status.was_lost(_RULES, record.uid, now, runtime.rng.random())
             if status.is_postponed:
                 status = status._replace(since=now + status.wait_s)  # no row has the wait's end
-                self._store(status)
-                self._report(status)
+                self._store_status(status)
+                self._log_postponement(status)
         must_wait = status.is_postponed and not (self.has_waited or self._is_wanted())
         if must_wait and status.since > now:
             return min(status.since - now, POSTPONED_MAX_S)
-        self._store(status.due().started(_RULES))
+        self._store_status(status.due().started(_RULES))
         return 0.0
 
-    def _wait(self, start: Callable[[], None], until: float) -> None:
+    def _start_when_due(self, start: Callable[[], None], until: float) -> None:
         runtime = self._writer.cell.runtime
         if runtime.loop.time() < until and not self._is_wanted():
-            self._step = runtime.loop.call_later(LOOK_S, self._wait, start, until)
+            self._pending = runtime.loop.call_later(LOOK_S, self._start_when_due, start, until)
             return
-        self._step = None
+        self._pending = None
         start()
 
-    def _store(self, status: Status) -> None:
+    def _store_status(self, status: Status) -> None:
         self._status = status
         transaction = Transaction(self._writer.cell)
         self._attempts.write(transaction, START_KEY, status)
         self._writer.submit(transaction)
 
-    def _report(self, status: Status) -> None:
+    def _log_postponement(self, status: Status) -> None:
         runtime = self._writer.cell.runtime
         runtime.count("journal: reminders postponed")
         runtime.log(
@@ -151,11 +154,11 @@ async def record_due_attempts(work: PendingWork) -> bool:
     for entry in armed:
         if entry.status.phase is Phase.ENDED:
             entry.open()  # its end must be durable too
-    await _settled(work.writer)
+    await _await_commits(work.writer)
     return not all(entry.status.is_postponed for entry in armed)
 
 
-async def _settled(writer: StreamWriter) -> None:
+async def _await_commits(writer: StreamWriter) -> None:
     settled = writer.cell.runtime.loop.create_future()
     writer.when_settled(lambda: None if settled.done() else settled.set_result(None))
     await settled

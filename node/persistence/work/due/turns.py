@@ -25,22 +25,22 @@ CHECK_S, CHECK_MAX_S = 0.002, 0.064
 
 Begin = Callable[[], None]
 IsDone = Callable[[bool], bool]
-"""Its argument says that the item is slow, and should give up its place if it can."""
+"""Returns whether an item gives up its place. The argument says that the item is slow."""
 
 _Kind = tuple[str, RowKind]
 _Owner = tuple[Name, bytes]  # an actor, and a prefix of its rows
 
 
 class Window:
-    """Holds as many items as were done in the time that an admitted call may take.
+    """Limits the items in progress to the number done in the time that an admitted call may take.
 
-    It also keeps its share beside the pending calls, which therefore cannot starve it.
+    The window also grows with the pending calls, which therefore cannot starve it.
     """
 
     def __init__(self, runtime: Runtime) -> None:
         self._runtime = runtime
         self._places: deque[tuple[IsDone, float]] = deque()  # with the time of its beginning
-        self._done = 0.0  # recently
+        self._done = 0.0  # a decaying count of the items that have finished
         self._counted_at = runtime.loop.time()
 
     def add(self, is_done: IsDone) -> None:
@@ -90,10 +90,10 @@ class Turns:
         queue = self._queues[key]
         queue.rows.append((owner, begin, is_done))
         if len(queue.rows) == 1:
-            self._begin(queue)
+            self._begin_while_room(queue)
 
     def check_again(self, check: Callable[[], None], *, has_advanced: bool) -> None:
-        """Call back soon. The pauses grow while no work advances."""
+        """Call `check` after a short pause. The pauses grow while no work advances."""
         self._checks[check] = None
         if has_advanced and self._check_s > CHECK_S:
             self._check_s = CHECK_S
@@ -102,21 +102,23 @@ class Turns:
                 self._timer = None
         if self._timer is None:
             context = self._runtime.context.copy()  # not that of the job that has freed a slot
-            self._timer = self._runtime.loop.call_later(self._check_s, self._check, context=context)
+            self._timer = self._runtime.loop.call_later(
+                self._check_s, self._run_checks, context=context
+            )
 
-    def _check(self) -> None:
+    def _run_checks(self) -> None:
         checks, self._checks = self._checks, {}
         self._timer = None
         self._check_s = min(2 * self._check_s, CHECK_MAX_S)
         for check in checks:
             self._runtime.isolate(check)
 
-    def _advance(self) -> None:
+    def _advance_queues(self) -> None:
         for queue in list(self._queues.values()):
             if queue.rows:
-                self._begin(queue)
+                self._begin_while_room(queue)
 
-    def _begin(self, queue: _Queue) -> None:
+    def _begin_while_room(self, queue: _Queue) -> None:
         room = queue.room = queue.room or queue.window.room()
         while queue.rows and queue.room:
             owner, begin, is_done = queue.rows.popleft()
@@ -127,4 +129,4 @@ class Turns:
             queue.window.add(is_done)
             self._runtime.isolate(begin)
         if queue.rows:
-            self.check_again(self._advance, has_advanced=room > 0)
+            self.check_again(self._advance_queues, has_advanced=room > 0)

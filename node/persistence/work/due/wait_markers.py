@@ -45,7 +45,7 @@ class WaitMarkers:
         self._cluster = cluster
         self._types = types
         self._wanted: dict[Name, None] = {}
-        self._done: asyncio.Event | None = None  # exists while `_claim` does
+        self._done: asyncio.Event | None = None  # exists while `_create_markers` does
         self._cursors: dict[str, bytes] = {}  # where the next sweep of each type begins
 
     def add(self, stream: Name) -> None:
@@ -55,9 +55,9 @@ class WaitMarkers:
             self._wanted[marker_of(stream)] = None
             if self._done is None:
                 self._done = asyncio.Event()
-                self._client.start(self._claim)
+                self._client.start(self._create_markers)
 
-    async def _claim(self) -> None:
+    async def _create_markers(self) -> None:
         while self._wanted:
             names = list(self._wanted)
             self._wanted.clear()
@@ -77,7 +77,8 @@ class WaitMarkers:
                     await self._done.wait()
 
     async def sweep(self) -> None:
-        """Check a page of each type's markers, and further pages while they have leftovers."""
+        """Discard the markers of local entities whose work no longer fails, a few pages at a
+        time."""
         for type_name, polled in list(self._types.items()):
             # The requests of actors report an outage, and the next sweep goes on.
             with contextlib.suppress(Exception):
@@ -85,6 +86,7 @@ class WaitMarkers:
                     pass
 
     async def _sweep_page(self, type_name: str, polled: PolledType) -> bool:
+        """Discard the needless markers on one page, and return whether to read the next."""
         journal, shards = self._client.journal, set(polled.shards() if polled.shards else ())
         if not shards or polled.shard_count is None:
             return False
@@ -95,13 +97,13 @@ class WaitMarkers:
         for marker in markers:
             stream = marker.name._replace(type_name=type_name)
             is_local = shard_of(stream.entity_id.decode(), polled.shard_count) in shards
-            if is_local and not await self._has_wait(stream):
+            if is_local and not await self._has_failing_work(stream):
                 leftovers.append(marker)
         if leftovers:
             await journal.discard(leftovers)
         return bool(leftovers) and len(markers) == PAGE
 
-    async def _has_wait(self, stream: Name) -> bool:
+    async def _has_failing_work(self, stream: Name) -> bool:
         journal = self._client.journal
         if (head := await journal.head(stream)) is None:
             return False

@@ -44,7 +44,7 @@ class EndedEntry(MessageEntry):
 
     name: bytes
     outcome: str
-    starter_hold: Starter = None  # for the commit that adds it
+    starter_hold: Starter = None  # the job that has started this one; not stored in the row
     is_urgent: bool = True
 
     @classmethod
@@ -57,7 +57,7 @@ class EndedEntry(MessageEntry):
         return cls(work, key, row.kind, row.data, due, payloads.first_part(row.data, b""), outcome)
 
     def check(self) -> None:
-        """Read the message, if the actor wants it."""
+        """Raise `MessageError` if the actor handles `JobEnded`, and this one cannot be read."""
         if self.work.cell.handler_for(JobEnded) is not None:
             self.content()
 
@@ -74,16 +74,19 @@ class EndedEntry(MessageEntry):
         return JobEnded(key, request, outcome, *results.decode(answer, schema_of_job(self.kind)))
 
     @property
-    def _answer(self) -> bytes:
+    def _encoded_result(self) -> bytes:
         return cast(bytes, payloads.split(self.data, bytes, str, bytes, bytes)[2])
 
     def added(self, transaction: Transaction | None) -> None:
-        """Go ahead of the waiting messages, so that none of them sees the job as inactive before
-        the actor knows of its end. If this ends the member, the job's own record counts that."""
+        """Store the job's outcome, and queue `JobEnded` first, so that no message sees the job as
+        inactive before the actor knows. If its handler crashes, the job's own record counts
+        that."""
         cell = self.work.cell
         if transaction is not None:
             cell.runtime.count(_COUNTERS[self.outcome])
-            keep_outcome(self, transaction, None if self.outcome == "cancelled" else self._answer)
+            keep_outcome(
+                self, transaction, None if self.outcome == "cancelled" else self._encoded_result
+            )
         if transaction is None or not self.is_urgent:
             self.work.arm(self)
         elif cell.state in (State.RUNNING, State.STARTING):
@@ -97,7 +100,7 @@ class EndedEntry(MessageEntry):
         unblock_queue(self.work, transaction, self.name)
 
     def open(self) -> object:
-        """See `StoredMessage`. An actor need not handle `JobEnded`."""
+        """Return the `JobEnded` to handle. If the actor has no handler, delete the row instead."""
         if self.is_current and self.work.cell.handler_for(JobEnded) is None:
             self.work.consume(self)
             if self.outcome == "failed":
@@ -105,8 +108,8 @@ class EndedEntry(MessageEntry):
         return MessageEntry.open(self)
 
     def _report_refusal(self) -> None:
-        """Any other error was reported by its attempt."""
-        cell, error = self.work.cell, payloads.decode_outcome(self._answer)[1]
+        """Log the `DomainError` that has ended the job. Its attempt has logged any other error."""
+        cell, error = self.work.cell, payloads.decode_outcome(self._encoded_result)[1]
         if isinstance(error, DomainError):
             text = "a job was refused, and its actor does not handle JobEnded"
             cell.runtime.log(
@@ -117,7 +120,7 @@ class EndedEntry(MessageEntry):
 def keep_outcome(
     job: JobEntry | EndedEntry, transaction: Transaction, outcome: bytes | None
 ) -> None:
-    """Store the end of a job for `result`. None is a cancellation."""
+    """Store a job's outcome for `JOB.result` and `run.result`. None is a cancellation."""
     if schema_of_job(job.kind) is None:
         return
     if outcome is None:

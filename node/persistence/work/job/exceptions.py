@@ -63,7 +63,7 @@ class _Describer:
         return [classes, _text_of(error), args, stored, cause, is_whole]
 
     def _value(self, value: Any) -> object:
-        """Return None for one that cannot be stored."""
+        """Return the stored form of an argument or a field, or None if it cannot be stored."""
         if isinstance(value, Exception):
             self._nested += 1
             return self.describe(value) if self._nested <= NESTED_MAX else None
@@ -77,7 +77,7 @@ class _Describer:
 
 
 def _fields_of(error: Exception) -> dict[str, object]:
-    """Return its attributes, including slots such as `OSError.errno`. A group's are its args."""
+    """Return an exception's attributes by name, including slots such as `OSError.errno`."""
     slots = [
         name
         for cls in type(error).__mro__
@@ -109,13 +109,13 @@ class _Builder:
         for module, name in classes:
             with contextlib.suppress(Exception):  # the class is unknown, or cannot be made so
                 cls = self._class_named(module, name)
-                error = _instance(cls, values, attributes)
+                error = _new_without_init(cls, values, attributes)
                 if _text_of(error) == text or inspect.ismethod(cls.__init_subclass__):
                     return error
                 # Its own `__str__` needs what is missing, and most handlers log the text. A
                 # class with a hook gets no subclass, because that might register it.
                 namespace = {"__str__": lambda _: text, "__module__": module}
-                return _instance(type(cls.__name__, (cls,), namespace), values, attributes)
+                return _new_without_init(type(cls.__name__, (cls,), namespace), values, attributes)
             self.is_whole = False
         return Exception(text)
 
@@ -128,6 +128,7 @@ class _Builder:
         return found  # type: ignore[no-any-return]
 
     def _value(self, stored: Any) -> object:
+        """Decode an argument or a field. If that fails, clear `is_whole` and return None."""
         with contextlib.suppress(Exception):  # a deploy has changed its class
             match stored:
                 case bytes():
@@ -141,7 +142,9 @@ class _Builder:
         return None
 
 
-def _instance(cls: type[Exception], args: tuple[Any, ...], fields: dict[str, object]) -> Exception:
+def _new_without_init(
+    cls: type[Exception], args: tuple[Any, ...], fields: dict[str, object]
+) -> Exception:
     native = next(each for each in cls.__mro__ if each.__module__ == "builtins")
     error: Exception = native.__new__(cls, *args if native is ExceptionGroup else ())
     error.args = args

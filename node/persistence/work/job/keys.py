@@ -35,10 +35,10 @@ _CANCELLED: tuple[JobOutcome, bytes] = "cancelled", payloads.encode_result(None)
 
 def start_job(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
     """Add a job to the transaction."""
-    _start(work, transaction, key, *encode_request(work, request))
+    _stage_start(work, transaction, key, *encode_request(work, request))
 
 
-def _start(
+def _stage_start(
     work: PendingWork, transaction: Transaction, key: str, kind: Kind, payload: bytes
 ) -> None:
     name = encode_key(key, "job")
@@ -59,19 +59,19 @@ def _start(
     _discard_failed(work, transaction, name)
     if old is not None:
         outcome = old.attempt.outcome if old.attempt else None
-        _end(old, transaction, *(_CANCELLED if outcome is None else old.ending(*outcome)))
+        _stage_end(old, transaction, *(_CANCELLED if outcome is None else old.ending(*outcome)))
 
 
 def _continues(
     old: JobEntry, transaction: Transaction, key: str, kind: Kind, payload: bytes
 ) -> bool:
-    """Return whether an active job stands for the one that is started. Raises `PersistError`."""
+    """Return whether `old` goes on in place of a new job under its key. Raises `PersistError`."""
     work = old.work
     is_stored_at_start = work.cell.state is State.STARTING and old.is_current
 
     def start_if_finished() -> None:
         if old.has_finished and work.get(old.key, transaction) is old:
-            _start(work, transaction, key, kind, payload)
+            _stage_start(work, transaction, key, kind, payload)
 
     try:
         if old.request == payloads.decode_message(kind, payload):
@@ -102,7 +102,7 @@ def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
     if entry is None:
         _discard_failed(work, transaction, name)
     else:
-        _end(entry, transaction, *_CANCELLED)
+        _stage_end(entry, transaction, *_CANCELLED)
     return entry is not None
 
 
@@ -130,7 +130,9 @@ def _discard_failed(work: PendingWork, transaction: Transaction, name: bytes) ->
         work.stage(transaction, each.key, None)
 
 
-def _end(entry: JobEntry, transaction: Transaction, outcome: JobOutcome, answer: bytes) -> None:
+def _stage_end(
+    entry: JobEntry, transaction: Transaction, outcome: JobOutcome, answer: bytes
+) -> None:
     notice = entry.notice(outcome, answer)
     entry.work.stage(transaction, entry.key, None)
     assert transaction.work_changes is not None
@@ -148,7 +150,7 @@ def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> b
     return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
 
 
-def _is_pending(work: PendingWork, name: bytes) -> bool:
+def _has_job_or_queue(work: PendingWork, name: bytes) -> bool:
     return bool(find_job(work, None, name) or work.get(queue_key(name), None))
 
 
@@ -160,11 +162,13 @@ def is_about_jobs(query: object) -> bool:
 def serve(work: PendingWork, query: object, asker: Asker) -> None:
     """Answer a proxy's `JOB.result(key)` once there is an outcome, or a message about a wait."""
     if isinstance(query, Watch):
-        serve_watch(work, query, asker, is_pending=_is_pending(work, query.name))
+        serve_watch(work, query, asker, is_pending=_has_job_or_queue(work, query.name))
     elif isinstance(query, Ended):
         serve_ended(work, query, asker)
     elif isinstance(query, NeedsPermit):
         serve_needs_permit(work, query, asker)
     else:
-        work.waiters = work.waiters or ResultWaiters(work, functools.partial(_is_pending, work))
+        work.waiters = work.waiters or ResultWaiters(
+            work, functools.partial(_has_job_or_queue, work)
+        )
         work.waiters.add(query, asker)

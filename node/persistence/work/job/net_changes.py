@@ -19,7 +19,7 @@ _ABSENT = object()
 
 
 def state_of(actor: object) -> bytes:
-    """Serialize an actor's state. The result is empty if it has none that can be."""
+    """Serialize an actor's state. Return b"" if it has none, or that cannot be serialized."""
     state = getattr(actor, "state", None)
     cls: type = type(actor)
     state_type: type = type(state)
@@ -30,7 +30,7 @@ def state_of(actor: object) -> bytes:
 
 
 def change_of(transaction: Transaction, before: bytes) -> int:
-    """Return the change of a handler that has returned. `before` is an earlier `state_of`."""
+    """Return the weight of what a handler has changed. `before` is an earlier `state_of`."""
     entries = transaction.policy.changed_entries()
     change = sum(_weight(repr(key), new) - _weight(repr(key), old) for key, old, new in entries)
     if not transaction.events:
@@ -38,25 +38,25 @@ def change_of(transaction: Transaction, before: bytes) -> int:
     after = state_of(transaction.cell.actor)
     if not (before or after or entries):  # any event may have changed such a state
         return 1
-    return change + _difference("", _parsed(before), _parsed(after))
+    return change + _weight_change("", _unpacked(before), _unpacked(after))
 
 
-def _parsed(data: bytes) -> object:
+def _unpacked(data: bytes) -> object:
     return msgpack.unpackb(data, strict_map_key=False, use_list=False) if data else _ABSENT
 
 
-def _difference(path: str, old: Any, new: Any) -> int:
+def _weight_change(path: str, old: Any, new: Any) -> int:
     if old == new:
         return 0
-    before, after = _parts(old), _parts(new)
+    before, after = _children(old), _children(new)
     inner = (
-        _difference(f"{path}/{key!r}", before.get(key, _ABSENT), after.get(key, _ABSENT))
+        _weight_change(f"{path}/{key!r}", before.get(key, _ABSENT), after.get(key, _ABSENT))
         for key in before | after
     )
     return _weight(path, new) - _weight(path, old) + sum(inner)
 
 
-def _parts(value: Any) -> dict[Any, Any]:
+def _children(value: Any) -> dict[Any, Any]:
     if type(value) is tuple:
         return dict(enumerate(value))
     return value if type(value) is dict else {}

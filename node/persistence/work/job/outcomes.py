@@ -34,7 +34,7 @@ Starter = Hold | Literal["unknown"] | None
 
 
 def outcome_key(work: PendingWork, name: bytes) -> bytes:
-    """Receipts outlive `self.erase()`, so each life of an entity has its own keys."""
+    """Return the receipt key of the last outcome under `name`. An erasure changes the key."""
     assert work.writer.claim is not None
     return _PREFIX + hash_of(name, b"%d" % work.writer.claim.head.erased)
 
@@ -45,11 +45,11 @@ def _keys(name: bytes, starter_row: bytes) -> tuple[bytes, bytes, bytes]:
     return own, own + b"t", _PREFIX + hash_of(name)
 
 
-def _time(transaction: Transaction) -> bytes:
+def _timestamp(transaction: Transaction) -> bytes:
     return int(transaction.runtime.wall_clock() * 1e6).to_bytes(8)
 
 
-def _add_held(transaction: Transaction, key: bytes, receipt: Receipt, hold: Hold) -> None:
+def _add_held_receipt(transaction: Transaction, key: bytes, receipt: Receipt, hold: Hold) -> None:
     transaction.add_receipt(key, receipt)
     transaction.hold_receipt(key, hold)
 
@@ -57,16 +57,20 @@ def _add_held(transaction: Transaction, key: bytes, receipt: Receipt, hold: Hold
 def note_start(transaction: Transaction, name: bytes, call_key: bytes) -> None:
     """Store that the job which has made a call has a child under `name`."""
     if (hold := hold_of(call_key)) is not None:
-        _add_held(transaction, _keys(name, hold.key)[0], Receipt(b"", _time(transaction)), hold)
+        _add_held_receipt(
+            transaction, _keys(name, hold.key)[0], Receipt(b"", _timestamp(transaction)), hold
+        )
 
 
 def note_end(transaction: Transaction, name: bytes, starter: Starter, kept: Receipt) -> None:
     """Store a job's outcome for its starter."""
     if isinstance(starter, Hold):
         digest = kept.digest + starter.stream.to_bytes(8) + transaction.runtime.rng.randbytes(8)
-        _add_held(transaction, _keys(name, starter.key)[0], Receipt(digest, kept.answer), starter)
+        _add_held_receipt(
+            transaction, _keys(name, starter.key)[0], Receipt(digest, kept.answer), starter
+        )
     elif starter is not None:
-        transaction.add_receipt(_keys(name, b"")[2], Receipt(_time(transaction), kept.answer))
+        transaction.add_receipt(_keys(name, b"")[2], Receipt(_timestamp(transaction), kept.answer))
 
 
 def read_for_step(
@@ -75,7 +79,7 @@ def read_for_step(
     then: Callable[[bytes | JournalDamagedError], None],
     fenced: Action,
 ) -> None:
-    """Read the outcome for a `run.result`.
+    """Read the outcome for a `run.result`. Call `then` with it, or `fenced` without a claim.
 
     The first step that asks gets that of its job's own child. Later ones get the last of the key,
     so that a job can follow a chain of which it has started only the first.
@@ -91,7 +95,7 @@ def read_for_step(
         if own and own.digest.startswith(hash_of(watched.job.encode())) and not is_taken:
             transaction = Transaction(work.cell)
             hold = Hold(int.from_bytes(own.digest[-16:-8]), watched.row_key)
-            _add_held(transaction, keys[1], Receipt(own.digest, label), hold)
+            _add_held_receipt(transaction, keys[1], Receipt(own.digest, label), hold)
             transaction.emit(lambda: then(own.answer), fenced)
             work.writer.submit(transaction)
         elif own and not own.digest and unclaimed and unclaimed.digest >= own.answer:

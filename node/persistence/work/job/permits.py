@@ -89,10 +89,10 @@ class Permit:
             await asyncio.sleep(REACTION_S)
         permits[key] = self
         try:
-            await self._take()
+            await self._await_permit()
             outcome = await function()
             if await self._is_interrupted():
-                await self._take()
+                await self._await_permit()
                 outcome = await function()
         except (Exception, asyncio.CancelledError):
             context = self._runtime.context.copy()
@@ -105,7 +105,7 @@ class Permit:
         return outcome
 
     async def _is_interrupted(self) -> bool:
-        """Let `World(interrupt=True)` repeat the step, but only once, because a repeat may rest."""
+        """Return whether `World(interrupt=True)` repeats the step: once, as a repeat may rest."""
         step, interrupter = self._step, self._runtime.interrupter
         if interrupter is None or step.has_waited or not step.attempt.is_current:
             return False
@@ -114,13 +114,13 @@ class Permit:
         return is_first
 
     def is_in_use(self) -> bool:
-        """Return whether its task still runs, and cancel a task that has outlived its attempt."""
+        """Return whether the step's task still runs. Cancel one that has outlived its attempt."""
         if self._step.attempt.has_ended and not self._task.cancelling():
             self._task.cancel()
         return not self._task.done()
 
     def wake(self) -> None:
-        """Let the step ask again."""
+        """Make the waiting step ask its issuer again."""
         self._is_woken = True
         if wait := self._step.attempt.waits.open.get(self._wait):
             wait.wake()
@@ -130,7 +130,7 @@ class Permit:
         if not work.cell.closed and not _is_needed(work, question):
             self._issuer.leave(self._job.key, self._wait, is_done=False)
 
-    async def _take(self) -> None:
+    async def _await_permit(self) -> None:
         step, attempt, job = self._step, self._step.attempt, self._job
         step.is_queued = True
         while True:
@@ -152,7 +152,7 @@ class Permit:
         step.began_at = job.work.now()
 
     async def _ask(self, since: float) -> bool:
-        """Return whether the function may start now, or else store when to ask again."""
+        """Ask for the permit, and return whether it is granted. If not, store when to ask again."""
         attempt, job, label = self._step.attempt, self._job, self._step.label
         await attempt.waits.continued(label)
         if job.status.is_idle:

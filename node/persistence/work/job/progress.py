@@ -23,7 +23,7 @@ RECORDED_COMMITS = 4  # the digests of later ones are stored only when their att
 
 
 class Progress(StoredMessage):
-    """With a `label`, the job's log gets the outcome in the handler's own commit."""
+    """The mailbox item of a `Run.commit`. With a `label`, its commit also logs the outcome."""
 
     __slots__ = ("_attempt", "_before", "_is_progress", "asker", "is_in_step", "label", "message")
 
@@ -58,17 +58,17 @@ class Progress(StoredMessage):
         return self.asker.value
 
     def open(self) -> object:
-        """Drop the message if its attempt no longer counts, or an earlier one has committed it."""
+        """Return the message, or None if its attempt is over or its logged outcome answers it."""
         entry = self._attempt.entry
         if not self._attempt.is_current:
             self.asker.future.cancel()
             return None
         if self.label is not None and (logged := entry.log.get(self.label)) is not None:
-            entry.work.writer.check_claim(lambda: self._replay(logged.outcome))
+            entry.work.writer.check_claim(lambda: self._reply_from_log(logged.outcome))
             return None
         return self.message
 
-    def _replay(self, outcome: bytes) -> None:
+    def _reply_from_log(self, outcome: bytes) -> None:
         try:
             self.asker.complete(results.replay(outcome, self.asker.schema))
         except TenureError as error:
@@ -81,7 +81,7 @@ class Progress(StoredMessage):
             self._before = net_changes.state_of(transaction.cell.actor)
 
     def end(self, transaction: Transaction, *, has_returned: bool) -> None:
-        """Tell the job of its progress, unless the handler has failed."""
+        """Add the job's progress and the outcome to the handler's commit, or note its failure."""
         entry, failure = self._attempt.entry, transaction.failure
         if failure is not None:
             self._attempt.blame = failure
@@ -91,11 +91,11 @@ class Progress(StoredMessage):
         is_decided = has_returned and (failure is None or transaction.size > 0)
         is_refused = self.is_in_step and isinstance(failure, DomainError)
         if self.label is not None and entry.is_current and (is_decided or is_refused):
-            entry.log.add(transaction, self.label, self._outcome(transaction))
+            entry.log.add(transaction, self.label, self._encode_outcome(transaction))
         if not transaction.has_reply:  # it was forwarded
             transaction.emit(lambda: self.asker.complete(None))
 
-    def _outcome(self, transaction: Transaction) -> bytes:
+    def _encode_outcome(self, transaction: Transaction) -> bytes:
         if transaction.failure is not None:
             return payloads.encode_error(transaction.failure)
         try:
@@ -113,7 +113,7 @@ class Progress(StoredMessage):
             entry.progressed(transaction, change, is_progress=self._is_progress is None)
 
     def _note_repeat(self, transaction: Transaction) -> None:
-        """Warn if an unkeyed commit changes something again."""
+        """Remember an unkeyed commit, and warn if an earlier attempt has made the same one."""
         attempt, entry, cls = self._attempt, self._attempt.entry, type(self.message)
         if self.label or not transaction.size or not wire_name(cls) or valid_key_of(self.message):
             return
@@ -130,6 +130,6 @@ class Progress(StoredMessage):
                 entry.work.record(transaction, entry)
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """Raise the reason in the job."""
+        """Raise `UnhandledMessageError` in the job, with `why` as the reason."""
         name = type(self.message).__name__
         self.asker.fail(UnhandledMessageError(f"run.commit({name}) was not handled: {why}"))

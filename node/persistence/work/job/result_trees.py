@@ -66,7 +66,7 @@ def schema_if_any(annotation: Any, module: str) -> ValueSchema | None:
 
 @functools.cache
 def _untyped_schema(cls: Any) -> Schema[Any]:
-    """Compiling the real one for the response of an SDK would block the loop for seconds."""
+    """Return a schema whose fields take any value. An SDK's real one takes seconds to compile."""
     return generate(cls, [(each, any_kind(each.name)) for each in fields_of(cls)], lambda _: [])
 
 
@@ -74,26 +74,26 @@ _UNTYPED_SHAPES, _UNTYPED_READER = ShapeCache(_untyped_schema), ShapeReader(_unt
 
 
 class TreeWriter:
-    """With `by_field`, records have a node for each field, unless a migration may need them."""
+    """Builds a tree. With `by_field`, each field is a node, unless its record may be migrated."""
 
     def __init__(self, *, by_field: bool) -> None:
         self.classes: dict[tuple[type, bool], list[Any]] = {}
         self._by_field = by_field
 
     def node(self, value: Any, depth: int = 0) -> object:
-        """Raises one of `UNFIT`."""
+        """Return the tree of `value`, and add its classes to `classes`. Raises one of `UNFIT`."""
         cls: Any = type(value)
         if cls in ATOMS:
             return value
         if depth >= DEPTH_MAX:
             raise MessageError("it is nested too deeply")
         if is_record(cls):
-            return self._record(value, depth)
+            return self._record_node(value, depth)
         if base := next((each for each in cls.__mro__ if each in _CONTAINERS.values()), None):
             items = chain.from_iterable(value.items()) if isinstance(value, dict) else value
             return [base.__name__, [self.node(each, depth + 1) for each in items]]
         if schema := schema_if_any(cls, cls.__module__):
-            return self._packed(value, cls, schema)
+            return self._packed_node(value, cls, schema)
         return self._as_base(value)
 
     def _as_base(self, value: Any) -> object:
@@ -103,23 +103,23 @@ class TreeWriter:
                 return _TO_ATOM[base](value)
             schema = schema_if_any(base, base.__module__)
             if schema is not None and schema.kind.form in SCALAR_WIRES:
-                return self._packed(value, base, schema)
+                return self._packed_node(value, base, schema)
         raise MessageError(
             f"{type(value).__qualname__} cannot be serialized; convert it inside the function, as "
             f"with dict(row) or response.json()"
         )
 
-    def _packed(self, value: object, cls: type, schema: ValueSchema) -> object:
+    def _packed_node(self, value: object, cls: type, schema: ValueSchema) -> object:
         packed = schema.pack(schema.accept(value))
-        return [self._index(cls, schema), packed]
+        return [self._class_index(cls, schema), packed]
 
-    def _record(self, value: Any, depth: int) -> object:
+    def _record_node(self, value: Any, depth: int) -> object:
         cls: Any = type(value)
         is_in_state = cls in histories().by_class or bool(histories().meanings(cls))
         schema = schema_if_any(cls, cls.__module__) if is_in_state or not self._by_field else None
         if schema is not None:
             try:
-                return self._packed(value, cls, schema)
+                return self._packed_node(value, cls, schema)
             except MessageError:
                 if not (self._by_field or vars(cls).get("__parameters__")):
                     raise
@@ -133,11 +133,11 @@ class TreeWriter:
             except MessageError as error:
                 raise MessageError(f"{cls.__name__}.{name}: {error}") from None
         generic = getattr(cls, "__pydantic_generic_metadata__", {}).get("origin")
-        index = self._index(generic if generic and schema is None else cls, schema)
+        index = self._class_index(generic if generic and schema is None else cls, schema)
         return [index, None, fields, self._attributes(value, depth)]
 
     def _attributes(self, record: object, depth: int) -> dict[str, object]:
-        """Leave out what cannot be stored, such as a connection. `results` warns of that."""
+        """Return the nodes of a record's attributes beyond its fields, where they can be stored."""
         nodes = {}
         for name, item in other_attributes(record).items() if self._by_field else ():
             classes = dict(self.classes)
@@ -148,7 +148,7 @@ class TreeWriter:
                 self.classes = classes
         return nodes
 
-    def _index(self, cls: Any, schema: ValueSchema | None) -> int:
+    def _class_index(self, cls: Any, schema: ValueSchema | None) -> int:
         key = cls, schema is None
         if key not in self.classes:
             if "<locals>" in cls.__qualname__:
@@ -165,7 +165,7 @@ class TreeWriter:
 
 @functools.cache
 def _checksums(cls: Any) -> list[int]:
-    """Return one for each field, which changes with its annotation."""
+    """Return a checksum of the annotation of each field of a class."""
     if is_model(cls):
         declared = {name: info.annotation for name, info in cls.model_fields.items()}
     else:
@@ -215,12 +215,12 @@ def _build_by_field(
     cls = getattr(record, "__origin__", record)
     if not is_record(cls):
         raise MessageError(f"{cls.__qualname__} is no longer a class with fields")
-    written, checksums = _parsed(shape)
+    written, checksums = _root_and_checksums(shape)
     migrating_reader.check_unmigrated(shape, written.name, record)
     positions = _UNTYPED_READER.match_fields(written, cls)[0]
     values = [ABSENT if at is None else build(nodes[at], classes) for at in positions]
     for index, at in enumerate(positions if checksums else ()):
-        if at is not None and checksums[at] != _checksums(cls)[index] and _is_typed(record):
+        if at is not None and checksums[at] != _checksums(cls)[index] and _has_schema(record):
             schema_of(record).fields[index][1].check(values[index], 0)
     built = _untyped_schema(cls).build(values)
     for name, node in (others or {}).items():
@@ -229,12 +229,12 @@ def _build_by_field(
     return built
 
 
-def _is_typed(record: Any) -> bool:
+def _has_schema(record: Any) -> bool:
     is_generic = getattr(record, "__parameters__", ())
     return not is_generic and schema_if_any(record, record.__module__) is not None
 
 
 @functools.lru_cache(maxsize=1024)
-def _parsed(shape: bytes) -> tuple[Any, list[int]]:
+def _root_and_checksums(shape: bytes) -> tuple[Any, list[int]]:
     note = split_note(shape)[1]
     return Shape(shape).root(), msgpack.unpackb(note) if note else []

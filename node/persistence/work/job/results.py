@@ -72,7 +72,7 @@ def encode(value: object, schema: ValueSchema | None) -> bytes:
 
 
 def encode_step(value: object, schema: ValueSchema | None) -> bytes:
-    """Like `encode`, for a value that the code of a later deploy may get."""
+    """Like `encode`, but mark plain data that fits `schema`, so that a replay checks it again."""
     data = encode(value, schema)
     if schema is not None and _is_plain(value, 0):
         with contextlib.suppress(*UNFIT):
@@ -105,6 +105,8 @@ def _encode(value: object, schema: ValueSchema | None) -> bytes:
 
 
 def _forms(value: Any, schema: ValueSchema | None, errors: list[Exception]) -> Iterator[bytes]:
+    """Yield `value` in each stored form, best first. Add the failures of forms to `errors`."""
+
     def annotated() -> bytes:
         assert schema is not None
         packed = schema.pack(schema.accept(value))
@@ -165,7 +167,7 @@ def decode(
 
 
 def _read_described(classes: list[Any], tree: Any, schema: ValueSchema | None, module: str) -> Any:
-    """An annotation that was added later names the class, if the stored name is of no use."""
+    """Decode a tree. A class that is not found by its stored name is taken from `schema`."""
 
     def named(of: str, name: str) -> Any:
         try:

@@ -36,6 +36,6 @@ def longest_drain_s(work: PendingWork) -> float:
 
 
 def longest_step_s(work: PendingWork) -> float:
-    """Return the greatest `step_s` of the actor's jobs."""
+    """Return the longest time for which a job of the actor has worked without storing anything."""
     jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
     return max((each.step_s for each in jobs), default=0.0)

@@ -89,10 +89,10 @@ class JobThreads:
     def _report_later(self) -> None:
         runtime = self._runtime
         self._timer = runtime.loop.call_later(
-            REPORT_S, self._report, context=runtime.context.copy()
+            REPORT_S, self._log_shortage, context=runtime.context.copy()
         )
 
-    def _report(self) -> None:
+    def _log_shortage(self) -> None:
         runtime = self._runtime
         path, started_at = next(iter(self._running.values()), ("", runtime.loop.time()))
         runtime.count("jobs: thread shortages")
