@@ -9,7 +9,7 @@ from node.persistence.work import outbox
 from node.persistence.work import pending as work
 from node.persistence.work.job import entry as jobs
 from node.persistence.work.job import queues as job_queues
-from node.persistence.work.job import threads, watching
+from node.persistence.work.job import run_result, threads
 from node.testkit import World
 from tests.docs.pages import load, markers, section
 
@@ -75,7 +75,7 @@ def test_the_limits_and_the_reference_are_those_of_the_code():
         f"{jobs.RESUMABLE_MAX}, each for {jobs.RESUMABLE_S / 86_400:g} days",
         f"{work.KEY_MAX} characters",
         threads.THREADS_MAX,
-        f"{watching.WATCHERS_MAX:,}",
+        f"{run_result.WATCHERS_MAX:,}",
         f"{outbox.QUEUE_MESSAGES_MAX:,} and {outbox.QUEUE_BYTES_MAX >> 20} MiB",
         f"{outbox.MESSAGES_MAX:,} and {outbox.BYTES_MAX >> 20} MiB",
     ):

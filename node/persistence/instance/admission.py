@@ -38,7 +38,7 @@ from node.persistence.work.inbox import Inbox, keyed_content
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.progress import Progress
 from node.persistence.work.job.queues import Promotion
-from node.persistence.work.job.resting import replay_jobs
+from node.persistence.work.job.resting_row import replay_jobs
 from node.persistence.work.job.state_watch import WatchedPipe
 from node.persistence.work.pending import MessageEntry
 from node.persistence.work.reminders import ReminderEntry

@@ -35,8 +35,8 @@ from node.persistence.work.inbox import MARKS_RANGE, keyed_content
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.permits import NeedsPermit
 from node.persistence.work.job.queues import QueueEntry
-from node.persistence.work.job.watchers import Ended, WatcherEntry
-from node.persistence.work.job.watching import Watch
+from node.persistence.work.job.run_result import Watch
+from node.persistence.work.job.watcher_rows import Ended, WatcherEntry
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, Undeliverable
 from node.persistence.work.pending import WorkItem
 from node.persistence.work.reminders import ReminderEntry

@@ -46,7 +46,7 @@ from node.persistence.state.policies import (
 from node.persistence.state.savepoints import Savepoints
 from node.persistence.work.job.keys import is_about_jobs, serve
 from node.persistence.work.job.progress import Progress
-from node.persistence.work.job.resting import wake_jobs
+from node.persistence.work.job.resting_row import wake_jobs
 from node.persistence.work.job.surveys import has_running_job
 from node.persistence.work.pending import WorkItem
 from node.serialization.domain_errors import DomainError

@@ -13,7 +13,7 @@ from node.persistence.work.begun import BegunEntry
 from node.persistence.work.job.ended import EndedEntry
 from node.persistence.work.job.entry import FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
-from node.persistence.work.job.watchers import WatcherEntry
+from node.persistence.work.job.watcher_rows import WatcherEntry
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem, prefix_of

@@ -15,8 +15,8 @@ from node.persistence.errors import JobCancelledError
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import payloads
 from node.persistence.work.job import results
-from node.persistence.work.job.awaiting import schema_of_job, store_outcome
 from node.persistence.work.job.outcomes import Starter
+from node.persistence.work.job.result_queries import schema_of_job, store_outcome
 from node.persistence.work.job.runs import JobEnded, JobOutcome
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
 from node.serialization.domain_errors import DomainError

@@ -13,7 +13,6 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import payloads
-from node.persistence.work.job.awaiting import ResultWaiters
 from node.persistence.work.job.ended import EndedEntry, is_taken, queue_key
 from node.persistence.work.job.entry import (
     JobEntry,
@@ -25,9 +24,10 @@ from node.persistence.work.job.entry import (
     starter_of,
 )
 from node.persistence.work.job.permits import NeedsPermit, serve_needs_permit
+from node.persistence.work.job.result_queries import ResultWaiters
+from node.persistence.work.job.run_result import Watch, serve_ended, serve_watch
 from node.persistence.work.job.runs import JobOutcome
-from node.persistence.work.job.watchers import Ended
-from node.persistence.work.job.watching import Watch, serve_ended, serve_watch
+from node.persistence.work.job.watcher_rows import Ended
 from node.persistence.work.pending import PendingWork, encode_key
 
 _CANCELLED: tuple[JobOutcome, bytes] = "cancelled", payloads.encode_result(None)

@@ -25,7 +25,7 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.receipts.run_keys import hold_of
 
 if TYPE_CHECKING:
-    from node.persistence.work.job.watchers import Watched
+    from node.persistence.work.job.watcher_rows import Watched
     from node.persistence.work.pending import PendingWork
 
 _PREFIX = b"\xffD"

@@ -19,9 +19,9 @@ from node.actors.supervision import describe
 from node.errors import TenureError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.formats.job_rows import WITH_WAITS, Waiting
+from node.persistence.work.job.run_result import PAUSE_MAX_S, PAUSE_PART, PAUSE_S, serve_with_log
 from node.persistence.work.job.step_log import QUEUED, WITHIN, steps_around
 from node.persistence.work.job.waits import LISTED_MAX, REPLAY_S
-from node.persistence.work.job.watching import PAUSE_MAX_S, PAUSE_PART, PAUSE_S, serve_with_log
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask, message

@@ -1,4 +1,4 @@
-"""Tell the jobs that await another actor's job of its end.
+"""The awaited actor's side of `run.result`: rows that tell other jobs of a job's end.
 
 A *watcher* is a row of the awaited actor. It is not due until the commit that ends the last job
 under its key. That commit adds the outcome, which is then sent until the awaiting actor has it.

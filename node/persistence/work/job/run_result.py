@@ -29,7 +29,7 @@ from node.persistence.work.job.failures import passed_on
 from node.persistence.work.job.outcomes import read_for_step
 from node.persistence.work.job.step_log import AGAIN, WATCHED, Logged, StepLog
 from node.persistence.work.job.waits import REPLAY_S
-from node.persistence.work.job.watchers import Ended, Watched, WatcherEntry
+from node.persistence.work.job.watcher_rows import Ended, Watched, WatcherEntry
 from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask, message
 

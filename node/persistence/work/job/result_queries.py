@@ -1,4 +1,4 @@
-"""Answer the callers that await a job's result, without holding up the mailbox."""
+"""`JOB.result(key)`: answer the callers that await a job, without holding up the mailbox."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import JobNotFoundError
 from node.persistence.receipts.keys import Found
 from node.persistence.receipts.run_keys import JOB_PREFIX
-from node.persistence.work.job import results, watchers
+from node.persistence.work.job import results, watcher_rows
 from node.persistence.work.job.outcomes import Starter, note_end, outcome_key, read_outcome
 from node.persistence.work.life_cycle import Phase
 from node.serialization.messages import message_class, wire_name
@@ -54,7 +54,7 @@ def store_outcome(
     if isinstance(starter, Hold):
         transaction.hold_receipt(outcome_key(work, name), starter)
     if is_last:
-        watchers.notify(work, transaction, name, receipt)
+        watcher_rows.notify(work, transaction, name, receipt)
     if is_last and work.waiters is not None:
         work.waiters.ended(transaction, name, receipt)
 
