@@ -36,7 +36,7 @@ from node.persistence.state.maps.samples import stored_entries
 from node.persistence.state.maps.stored import ENTRIES, ENTRIES_END
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state.stored_states import StoredStates
-from node.persistence.work.job import entry as jobs
+from node.persistence.work.job.declarations import why_no_method
 from node.persistence.work.rows import describe_row, is_resumable
 from node.projections.api import PREFIX as PROJECTION_PREFIX
 from node.serialization.messages import READ_ONLY, message_class
@@ -400,7 +400,7 @@ class _Trial:
         self._tally.tried["reminders, jobs and outbox messages"] += 1
         why = found["error"]
         if not why and is_pending and found["kind"] == "job":
-            why = jobs.why_no_method(self._actor, found["message"])
+            why = why_no_method(self._actor, found["message"])
         elif not why and is_pending and recipient and recipient in self._code.classes:
             self._review_delivery(found["kind"], type(found["message"]), recipient)
         if why:

@@ -21,6 +21,7 @@ from node.persistence.formats.state_forms import DURABLE_CLASSES
 from node.persistence.work import payloads
 from node.persistence.work.job import entry as jobs
 from node.persistence.work.job import queues, results, step_log
+from node.persistence.work.job.declarations import why_no_method
 from node.persistence.work.job.ended import QUEUE_PREFIX
 from node.persistence.work.rows import describe_row
 from node.serialization.messages import message_class
@@ -63,7 +64,7 @@ def _read_row(actor: type, key: bytes, row: Reminder) -> str:
         return ""  # only its recipient has to know the class
     why = found["error"]
     if not why and found["kind"] == "job" and found["state"] == "pending":
-        why = jobs.why_no_method(actor, found["message"])
+        why = why_no_method(actor, found["message"])
     return f"{found['kind']} {found['key']!r}: {why}" if why else ""
 
 
@@ -93,7 +94,7 @@ async def job_values(
 
 
 def _read_queued(actor: type, value: bytes) -> str:
-    return jobs.why_no_method(actor, payloads.decode_message(*queues.read_value(value)))
+    return why_no_method(actor, payloads.decode_message(*queues.read_value(value)))
 
 
 def _read_step(actor: type, value: bytes) -> str:

@@ -10,7 +10,7 @@ from node.actors.runtime import Runtime
 from node.journal.store import Loaded, Name, Span
 from node.persistence.work.due.due_queue import DueRow
 from node.persistence.work.due.poller import PolledType
-from node.persistence.work.job.entry import is_exclusive_row
+from node.persistence.work.job.declarations import is_exclusive_row
 from node.persistence.work.withholding import may_stand_in
 from node.routing.stand_ins.context import shards_of
 from node.routing.stand_ins.instances import Instances

@@ -13,11 +13,12 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import payloads
+from node.persistence.work.job.conclusion import final_outcome
+from node.persistence.work.job.declarations import encode_request
 from node.persistence.work.job.ended import EndedEntry, is_taken, queue_key
 from node.persistence.work.job.entry import (
     JobEntry,
     check_count,
-    encode_request,
     failed_jobs,
     find_job,
     new_job,
@@ -59,7 +60,9 @@ def _stage_start(
     _discard_failed(work, transaction, name)
     if old is not None:
         outcome = old.attempt.outcome if old.attempt else None
-        _stage_end(old, transaction, *(_CANCELLED if outcome is None else old.ending(*outcome)))
+        _stage_end(
+            old, transaction, *(_CANCELLED if outcome is None else final_outcome(old, *outcome))
+        )
 
 
 def _continues(

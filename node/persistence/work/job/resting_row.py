@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 from node.actors.figures import WAITING
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.formats.job_rows import JobRow, Waiting
+from node.persistence.work.job.runner import renew_time_limit, start_attempt
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.pending import PendingWork
 from node.persistence.work.withholding import bind_to_contact
@@ -57,7 +58,7 @@ class Rest:
         job.due = work.now() + left_s
         attempt.waits.is_resting = pipe.is_resting = True
         attempt.release_slot()
-        job.renew_time_limit(attempt)
+        renew_time_limit(job, attempt)
         work.rest(job, keeps_failures=any(step.is_queued for step in attempt.running.values()))
         if work.cell.runtime.interrupter and not was_resting:  # as if its entity had left memory
             pipe.end()
@@ -84,7 +85,7 @@ class Rest:
         if work.writer.has_stand_ins and job.is_exclusive:
             bind_to_contact(work.writer)
         work.cell.runtime.count("jobs: replays")
-        work.cell.variables.copy().run(job.start, declared, job.request, is_resting=True)
+        work.cell.variables.copy().run(start_attempt, job, declared, job.request, is_resting=True)
 
     def store_end(self, transaction: Transaction) -> None:
         """Remove the waits from the stored row, so that no job with a record seems to rest."""

@@ -1,0 +1,120 @@
+"""Decide what follows an attempt: the job ends, is retried, or is parked."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from node.actors.events import ActorFailed
+from node.actors.figures import REFUSED
+from node.actors.supervision import describe, failure_for_asker, failure_text
+from node.errors import AuthorityLostError, MessageError, TenureError
+from node.persistence.work import payloads
+from node.persistence.work.job import results
+from node.persistence.work.job.executions import Attempt, Fate, sole_refusal
+from node.persistence.work.job.result_queries import schema_of_job
+from node.persistence.work.job.runs import JobOutcome
+from node.persistence.work.life_cycle import Phase
+from node.serialization.domain_errors import DomainError
+
+if TYPE_CHECKING:
+    from node.persistence.work.job.entry import JobEntry
+
+_NOT_BACK = "before it was back at its wait: "  # begins the error in a status
+
+
+def attempt_ended(job: JobEntry, attempt: Attempt, interruption: Exception | None) -> None:
+    """Between two messages, conclude an attempt, or arm the job if it was only interrupted."""
+    if attempt is not job.attempt:
+        return
+    if attempt.outcome is None and not isinstance(interruption, AuthorityLostError | None):
+        attempt.outcome = None, interruption
+    if attempt.outcome is None:  # it has lost its authority, which uses no attempt
+        job.forget_attempt()
+        job.work.arm(job)
+    else:
+        conclude(job, *attempt.outcome)
+
+
+def conclude(job: JobEntry, result: object, error: BaseException | None) -> None:
+    """End, park or retry the job, according to its attempt's result or error."""
+    attempt = job.attempt
+    assert attempt is not None
+    job.rest.end()
+    job.forget_attempt()
+    is_back = error is None or is_own_failure(job, attempt)
+    job.has_bug &= is_back  # a rollback may remove it
+    if error is None or isinstance(sole_refusal(error), DomainError) or job.has_bug:
+        _commit_end(job, *final_outcome(job, result, error))
+        return
+    if attempt.unstorable:  # the same code would repeat the step's effect in vain
+        why = str(next(iter(attempt.unstorable.values())))
+        job.work.persistence.held_jobs[job.key] = why
+        _report_failure(job, error)
+        job.work.park(job, describe(MessageError(why)))
+        return
+    if attempt.unreadable:
+        job.work.park(job, attempt.unreadable)
+        return
+    if attempt.drop_failures(error, is_back=is_back):  # an untried step uses no attempt
+        job.work.interrupted(job)
+        job.work.arm(job)
+        return
+    _report_failure(job, error)
+    attempt.warn_of_steps(error)
+    text = describe(error) if is_back else _NOT_BACK + describe(error)
+    if not is_back and is_last_attempt(job):
+        if attempt.has_worked:  # a new step must not run more often than the job allows
+            job.work.persistence.held_jobs[job.key] = text
+            job.work.park(job, describe(MessageError(text)))
+            return
+        job.status = job.status.spared()
+    job.work.failed(job, text, cause=error)
+    if job.is_current:
+        attempt.warn_of_undo(error)
+
+
+def final_outcome(
+    job: JobEntry, result: object, error: BaseException | None
+) -> tuple[JobOutcome, bytes]:
+    """Return the job's outcome and encoded answer after its last attempt. Report any error."""
+    if error is None:
+        try:
+            return "done", results.encode(result, schema_of_job(job.kind))
+        except TenureError as unstorable:  # another attempt would repeat the work in vain
+            error = unstorable
+    error = sole_refusal(error)
+    if isinstance(error, DomainError):
+        _show_refusal(job, error)
+    else:
+        _report_failure(job, error)
+    return "failed", payloads.encode_error(failure_for_asker(error))
+
+
+def is_last_attempt(job: JobEntry) -> bool:
+    """Return whether a failure of the running attempt would leave the job without attempts."""
+    return job.status.failed(job.rules, "", 0.0, 0.0).phase is Phase.ENDED
+
+
+def is_own_failure(job: JobEntry, attempt: Attempt) -> bool:
+    """Return whether a failure is the job's own, instead of one of its replay."""
+    status = job.status
+    has_failed = status.error and not status.lost and not status.error.startswith(_NOT_BACK)
+    return bool(has_failed) or attempt.fate is Fate.CANCELLED or attempt.waits.is_back
+
+
+def _show_refusal(job: JobEntry, error: DomainError) -> None:
+    """List the job's `DomainError` among the recent failures, without an event or alert."""
+    cell, during = job.work.cell, f"job {job.label}"
+    event = ActorFailed(cell.path, during, type(error).__name__, failure_text(error), REFUSED)
+    if (record := cell.runtime.diagnostics.record_failure) is not None:
+        cell.runtime.diagnostics.isolate(record, event, error)
+
+
+def _report_failure(job: JobEntry, error: BaseException) -> None:
+    cell = job.work.cell
+    cell.runtime.actor_failed(cell, error, f"job {job.label}", "resume")
+
+
+def _commit_end(job: JobEntry, outcome: JobOutcome, answer: bytes) -> None:
+    notice = job.notice(outcome, answer)
+    job.work.write({job.key: None, notice.key: notice})
