@@ -7,20 +7,9 @@ from math import inf
 from typing import TYPE_CHECKING
 
 from gossip.membership import NodeId
-from node.actors.calls.ask import (
-    WITHDRAWN,
-    LocalAsk,
-    Presence,
-    Tallies,
-    uncount,
-)
+from node.actors.calls.ask import WITHDRAWN, LocalAsk, Presence, Tallies, uncount
 from node.actors.calls.slow_replies import CHECK_S
-from node.errors import (
-    ActorFailedError,
-    AuthorityLostError,
-    MessageError,
-    TenureError,
-)
+from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
 
 if TYPE_CHECKING:
     from node.actors.calls.retrying import Retries

@@ -2,11 +2,7 @@
 
 from __future__ import annotations
 
-from node.actors.calls.ask import (
-    REQUEST_BYTES,
-    Asker,
-    request_id,
-)
+from node.actors.calls.ask import REQUEST_BYTES, Asker, request_id
 
 _OF_A_JOB = b"\xffjob\x00\xff"
 _OF_A_STEP = b"\xffjob\x01\xff"

@@ -39,12 +39,7 @@ from node.actors.overload.tickets import (
     Recipient,
 )
 from node.actors.overload.waiting import FAILS_FAST
-from node.errors import (
-    DeadActorError,
-    MessageError,
-    OverloadedError,
-    TenureError,
-)
+from node.errors import DeadActorError, MessageError, OverloadedError, TenureError
 from node.serialization.calls import KEY_FIELD
 from node.serialization.messages import READ_ONLY
 from node.serialization.schema import ANSWERS, CHECKS

@@ -243,6 +243,12 @@ class StreamWriter:
         was_paused, self._is_paused = self._is_paused, False
         return was_paused
 
+    async def settled(self) -> None:
+        """Wait until `when_settled` would call back."""
+        settled = self.cell.runtime.loop.create_future()
+        self.when_settled(lambda: None if settled.done() else settled.set_result(None))
+        await settled
+
     def when_settled(self, callback: Callable[[], None]) -> None:
         """Call back once no commit is unconfirmed. This cancels a pause and any earlier
         callback."""

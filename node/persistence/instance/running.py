@@ -237,11 +237,7 @@ class Running:
         """Delay the coroutine of a handler that admission took for a plain function."""
         executor = self._executor
         try:
-            settled = executor.cell.runtime.loop.create_future()
-            executor.writer.when_settled(
-                lambda: None if settled.done() else settled.set_result(None)
-            )
-            await settled
+            await executor.writer.settled()
             if executor.transaction is not None:
                 executor.transaction.began_at = executor.cell.runtime.clock()
             claim = executor.writer.claim

@@ -100,7 +100,7 @@ class OutboxEntry(WorkItem):
     def recipient(self) -> ActorRef[Any]:
         """Return the recipient's ref. Raises `SettingsError` if this member cannot route to it."""
         directions = payloads.split(self.data, str, list, bytes)[1]
-        return ref_at(self.work.cell.runtime, self.path, directions)
+        return ref_at(self.work.runtime, self.path, directions)
 
     def added(self, transaction: Transaction | None) -> None:
         """Join a queue after a recovery. `send` has done that for a new row."""
@@ -144,7 +144,7 @@ class RefusedEntry(MessageEntry):
 
     def content(self) -> Undeliverable:
         _, answer, payload = payloads.split(self.data, str, bytes, bytes)
-        recipient = self.work.cell.runtime.ref_at(None, self.path)
+        recipient = self.work.runtime.ref_at(None, self.path)
         error = payloads.decode_outcome(answer)[1] or DomainError()
         return Undeliverable(recipient, payloads.decode_message(self.kind, payload), error)
 
@@ -171,6 +171,7 @@ class OutboxQueue:
         "_timeout_s",
         "_unanswered",
         "_window",
+        "_work",
         "entries",
         "is_busy",
         "path",
@@ -185,6 +186,7 @@ class OutboxQueue:
         self.size = 0
         self.is_busy = False  # a round, a backoff or the commit of a refusal is in progress
         self._queues = queues
+        self._work = queues.work
         self._id = blake2b(
             payloads.join(*queues.work.name, path), digest_size=QUEUE_ID_BYTES
         ).digest()
@@ -205,7 +207,7 @@ class OutboxQueue:
 
     def start(self) -> None:
         """Begin a round if there is something to send."""
-        work, entries = self._queues.work, self.entries
+        work, entries = self._work, self.entries
         self.is_busy = work.queues is self._queues and bool(entries) and entries[0].is_durable
         if not self.is_busy:
             return
@@ -243,9 +245,9 @@ class OutboxQueue:
     def examine(self) -> None:
         """On a stand-in, unblock a withheld queue: send its messages if their recipient's member
         has survived, or else delete those that the recipient has already handled."""
-        work, head = self._queues.work, self.entries[0]
+        work, head = self._work, self.entries[0]
         absence = work.writer.absence
-        runtime: Any = work.cell.runtime
+        runtime: Any = work.runtime
         router = runtime.router(self.path, 0)
         if absence is None or not absence.is_lasting or router is None:
             return
@@ -255,11 +257,11 @@ class OutboxQueue:
             work.arm(head)
         elif stream := router.stream_at(self.path):
             name = work.name._replace(type_name=stream[0], entity_id=stream[1].encode())
-            work.persistence.client.start(lambda: self._skip_handled(head, name))
+            work.client.start(lambda: self._skip_handled(head, name))
 
     async def _skip_handled(self, head: OutboxEntry, recipient: Name) -> None:
         """Read the recipient's mark, and end the withheld messages that it shows as handled."""
-        mark = await stored_mark(self._queues.work.persistence.client, recipient, self._id)
+        mark = await stored_mark(self._work.client, recipient, self._id)
         if not (head.is_current and head.is_withheld):
             return
         proven = (reply_from(mark, entry.number) for entry in self.entries)
@@ -291,8 +293,8 @@ class OutboxQueue:
 
     def _finish(self, replies: list[object]) -> None:
         """End a round: delete the rows before the first that was not handled, and go on."""
-        work = self._queues.work
-        runtime = work.cell.runtime
+        work = self._work
+        runtime = work.runtime
         self._window = ROUND_MESSAGES if replies[0] is True else 1
         for index, reply in enumerate(replies):
             entry = self.entries[0]
@@ -315,12 +317,12 @@ class OutboxQueue:
 
     def _refused(self, error: DomainError) -> None:
         """Replace the refused head with an `Undeliverable`, before the recipient forgets why."""
-        self._queues.work.cell.runtime.count("outbox: refused")
+        self._work.runtime.count("outbox: refused")
         self.drop_head(error)
 
     def drop_head(self, error: DomainError | None) -> None:
         """End the first message, with an `Undeliverable` for `error`. Go on once that is stored."""
-        work, entry = self._queues.work, self.entries[0]
+        work, entry = self._work, self.entries[0]
         changes: dict[bytes, WorkItem | None] = {entry.key: None}
         if error is not None:
             key = RefusedEntry.PREFIX + entry.number
@@ -344,7 +346,7 @@ class OutboxQueue:
         self._queues.drop_if_idle(self)
 
     def _retry_later(self, head: OutboxEntry, error: Exception) -> None:
-        work, waited_s = self._queues.work, 0.0
+        work, waited_s = self._work, 0.0
         cell = work.cell
         cell.runtime.count("outbox: failed attempts")
         text = "an outbox message was not handled and will be sent again"
@@ -432,11 +434,11 @@ def send(
     """Add an outbox message to the transaction. It is sent once that is durable."""
     persistence, claim = work.persistence, work.writer.claim
     assert claim is not None
-    persistence.client.journal.require("an outbox")
+    work.require_values("an outbox")
     path = _stable_path(work, recipient)
     check_work(message, path)
     kind, payload = records.encode_message(message)
-    router: Any = work.cell.runtime.router(path, 0)
+    router: Any = work.runtime.router(path, 0)
     data = payloads.join(path, [] if router is None else router.directions_to(path), payload)
     _check_limits(work, path, len(data))
     key = OutboxEntry.PREFIX + _NUMBER.pack(claim.head.epoch, next(persistence.numbers))
@@ -467,7 +469,7 @@ def _stable_path(work: PendingWork, recipient: ActorRef[Any]) -> str:
             f"invalid recipient {recipient!r:.80}: expected the ref of an entity or a singleton, "
             f"as in outbox.send(accounts['42'], message)"
         )
-    runtime: Any = work.cell.runtime
+    runtime: Any = work.runtime
     router, path = runtime.router(recipient.path, 0), recipient.path
     if router is not None and router.stream_at(path) is not None:
         return path

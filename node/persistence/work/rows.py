@@ -146,7 +146,7 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
         for entry in failed:
             kind, status = kind_of(entry.key), entry.status
             if kind in totals:
-                failing_s = work.cell.runtime.wall_clock() - status.since
+                failing_s = work.runtime.wall_clock() - status.since
                 totals[kind]["failing"] += 1
                 totals[kind]["oldest_s"] = max(totals[kind]["oldest_s"], failing_s)
             if len(failing) < FAILING_LISTED_MAX:

@@ -24,12 +24,11 @@ from lease.backoff import doubled_s
 from node.actors.routing import Starter
 from node.journal.store import Due, Name, RowKind
 from node.persistence.commits.client import JournalClient
-from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.due.backlog import Backlog, Wakeable
 from node.persistence.work.due.due_queue import DueQueue, DueRow
 from node.persistence.work.due.slots import Slots
 from node.persistence.work.due.turns import Turns
-from node.persistence.work.job.surveys import longest_drain_s
+from node.persistence.work.job.surveys import has_running_job, longest_drain_s
 from node.persistence.work.pending import PendingWork
 
 POLL_S = 1.0
@@ -116,6 +115,7 @@ class DuePoller:
         self.suspects: set[Name] = set()
         self._for_others: dict[str, PolledType] = {}
         self._client = client
+        self._runtime = client.runtime
         self._turns = turns
         self._cluster = cluster
         self._executors = executors
@@ -136,7 +136,7 @@ class DuePoller:
             source.must_scan = True
         if source := self.sources.get(type_name):
             source.must_scan = source.has_new_shard = True
-            self._client.runtime.loop.call_later(HURRIED_S, self._hurried.set)
+            self._runtime.loop.call_later(HURRIED_S, self._hurried.set)
 
     def poll_for_others(self, type_name: str, source: PolledType) -> None:
         """Also poll the shards of a type that this member stands in for, beginning now."""
@@ -184,12 +184,12 @@ class DuePoller:
 
     def _report_busy(self) -> None:
         """Tell each sharded type which of its entities run jobs, and their longest `drain_s`."""
-        if (now := self._client.runtime.clock()) < self._report_at:
+        if (now := self._runtime.clock()) < self._report_at:
             return
         self._report_at = now + POLL_S / 2
         busy = dict[str, dict[str, float]]()
         for work in self._working:
-            if any(job.has_record for job in work.rows(JOB_PREFIX).values()):
+            if has_running_job(work):
                 drains_s = busy.setdefault(work.name.type_name, {})
                 drains_s[work.name.entity_id.decode()] = float(longest_drain_s(work))
         for type_name, drains_s in busy.items():
@@ -215,7 +215,7 @@ class DuePoller:
         next poll should follow soon."""
         if source.backlog is None and source.start is not None:
             source.backlog = Backlog(
-                self._client.runtime,
+                self._runtime,
                 self._turns,
                 source.start,
                 self._executors,
@@ -249,7 +249,7 @@ class DuePoller:
 
     def _begin_scan_if_due(self, source: PolledType) -> None:
         is_asked = any(queue.must_scan and queue.is_drained for queue in source.queues.values())
-        is_due = is_asked or source.must_scan or self._client.runtime.clock() >= source.scan_at
+        is_due = is_asked or source.must_scan or self._runtime.clock() >= source.scan_at
         if not is_due or source.scanned is not None:
             return
         source.cursor = None
@@ -269,9 +269,9 @@ class DuePoller:
         source.cursor = page.listed[-1] if page.listed else source.cursor
         if page.is_full:
             return True
-        held_s = self._client.runtime.held_s()
+        held_s = self._runtime.held_s()
         pause_s = min(scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S, held_s or math.inf)
-        source.scan_at = self._client.runtime.clock() + pause_s
+        source.scan_at = self._runtime.clock() + pause_s
         source.newest = source.cursor  # the store's clock may have gone back
         source.is_taking_over = False
         source.starts = source.still_due
@@ -298,7 +298,7 @@ class DuePoller:
         for row in page.rows:
             if row.kind not in source.queues:
                 source.queues[row.kind] = DueQueue(PAGE, self._slots_of(type_name, row.kind))
-        now = self._client.runtime.clock()
+        now = self._runtime.clock()
         rows = [row for row in page.rows if not source.queues[row.kind].has(row)]
         return page._replace(rows=[row for row in rows if now >= source.starts_of(row)[1]])
 
@@ -312,7 +312,7 @@ class DuePoller:
             return []
         found = await self._client.journal._due_kinds(wanted)
         self.knows_kinds = found is not None
-        if found and self._client.runtime.held_s():  # a reminder would start its entity in vain
+        if found and self._runtime.held_s():  # a reminder would start its entity in vain
             found = [[kind for kind in kinds if kind.prefix] for kinds in found]
         return [
             DueRow(due, kind)
@@ -352,5 +352,5 @@ class DuePoller:
         if is_taken_over and not count and row.name not in self._executors:
             self.suspects.add(row.name)
         delay_s = doubled_s(WAKE_BACKOFF_S, count, WAKE_BACKOFF_MAX_S)
-        may_be_held = row.kind == _ANY_KIND and self._client.runtime.held_s() > 0
-        source.still_due[row] = count + (not may_be_held), self._client.runtime.clock() + delay_s
+        may_be_held = row.kind == _ANY_KIND and self._runtime.held_s() > 0
+        source.still_due[row] = count + (not may_be_held), self._runtime.clock() + delay_s

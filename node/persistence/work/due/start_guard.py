@@ -39,6 +39,7 @@ class StartGuard:
         self._member = member
         self._name = name
         self._writer = writer
+        self._runtime = writer.cell.runtime
         self._is_wanted = is_wanted
         self._attempts = Attempts(member, writer)
         self._status = NEW  # RUNNING while the stored record names this member
@@ -50,7 +51,7 @@ class StartGuard:
         if self._may_start:
             self._may_start = False
             return False
-        runtime = self._writer.cell.runtime
+        runtime = self._runtime
         self._writer.cell.state = State.STARTING
         self._pending = runtime.loop.create_task(
             self._prepare(start), context=runtime.context.copy()
@@ -79,7 +80,7 @@ class StartGuard:
 
     async def _prepare(self, start: Callable[[], None]) -> None:
         """Claim the stream, record the start if the actor has work, and schedule `start`."""
-        client, loop = self._member.client, self._writer.cell.runtime.loop
+        client, loop = self._member.client, self._runtime.loop
         head = await client.claim(self._name)
         self._writer.open(head)
         wait_s = 0.0
@@ -89,7 +90,7 @@ class StartGuard:
             record = read_record((await lookup)[0])
             if isinstance(page, Loaded) and page.reminders:
                 wait_s = self._begin(record)
-                await _await_commits(self._writer)
+                await self._writer.settled()
         self._may_start = not wait_s
         if wait_s:
             self.has_waited = True
@@ -98,7 +99,7 @@ class StartGuard:
 
     def _begin(self, record: Record) -> float:
         """Store that this member starts the actor, or else return how long that is postponed."""
-        runtime, status = self._writer.cell.runtime, record.status
+        runtime, status = self._runtime, record.status
         now = runtime.wall_clock()
         if record.uid and counts_as_lost(self._member, self._writer, record.uid):
             if self._writer.absence is not None:  # the successor decides
@@ -115,7 +116,7 @@ class StartGuard:
         return 0.0
 
     def _start_when_due(self, start: Callable[[], None], until: float) -> None:
-        runtime = self._writer.cell.runtime
+        runtime = self._runtime
         if runtime.loop.time() < until and not self._is_wanted():
             self._pending = runtime.loop.call_later(LOOK_S, self._start_when_due, start, until)
             return
@@ -129,7 +130,7 @@ class StartGuard:
         self._writer.submit(transaction)
 
     def _log_postponement(self, status: Status) -> None:
-        runtime = self._writer.cell.runtime
+        runtime = self._runtime
         runtime.count("journal: reminders postponed")
         runtime.log(
             "an actor's start is postponed, because the members that started it were lost; check "
@@ -154,11 +155,5 @@ async def record_due_attempts(work: PendingWork) -> bool:
     for entry in armed:
         if entry.status.phase is Phase.ENDED:
             entry.open()  # its end must be durable too
-    await _await_commits(work.writer)
+    await work.writer.settled()
     return not all(entry.status.is_postponed for entry in armed)
-
-
-async def _await_commits(writer: StreamWriter) -> None:
-    settled = writer.cell.runtime.loop.create_future()
-    writer.when_settled(lambda: None if settled.done() else settled.set_result(None))
-    await settled

@@ -24,4 +24,5 @@ follows it. A job ends exactly once per start or resume, and a superseded attemp
 A job that *rests* has neither a record nor a slot of `running_max`, and its entity may passivate.
 `waits.py` decides that with `idle_tasks.py`, and `resting_row.py` stores it. A caller awaits a job
 through `result_queries.py`, and another job through `run_result.py` and `watcher_rows.py`.
+A step waits for a `Limit` in `permits.py`.
 """

@@ -42,13 +42,13 @@ def conclude(job: JobEntry, result: object, error: BaseException | None) -> None
     job.rest.end()
     job.forget_attempt()
     is_back = error is None or is_own_failure(job, attempt)
-    job.has_bug &= is_back  # a rollback may remove it
+    job.has_bug &= is_back  # a rollback may remove a bug that only a replay meets
     if error is None or isinstance(sole_refusal(error), DomainError) or job.has_bug:
         _commit_end(job, *final_outcome(job, result, error))
         return
     if attempt.unstorable:  # the same code would repeat the step's effect in vain
         why = str(next(iter(attempt.unstorable.values())))
-        job.work.persistence.held_jobs[job.key] = why
+        job.work.held_jobs[job.key] = why
         _report_failure(job, error)
         job.work.park(job, describe(MessageError(why)))
         return
@@ -64,7 +64,7 @@ def conclude(job: JobEntry, result: object, error: BaseException | None) -> None
     text = describe(error) if is_back else _NOT_BACK + describe(error)
     if not is_back and is_last_attempt(job):
         if attempt.has_worked:  # a new step must not run more often than the job allows
-            job.work.persistence.held_jobs[job.key] = text
+            job.work.held_jobs[job.key] = text
             job.work.park(job, describe(MessageError(text)))
             return
         job.status = job.status.spared()
@@ -96,7 +96,7 @@ def is_last_attempt(job: JobEntry) -> bool:
 
 
 def is_own_failure(job: JobEntry, attempt: Attempt) -> bool:
-    """Return whether a failure is the job's own, instead of one of its replay."""
+    """Return False if an attempt failed while it replayed its way back to the job's waits."""
     status = job.status
     has_failed = status.error and not status.lost and not status.error.startswith(_NOT_BACK)
     return bool(has_failed) or attempt.fate is Fate.CANCELLED or attempt.waits.is_back

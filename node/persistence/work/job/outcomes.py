@@ -115,7 +115,7 @@ def read_outcome(
     keys = [(claim.head, key) for key in (outcome_key(work, name), *more)]
 
     def read() -> None:
-        lookup = work.persistence.client.receipts.submit_all(keys)
+        lookup = work.client.receipts.submit_all(keys)
         lookup.add_done_callback(
             lambda _: then(*lookup.result()) if work.writer.claim is claim else fenced()
         )

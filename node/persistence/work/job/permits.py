@@ -76,7 +76,7 @@ class Permit:
         self._step = step
         self._issuer = issuer
         self._job = step.attempt.entry
-        self._runtime = self._job.work.cell.runtime
+        self._runtime = self._job.work.runtime
         self._wait = f"{step.label} {WITHIN} {issuer.name}"
         self._task = cast("asyncio.Task[Any]", asyncio.current_task())
         self._is_woken = False
@@ -122,8 +122,7 @@ class Permit:
     def wake(self) -> None:
         """Make the waiting step ask its issuer again."""
         self._is_woken = True
-        if wait := self._step.attempt.waits.open.get(self._wait):
-            wait.wake()
+        self._step.attempt.waits.wake(self._wait)
 
     def _leave_unless_needed(self) -> None:
         work, question = self._job.work, NeedsPermit(self._job.key, self._wait, False)

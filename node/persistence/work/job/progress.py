@@ -34,7 +34,7 @@ class Progress(StoredMessage):
         self.message = message
         self.label: bytes | None = None
         self.is_in_step = False
-        loop = attempt.entry.work.cell.runtime.loop
+        loop = attempt.work.loop
         self.asker = LocalAsk(loop.create_future(), ANSWERS[type(message)])
 
     @property
@@ -43,7 +43,7 @@ class Progress(StoredMessage):
 
     async def handled(self) -> Any:
         """Enqueue the message, and return its reply."""
-        cell = self._attempt.entry.work.cell
+        cell = self._attempt.work.cell
         cell.push(self)
         try:
             await self.asker.future

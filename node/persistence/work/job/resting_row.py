@@ -60,7 +60,7 @@ class Rest:
         attempt.release_slot()
         renew_time_limit(job, attempt)
         work.rest(job, keeps_failures=any(step.is_queued for step in attempt.running.values()))
-        if work.cell.runtime.interrupter and not was_resting:  # as if its entity had left memory
+        if work.runtime.interrupter and not was_resting:  # as if its entity had left memory
             pipe.end()
             job.forget_attempt()
 
@@ -84,7 +84,7 @@ class Rest:
             return
         if work.writer.has_stand_ins and job.is_exclusive:
             bind_to_contact(work.writer)
-        work.cell.runtime.count("jobs: replays")
+        work.runtime.count("jobs: replays")
         work.cell.variables.copy().run(start_attempt, job, declared, job.request, is_resting=True)
 
     def store_end(self, transaction: Transaction) -> None:

@@ -93,12 +93,12 @@ class ResultWaiters:
             return
         self._waiting.setdefault(name, []).append((query, asker))
         if self._timer is None:
-            self._timer = self._work.cell.runtime.loop.call_later(CHECK_S, self._check)
+            self._timer = self._work.loop.call_later(CHECK_S, self._check)
 
     def _check(self) -> None:
         """Drop the callers that have timed out, and answer those whose key has no job left."""
         self._timer = None
-        now = self._work.cell.runtime.clock()
+        now = self._work.runtime.clock()
         for query, asker in self._take_all():
             if time_left_s(asker, now) > -CHECK_S / 2:  # its timeout still needs `silence`
                 self.add(query, asker)

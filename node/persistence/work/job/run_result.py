@@ -94,7 +94,7 @@ async def _ask(attempt: Attempt, ref: ActorRef[Any], watch: Watch, marker: bytes
             lambda transaction: _log_and_wake(entry, transaction, watch.label, outcome)
         )
     elif watch.path:
-        now = msgpack.packb(entry.work.cell.runtime.wall_clock())
+        now = msgpack.packb(entry.work.runtime.wall_clock())
         await attempt.store(lambda transaction: entry.log.set(transaction, marker, now))
 
 
@@ -151,8 +151,8 @@ def _log_and_wake(job: JobEntry, transaction: Transaction, label: str, outcome: 
         else:
             job.log.add(transaction, label, outcome)
         job.rest.rouse(transaction)
-    if job.attempt is not None and (wait := job.attempt.waits.open.get(label)):
-        wait.wake()
+    if job.attempt is not None:
+        job.attempt.waits.wake(label)
 
 
 def _commit_and_reply(
@@ -229,4 +229,4 @@ def serve_with_log(
     if job is None or job.log.is_loaded:
         store()
     else:
-        work.persistence.client.start(load_and_store)
+        work.client.start(load_and_store)

@@ -18,11 +18,7 @@ from node.actors.parts import State
 from node.actors.pipe import Pipe
 from node.persistence.errors import PersistError
 from node.persistence.receipts.run_keys import JOB_PREFIX
-from node.persistence.work.job.conclusion import (
-    attempt_ended,
-    is_last_attempt,
-    is_own_failure,
-)
+from node.persistence.work.job.conclusion import attempt_ended, is_last_attempt, is_own_failure
 from node.persistence.work.job.executions import Attempt, Fate, sole_refusal
 from node.persistence.work.job.runs import Declared, Run
 from node.persistence.work.job.state_watch import StateOwner, WatchedPipe
@@ -43,7 +39,8 @@ def start_attempt(
     method = getattr(cell.actor, declared.name)
     name = getattr(method, "__qualname__", declared.name).rpartition("<locals>.")[2]
     attempt = job.attempt = Attempt(job, name, is_blocking=declared.is_blocking)
-    attempt.waits.is_resting, attempt.is_replay = is_resting, bool(job.rest.waiting)
+    attempt.waits.is_resting = is_resting
+    attempt.is_replay = bool(job.rest.waiting)
     if not declared.is_blocking:
         note_timers(cell.runtime.loop)
     job.started_at = job.work.now()
@@ -152,11 +149,11 @@ def renew_time_limit(job: JobEntry, attempt: Attempt) -> None:
         job.deadline.cancel()
     timeout_s = job.declared and job.declared.timeout_s
     if timeout_s is not None and not attempt.waits.is_resting:
-        interrupter = job.work.cell.runtime.interrupter
+        interrupter = job.work.runtime.interrupter
         began_at = job.work.now()
         # An outage of the membership record's store must not use an attempt. It stalls the
         # journal and the job for a while before the loss of contact cancels the attempt.
-        gate = job.work.cell.runtime.gate
+        gate = job.work.runtime.gate
         stalled_before_s = gate.stalled_s()
 
         def check() -> None:
@@ -169,7 +166,7 @@ def renew_time_limit(job: JobEntry, attempt: Attempt) -> None:
             else:
                 _time_out(job, attempt, timeout_s)
 
-        loop, context = job.work.cell.runtime.loop, job.work.cell.runtime.context.copy()
+        loop, context = job.work.loop, job.work.runtime.context.copy()
         job.deadline = loop.call_later(timeout_s, check, context=context)
 
 

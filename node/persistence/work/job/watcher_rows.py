@@ -111,7 +111,7 @@ class WatcherEntry(WorkItem):
             read_for_step(self.work, self.watched, self._send, lambda: None)
 
     def _send(self, outcome: bytes | JournalDamagedError) -> None:
-        runtime, watched = self.work.cell.runtime, self.watched
+        runtime, watched = self.work.runtime, self.watched
         try:
             if isinstance(outcome, JournalDamagedError):
                 raise outcome
