@@ -12,7 +12,7 @@ from math import inf
 from typing import Any, NamedTuple
 
 from node.actors.calls.ask import LocalAsk
-from node.actors.calls.retrying import start_ask
+from node.actors.calls.pending_call import start_ask
 from node.errors import TenureError
 from node.limits.declaration import DECLARED, TYPE_NAME, Bounds
 from node.limits.queue import GRANTS_MAX, Key, Queue, Share, Ticket, Totals

@@ -8,7 +8,7 @@ from typing import Any
 from node.actors.calls.ask import LocalAsk
 from node.actors.calls.dated_keys import new_key
 from node.actors.calls.execution import hash_of
-from node.actors.calls.retrying import start_ask
+from node.actors.calls.pending_call import start_ask
 from node.actors.cell import Cell
 from node.limits.declaration import Bounds
 from node.limits.ledger import CHECK_S, Ledger

@@ -11,22 +11,22 @@ import math
 from collections.abc import Callable
 from typing import Any
 
-from node.actors.gating import frames
+from node import interpreter
 
 Restart = Callable[[], None]
 """Starts a paused timeout again, with the time that it had left."""
 
 _REPLACEMENT = "_tenure_timer"
 _DELAY_MIN_S = 0.001
-# These keep a timer that completes the future `waiter`. `wait_for` does so only in Python 3.11.
-_TIMED_WAITS = (asyncio.wait_for.__code__, vars(asyncio.tasks)["_wait"].__code__)
 
 
 def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
-    """Pause the timeouts that the coroutine is inside of and that have not expired yet."""
-    stack = frames.stack_of(coroutine)
-    restarts = [_pause_wait(call, loop) for call in stack]
-    for manager in frames.entered(stack):
+    """Pause a suspended coroutine's running timeouts, and return a function to restart each."""
+    stack = interpreter.stack_of(coroutine)
+    restarts = [
+        _pause_wait(timer, waiter, loop) for timer, waiter in interpreter.timed_waits(stack)
+    ]
+    for manager in interpreter.entered(stack):
         kind = type(manager)
         if kind is asyncio.Timeout:
             restarts.append(_pause_timeout(manager, loop))
@@ -35,20 +35,15 @@ def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
     return [restart for restart in restarts if restart is not None]
 
 
-def has_expired(coroutine: object) -> bool:
-    """Return whether a suspended coroutine is inside an `asyncio.timeout` that has expired."""
-    managers = frames.entered(frames.stack_of(coroutine))
-    return any(type(each) is asyncio.Timeout and each.expired() for each in managers)
-
-
 def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    """Pause an `asyncio.timeout`. Return None if it has no deadline or has expired."""
     when = timeout.when()
     if when is None:
         return None
     left_s = when - loop.time()
     try:
         timeout.reschedule(None)
-    except (RuntimeError, AssertionError):  # it has expired; early 3.11 releases assert
+    except (RuntimeError, AssertionError):  # the timeout has expired; early 3.11 releases assert
         return None
 
     def restart() -> None:
@@ -60,6 +55,7 @@ def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | N
 
 
 def _pause_cancel_scope(scope: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    """Pause an anyio cancel scope. Return None if it has no deadline ahead or is cancelled."""
     left_s = scope.deadline - loop.time()
     if not 0 < left_s < math.inf or scope.cancel_called:
         return None
@@ -72,19 +68,13 @@ def _pause_cancel_scope(scope: Any, loop: asyncio.AbstractEventLoop) -> Restart 
     return restart
 
 
-def _pause_wait(call: frames.Call, loop: asyncio.AbstractEventLoop) -> Restart | None:
-    frame = frames.frame_of(call)
-    if frame is None or frame.f_code not in _TIMED_WAITS:
-        return None
-    timer: Any = frame.f_locals.get("timeout_handle")
-    waiter = frame.f_locals.get("waiter")
-    if waiter is None or waiter.done() or not hasattr(timer, "when"):
-        return None
-    # The frame still refers to the first timer after an earlier pause has replaced it.
+def _pause_wait(timer: Any, waiter: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
+    """Pause the timer that ends a `wait` by completing `waiter`. Return None if it must fire."""
+    # The `wait` still refers to the first timer after an earlier pause has replaced it.
     timer = getattr(waiter, _REPLACEMENT, timer)
     left_s = timer.when() - loop.time()
     if left_s <= _DELAY_MIN_S and hasattr(waiter, _REPLACEMENT):
-        return None  # or a task that is paused at every step would never time out
+        return None  # otherwise a task that is paused at each resumption would never time out
     timer.cancel()
 
     def expire(waiter: asyncio.Future[None]) -> None:  # a job knows its timers by this argument

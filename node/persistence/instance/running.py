@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 from node.actors.call import CHILDREN, Call
 from node.actors.calls.addressed import Addressed
 from node.actors.calls.execution import EXECUTION
+from node.actors.calls.job_requests import is_from_job
 from node.actors.calls.outcomes import Repeat
 from node.actors.calls.posts import Post
-from node.actors.calls.retrying import is_from_job
 from node.actors.driving import Abandoned, Driven, Failed, Owner, drive
 from node.actors.events import Terminated
 from node.actors.figures import INTERRUPTED, OK, outcome_of
@@ -46,7 +46,7 @@ from node.persistence.state.policies import (
 from node.persistence.state.savepoints import Savepoints
 from node.persistence.work.job.keys import is_about_jobs, serve
 from node.persistence.work.job.progress import Progress
-from node.persistence.work.job.resting import wake_jobs
+from node.persistence.work.job.resting_row import wake_jobs
 from node.persistence.work.job.surveys import has_running_job
 from node.persistence.work.pending import WorkItem
 from node.serialization.domain_errors import DomainError
@@ -237,11 +237,7 @@ class Running:
         """Delay the coroutine of a handler that admission took for a plain function."""
         executor = self._executor
         try:
-            settled = executor.cell.runtime.loop.create_future()
-            executor.writer.when_settled(
-                lambda: None if settled.done() else settled.set_result(None)
-            )
-            await settled
+            await executor.writer.settled()
             if executor.transaction is not None:
                 executor.transaction.began_at = executor.cell.runtime.clock()
             claim = executor.writer.claim

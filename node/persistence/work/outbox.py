@@ -20,8 +20,8 @@ from typing import Any, cast
 
 from node.actors.calls.addressed import check_work
 from node.actors.calls.ask import LocalAsk
+from node.actors.calls.pending_call import start_ask
 from node.actors.calls.posts import QUEUE_ID_BYTES, Post
-from node.actors.calls.retrying import start_ask
 from node.actors.ref import ActorRef
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, AskTimeoutError, HostLostError, TenureError
@@ -81,7 +81,6 @@ class OutboxEntry(WorkItem):
 
     @property
     def rules(self) -> Rules:
-        """Those of all outbox messages."""
         return _RULES
 
     @property
@@ -90,7 +89,7 @@ class OutboxEntry(WorkItem):
 
     @property
     def number(self) -> bytes:
-        """Its place among the sender's messages."""
+        """The message's sequence number among those of its sender."""
         return self.key[len(self.PREFIX) :]
 
     @property
@@ -101,12 +100,12 @@ class OutboxEntry(WorkItem):
     def recipient(self) -> ActorRef[Any]:
         """Return the recipient's ref. Raises `SettingsError` if this member cannot route to it."""
         directions = payloads.split(self.data, str, list, bytes)[1]
-        return ref_at(self.work.cell.runtime, self.path, directions)
+        return ref_at(self.work.runtime, self.path, directions)
 
     def added(self, transaction: Transaction | None) -> None:
         """Join a queue after a recovery. `send` has done that for a new row."""
         if transaction is None:
-            queue = _queues(self.work).append(self)
+            queue = _ensure_queues(self.work).append(self)
             if queue.is_busy:
                 self.is_known = self.status is NEW  # only a head can have a record
             else:
@@ -114,14 +113,14 @@ class OutboxEntry(WorkItem):
                 self.work.arm(self)
 
     def withheld(self) -> None:
-        """Find out whether it has to hold up its queue."""
+        """Check whether this withheld message has to hold up its queue; see `examine`."""
         if self.is_current:
-            _queues(self.work).by_path[self.path].examine()
+            _ensure_queues(self.work).by_path[self.path].examine()
 
     def fire(self) -> None:
         """Begin a round after a recovery or a backoff."""
         if self.is_current:
-            _queues(self.work).by_path[self.path].start()
+            _ensure_queues(self.work).by_path[self.path].start()
 
 
 @dataclass(slots=True, eq=False)
@@ -145,12 +144,12 @@ class RefusedEntry(MessageEntry):
 
     def content(self) -> Undeliverable:
         _, answer, payload = payloads.split(self.data, str, bytes, bytes)
-        recipient = self.work.cell.runtime.ref_at(None, self.path)
+        recipient = self.work.runtime.ref_at(None, self.path)
         error = payloads.decode_outcome(answer)[1] or DomainError()
         return Undeliverable(recipient, payloads.decode_message(self.kind, payload), error)
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
-        """See `StoredMessage`. Without a handler it has become a dead letter."""
+        """Retry after a failed handler. If the actor has no handler, log and delete the row."""
         if transaction is not None:
             MessageEntry.put_back(self, transaction, why)
             return
@@ -172,6 +171,7 @@ class OutboxQueue:
         "_timeout_s",
         "_unanswered",
         "_window",
+        "_work",
         "entries",
         "is_busy",
         "path",
@@ -186,6 +186,7 @@ class OutboxQueue:
         self.size = 0
         self.is_busy = False  # a round, a backoff or the commit of a refusal is in progress
         self._queues = queues
+        self._work = queues.work
         self._id = blake2b(
             payloads.join(*queues.work.name, path), digest_size=QUEUE_ID_BYTES
         ).digest()
@@ -206,7 +207,7 @@ class OutboxQueue:
 
     def start(self) -> None:
         """Begin a round if there is something to send."""
-        work, entries = self._queues.work, self.entries
+        work, entries = self._work, self.entries
         self.is_busy = work.queues is self._queues and bool(entries) and entries[0].is_durable
         if not self.is_busy:
             return
@@ -216,7 +217,7 @@ class OutboxQueue:
         try:
             ref = self.ref = self.ref or entries[0].recipient()
         except TenureError as error:
-            self._failed(entries[0], error)
+            self._retry_later(entries[0], error)
             return
         self._queues.sending += 1
         size, after, runtime = 0, b"", ref._runtime
@@ -242,10 +243,11 @@ class OutboxQueue:
         self._unanswered = len(self._asks)
 
     def examine(self) -> None:
-        """Go on past a withheld head, unless it may be what has ended the sender's host."""
-        work, head = self._queues.work, self.entries[0]
+        """On a stand-in, unblock a withheld queue: send its messages if their recipient's member
+        has survived, or else delete those that the recipient has already handled."""
+        work, head = self._work, self.entries[0]
         absence = work.writer.absence
-        runtime: Any = work.cell.runtime
+        runtime: Any = work.runtime
         router = runtime.router(self.path, 0)
         if absence is None or not absence.is_lasting or router is None:
             return
@@ -255,11 +257,11 @@ class OutboxQueue:
             work.arm(head)
         elif stream := router.stream_at(self.path):
             name = work.name._replace(type_name=stream[0], entity_id=stream[1].encode())
-            work.persistence.client.start(lambda: self._skip_handled(head, name))
+            work.client.start(lambda: self._skip_handled(head, name))
 
     async def _skip_handled(self, head: OutboxEntry, recipient: Name) -> None:
-        """End the messages that were handled, but whose rows the host has not deleted."""
-        mark = await stored_mark(self._queues.work.persistence.client, recipient, self._id)
+        """Read the recipient's mark, and end the withheld messages that it shows as handled."""
+        mark = await stored_mark(self._work.client, recipient, self._id)
         if not (head.is_current and head.is_withheld):
             return
         proven = (reply_from(mark, entry.number) for entry in self.entries)
@@ -267,31 +269,32 @@ class OutboxQueue:
             self._finish(replies)
 
     def cancel(self) -> None:
-        """End the round in progress."""
+        """Cancel the asks of the round in progress. Their messages stay in the queue."""
         asks, self._asks = self._asks, []
         for ask in asks:
             ask.future.cancel()
-            self._release(ask)
+            self._forget_direct_ask(ask)
 
-    def _release(self, ask: LocalAsk) -> None:
+    def _forget_direct_ask(self, ask: LocalAsk) -> None:
         if self._is_direct and self.ref is not None:
             self.ref._runtime.ask_timers.remove(ask)
             if ask.corr:  # the recipient has moved meanwhile
                 self.ref._runtime.remote.forget(ask)
 
     def _replied(self, _outcome: object) -> None:
+        """Count one reply, and finish the round if that was the last."""
         self._unanswered -= 1
         if self._asks and not self._unanswered:
             asks, self._asks = self._asks, []
             self._queues.sending -= 1
             for ask in asks:
-                self._release(ask)
+                self._forget_direct_ask(ask)
             self._finish([ask.error or ask.value for ask in asks])
 
     def _finish(self, replies: list[object]) -> None:
-        """Delete the rows up to the first that was not handled, and go on."""
-        work = self._queues.work
-        runtime = work.cell.runtime
+        """End a round: delete the rows before the first that was not handled, and go on."""
+        work = self._work
+        runtime = work.runtime
         self._window = ROUND_MESSAGES if replies[0] is True else 1
         for index, reply in enumerate(replies):
             entry = self.entries[0]
@@ -304,22 +307,22 @@ class OutboxQueue:
                 if self._is_direct and not isinstance(reply, ActorFailedError):
                     self._is_direct = False
                     break
-                self._failed(entry, reply)
+                self._retry_later(entry, reply)
                 return
             self._queues.remove(entry)
             work.delete_soon(entry)
             runtime.count("outbox: delivered")
             self._timeout_s = TIMEOUT_S
-        self._go_on()
+        self._start_next_round()
 
     def _refused(self, error: DomainError) -> None:
-        """Store the refusal before the next round, at which the recipient forgets it."""
-        self._queues.work.cell.runtime.count("outbox: refused")
+        """Replace the refused head with an `Undeliverable`, before the recipient forgets why."""
+        self._work.runtime.count("outbox: refused")
         self.drop_head(error)
 
     def drop_head(self, error: DomainError | None) -> None:
         """End the first message, with an `Undeliverable` for `error`. Go on once that is stored."""
-        work, entry = self._queues.work, self.entries[0]
+        work, entry = self._work, self.entries[0]
         changes: dict[bytes, WorkItem | None] = {entry.key: None}
         if error is not None:
             key = RefusedEntry.PREFIX + entry.number
@@ -331,19 +334,19 @@ class OutboxQueue:
         self._queues.remove(entry)
         self.is_busy = True
         self._dropping += 1
-        work.write(changes, self._dropped)
+        work.write(changes, self._drop_confirmed)
 
-    def _dropped(self) -> None:
+    def _drop_confirmed(self) -> None:
         self._dropping -= 1
         if not self._dropping:
-            self._go_on()
+            self._start_next_round()
 
-    def _go_on(self) -> None:
+    def _start_next_round(self) -> None:
         self.start()
         self._queues.drop_if_idle(self)
 
-    def _failed(self, head: OutboxEntry, error: Exception) -> None:
-        work, waited_s = self._queues.work, 0.0
+    def _retry_later(self, head: OutboxEntry, error: Exception) -> None:
+        work, waited_s = self._work, 0.0
         cell = work.cell
         cell.runtime.count("outbox: failed attempts")
         text = "an outbox message was not handled and will be sent again"
@@ -420,7 +423,7 @@ def queues_of(work: PendingWork) -> OutboxQueues | None:
     return cast("OutboxQueues | None", work.queues)
 
 
-def _queues(work: PendingWork) -> OutboxQueues:
+def _ensure_queues(work: PendingWork) -> OutboxQueues:
     queues = work.queues = queues_of(work) or OutboxQueues(work)
     return queues
 
@@ -428,20 +431,20 @@ def _queues(work: PendingWork) -> OutboxQueues:
 def send(
     work: PendingWork, transaction: Transaction, recipient: ActorRef[Any], message: object
 ) -> None:
-    """Add a message to the transaction."""
+    """Add an outbox message to the transaction. It is sent once that is durable."""
     persistence, claim = work.persistence, work.writer.claim
     assert claim is not None
-    persistence.client.journal.require("an outbox")
+    work.require_values("an outbox")
     path = _stable_path(work, recipient)
     check_work(message, path)
     kind, payload = records.encode_message(message)
-    router: Any = work.cell.runtime.router(path, 0)
+    router: Any = work.runtime.router(path, 0)
     data = payloads.join(path, [] if router is None else router.directions_to(path), payload)
     _check_limits(work, path, len(data))
     key = OutboxEntry.PREFIX + _NUMBER.pack(claim.head.epoch, next(persistence.numbers))
     entry = OutboxEntry(work, key, kind, data, work.now(), path)
     work.stage(transaction, key, entry)
-    queues = _queues(work)
+    queues = _ensure_queues(work)
     queue = queues.append(entry)
     if recipient.is_local and not recipient.uid:  # it is routed, and so outlives any instance
         queue.ref = recipient
@@ -466,7 +469,7 @@ def _stable_path(work: PendingWork, recipient: ActorRef[Any]) -> str:
             f"invalid recipient {recipient!r:.80}: expected the ref of an entity or a singleton, "
             f"as in outbox.send(accounts['42'], message)"
         )
-    runtime: Any = work.cell.runtime
+    runtime: Any = work.runtime
     router, path = runtime.router(recipient.path, 0), recipient.path
     if router is not None and router.stream_at(path) is not None:
         return path

@@ -13,7 +13,7 @@ from node.persistence.work.begun import BegunEntry
 from node.persistence.work.job.ended import EndedEntry
 from node.persistence.work.job.entry import FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
-from node.persistence.work.job.watchers import WatcherEntry
+from node.persistence.work.job.watcher_rows import WatcherEntry
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem, prefix_of
@@ -45,7 +45,7 @@ class UnknownItem(WorkItem):
         return self.key.hex()
 
     def check(self) -> None:
-        """Always raise."""
+        """Raise `MessageError`, which keeps the row parked."""
         raise MessageError("its kind is unknown; a later release may have written it")
 
 
@@ -146,7 +146,7 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
         for entry in failed:
             kind, status = kind_of(entry.key), entry.status
             if kind in totals:
-                failing_s = work.cell.runtime.wall_clock() - status.since
+                failing_s = work.runtime.wall_clock() - status.since
                 totals[kind]["failing"] += 1
                 totals[kind]["oldest_s"] = max(totals[kind]["oldest_s"], failing_s)
             if len(failing) < FAILING_LISTED_MAX:

@@ -7,7 +7,7 @@ The rows of running jobs stay due, so that the next host finds them at once. If 
 poll reads only the rows that have become due since the last one. A scan of all rows follows when a
 shard opens, when an actor stops with due work, and otherwise at a bounded rate.
 
-Polls never wait for a `Backlog`. A `Lane` that was full reads its further rows by itself.
+Polls never wait for a `Backlog`. A `DueQueue` that was full reads its further rows by itself.
 """
 
 from __future__ import annotations
@@ -24,12 +24,11 @@ from lease.backoff import doubled_s
 from node.actors.routing import Starter
 from node.journal.store import Due, Name, RowKind
 from node.persistence.commits.client import JournalClient
-from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.due.backlog import Backlog, Wakeable
-from node.persistence.work.due.lanes import DueRow, Lane
+from node.persistence.work.due.due_queue import DueQueue, DueRow
 from node.persistence.work.due.slots import Slots
 from node.persistence.work.due.turns import Turns
-from node.persistence.work.job.surveys import longest_drain_s
+from node.persistence.work.job.surveys import has_running_job, longest_drain_s
 from node.persistence.work.pending import PendingWork
 
 POLL_S = 1.0
@@ -68,29 +67,29 @@ class PolledType:
     still_due: dict[DueRow, tuple[int, float]] = field(default_factory=dict)
 
     @property
-    def lanes(self) -> dict[RowKind, Lane]:
-        """Those of its backlog."""
-        return {} if self.backlog is None else self.backlog.lanes
+    def queues(self) -> dict[RowKind, DueQueue]:
+        """The due queues of this type, by kind of work."""
+        return {} if self.backlog is None else self.backlog.queues
 
     def starts_of(self, row: DueRow) -> tuple[int, float]:
         """Return how often a row has started its entity, and when it may again."""
         return self.still_due.get(row) or self.starts.get(row, (0, -math.inf))
 
     def keep_starts(self, due: Due) -> None:
-        """Remember the starts of rows that are still due beyond the end of the scan."""
-        for kind in self.lanes if self.starts else ():
+        """Carry the start counts of a row that is still due over to the next scan."""
+        for kind in self.queues if self.starts else ():
             if (row := DueRow(due, kind)) in self.starts:
                 self.still_due.setdefault(row, self.starts[row])
 
     def forget_starts(self, row: DueRow) -> None:
-        """Note that a row has not started its entity in vain."""
+        """Reset a row's start count and backoff, because its job has got a slot."""
         self.starts.pop(row, None)
         self.still_due.pop(row, None)
 
 
 class _Page(NamedTuple):
     listed: list[Due]
-    rows: list[DueRow]  # those that may need a lane
+    rows: list[DueRow]  # those that may need a queue
     is_full: bool
 
 
@@ -116,6 +115,7 @@ class DuePoller:
         self.suspects: set[Name] = set()
         self._for_others: dict[str, PolledType] = {}
         self._client = client
+        self._runtime = client.runtime
         self._turns = turns
         self._cluster = cluster
         self._executors = executors
@@ -128,7 +128,7 @@ class DuePoller:
     def rewind(self, type_name: str, kind: RowKind) -> None:
         """Scan a type's due rows again, as soon as one of this kind could start its entity."""
         for source in filter(None, (self._for_others.get(type_name), self.sources.get(type_name))):
-            (source.lanes.get(kind) or source).must_scan = True
+            (source.queues.get(kind) or source).must_scan = True
 
     def shard_opened(self, type_name: str) -> None:
         """Scan a type's due rows again. That begins a little later, as shards open in groups."""
@@ -136,7 +136,7 @@ class DuePoller:
             source.must_scan = True
         if source := self.sources.get(type_name):
             source.must_scan = source.has_new_shard = True
-            self._client.runtime.loop.call_later(HURRIED_S, self._hurried.set)
+            self._runtime.loop.call_later(HURRIED_S, self._hurried.set)
 
     def poll_for_others(self, type_name: str, source: PolledType) -> None:
         """Also poll the shards of a type that this member stands in for, beginning now."""
@@ -183,12 +183,13 @@ class DuePoller:
                 await self._client.attempt("poll", self._client.journal.identity)
 
     def _report_busy(self) -> None:
-        if (now := self._client.runtime.clock()) < self._report_at:
+        """Tell each sharded type which of its entities run jobs, and their longest `drain_s`."""
+        if (now := self._runtime.clock()) < self._report_at:
             return
         self._report_at = now + POLL_S / 2
         busy = dict[str, dict[str, float]]()
         for work in self._working:
-            if any(job.has_record for job in work.rows(JOB_PREFIX).values()):
+            if has_running_job(work):
                 drains_s = busy.setdefault(work.name.type_name, {})
                 drains_s[work.name.entity_id.decode()] = float(longest_drain_s(work))
         for type_name, drains_s in busy.items():
@@ -196,6 +197,7 @@ class DuePoller:
                 source.report_busy(drains_s)
 
     def _next_sources(self) -> list[tuple[str, PolledType, list[int] | None]]:
+        """Return the types to poll now: all with local shards, and the next few of the others."""
         sharded: list[tuple[str, PolledType, list[int] | None]] = []
         others: list[tuple[str, PolledType, list[int] | None]] = []
         for type_name, source in (*self._for_others.items(), *self.sources.items()):
@@ -209,10 +211,11 @@ class DuePoller:
         return sharded + others[start : self._turn]
 
     async def _poll(self, type_name: str, source: PolledType, shards: list[int] | None) -> bool:
-        """Read a page for each purpose, and return whether more should follow soon."""
+        """Read a page each of a type's scan, its new rows and its empty queues. Return whether the
+        next poll should follow soon."""
         if source.backlog is None and source.start is not None:
             source.backlog = Backlog(
-                self._client.runtime,
+                self._runtime,
                 self._turns,
                 source.start,
                 self._executors,
@@ -235,18 +238,18 @@ class DuePoller:
                 return False
             await self._offer(source, page)
             has_more |= page.is_full
-        for kind, lane in list(source.lanes.items()):
-            if lane.needs_page and (first := lane.unread) is not None:
+        for kind, queue in list(source.queues.items()):
+            if queue.needs_page and (first := queue.unread) is not None:
                 if (page := await read(first._replace(stream=first.stream - 1))) is None:
                     return False
-                lane.has_read(page.listed[-1] if page.is_full else None)
-                await self._add(source, [row for row in page.rows if row.kind == kind])
-                has_more |= lane.needs_page
+                queue.has_read(page.listed[-1] if page.is_full else None)
+                await self._enqueue_rows(source, [row for row in page.rows if row.kind == kind])
+                has_more |= queue.needs_page
         return has_more
 
     def _begin_scan_if_due(self, source: PolledType) -> None:
-        is_asked = any(lane.must_scan and lane.is_drained for lane in source.lanes.values())
-        is_due = is_asked or source.must_scan or self._client.runtime.clock() >= source.scan_at
+        is_asked = any(queue.must_scan and queue.is_drained for queue in source.queues.values())
+        is_due = is_asked or source.must_scan or self._runtime.clock() >= source.scan_at
         if not is_due or source.scanned is not None:
             return
         source.cursor = None
@@ -254,10 +257,10 @@ class DuePoller:
         source.must_scan = False
         source.is_taking_over = source.has_new_shard
         source.has_new_shard = False
-        for lane in source.lanes.values():
-            lane.must_scan = False
+        for queue in source.queues.values():
+            queue.must_scan = False
             if source.is_taking_over:  # the new shard's rows may be the oldest
-                lane.clear()
+                queue.clear()
 
     def _scanned(self, source: PolledType, page: _Page) -> bool:
         """Move the scan past a page, and return whether another should follow soon."""
@@ -266,8 +269,9 @@ class DuePoller:
         source.cursor = page.listed[-1] if page.listed else source.cursor
         if page.is_full:
             return True
-        pause_s = min(scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S)
-        source.scan_at = self._client.runtime.clock() + pause_s
+        held_s = self._runtime.held_s()
+        pause_s = min(scanned / RESCAN_ROWS_PER_S, RESCAN_MAX_S, held_s or math.inf)
+        source.scan_at = self._runtime.clock() + pause_s
         source.newest = source.cursor  # the store's clock may have gone back
         source.is_taking_over = False
         source.starts = source.still_due
@@ -278,7 +282,7 @@ class DuePoller:
     async def _read(
         self, type_name: str, source: PolledType, shards: list[int] | None, after: Due | None
     ) -> _Page | None:
-        """Return None if the journal fails."""
+        """Return the page of due rows that follows `after`, or None if the journal fails."""
         journal, count = self._client.journal, source.shard_count if shards else None
 
         async def request(limit: int) -> _Page:
@@ -292,10 +296,10 @@ class DuePoller:
         if page is None:
             return None
         for row in page.rows:
-            if row.kind not in source.lanes:
-                source.lanes[row.kind] = Lane(PAGE, self._slots_of(type_name, row.kind))
-        now = self._client.runtime.clock()
-        rows = [row for row in page.rows if not source.lanes[row.kind].has(row)]
+            if row.kind not in source.queues:
+                source.queues[row.kind] = DueQueue(PAGE, self._slots_of(type_name, row.kind))
+        now = self._runtime.clock()
+        rows = [row for row in page.rows if not source.queues[row.kind].has(row)]
         return page._replace(rows=[row for row in rows if now >= source.starts_of(row)[1]])
 
     async def _rows_of(self, source: PolledType, listed: list[Due]) -> list[DueRow]:
@@ -308,6 +312,8 @@ class DuePoller:
             return []
         found = await self._client.journal._due_kinds(wanted)
         self.knows_kinds = found is not None
+        if found and self._runtime.held_s():  # a reminder would start its entity in vain
+            found = [[kind for kind in kinds if kind.prefix] for kinds in found]
         return [
             DueRow(due, kind)
             for due, kinds in zip(wanted, found or [[_ANY_KIND]] * len(wanted), strict=True)
@@ -316,7 +322,7 @@ class DuePoller:
         ]
 
     async def _offer(self, source: PolledType, page: _Page) -> None:
-        """Pass a page to the running actors and to all lanes."""
+        """Wake the running actors on a page of due rows, and queue the entities to start."""
         rows = []
         for due in page.listed:
             source.keep_starts(due)
@@ -327,22 +333,24 @@ class DuePoller:
             newest = source.newest = max(page.listed[-1], source.newest or page.listed[-1])
             if source.is_taking_over or source.has_new_shard:
                 source.taken_over = newest
-            rows = [row for row in page.rows if not source.lanes[row.kind].defers(row, newest)]
-        await self._add(source, rows)
+            rows = [row for row in page.rows if not source.queues[row.kind].defers(row, newest)]
+        await self._enqueue_rows(source, rows)
 
-    async def _add(self, source: PolledType, rows: list[DueRow]) -> None:
+    async def _enqueue_rows(self, source: PolledType, rows: list[DueRow]) -> None:
         if source.screen is not None:
             wanted = set(await source.screen([r for r in rows if r.name not in self._executors]))
             rows = [row for row in rows if row.name in wanted]
         for row in rows:
-            source.lanes[row.kind].add(row)
+            source.queues[row.kind].add(row)
         if source.backlog is not None:
             source.backlog.advance()
 
     def _started(self, source: PolledType, row: DueRow) -> None:
+        """Count that a row starts its entity, and back off before it may do so again."""
         count, _ = source.starts_of(row)
         is_taken_over = source.taken_over is not None and row.due <= source.taken_over
         if is_taken_over and not count and row.name not in self._executors:
             self.suspects.add(row.name)
         delay_s = doubled_s(WAKE_BACKOFF_S, count, WAKE_BACKOFF_MAX_S)
-        source.still_due[row] = count + 1, self._client.runtime.clock() + delay_s
+        may_be_held = row.kind == _ANY_KIND and self._runtime.held_s() > 0
+        source.still_due[row] = count + (not may_be_held), self._runtime.clock() + delay_s
