@@ -17,12 +17,17 @@ from node.persistence.formats.upgrades import Upgrades
 from node.serialization.signatures import signature_of
 
 Json = dict[str, Any]
+_FORMS = (
+    ("without --at or --since", ""),
+    ("with --at", ", earlier: State"),
+    ("with --since", ", before: State, after: State"),
+)
 
 
 class RepairFunction:
-    """The constructor raises `SettingsError`."""
+    """It takes a state and as many `others`. The constructor raises `SettingsError`."""
 
-    def __init__(self, spec: str, *, has_time: bool) -> None:
+    def __init__(self, spec: str, *, others: int) -> None:
         module, _, name = spec.partition(":")
         if not (module and name):
             raise SettingsError(f"invalid function {spec!r}: expected MODULE:FUNCTION")
@@ -34,18 +39,14 @@ class RepairFunction:
             raise SettingsError(f"cannot use {spec}: {error}") from None
         self._takes_id = "entity_id" in names[1:]
         given = [hints.get(each) for each in names if each != "entity_id"]
-        if (
-            len(given) != 1 + has_time
-            or None in given
-            or inspect.iscoroutinefunction(self._function)
-        ):
-            earlier = ", earlier: State" if has_time else ""
+        if len(given) != 1 + others or None in given or inspect.iscoroutinefunction(self._function):
+            case, more = _FORMS[others]
             raise SettingsError(
-                f"{spec} has the wrong signature: with{'' if has_time else 'out'} --at, write "
-                f"def {name}(state: State{earlier}) -> State"
+                f"{spec} has the wrong signature: {case}, write "
+                f"def {name}(state: State{more}) -> State"
             )
         self._names = [each for each in names if each != "entity_id"]
-        self._takes_none = has_time and type(None) in typing.get_args(given[1])
+        self._takes_none = others and type(None) in typing.get_args(given[1])
         self._annotation = given[0]
         self._forms: dict[int, StateForm] = {}
 
@@ -64,23 +65,26 @@ class RepairFunction:
         form = self.form(page["version"])
         kind = Kind(CHANGED, b64decode(row.get("shape") or page["shape"]))
         stored = kind, b64decode(row["state"])
-        states = [form.load(stored)]
-        if "earlier" in row:
-            states.append(form.load((kind, b64decode(row["earlier"]))))
-        elif self._takes_none:
-            states.append(None)
-        elif len(self._names) > 1:
-            return None
-        given = dict(zip(self._names, states, strict=True))
-        before = form.dump(states[0])  # the function may change it in place
-        try:
-            new = self._function(**given, **({"entity_id": entity_id} if self._takes_id else {}))
-        except (Exception, SystemExit) as error:  # noqa: BLE001 - user code
-            raise MessageError(f"the function raised {describe(error)}") from None
+        new = form.load(stored)
+        before = form.dump(new)  # the function may change it in place
+        for others in row.get("series") or [[row.get("earlier")] * (len(self._names) - 1)]:
+            if None in others and not self._takes_none:
+                if "series" in row:
+                    raise MessageError("one of these calls has created it; let `before` admit None")
+                return None
+            states = (each and form.load((kind, b64decode(each))) for each in others)
+            new = self._call(entity_id, new, *states)
+            if new is None and form.dump(new) != before:
+                raise MessageError("the function returned None; it must return the state")
         data = form.dump(new)
-        if new is None and data != before:
-            raise MessageError("the function returned None; it must return the state")
         form.check(new, data)
         if data == before:
             return None
         return b64encode(data).decode(), first_of(differences(form.load(stored), new, "state"))
+
+    def _call(self, entity_id: str, *states: object) -> object:
+        given = dict(zip(self._names, states, strict=True))
+        try:
+            return self._function(**given, **({"entity_id": entity_id} if self._takes_id else {}))
+        except (Exception, SystemExit) as error:  # noqa: BLE001 - user code
+            raise MessageError(f"the function raised {describe(error)}") from None

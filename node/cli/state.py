@@ -18,13 +18,17 @@ from node.exit_codes import OK, USAGE
 
 FILE_BYTES_MAX = 64 << 20  # with its indentation
 _EXPORT = frozenset({"name", "seq", "version"})
+_PERIOD = frozenset({"since", "until", "method"})
 _USAGES = {
     "get": ("NAME [--at TIME]; redirect its output to a file", {"at"}),
     "set": ("NAME FILE [--if-seq N]", {"file", "if_seq"}),
     "history": ("NAME [--limit N]", {"limit"}),
     "repair": (
-        "TYPE MODULE:FUNCTION [--at TIME] [--dry-run] [--label TEXT]",
-        {"file", "at", "dry_run", "label"},
+        (
+            "TYPE [MODULE:FUNCTION] --since TIME --until TIME --method NAME, or TYPE "
+            "MODULE:FUNCTION [--at TIME] [--include-changed]; and [--dry-run] [--label TEXT]"
+        ),
+        {"file", "at", "dry_run", "label", "include_changed", *_PERIOD},
     ),
 }
 
@@ -32,7 +36,7 @@ _USAGES = {
 def add_state_arguments(parser: argparse.ArgumentParser) -> None:
     """Declare the arguments of all actions."""
     add = parser.add_argument
-    text = "print the state, replace it, list its changes, or run a function over a type's states"
+    text = "print the state, replace it, list its changes, or repair a type's states"
     add("action", metavar="|".join(_USAGES), choices=_USAGES, help=text)
     add("name", metavar="NAME", help="TYPE/ID of an entity; TYPE for a singleton, and for repair")
     text = "for set: the edited output of get, or - for stdin; for repair: MODULE:FUNCTION"
@@ -41,10 +45,16 @@ def add_state_arguments(parser: argparse.ArgumentParser) -> None:
     add("--if-seq", metavar="N", type=int, help=text)
     text = "for get and repair: the state at this time, such as 2026-03-01T09:30:00Z"
     add("--at", metavar="TIME", type=_time, help=text)
+    add("--since", metavar="TIME", type=_time, help="for repair: when the bad code first ran")
+    add("--until", metavar="TIME", type=_time, help="for repair: when the bad code last ran")
+    text = "for repair: a method whose changes were wrong, or '*' for all; can be repeated"
+    add("--method", metavar="NAME", action="append", help=text)
+    text = "for repair: also take the states that have changed since the command first ran"
+    add("--include-changed", action="store_true", default=None, help=text)
     add("--limit", metavar="N", type=int, help="for history: print only the latest changes (all)")
     text = "for repair: show counts and sample differences; change nothing"
     add("--dry-run", action="store_true", default=None, help=text)
-    text = "for repair: each label changes an entity once (default: the function and --at)"
+    text = "for repair: change even what a run with another label has repaired"
     add("--label", metavar="TEXT", help=text)
 
 
@@ -65,8 +75,13 @@ def misuse_of_state(arguments: argparse.Namespace) -> str:
     usage, allowed = _USAGES[arguments.action]
     options = {name for _, names in _USAGES.values() for name in names}
     given = {name for name in options if getattr(arguments, name) is not None}
-    if given - allowed or ("file" in allowed - given):
+    needed = allowed & {"file"}
+    if given & _PERIOD:
+        needed, allowed = set(_PERIOD), allowed - {"at", "include_changed"}
+    if given - allowed or needed - given:
         return f"{arguments.action} takes {usage}"
+    if "since" in given and arguments.since >= arguments.until:
+        return "--since must be before --until"
     return "--limit must be 1 or more" if "limit" in given and arguments.limit < 1 else ""
 
 
@@ -77,6 +92,8 @@ def run_state(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     if arguments.action == "get":
         time = {} if arguments.at is None else {"at": arguments.at}
         found = get(route("/state", name=arguments.name, **time), COMMAND_S)
+        if text := found.pop("note", ""):
+            note(text)
         print(json.dumps(found, indent=2))
         if "problem" in found:
             note(f"its actor cannot start{' with it' if time else ''}: {found['problem']}")
@@ -86,6 +103,8 @@ def run_state(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     except (OSError, MessageError) as error:
         return fail(f"cannot use {arguments.file}: {error}", USAGE)
     done = post("/state/set", change | {"timeout_s": arguments.timeout_s}, COMMAND_S)
+    if "note" in done:
+        note(f"{done['note']}; check the effects of its calls")
     line = f"replaced the state of {done['name']}, which now has seq {done['seq']}"
     print(json.dumps(done) if arguments.json else printable(line))
     return OK

@@ -1,28 +1,45 @@
-"""`tenure state repair`: run a function over the stored states of a type, page by page.
+"""`tenure state repair`: take back a period, or run a function over a type's states, page by page.
 
-It keeps no position: each entity stores the repair's name with its new state. A member stores a
-result only if the state is still the one that was read. Otherwise the function runs again.
+Each entity stores the repair's name with its new state. A member stores a result only if the state
+is still the one that was read. Otherwise the function runs again. Without a period, the journal
+also keeps where the first run began, and a later run leaves alone what has changed since.
 """
 
 from __future__ import annotations
 
 import argparse
+import threading
+import time
 from base64 import b64encode
 from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
+from lease.terminal import note
 from node.cli.migrate import paced, print_line
 from node.cli.repair_function import RepairFunction
 from node.cli.state_history import diff_lines
+from node.cli.usage import fail
 from node.errors import MessageError
 from node.exit_codes import FAILED, OK
 
 ATTEMPTS = 10  # for a state that keeps changing
 SAMPLES = 5
 BATCH_BYTES = 512 << 10
+BATCH_FIRST, BATCH_MAX = 8, 128  # entities
+BATCH_S = 2.0  # a batch shrinks if it takes longer, as with long histories
+REPORT_EVERY_S = 5.0
 _REPEATED = (409, 504)  # after an unknown outcome, the next read shows the repair's name
 _OUTCOMES = ("repaired", "unchanged", "already", "skipped", "failed")
+_AT = (
+    "warning: going back to --at also reverts the correct changes since then; to take back only "
+    "the wrong ones, pass --since, --until and --method instead"
+)
+_OLDER = (
+    "members of an older release can neither repair a period nor guard a second run: finish the "
+    "upgrade, or pass a function with --include-changed"
+)
+_CHANGED = "it has changed since this repair first ran; if it is wrong, pass --include-changed"
 
 Json = dict[str, Any]
 
@@ -33,19 +50,69 @@ class Repair:
     def __init__(self, arguments: argparse.Namespace, post: Callable[[str, Json], Json]) -> None:
         self._arguments = arguments
         self._post = post
-        self._function = RepairFunction(arguments.file, has_time=arguments.at is not None)
-        name = arguments.label or arguments.file + (f" at {arguments.at}" if arguments.at else "")
+        spec, others = arguments.file, 2 if arguments.since else int(bool(arguments.at))
+        self._function = RepairFunction(spec, others=others) if spec else None
+        name = arguments.label or (f"{spec} at {arguments.at}" if arguments.at else spec)
+        if arguments.since:
+            name = f"of a period {arguments.label or ''}".rstrip()
         self._order = {"type": arguments.name, "repair": name}
+        self._position: int | None = None  # up to which `_changed` is complete, in a later run
+        self._changed: set[str] = set()
+        self._unknown: set[str] = set()  # methods that neither the class nor a commit has named
+        self._batch = BATCH_FIRST
+        self._asked_at: float | None = None  # while a reply is due
         self._tally = Counter[str]()
 
     def run(self) -> int:
         """Return 1 if an entity was skipped or has failed."""
+        has_ended = threading.Event()
+        reporter = threading.Thread(target=self._report, args=(has_ended,), daemon=True)
+        reporter.start()
+        try:
+            return self._run()
+        finally:
+            has_ended.set()
+            reporter.join()
+
+    def _report(self, has_ended: threading.Event) -> None:
+        """Show progress within a page, also while a request blocks."""
+        while not has_ended.wait(REPORT_EVERY_S):
+            waited_s = time.monotonic() - (self._asked_at or time.monotonic())
+            wait = f"; waiting {waited_s:.0f} s for a member, which may be overloaded"
+            note(self._progress() + (wait if waited_s > BATCH_S else ""))
+
+    def _run(self) -> int:
+        arguments, tally = self._arguments, self._tally
+        if arguments.at:
+            note(_AT)
+        if not self._ask("ids").get("has_periods"):
+            if not arguments.include_changed:
+                return fail(_OLDER, FAILED)
+        elif arguments.since:
+            self._open_period()
+        else:
+            self._find_first_run()
         for page in paced(lambda after: self._ask("ids", after=after), self._progress):
             self._repair_all(page["ids"])
-        arguments, tally = self._arguments, self._tally
         totals = {each: tally[each] for each in _OUTCOMES} | {"dry_run": bool(arguments.dry_run)}
         print_line(arguments, totals, f"{arguments.name}: {self._progress()}")
-        return FAILED if tally["skipped"] or tally["failed"] else OK
+        for method in sorted(self._unknown):
+            note(f"found no call of {method!r} to repair; `tenure state history` shows the names")
+        return FAILED if tally["skipped"] or tally["failed"] or self._unknown else OK
+
+    def _open_period(self) -> None:
+        given = self._arguments
+        found = self._ask("period", since=given.since, until=given.until, methods=given.method)
+        self._order |= {"period": found["period"], "version": found["version"]}
+        self._unknown = set(found["unknown"])
+
+    def _find_first_run(self) -> None:
+        """Learn where this repair first ran, or store that it does so now."""
+        first = self._ask("began")["position"]
+        if first is None and not self._arguments.dry_run:
+            self._ask("began", position=self._read_changes(0, set()))
+        elif not self._arguments.include_changed:
+            self._position = first
 
     def _progress(self) -> str:
         tally, verb = self._tally, "would be repaired" if self._arguments.dry_run else "repaired"
@@ -55,59 +122,89 @@ class Repair:
         )
 
     def _ask(self, step: str, **fields: object) -> Json:
-        return self._post("/state/repair", self._order | {"step": step} | fields)
+        self._asked_at = time.monotonic()
+        reply = self._post("/state/repair", self._order | {"step": step} | fields)
+        self._asked_at = None
+        return reply
+
+    def _read_changes(self, position: int, ids: set[str]) -> int:
+        """Add the ids that have changed after a position, and return the last position."""
+        while True:
+            page = self._ask("changed", position=position)
+            ids.update(page["ids"])
+            position = page["position"]
+            if page["is_last"]:
+                return position
 
     def _repair_all(self, ids: list[str], attempt: int = 1) -> None:
         while ids:
-            page = self._ask("read", ids=ids, at=self._arguments.at)
-            count, changes, diffs = self._apply(ids, page)
+            began_at = time.monotonic()
+            outcomes = self._attempt(ids[: self._batch])
+            is_slow = time.monotonic() - began_at > BATCH_S
+            self._batch = max(self._batch // 2, 1) if is_slow else min(2 * self._batch, BATCH_MAX)
             repeated = []
-            for entity_id, outcome in self._store(changes, page["version"]).items():
-                status = outcome.get("status")
-                if status in _REPEATED and attempt < ATTEMPTS:
+            for entity_id, outcome in outcomes.items():
+                if outcome.get("status") in _REPEATED and attempt < ATTEMPTS:
                     repeated.append(entity_id)
-                elif status is None:
-                    self._repaired(entity_id, diffs[entity_id])
-                elif status == 404:  # it has been erased
-                    self._note(entity_id, "unchanged")
                 else:
-                    is_transient = status in (*_REPEATED, 423)
-                    self._note(
-                        entity_id, "skipped" if is_transient else "failed", outcome["explain"]
-                    )
+                    self._conclude(entity_id, outcome)
             self._repair_all(repeated, attempt + 1)  # now, while their members hold them
-            ids = ids[count:]
+            ids = ids[len(outcomes) :]
 
-    def _apply(self, ids: list[str], page: Json) -> tuple[int, Json, Json]:
-        """Return the number of ids that are dealt with, and the changes and diffs by id."""
+    def _attempt(self, ids: list[str]) -> Json:
+        """Repair one or more of the first ids, and return their outcomes."""
+        function, is_dry = self._function, bool(self._arguments.dry_run)
+        if function is None:
+            return dict(self._ask("undo", ids=ids, dry_run=is_dry)["outcomes"])
+        page = self._ask("read", ids=ids, at=self._arguments.at)
+        if self._position is not None:  # after the read, so that it covers those states
+            self._position = self._read_changes(self._position, self._changed)
+        outcomes, changes = self._apply(function, ids, page)
+        if changes:
+            shape = b64encode(function.form(page["version"]).kind.shape).decode()
+            fields = {"changes": changes, "version": page["version"], "shape": shape}
+            for entity_id, reply in self._ask("store", dry_run=is_dry, **fields)[
+                "outcomes"
+            ].items():
+                outcomes[entity_id] |= reply
+        return outcomes
+
+    def _apply(self, function: RepairFunction, ids: list[str], page: Json) -> tuple[Json, Json]:
+        """Return the rows that are dealt with and the changes to store, both by id."""
+        rows: Json = {}
         changes: Json = {}
-        diffs: Json = {}
         room = BATCH_BYTES
-        for count, (entity_id, row) in enumerate(zip(ids, page["states"], strict=False)):
+        for entity_id, row in zip(ids, page["states"], strict=False):
             if room < 0:
-                return count, changes, diffs
+                break
+            rows[entity_id] = row
             try:
-                if "outcome" in row:
-                    self._note(entity_id, row["outcome"], row.get("why", ""))
-                elif (result := self._function.apply(entity_id, row, page)) is None:
-                    self._note(entity_id, "unchanged")
+                if "outcome" in row or (result := function.apply(entity_id, row, page)) is None:
+                    row.setdefault("outcome", "unchanged")
+                elif entity_id in self._changed:
+                    row.update(outcome="skipped", why=_CHANGED)
                 else:
                     changes[entity_id] = {"seq": row["seq"], "state": result[0]}
-                    diffs[entity_id] = result[1]
+                    row["diff"] = result[1]
                     room -= len(result[0])
             except MessageError as error:
-                self._note(entity_id, "failed", str(error))
-        return len(page["states"]), changes, diffs
+                row.update(outcome="failed", why=str(error))
+        return rows, changes
 
-    def _store(self, changes: Json, version: int) -> Json:
-        if not changes:
-            return {}
-        shape = b64encode(self._function.form(version).kind.shape).decode()
-        fields = {"changes": changes, "version": version, "shape": shape}
-        outcomes: Json = self._ask("store", dry_run=bool(self._arguments.dry_run), **fields)[
-            "outcomes"
-        ]
-        return outcomes
+    def _conclude(self, entity_id: str, row: Json) -> None:
+        """Count and report an entity's last attempt."""
+        self._unknown.difference_update(row.get("met", ()))
+        if row.get("note"):
+            note(f"{self._name(entity_id)}: {row['note']}")
+        if "outcome" in row:
+            self._note(entity_id, row["outcome"], row.get("why", ""))
+        elif "status" not in row:
+            self._repaired(entity_id, row["diff"])
+        elif row["status"] == 404:  # it has been erased
+            self._note(entity_id, "unchanged")
+        else:
+            is_transient = row["status"] in (*_REPEATED, 423)
+            self._note(entity_id, "skipped" if is_transient else "failed", row["explain"])
 
     def _name(self, entity_id: str) -> str:
         return f"{self._arguments.name}/{entity_id}" if entity_id else str(self._arguments.name)

@@ -29,6 +29,13 @@ _MIGRATE = '{"type": "TYPE", "after": null, "dry_run": false}'
 _REPAIR = "what `tenure state repair` sends"
 _STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types of its fields
     "ids": ("ids", {"after": str | None}),
+    "began": ("began", {"repair": str, "position": int | None}),
+    "changed": ("changed", {"position": int}),
+    "period": ("period", {"since": str, "until": str, "methods": list}),
+    "undo": (
+        "repair",
+        {"ids": list, "repair": str, "version": int, "period": list, "dry_run": bool},
+    ),
     "read": ("read", {"ids": list, "repair": str, "at": str | None}),
     "store": (
         "repair",
@@ -89,20 +96,34 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
         raise RequestError(400, "`step` or one of its fields is invalid", f"send {_REPAIR}")
     if not 0 < len(label := body.get("repair") or "") <= LABEL_MAX or not label.isprintable():
         raise RequestError(400, "invalid label", f"pass 1 to {LABEL_MAX} printable characters")
+    if action in ("read", "repair") and "period" in body:
+        order["period"] = _period(body["period"])
     if action == "read":
         at = order.pop("at")
         order["at_us"] = _time_us(at) if at else None
+    elif action == "period":
+        order["since_us"] = _time_us(order.pop("since"))
+        order["until_us"] = _time_us(order.pop("until"))
     elif action == "repair":
         is_dry = order.pop("dry_run")
-        order |= {"ids": list(body["changes"]), "is_dry": is_dry, "by": request.remote}
+        changes = order.setdefault("changes", {})
+        order |= {"ids": order.get("ids", list(changes)), "is_dry": is_dry, "by": request.remote}
     step = desk(body["timeout_s"]).repair(body["type"], action, order)
     hints = {400: _HINTS[400], 409: "finish the deploy, and run the same command again"}
     return await _answer(body["type"], step, hints)
 
 
+def _period(given: object) -> object:
+    match given:
+        case [int(), int(), list(methods)] if all(isinstance(each, str) for each in methods):
+            return given
+    raise RequestError(400, "`period` is invalid", f"send {_REPAIR}")
+
+
 def _has_valid_items(order: Json) -> bool:
     changes = order.get("changes", {}).values()
-    return all(isinstance(each, str) for each in order.get("ids", ())) and all(
+    texts = *order.get("ids", ()), *order.get("methods", ())
+    return all(isinstance(each, str) for each in texts) and all(
         isinstance(each, dict) and {key: type(each[key]) for key in each} == _CHANGE
         for each in changes
     )
@@ -112,7 +133,8 @@ async def set_state(desk: OpenDesk, request: Request) -> Json:
     """Handle `POST /state/set`."""
     from node.serialization.json_edits import parse_json
 
-    body = parse_body(request, _SET, "name", unchecked={"seq", "version", "state", "problem"})
+    fields = {"seq", "version", "state", "problem", "note"}
+    body = parse_body(request, _SET, "name", unchecked=fields)
     try:
         parse_json(request.body)
     except MessageError as error:

@@ -1,7 +1,5 @@
 """The example of docs/history.md."""
 
-import re
-
 from node.testkit import World
 from tests.docs.pages import block, page
 from tests.node.monitoring.parcels import Depot
@@ -15,14 +13,12 @@ def test_the_change_is_listed_and_undone_as_the_page_shows(
     with World(seed=1, nodes="a") as world:
         depot = Depot(world, tmp_path, monkeypatch, capsys)
         depot.deploy(source + "T = Parcel")
-        (tmp_path / "undo.py").write_text(
-            re.sub(r"class Parcel.*(?=def undo)", "", source, flags=re.S)
-        )
         depot.call("7", "reweigh", 1200)
         time = depot.now()
         depot.call("7", "reweigh", 3)
         assert depot.run("state", "history", "parcel/7", "--limit", "1").partition("Z")[2] in page(
             "docs/history.md"
         )
-        depot.run("state", "repair", "parcel", "undo:undo", "--at", time)
+        period = "--since", time, "--until", depot.now(), "--method", "reweigh"
+        depot.run("state", "repair", "parcel", *period)
         assert '"grams": 1200' in depot.run("state", "get", "parcel/7")

@@ -44,13 +44,13 @@ def _walk(old: Any, new: Any, path: str, depth: int) -> Iterator[tuple[str, obje
         for name in fields[0] | fields[1]:
             pair = fields[0].get(name, ABSENT), fields[1].get(name, ABSENT)
             yield from _walk(*pair, f"{path}.{name}", depth + 1)
-    elif type(old) is type(new) and _are_equal(old, new):
+    elif type(old) is type(new) and are_equal(old, new):
         return
     elif depth >= DEPTH_MAX or type(old) is not type(new):
         yield path, old, new
     elif isinstance(old, dict):
         for key in old | new:
-            if not _are_equal(*(pair := (old.get(key, ABSENT), new.get(key, ABSENT)))):
+            if not are_equal(*(pair := (old.get(key, ABSENT), new.get(key, ABSENT)))):
                 yield from _walk(*pair, item_path(path, key), depth + 1)
     elif isinstance(old, list | tuple | deque):
         yield from _walk_items(list(old), list(new), path, depth + 1)
@@ -65,14 +65,15 @@ def _walk_items(
     old: list[Any], new: list[Any], path: str, depth: int
 ) -> Iterator[tuple[str, object, object]]:
     """Leave out a common end, so that one insertion or deletion does not change every item."""
-    while len(old) != len(new) and old and new and _are_equal(old[-1], new[-1]):
+    while len(old) != len(new) and old and new and are_equal(old[-1], new[-1]):
         del old[-1], new[-1]
     for index in range(max(len(old), len(new))):
         before, after = (each[index] if index < len(each) else ABSENT for each in (old, new))
         yield from _walk(before, after, f"{path}[{index}]", depth)
 
 
-def _are_equal(old: Any, new: Any) -> bool:
+def are_equal(old: Any, new: Any) -> bool:
+    """Compare like `==`, except that NaN equals itself and that nothing is raised."""
     try:
         return bool(old == new or (old != old and new != new))
     except (ValueError, ArithmeticError):  # an array, or a signalling NaN

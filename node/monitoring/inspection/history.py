@@ -58,7 +58,7 @@ class Listing:
                 position, state = record.before, await self._replaced(record)
             if at_us == before_us or record.next_seq > position[0]:
                 continue  # it was listed, or committed after `current` was read
-            if record.next_seq != position[0] or record.next_map_writer < position[1]:
+            if not record.leads_to(position):
                 changes.append({"at": time_text(at_us), "gap": True})
                 state = state if record.next_seq == position[0] else UNKNOWN
             position = record.before

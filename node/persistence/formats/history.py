@@ -4,7 +4,8 @@ This is part of the journal's format.
 
 - `Uf` and a tag: the `[name, shape]` of a state or a call.
 - `Ur` and a time: a `Record`. The keys descend with time, so a reader meets the newest first.
-- `Ux` and the name of a repair, with or without history: that repair has changed this state.
+- `Ux` and the name of a repair, with or without history: that repair has changed this state. For
+  a repair of periods, the value lists the `[since_us, until_us, methods]` that it has covered.
 
 A record has the state that its commit *replaced*, so the past needs nothing that has expired. It
 also has the stream's position before and after. Where two neighbours disagree, a writer without
@@ -61,6 +62,10 @@ class Record(NamedTuple):
     def after(self) -> tuple[int, int]:
         """The position that it has left."""
         return self.next_seq, self.next_map_writer
+
+    def leads_to(self, position: tuple[int, int]) -> bool:
+        """Return whether no gap lies between this record and a later position."""
+        return self.next_seq == position[0] and self.next_map_writer >= position[1]
 
 
 def mark(position: tuple[int, int]) -> bytes:

@@ -17,6 +17,8 @@ from node.persistence.formats import history, records
 from node.persistence.formats.history import RECORDS, RECORDS_END, TAG_BYTES, Entry, Record, key_at
 from node.persistence.state.maps import stored
 
+PAGE_RECORDS = 100
+SEARCHED_MAX = 1000  # records that are read only for a warning
 _pack = msgpack.Packer().pack
 
 
@@ -146,8 +148,17 @@ class History:
     async def value(self, key: bytes) -> bytes | None:
         """Return a value of the stream that never changes."""
         if key not in self._values:
-            self._values[key] = dict(await self._rows(key, key + b"\0", 1)).get(key)
+            self._values[key] = (await self.values([key])).get(key)
         return self._values[key]
+
+    async def values(self, keys: Sequence[bytes]) -> dict[bytes, bytes]:
+        """Return the current values of those keys that exist."""
+        found: dict[bytes, bytes] = {}
+        for rows in await self._read([Range(self._head, key, key + b"\0", 1) for key in keys]):
+            if isinstance(rows, JournalDamagedError):
+                raise rows
+            found.update(rows)
+        return found
 
     async def position(self) -> tuple[int, int]:
         """Return the one that the newest record should have left."""
@@ -159,6 +170,24 @@ class History:
             for key, data in rows:
                 yield history.time_of(key), Record.decode(data)
             start = rows[-1][0] + b"\0"
+
+    def latest(self, page: int) -> AsyncIterator[tuple[int, Record]]:
+        """Yield all `records`, except those of states that are newer than `head`."""
+        found = self.records(RECORDS, page)
+        return (each async for each in found if each[1].next_seq <= self._head.seq)
+
+    async def may_have_changed_map(self, since_us: int) -> bool:
+        """Return False if the latest records show that no entry has changed after a time."""
+        writer, left = (await self.position())[1], SEARCHED_MAX
+        if writer == history.NO_MAP:
+            return False
+        async for at_us, record in self.records(RECORDS, PAGE_RECORDS):
+            if at_us <= since_us:
+                return record.next_map_writer != writer
+            left -= 1
+            if record.entries or record.more_entries or not left:
+                break
+        return True
 
     async def event(self, tagged: bytes) -> Event:
         """Return the call or the state of a record."""

@@ -145,7 +145,8 @@ def test_an_entity_with_a_begun_command_is_skipped_and_reported(depot):
         assert "migrated/ann: skipped: it has begun" in depot.repair("add", *flags, code=1)
     assert depot.app.starts.count("/sharding/migrated/ann") == 1
     world.run_until(call.done)
-    assert "1 repaired, 0 unchanged, 1 repaired before" in depot.repair("add")
+    assert "ann: skipped: it has changed since" in depot.repair("add", code=1)
+    assert "1 repaired, 0 unchanged, 1 repaired before" in depot.repair("add", "--include-changed")
     assert [depot.call(name, "show") for name in ("ann", "bob")] == [(8, 1), (1, 1)]
 
 
