@@ -76,8 +76,8 @@ def misuse_of_state(arguments: argparse.Namespace) -> str:
         needed, allowed = set(_PERIOD), allowed - {"at", "include_changed"}
     if given - allowed or needed - given:
         return f"{arguments.action} takes {usage}"
-    if "since" in given and arguments.since >= arguments.until:
-        return "--since must be before --until"
+    if "since" in given and arguments.since > arguments.until:
+        return "--since must not be after --until"
     return "--limit must be 1 or more" if "limit" in given and arguments.limit < 1 else ""
 
 

@@ -59,6 +59,7 @@ class Repair:
         self._position: int | None = None  # up to which `_changed` is complete, in a later run
         self._changed: set[str] = set()
         self._unknown: set[str] = set()  # methods that neither the class nor a commit has named
+        self._series: Json = {}  # of this batch, by the digest of what they depend on
         self._batch = BATCH_FIRST
         self._asked_at: float | None = None  # while a reply is due
         self._tally = Counter[str]()
@@ -150,15 +151,15 @@ class Repair:
                     self._conclude(entity_id, outcome)
             self._repair_all(repeated, attempt + 1)  # now, while their members hold them
             ids = ids[len(outcomes) :]
+            if attempt == 1:
+                self._series.clear()
 
     def _attempt(self, ids: list[str]) -> Json:
         """Repair one or more of the first ids, and return their outcomes."""
         function, is_dry = self._function, bool(self._arguments.dry_run)
         if function is None:
             return dict(self._ask("undo", ids=ids, dry_run=is_dry)["outcomes"])
-        page = self._ask("read", ids=ids, at=self._arguments.at)
-        if self._position is not None:  # after the read, so that it covers those states
-            self._position = self._read_changes(self._position, self._changed)
+        page = self._read_series(ids) if self._arguments.since else self._read_states(ids)
         outcomes, changes = self._apply(function, ids, page)
         if changes:
             shape = b64encode(function.form(page["version"]).kind.shape).decode()
@@ -168,6 +169,20 @@ class Repair:
             ].items():
                 outcomes[entity_id] |= reply
         return outcomes
+
+    def _read_states(self, ids: list[str]) -> Json:
+        page = self._ask("read", ids=ids, at=self._arguments.at)
+        if self._position is not None:  # after the read, so that it covers those states
+            self._position = self._read_changes(self._position, self._changed)
+        return page
+
+    def _read_series(self, ids: list[str]) -> Json:
+        """Read states with their bad commits, which a member omits if an attempt has had them."""
+        page = self._ask("series", ids=ids, known=list(self._series))
+        for row in page["states"]:
+            if "basis" in row:
+                row.update(self._series.setdefault(row["basis"], dict(row)) | row)
+        return page
 
     def _apply(self, function: RepairFunction, ids: list[str], page: Json) -> tuple[Json, Json]:
         """Return the rows that are dealt with and the changes to store, both by id."""

@@ -38,6 +38,7 @@ _STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types o
         {"ids": list, "repair": str, "version": int, "period": list, "dry_run": bool},
     ),
     "read": ("read", {"ids": list, "repair": str, "at": str | None}),
+    "series": ("read", {"ids": list, "repair": str, "period": list, "known": list}),
     "store": (
         "repair",
         {"changes": dict, "repair": str, "version": int, "shape": str, "dry_run": bool},
@@ -99,7 +100,7 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
     if action in ("read", "repair") and "period" in body:
         order["period"] = _period(body["period"])
     if action == "read":
-        at = order.pop("at")
+        at = order.pop("at", None)
         order["at_us"] = _time_us(at) if at else None
     elif action == "period":
         order["since_us"] = _time_us(order.pop("since"))

@@ -1,7 +1,10 @@
 """History across a rollback to the latest release, with and without the option, and a copy."""
 
 import json
+import os
 import signal
+import subprocess
+import sys
 from datetime import UTC, datetime
 
 import pytest
@@ -9,6 +12,7 @@ import pytest
 from bench.harness.processes import Members
 from node.cli.entry import main
 from tests.compat import release
+from tests.processes import parcels_app
 from tests.processes.test_history import call, start
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
@@ -51,3 +55,43 @@ def test_a_rollback_leaves_a_gap_and_a_copy_has_the_history(tmp_path, capsys):
         assert "has a gap" in state("get", "parcel/changed", "--at", during, code=1).err
         assert '"grams": 1' in state("get", "parcel/changed", "--at", changes[-1]["at"]).out
         assert '"grams": 1' in state("get", "parcel/idle", "--at", during).out
+
+
+def test_the_latest_release_reads_and_copies_a_repaired_journal(tmp_path, capsys):
+    def repair(*arguments, code=0):
+        capsys.readouterr()
+        assert main(["state", "repair", "parcel", *arguments, *flags]) == code
+        return "".join(capsys.readouterr())
+
+    (tmp_path / "release").mkdir()
+    old = release.environment(release.extract(tmp_path / "release", release.LATEST))
+    journal, copy = (f"sqlite://{tmp_path}/{name}.db" for name in ("journal", "copy"))
+    double = f"{parcels_app.__name__}:double"
+    with Members(tmp_path) as members:
+        (member,), flags = start(members, journal, "a")
+        call(member, "p", "reweigh", 1)
+        call(member, "p", "stamp", "kept", 1)
+        period = ["--method", "*", "--since", datetime.now(UTC).isoformat()]
+        call(member, "p", "reweigh", 9)
+        for key in ("kept", "added"):
+            call(member, "p", "stamp", key, 9)
+        period += ["--until", datetime.now(UTC).isoformat()]
+        repair(*period)
+        repair(double)
+        members.end(member, signal.SIGTERM)
+        command = [sys.executable, "-m", "node", "journal", "copy", journal, copy]
+        subprocess.run(command, env=os.environ | old, check=True)
+        (member,), flags = start(members, copy, "o", old)
+        assert call(member, "p", "show") == (2, 0)
+        assert call(member, "p", "stamp", "later", 2) == {"kept": 1, "later": 2}
+        assert main(["state", "history", "parcel/p", *flags]) == 0
+        assert "state.grams: 9 -> 1" in capsys.readouterr().out
+        for arguments in (period, [double]):
+            assert "older release" in repair(*arguments, code=1)
+        assert "1 repaired before" in repair(double, "--include-changed")
+        call(member, "new", "reweigh", 5)
+        members.end(member, signal.SIGTERM)
+        (member,), flags = start(members, copy, "b")
+        assert "1 repaired before" in repair(*period)
+        assert "parcel/new: skipped" in repair(double, code=1)
+        assert [call(member, name, "show") for name in ("p", "new")] == [(2, 0), (5, 0)]

@@ -12,6 +12,7 @@ import pytest
 
 from bench.harness.processes import Members
 from node import Client
+from node.cli.migrate import PAUSE_MAX_S
 from tests.processes import parcels_app
 from tests.processes.test_history import start
 
@@ -49,9 +50,10 @@ async def repair_under_load(started, command):
         parcels = client.entities(parcels_app.Parcel)
         callers = [asyncio.create_task(load(random.Random(seed))) for seed in range(8)]
         first = await run()
-        assert b"repaired" in await first.stderr.readline()
+        await first.stderr.readuntil(b"; at ")
         started[2].signal(signal.SIGKILL)
-        assert b"repaired" in await first.stderr.readline()
+        await first.stderr.readuntil(b"; at ")
+        await asyncio.sleep(PAUSE_MAX_S + 0.2)  # into the next page
         first.kill()
         await first.communicate()
         second = await run()
@@ -62,7 +64,13 @@ async def repair_under_load(started, command):
     return scans, json.loads(output)
 
 
-def test_a_bad_deploy_is_undone_and_no_later_change_is_lost(url, tmp_path):
+@pytest.mark.parametrize("way", ["period", "function", "at"])
+def test_a_bad_deploy_is_undone_and_no_later_change_is_lost(url, tmp_path, way):
+    async def spoil(parcel, number):
+        await parcel.scan.options(timeout_s=WAIT_S)()
+        if way == "period":
+            await parcel.reweigh.options(timeout_s=WAIT_S)(-1)
+
     async def check(parcel, number):
         assert await parcel.show.options(timeout_s=WAIT_S)() == (number + 1, 1 + scans[number])
 
@@ -75,12 +83,18 @@ def test_a_bad_deploy_is_undone_and_no_later_change_is_lost(url, tmp_path):
         asyncio.run(for_each(started[0], lambda p, n: p.reweigh.options(timeout_s=WAIT_S)(n + 1)))
         stop()
         time = datetime.now(UTC).isoformat()
-        started, _ = start(members, url, "b", {"PARCELS": "bad"})
-        asyncio.run(for_each(started[0], lambda p, _: p.scan.options(timeout_s=WAIT_S)()))
+        started, _ = start(members, url, "b", {} if way == "period" else {"PARCELS": "bad"})
+        asyncio.run(for_each(started[0], spoil))
         stop()
         started, flags = start(members, url, "cde")
         command = [sys.executable, "-m", "node", "state", "repair", "parcel"]
-        command += [f"{parcels_app.__name__}:undo", "--at", time, "--json", *flags]
+        period = ["--since", time, "--until", datetime.now(UTC).isoformat(), "--method"]
+        ways = {
+            "period": [*period, "reweigh"],
+            "function": [f"{parcels_app.__name__}:correct", *period, "scan"],
+            "at": [f"{parcels_app.__name__}:undo", "--at", time, "--include-changed"],
+        }
+        command += [*ways[way], "--json", *flags]
         scans, totals = asyncio.run(repair_under_load(started, command))
         assert 0 < totals["already"] == ENTITIES - totals["repaired"] < ENTITIES
         asyncio.run(for_each(started[0], check))

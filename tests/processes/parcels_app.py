@@ -4,7 +4,7 @@ import os
 from dataclasses import dataclass, field
 from datetime import timedelta
 
-from node import Entity, command, query
+from node import DurableMap, Entity, command, query
 
 RELEASE = os.environ.get("PARCELS", "")
 OPTIONS = {} if RELEASE == "plain" else {"history": timedelta(days=7)}
@@ -18,6 +18,13 @@ class Details:
 
 
 class Parcel(Entity[Details], name="parcel", shard_count=16, **OPTIONS):
+    stamps = DurableMap[str, int]()
+
+    @command
+    def stamp(self, key: str, cents: int) -> dict[str, int]:
+        self.stamps[key] = cents
+        return dict(self.stamps.items())
+
     @command
     def reweigh(self, grams: int) -> None:
         self.state.grams = grams
@@ -41,4 +48,14 @@ def undo(state: Details, earlier: Details) -> Details:
     """This must not run twice."""
     state.grams -= 1000
     assert state.grams == earlier.grams
+    return state
+
+
+def correct(state: Details, before: Details, after: Details) -> Details:
+    state.grams -= after.grams - before.grams
+    return state
+
+
+def double(state: Details) -> Details:
+    state.grams *= 2
     return state

@@ -17,11 +17,11 @@ from tests.support.browser import chromium
 from tests.support.waiting import PATIENCE_S
 
 
-def start(members, journal, names="a", variables=None):
+def start(members, journal, names="a", variables=None, *, app=parcels_app, more=()):
     """Start a new cluster. Return its members, and the flags of a command."""
     token, ports = members.directory / "token", free_ports(len(names))
     token.write_text("sesame")
-    flags, app = ["--journal", journal, "--http-token-file", str(token)], parcels_app.__name__
+    flags, app = ["--journal", journal, "--http-token-file", str(token), *more], app.__name__
     with mock.patch.dict(os.environ, variables or {}):
         started = [
             members.start(name, port=port, seeds=ports[:1], app=app, http=True, arguments=flags)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import copy
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Any
 
@@ -19,6 +19,7 @@ from node.monitoring.inspection.differences import are_equal, differences, first
 from node.monitoring.inspection.periods import BadCommits, ConflictError
 from node.monitoring.inspection.preview import declared_fields
 from node.persistence.formats import records
+from node.persistence.formats.history import Entry
 from node.persistence.state.history import PAGE_RECORDS, History
 from node.persistence.state.maps import stored
 from node.persistence.state.maps.contents import BYTES_MAX, ENTRIES_MAX
@@ -31,16 +32,16 @@ from node.serialization.fields import ABSENT
 from node.serialization.models import is_model
 
 Path = tuple[Any, ...]
-"""One of the roots below, and then the names of fields, and keys in tuples of their own."""
+"""One of the roots below, and then a map's row key, or the keys of nested `_parts`."""
 
 _STATE, _MAP = "state", "an entry of its map"
 
 
 class Undo:
-    """The constructor and `plan` raise `ConflictError`. `name` is that of the repair's records."""
+    """Every method raises `ConflictError`. `name` is the one in this repair's own records."""
 
     def __init__(self, states: StoredStates, bad: BadCommits, name: str) -> None:
-        self.diff: list[dict[str, Any]] = []  # of the latest plan
+        self.diff: list[dict[str, Any]] = []  # of the latest result
         self._states = states
         self._bad = bad
         self._name = name
@@ -62,15 +63,19 @@ class Undo:
                 self._wrong_us[path] = each.at_us
                 self._partly_wrong_us |= dict.fromkeys(_prefixes(path), each.at_us)
 
-    async def plan(self, history: History, head: Head, row: Event) -> Rewrite:
-        """Plan the repair of the current state. A repeat reads only the records that are new."""
+    async def state(self, history: History, row: Event) -> Event:
+        """Return the repaired form of the current state. A repeat reads only the new records."""
         form = self._states.form
         state = current = form.load(row)
         for before, after in self._pairs:
             state = _undone(state, before, after, (_STATE,))
         await self._check_later(history, current)
-        rewrite = await self._states.plan(head, row, (form.kind, form.dump(state)))
         self.diff = first_of(differences(current, state, _STATE))
+        return form.kind, form.dump(state)
+
+    async def plan(self, history: History, head: Head, row: Event) -> Rewrite:
+        """Plan to store the repaired state and entries."""
+        rewrite = await self._states.plan(head, row, await self.state(history, row))
         if self._entries:
             await self._add_entries(rewrite, history, head)
             self.diff.append({"path": f"{len(self._entries)} entries of its map"})
@@ -89,11 +94,8 @@ class Undo:
             is_repair = record.name == self._name
             if not (is_bad or is_repair or await bad.is_done(history, at_us, record)):
                 for path in _changed_paths(before, after, record.entries):
-                    times = (
-                        self._partly_wrong_us.get(path),
-                        *map(self._wrong_us.get, _prefixes(path)),
-                    )
-                    if any(each and each < at_us for each in times):
+                    times = [self._wrong_us.get(each, at_us) for each in _prefixes(path)]
+                    if min(*times, self._partly_wrong_us.get(path, at_us)) < at_us:
                         raise _conflict(path)
             after = before
             await asyncio.sleep(0)  # a state may be large
@@ -143,7 +145,7 @@ def _prefixes(path: Path) -> Iterator[Path]:
 
 
 def _parts(value: Any) -> dict[Any, Any] | None:
-    """Return the fields and items that are taken back separately, or None for a single value."""
+    """Return a value's fields by name and its items by `(key,)`; None if it counts as one."""
     if isinstance(value, dict):
         return {(key,): item for key, item in value.items()}
     if (names := declared_fields(type(value))) is None:
@@ -174,7 +176,7 @@ def _changed(old: object, new: object, path: Path) -> Iterator[Path]:
         yield path
 
 
-def _changed_paths(before: object, after: object, entries: Any) -> Iterator[Path]:
+def _changed_paths(before: object, after: object, entries: Sequence[Entry]) -> Iterator[Path]:
     return chain(_changed(before, after, (_STATE,)), ((_MAP, key) for key, _, _ in entries))
 
 

@@ -2,12 +2,15 @@
 
 import asyncio
 import importlib
+import threading
 
 import pytest
 
+from node.cli import admin
 from node.persistence.state.stored_states import StoredStates
 from node.testkit import World
 from tests.node.monitoring.parcels import IN_KILOS, PARCELS, WITHOUT, Depot
+from tests.support.waiting import PATIENCE_S
 
 
 @pytest.fixture
@@ -148,6 +151,63 @@ def test_an_entity_with_a_begun_command_is_skipped_and_reported(depot):
     assert "ann: skipped: it has changed since" in depot.repair("add", code=1)
     assert "1 repaired, 0 unchanged, 1 repaired before" in depot.repair("add", "--include-changed")
     assert [depot.call(name, "show") for name in ("ann", "bob")] == [(8, 1), (1, 1)]
+
+
+def test_set_mentions_the_begun_command_of_an_unreadable_state(depot):
+    world, export = depot.world, depot.get("ann")
+    parcel = world.system().entities(depot.app.T)["ann"]
+    call = world["a"].call(lambda: asyncio.ensure_future(parcel.hand_over("bob", 3)))
+    world.run_for(s=1)
+    world.journal.damage_event(depot.name("ann"), export["seq"])
+    assert "it had begun T.hand_over, which runs again" in depot.set("ann", export)
+    world.run_until(call.done)
+    assert [depot.call(name, "show") for name in ("ann", "bob")] == [(7, 1), (0, 1)]
+
+
+@pytest.mark.parametrize("flags", [[], ["--include-changed"]])
+def test_a_second_run_skips_what_has_changed_since_the_first_began(depot, flags):
+    depot.repair("raises", "--label", "x", "--dry-run", code=1)  # this is not a first run
+    for name in ("changed", "damaged", "idle"):
+        depot.call(name, "reweigh", 7)
+    depot.world.journal.damage_event(depot.name("damaged"), 1)
+    assert "4 failed" in depot.repair("raises", "--label", "x", *flags, code=1)
+    for name in ("changed", "new"):
+        depot.call(name, "reweigh", 50)
+    for _ in range(2):
+        text = depot.repair("add", "--label", "x", code=1)
+        assert text.count("--include-changed") == 2
+        assert [depot.call(name, "show")[0] for name in ("changed", "new", "idle")] == [50, 50, 8]
+
+
+def test_an_earlier_state_comes_with_warnings(depot):
+    time = depot.now()
+    depot.call("ann", "note", "key", "user")
+    later = depot.now()
+    depot.call("ann", "reweigh", 8)
+    for at in (time, later):
+        text = depot.repair("undo", "--at", at, "--dry-run")
+        assert "also reverts the correct changes" in text
+        assert ("ann: its map has changed" in text) == (at == time)
+        assert ("its map has changed" in depot.at("ann", at, code=0)) == (at == time)
+
+
+def test_a_repair_says_that_it_waits_for_a_member(depot, monkeypatch):
+    def stalled(*arguments):
+        monkeypatch.setattr(admin.Connection, "_ask_once", ask)
+        assert has_reported.wait(PATIENCE_S)
+        raise admin.RefusedError("b: no reply in time", 503)
+
+    def note(text):
+        if "0 repaired" in text and "overloaded" in text:
+            has_reported.set()
+
+    ask, has_reported = admin.Connection._ask_once, threading.Event()
+    monkeypatch.setattr(admin.Connection, "_ask_once", stalled)
+    monkeypatch.setattr(admin, "PAGE_RETRY_S", 0)
+    for name, value in {"note": note, "REPORT_EVERY_S": 0.01, "BATCH_S": 0}.items():
+        monkeypatch.setattr(f"node.cli.state_repair.{name}", value)
+    assert "repeating a step that has failed: b: no reply" in depot.repair("add")
+    assert depot.call("ann", "show") == (8, 0)
 
 
 def test_a_singleton_is_repaired(depot):
