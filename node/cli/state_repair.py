@@ -133,7 +133,7 @@ class Repair:
         while True:
             page = self._ask("changed", position=position)
             ids.update(page["ids"])
-            position = page["position"]
+            position = int(page["position"])
             if page["is_last"]:
                 return position
 

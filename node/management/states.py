@@ -88,7 +88,7 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
     names = {name for _, fields in _STEPS.values() for name in fields}
     body = parse_body(request, _REPAIR, "type", {"step", "repair"}, unchecked=names)
     action, types = _STEPS.get(body.get("step", ""), ("", {}))
-    order = {name: body.get(name) for name in types}
+    order: Json = {name: body.get(name) for name in types}
     if (
         not action
         or not all(isinstance(order[name], kind) for name, kind in types.items())
