@@ -57,7 +57,7 @@ from singleton.machine import (
     Trigger,
     answer_unhosted,
 )
-from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk, NoticeKind
+from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk, HandOverState, NoticeKind
 from singleton.settings import SingletonSettings, terms_of
 from tests.singleton.worlds import (
     TYPE,
@@ -290,6 +290,25 @@ def test_single_member_hosts_at_once() -> None:
     made, effects = machine("a", view("a", "a"))
     assert started(effects) == [1]
     assert at(made) is S.STARTING
+
+
+@pytest.mark.parametrize("has_strategy", [False, True])
+def test_unreachable_host_times_out_only_without_a_strategy(has_strategy) -> None:
+    """Under a strategy, its contact may last longer than the timeout."""
+    settings = SingletonSettings(downing=has_strategy)
+    made, _ = machine("b", view("b", [member("a", types=()), member("b")]), settings=settings)
+    made.handle(view("b", [member("a", types=()), member("b")], unreachable="a"), 0.0)
+    assert at(made) is S.ASKING
+    assert started(made.tick(2 * settings.hand_over_timeout_s)) == ([] if has_strategy else [1])
+
+
+@pytest.mark.parametrize(("latest_epoch", "state"), [(1, b"7"), (2, None)])
+def test_handed_state_is_used_only_if_no_member_has_hosted_since(latest_epoch, state) -> None:
+    made = in_state(S.ASKING)
+    made.handle(PeerMessage(A, HandOverState(TYPE, 1, b"7")), 0.0)
+    made.handle(answer_from("a", NONE, epoch=1), 0.0)
+    effects = made.handle(answer_from("c", NONE, epoch=latest_epoch), 0.0)
+    assert StartInstance(TYPE, 1, state) in effects
 
 
 def test_all_members_are_asked_regardless_of_their_records() -> None:

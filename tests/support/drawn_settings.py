@@ -33,6 +33,7 @@ def draw_settings(seed, strategies=STRATEGIES):
         shutdown_timeout_s=down_after_s + 20,
         lease_ttl_s=dice.choice([2.0, 4.0, 15.0, 30.0]),
         acquire_retry_interval_s=dice.choice([0.3, 1.0, 5.0]),
+        hand_over_timeout_s=dice.choice([1.0, 3.0, 10.0]),
     )
 
 

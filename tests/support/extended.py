@@ -1,23 +1,16 @@
-"""Read `tests/extended.txt`, which lists the cases that CI leaves to `make test-all`."""
+"""Read `tests/extended.toml`, which lists the slow cases that CI leaves to `make test-all`."""
 
-import functools
-import re
+import tomllib
+from fnmatch import fnmatchcase
 from pathlib import Path
 
-LIST = Path(__file__).parents[1] / "extended.txt"
-
-
-def entries() -> list[str]:
-    lines = LIST.read_text("utf-8").splitlines()
-    return [line for line in lines if line and not line.startswith("#")]
-
-
-@functools.cache
-def _pattern() -> re.Pattern[str]:
-    choices = "|".join(re.escape(entry).replace(r"\*", ".*") for entry in entries())
-    return re.compile(rf"tests/(?:{choices})(?:\[.*\])?")
+LISTED = tomllib.loads((Path(__file__).parents[1] / "extended.toml").read_text("utf-8"))
 
 
 def is_listed(test_id: str) -> bool:
-    """Return whether an entry names this case, or its test as a whole."""
-    return _pattern().fullmatch(test_id) is not None
+    path, _, rest = test_id.removeprefix("tests/").partition("::")
+    name, _, case = rest.removesuffix("]").partition("[")
+    entries = LISTED.get(path, {})
+    if name not in entries:
+        name = next((pattern for pattern in entries if fnmatchcase(name, pattern)), name)
+    return any(fnmatchcase(case, pattern) for pattern in entries.get(name, ()))

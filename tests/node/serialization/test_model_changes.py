@@ -40,6 +40,13 @@ def test_a_value_is_whole_after_an_upgrade_and_a_rollback_or_is_refused(name):
     assert content(as_message(used, first)) == content(first.value)
 
 
+@pytest.mark.parametrize("name", [name for name, case in CASES.items() if case.limit])
+def test_a_message_with_a_renamed_field_is_refused_instead_of_getting_the_default(name):
+    writer, reader = (load(CASES[name].source(each)) for each in ("first", "undeclared"))
+    with pytest.raises(MessageError, match="credit_left"):
+        as_message(writer, reader)
+
+
 @pytest.mark.parametrize("value", ["card()", "Invoice(credit_left=500)"])
 @pytest.mark.parametrize("around", ["{}", "Sequence[{}]"])
 def test_members_with_the_same_fields_keep_their_class_when_they_are_swapped(around, value):

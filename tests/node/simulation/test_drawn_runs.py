@@ -18,7 +18,8 @@ def play(campaign, seed, sizes):
 
     class Drawn(campaign):
         def settings_of(self, where):
-            return draw_for_process(super().settings_of(where), seed, self[where])
+            own = draw_for_process(super().settings_of(where), seed, self[where])
+            return replace(own, hand_over_timeout_s=settings.hand_over_timeout_s)  # else fixed
 
         def wait(self, least_s=8.0, most_s=45.0):
             super().wait(least_s * scale, most_s * scale)

@@ -158,3 +158,26 @@ def test_the_cancellation_of_a_job_does_not_wait_for_its_turn():
         world.run_for(s=3)
         world.run(bulk(lambda n: grinders[str(25 * n)].stop(), 4))
         world.run_until(lambda: SEEN["cancelled"] == 4, within_s=1)
+
+
+class Sleepers(Entity[None], name="sleepers"):
+    @command
+    async def wake(self, gap_s: float) -> list[int]:
+        async def sleeper(number):
+            await asyncio.sleep(1 + number * gap_s)
+            order.append(number)
+            burn(0.02)
+
+        order = []
+        await asyncio.gather(*map(sleeper, range(COUNT)))
+        return order
+
+
+@pytest.mark.parametrize("gap_s", [0.001, 0.005, 0.015])
+def test_the_tasks_of_a_busy_actor_run_in_the_order_in_which_they_woke(gap_s):
+    async def wake_all():
+        return await asyncio.gather(*(sleepers[name].wake(gap_s) for name in "xyz"))
+
+    with World(seed=1, nodes=1, setup=Sleepers) as world:
+        sleepers = world.until_all_up().system().entities(Sleepers)
+        assert world.run(wake_all()) == [list(range(COUNT))] * 3

@@ -48,6 +48,7 @@ class Log:
 
     steps: list[int] = field(default_factory=list)
     version: int = 0
+    corrected: list[int] = field(default_factory=list)  # the steps that a repair was given
 
 
 View = tuple[list[int], int, list[tuple[tuple[str, int], list[int]]]]

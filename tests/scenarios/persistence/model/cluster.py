@@ -124,9 +124,14 @@ def check_work(recording, models):
     assert {len(keys) for keys in recording.run_keys.values()} == {1}
 
 
+def is_planned(failure):
+    if failure.during == "projection":
+        return "injected fault" in failure.text
+    return failure.type_name in PLANNED_FAILURES or "run.commit failed" in str(failure)
+
+
 def check(world, states):
     """Compare a run that has ended in `states` with the model, and return each entity's model."""
-    unplanned = [each for each in world.failures if each.type_name not in PLANNED_FAILURES]
     models = {name: Model([world.recording.steps[n] for n in states[name]]) for name in IDS}
     check_commands(world.commands, models)
     check_work(world.recording, models)
@@ -134,5 +139,6 @@ def check(world, states):
         assert len(state) >= least, "a query missed an acknowledged command"
         assert state == states[name][: len(state)], "a read saw an uncommitted state"
         assert rows == models[name].maps[len(state), version], "a read saw an uncommitted map"
-    assert all("run.commit failed" in str(each) for each in unplanned), unplanned
+    unplanned = [each for each in world.failures if not is_planned(each)]
+    assert not unplanned, unplanned
     return models

@@ -4,11 +4,11 @@ import asyncio
 from dataclasses import dataclass, field
 from datetime import timedelta
 
-from node import DurableMap, Feed, Run, job, query
-from tests.scenarios.persistence.model.app import Box, Log
+from node import DurableMap, Feed, Limit, Run, job, query
+from tests.scenarios.persistence.model.app import QUEUES, Box, Log
 from tests.scenarios.persistence.model.plain import migrated
 
-FEATURES = ("feed", "map", "history", "repair", "migration", "waits", "table", "stand-in")
+FEATURES = ("feed", "map", "history", "repair", "migration", "waits", "table", "stand-in", "limit")
 
 
 @dataclass
@@ -23,24 +23,37 @@ class Wait:
     outcomes: list[tuple[int | None, float]] = field(default_factory=list)  # with their times
 
 
+@dataclass
+class Extras:
+    """What all members share besides the `Recording`."""
+
+    features: set[str]
+    limit: Limit | None
+    waits: dict[int, list[Wait]] = field(default_factory=dict)  # by the token of their job
+    uses: list[list[float]] = field(default_factory=list)  # when each limited step was seen running
+
+
 class FullBox(Box, name="model-full-box", shard_count=6):
     items = Feed[int](keep=10_000)
 
-    def __init__(self, entity_id, recording, features, waits):
+    def __init__(self, entity_id, recording, extras):
         super().__init__(entity_id, recording)
-        self.features = features
-        self.waits = waits
+        self.extras = extras
 
     def step(self, *cause, **options):
-        if "feed" in self.features:
+        if "feed" in self.extras.features:
             self.items.publish(len(self.recording.steps))
         return super().step(*cause, **options)
 
     def use_work(self, kind, rng, token):
+        if kind == "limit":
+            queue = rng.choice(QUEUES)  # whose jobs other handlers cancel
+            self.limited.enqueue(queue, token)
+            return queue, token
         if kind != "wait":
             return super().use_work(kind, rng, token)
         count = len(self.state.steps)
-        self.waits[token] = [
+        self.extras.waits[token] = [
             Wait(self.context.entity_id, count + rng.randint(1, 12), rng.choice([0.5, 4, 15]))
             for _ in range(rng.randint(1, 3))
         ]
@@ -49,7 +62,8 @@ class FullBox(Box, name="model-full-box", shard_count=6):
 
     @job(attempts=20)
     async def waiting(self, run: Run, token: int) -> int:
-        await asyncio.gather(*(self.wait(run, *each) for each in enumerate(self.waits[token])))
+        waits = enumerate(self.extras.waits[token])
+        await asyncio.gather(*(self.wait(run, *each) for each in waits))
         self.recording.job_results.add(token)
         return token
 
@@ -67,13 +81,27 @@ class FullBox(Box, name="model-full-box", shard_count=6):
         outcome = await run.wait(str(number), reached, wait.timeout_s)
         wait.outcomes.append((outcome, self.recording.clock()))
 
+    @job(backoff_s=0.1)
+    async def limited(self, run: Run, token: int) -> int:
+        await run.limited(self.extras.limit, tenant=self.context.entity_id).step("use", self.use)
+        self.recording.job_results.add(token)
+        return token
+
+    async def use(self):
+        self.extras.uses.append(times := [])
+        for _ in range(4):
+            times.append(self.recording.clock())
+            await asyncio.sleep(0.1)
+        if self.recording.happens(0.2):
+            raise ZeroDivisionError
+
     @query
     def snapshot(self) -> tuple[list[int], str]:
         return self.state.steps, self.items.cursor
 
 
 def upgraded(old: Log) -> Log:
-    return Log(old.steps, old.version + 1)
+    return Log(old.steps, old.version + 1, old.corrected)
 
 
 def release(features, *, is_new):

@@ -9,16 +9,17 @@ import contextlib
 import json
 import random
 import sys
+from itertools import pairwise
 from types import SimpleNamespace
 
 import pytest
 
-from node import FeedGapError, TenureError
+from node import FeedGapError, Limit, TenureError
 from node.persistence.state.history import time_text
 from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.persistence.model.app import IDS, OPERATIONS, WORK_OPERATIONS, Log, Step
 from tests.scenarios.persistence.model.cluster import FAULTS, MEMBERS, Cluster, check, check_work
-from tests.scenarios.persistence.model.features import FEATURES, FullBox, release
+from tests.scenarios.persistence.model.features import FEATURES, Extras, FullBox, release
 from tests.scenarios.persistence.model.plain import Model
 from tests.support.drawn_settings import SURVIVE_A_CRASH, draw_for_process, draw_settings
 from tests.support.marks import seeds
@@ -34,6 +35,10 @@ def draw_features(seed):
     return {each for each in FEATURES if dice.random() < 0.7}
 
 
+def journal_time(at_s):
+    return time_text(int(at_s * 1e6))
+
+
 class Drawn(Cluster):
     box = FullBox
 
@@ -43,7 +48,9 @@ class Drawn(Cluster):
         self.idle_s = random.Random(f"idle {seed}").choice([0.3, 2, 60])
         self.monkeypatch = monkeypatch
         self.fixtures = tmp_path, monkeypatch, capsys
-        self.waits = {}  # by the token of their job
+        limit = Limit("model", running=1) if "limit" in self.features else None
+        self.extras = Extras(self.features, limit)
+        self.corrected = {}  # by entity: how many of its first steps a repaired period includes
         self.followers = []  # of each subscriber: its entity, and each state that it has derived
         self.repairs = {}  # by label: the entities that existed before
         self.moments = []  # a time, and the number of steps that each entity had acknowledged
@@ -51,33 +58,38 @@ class Drawn(Cluster):
         self.recording.operations = dict(OPERATIONS if "map" in self.features else WORK_OPERATIONS)
         if "waits" in self.features:
             self.recording.operations["wait"] = 1
+        if "limit" in self.features:
+            self.recording.operations["limit"] = 2
 
     def settings_of(self, where):
         return draw_for_process(super().settings_of(where), self.seed, self[where])
 
     def host_boxes(self, system):
         options = {"table": "boxes"} if "table" in self.features else {}
-        arguments = self.recording, self.features, self.waits
-        system.host(self.release, *arguments, idle_s=self.idle_s, **options)
+        system.host(self.release, self.recording, self.extras, idle_s=self.idle_s, **options)
 
     def play(self):
         """Return the final state of each entity."""
         followed = IDS * 2 if "feed" in self.features else ""
         self.subscribers = [self.begin(self.follow(name)) for name in followed]
         changes = [each for each in ("repair", "migration") if each in self.features]
+        if self.features >= {"repair", "history"}:
+            changes += ["correction"] * 2
         return self.call_through([*self.dice.sample(FAULTS, 2), *changes], callers=3)
 
     def finish_work(self):
         """Wait until the stored states show no work. Reading them starts no entity."""
         for _ in range(FINISHED_WITHIN_S // 4):
             with contextlib.suppress(AssertionError):  # `check` reports it if it lasts
-                steps = {name: [self.recording.steps[n] for n in self.stored(name)] for name in IDS}
-                check_work(self.recording, {name: Model(steps[name]) for name in IDS})
+                check_work(self.recording, {name: self.stored_model(name) for name in IDS})
                 break
             self.run_for(s=4)
 
+    def stored_model(self, name):
+        return Model([self.recording.steps[n] for n in self.stored(name)["steps"]])
+
     def stored(self, name, *options):
-        return json.loads(self.tenure("state", "get", f"{TYPE}/{name}", *options))["state"]["steps"]
+        return json.loads(self.tenure("state", "get", f"{TYPE}/{name}", *options))["state"]
 
     async def follow(self, name):
         """Keep a copy of the state as the guide does, but sometimes go away with the cursor."""
@@ -96,7 +108,7 @@ class Drawn(Cluster):
                         if self.dice.random() < 0.05:
                             break
             except FeedGapError:
-                assert self.repairs, "a subscriber got a gap without a repair"
+                assert self.repairs or self.corrected, "a subscriber got a gap without a repair"
                 cursor = None
             except TenureError:
                 await asyncio.sleep(1)
@@ -105,6 +117,8 @@ class Drawn(Cluster):
         self.moments.append((self.now, self.acknowledged.copy()))
         if fault == "repair":
             self.repair()
+        elif fault == "correction":
+            self.correct()
         elif fault == "migration":
             self.release = release(self.features, is_new=True)
             self.deploy(self.host_boxes, rolling=True)
@@ -127,7 +141,23 @@ class Drawn(Cluster):
         self.repairs[label] = set(self.acknowledged)
         self.monkeypatch.setitem(sys.modules, "repairs", SimpleNamespace(add=add))
         for _ in range(2):
-            self.tenure("state", "repair", TYPE, "repairs:add", "--label", label)
+            self.tenure(
+                "state", "repair", TYPE, "repairs:add", "--label", label, "--include-changed"
+            )
+
+    def correct(self):
+        """Repair all calls so far. The periods of two such commands overlap."""
+
+        def note(state: Log, before: Log | None, after: Log) -> Log:
+            state.corrected += after.steps[len(before.steps) if before else 0 :]
+            return state
+
+        self.corrected = self.acknowledged.copy()
+        self.run_for(s=2 * CLOCK_ERROR_S)
+        period = "--since", journal_time(0), "--until", journal_time(self.now - CLOCK_ERROR_S)
+        methods = "--method", "plain", "--method", "suspending"
+        self.monkeypatch.setitem(sys.modules, "repairs", SimpleNamespace(note=note))
+        self.tenure("state", "repair", TYPE, "repairs:note", *period, *methods)
 
 
 def check_feeds(world, states):
@@ -149,8 +179,22 @@ def check_repairs(world, models):
             assert (name in existing) <= count <= 1, "a repair was lost or repeated"
 
 
+def check_corrections(world, states):
+    for name, count in world.corrected.items():
+        calls = [n for n in states[name] if world.recording.steps[n].cause[0] == "call"]
+        corrected = sorted(world.stored(name)["corrected"])
+        assert corrected == calls[: len(corrected)], "a commit was skipped or repaired twice"
+        assert set(calls) & set(states[name][:count]) <= set(corrected), "a commit was skipped"
+
+
+def check_limit(world):
+    assert world.extras.uses
+    for earlier, later in pairwise(world.extras.uses):
+        assert earlier[-1] <= later[0], "two steps had the only permit"
+
+
 def check_waits(world, models):
-    for wait in (each for waits in world.waits.values() for each in waits if each.outcomes):
+    for wait in (each for job in world.extras.waits.values() for each in job if each.outcomes):
         outcome, ended_s = wait.outcomes[0]
         assert {each for each, _ in wait.outcomes} == {outcome}, f"a replay differs: {wait}"
         steps = models[wait.entity_id].steps
@@ -170,10 +214,12 @@ def check_history(world, states):
         text = world.tenure("state", "history", f"{TYPE}/{name}", "--json", "--limit", "10000")
         changes = [json.loads(line) for line in text.splitlines() if line.startswith("{")]
         assert [each for each in changes if "gap" in each] == []
-        assert sum(each["cause"] != "migration" for each in changes) == len(state)
+        handled = [n for n in state if world.recording.steps[n].cause[0] != "repair"]
+        listed = [each for each in changes if each["cause"] not in ("migration", "operator")]
+        assert len(listed) == len(handled)
         for at_s, acknowledged in world.moments:
             if acknowledged[name]:
-                past = world.stored(name, "--at", time_text(int(at_s * 1e6)))
+                past = world.stored(name, "--at", journal_time(at_s))["steps"]
                 assert past == state[: len(past)], "the history has an uncommitted state"
                 assert len(past) >= acknowledged[name], "the history shows an earlier state"
                 last = world.recording.steps[past[-1]]
@@ -194,7 +240,10 @@ def test_drawn_features_agree_with_the_model(seed, tmp_path, monkeypatch, capsys
         models = check(world, states)
         check_feeds(world, states)
         check_repairs(world, models)
+        check_corrections(world, states)
         check_waits(world, models)
+        if "limit" in world.features and world.settings.strategy():  # or two instances may run
+            check_limit(world)
         if "history" in world.features:
             check_history(world, states)
         if "table" in world.features:
