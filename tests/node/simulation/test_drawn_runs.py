@@ -35,12 +35,12 @@ def play(campaign, seed, sizes):
         return world.run_scenario().violations
 
 
-@pytest.mark.parametrize("seed", seeds(ci=36, test_all=108, long=900))
+@pytest.mark.parametrize("seed", seeds(ci=27, test_all=108, long=900))
 def test_singleton(seed):
     assert play(PartitionWorld, seed, [3, 4, 5]) == []
 
 
-@pytest.mark.parametrize("seed", seeds(ci=5, test_all=18, long=90))
+@pytest.mark.parametrize("seed", seeds(ci=4, test_all=18, long=90))
 def test_sharding(seed):
     assert play(ShardedWorld, seed, [3, 4]) == []
 

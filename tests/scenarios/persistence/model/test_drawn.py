@@ -89,7 +89,8 @@ class Drawn(Cluster):
         return Model([self.recording.steps[n] for n in self.stored(name)["steps"]])
 
     def stored(self, name, *options):
-        return json.loads(self.tenure("state", "get", f"{TYPE}/{name}", *options))["state"]
+        text = self.tenure("state", "get", f"{TYPE}/{name}", *options)
+        return json.JSONDecoder().raw_decode(text)[0]["state"]  # a note may follow
 
     async def follow(self, name):
         """Keep a copy of the state as the guide does, but sometimes go away with the cursor."""
