@@ -246,6 +246,7 @@ async def test_6_nothing_is_confirmed_without_the_synchronous_standby(open_store
         assert [entry.data for entry in await read_all(journal)] == [b"a"]
 
 
+@pytest.mark.core
 async def test_7_epoch_is_not_issued_twice_after_a_rollback(journal, sql):
     first, forgotten = await claim(journal), await claim(journal)
     sql(f"UPDATE tenure_journal_streams SET epoch = {first.epoch}")
@@ -253,6 +254,7 @@ async def test_7_epoch_is_not_issued_twice_after_a_rollback(journal, sql):
     assert await journal.append([commit(forgotten, b"old")]) == [FENCED]
 
 
+@pytest.mark.core
 async def test_7_epoch_grows_while_the_clock_is_behind(journal, sql):
     await claim(journal)
     sql("UPDATE tenure_journal_streams SET epoch = epoch + 3600e6")
