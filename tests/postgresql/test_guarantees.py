@@ -9,7 +9,7 @@ import asyncpg
 import pytest
 
 from bench.harness.relays import Relays
-from lease import LeaseUnavailableError, WriteConflict
+from lease import LeaseRecord, LeaseUnavailableError, WriteConflict
 from lease.conformance import Contender
 from lease.settings import LeaseSettings
 from node.entity_stores.urls import entity_store_of
@@ -67,7 +67,6 @@ async def test_tokens_grow_while_the_server_clock_is_behind(url, open_store, sql
 
 
 @pytest.mark.parametrize("level", ["repeatable\\%20read", "serializable"])
-@pytest.mark.core
 async def test_races_have_one_winner_at_any_default_isolation_level(url, open_store, level):
     options = f"options=-c%20default_transaction_isolation={level}"
     stores = [open_store(f"{url}&{options}") for _ in range(4)]
@@ -119,6 +118,24 @@ async def test_a_locked_row_delays_no_other_lease_in_its_batch(server, schema, u
         await asyncio.create_task(renew(store, free))
         assert not waiting.done()
     assert (await waiting).token == locked.token
+
+
+@pytest.mark.core
+async def test_two_creations_that_overlap_have_one_winner(server, schema, url, open_store, sql):
+    """A new lease has no row to lock. The locked counters stop a writer after its comparison."""
+
+    def have_both_tried():
+        waiting = sql("SELECT count(*) FROM pg_locks WHERE NOT granted")
+        return waiting == ["2"] or sum(store.requests for store in stores) > before + 2
+
+    stores = open_store(url), open_store(url)
+    for store in stores:
+        await store.read("job")
+    before = sum(store.requests for store in stores)
+    async with open_transaction(server, f"LOCK {schema}.tenure_lease_counters"):
+        race = asyncio.gather(*map(acquire, stores), return_exceptions=True)
+        await until(have_both_tried)
+    assert {type(outcome) for outcome in await race} == {LeaseRecord, WriteConflict}
 
 
 class Network:
