@@ -47,6 +47,7 @@ class Drawn(Cluster):
         self.release = release(self.features, is_new=False)
         self.idle_s = random.Random(f"idle {seed}").choice([0.3, 2, 60])
         self.monkeypatch = monkeypatch
+        self.subscribers = []
         self.fixtures = tmp_path, monkeypatch, capsys
         limit = Limit("model", running=1) if "limit" in self.features else None
         self.extras = Extras(self.features, limit)
