@@ -44,7 +44,7 @@ PACE = workload.Pace(pause_s=0.0, timeout_s=3.0, failing_share=0.001)
 IDLE_S, READ_EVERY_S, STOP_CHECK_S = 1.0, 0.05, 0.1
 
 
-class FileHistory(workload.History):
+class FileHistory(workload.Observed):
     """Writes each finished call and each page as a line of JSON, in place of keeping it."""
 
     def __init__(self, calls: Path, pages: Path | None) -> None:

@@ -50,8 +50,8 @@ from node.simulation.persistence_workload import (
     SINGLETON,
     Caller,
     Follower,
-    History,
     Ledger,
+    Observed,
     Pace,
     Write,
     stored_events,
@@ -120,7 +120,7 @@ class PersistentWorld(ShardedWorld):
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
     ) -> None:
         super().__init__(seed, settings, nodes, leased=leased)
-        self.history = History(lambda: self.now)
+        self.history = Observed(lambda: self.now)
         self.verdict = checker.Verdict()
         self._journal_dice = dice = random.Random(f"journal {seed}")
         self._pace = Pace(

@@ -75,7 +75,7 @@ class Tick:
 
 
 @message("tenure.testkit.release.step")
-class Step:
+class OrderStep:
     """The reminder, job or outbox message of an order."""
 
     order: str
@@ -84,7 +84,7 @@ class Step:
 
 @message(NEW_PREFIX + "step")
 class NewStep:
-    """Replaces `Step` in the new release."""
+    """Replaces `OrderStep` in the new release."""
 
     order: str
     delay_s: float = 0.0
@@ -126,7 +126,7 @@ class Subscription(_Noting):
     def order(self, order: Order) -> None:
         """Store the work of an order."""
         self.note("ordered", order.order)
-        step = (NewStep if self.release.is_new else Step)(order.order, order.delay_s)
+        step = (NewStep if self.release.is_new else OrderStep)(order.order, order.delay_s)
         self.reminders.once(order.order, order.delay_s, step)
         self.jobs.start(order.order, step)
         invoices = self.context.entities(invoice_type(self.release))
@@ -146,13 +146,13 @@ class Subscription(_Noting):
         """Note a run of `every`."""
         self.note("ticked")
 
-    @on(Step)
-    def renew(self, step: Step) -> None:
+    @on(OrderStep)
+    def renew(self, step: OrderStep) -> None:
         """Note an order's reminder."""
         self.note("renewed", step.order)
 
-    @job(Step, attempts=None, drain_s=0.5)
-    async def export(self, step: Step, _run: Run) -> None:
+    @job(OrderStep, attempts=None, drain_s=0.5)
+    async def export(self, step: OrderStep, _run: Run) -> None:
         """Take some time."""
         await asyncio.sleep(step.delay_s)
 
@@ -180,8 +180,8 @@ class NewSubscription(Subscription):
 class Invoices(_Noting):
     """The recipient of the outbox messages, in the old release."""
 
-    @on(Step)
-    def invoice(self, step: Step) -> None:
+    @on(OrderStep)
+    def invoice(self, step: OrderStep) -> None:
         """Note an order's message."""
         self.note("invoiced", step.order)
 

@@ -46,7 +46,7 @@ class DeclinedError(DomainError, name="tenure.testkit.purse.declined"):
 
 
 @message("tenure.testkit.purse.step", idempotency_key="key")
-class Step(Ask[None]):
+class Posting(Ask[None]):
     """The only event, and the command to persist it. `StoredStep` documents the fields."""
 
     transfer: str
@@ -148,28 +148,28 @@ class Purse(PersistentActor[Cash]):
         self._is_witnessed = saw is not None
         self._saw: Saw = saw or (lambda *_: None)
 
-    def apply(self, event: Step) -> None:
+    def apply(self, event: Posting) -> None:
         """Book the step."""
         self.state.cents += event.cents
         self.state.jobs += (event.step == "begun") - event.step.startswith("ended")
 
-    @on(Step)
-    def step(self, step: Step) -> None:
+    @on(Posting)
+    def step(self, step: Posting) -> None:
         """Persist a step, unless it overdraws the purse or is an unlucky payment."""
         is_unlucky = step.step in ("credit", "received") and self.sequence_number % 7 == 3
         if step.step == "received":
             self._saw("refused post" if is_unlucky else "post", step.source, step.transfer, "sent")
         if is_unlucky or self.state.cents + step.cents < 0:
             raise DeclinedError
-        self.persist(Step(step.transfer, step.step, step.cents, step.source, step.number))
+        self.persist(Posting(step.transfer, step.step, step.cents, step.source, step.number))
 
     @on(Pay)
     def pay(self, pay: Pay) -> None:
         """Debit this purse, and credit the target through the outbox."""
         if self.outbox.pending() >= BACKLOG_MAX:
             raise DeclinedError
-        self.step(Step(pay.transfer, "sent", -pay.cents))
-        credit = Step(pay.transfer, "received", pay.cents, self._id, self.sequence_number)
+        self.step(Posting(pay.transfer, "sent", -pay.cents))
+        credit = Posting(pay.transfer, "received", pay.cents, self._id, self.sequence_number)
         self.outbox.send(self._purses[pay.target], credit)
         if self._is_witnessed:
             self._purses[pay.target].tell(Advice(self._id, pay.transfer))
@@ -182,14 +182,14 @@ class Purse(PersistentActor[Cash]):
     @on(Undeliverable)
     def returned(self, refused: Undeliverable) -> None:
         """Take the money back."""
-        self.persist(Step(refused.message.transfer, "returned", refused.message.cents))
+        self.persist(Posting(refused.message.transfer, "returned", refused.message.cents))
 
     @on(Move, Audit)
     def begin(self, request: Move | Audit) -> None:
         """Start a job."""
         if self.state.jobs >= BACKLOG_MAX:
             raise DeclinedError
-        self.persist(Step(request.transfer, "begun"))
+        self.persist(Posting(request.transfer, "begun"))
         self.jobs.start(request.transfer, request)
 
     @job(Move, attempts=None, drain_s=1.0)
@@ -199,7 +199,7 @@ class Purse(PersistentActor[Cash]):
         async def ask(purse: str, step: str, cents: int) -> None:
             key = f"{run.key}/{step}"
             try:
-                await self._purses[purse].ask(Step(move.transfer, step, cents, key=key))
+                await self._purses[purse].ask(Posting(move.transfer, step, cents, key=key))
             except DeclinedError:
                 await asyncio.sleep(move.pause_s)
                 raise
@@ -217,7 +217,7 @@ class Purse(PersistentActor[Cash]):
     @job(Audit, attempts=None, drain_s=0.0)
     async def audit(self, audit: Audit, run: Run) -> None:
         """Commit progress, then cancel this job while a further commit waits."""
-        progress = Step(audit.transfer, "progress")
+        progress = Posting(audit.transfer, "progress")
         await run.commit(progress)
         self._saw("reply", self._id, audit.transfer, "progress")
         await asyncio.sleep(audit.pause_s)
@@ -235,13 +235,13 @@ class Purse(PersistentActor[Cash]):
     @on(Cancel)
     def cancel(self, cancel: Cancel) -> None:
         """Cancel a job."""
-        self.persist(Step(cancel.transfer, "cancel"))
+        self.persist(Posting(cancel.transfer, "cancel"))
         self.jobs.cancel(cancel.transfer)
 
     @on(JobEnded)
     def ended(self, ended: JobEnded) -> None:
         """Persist the outcome, and tell the tally."""
-        self.persist(Step(ended.key, f"ended {ended.outcome}"))
+        self.persist(Posting(ended.key, f"ended {ended.outcome}"))
         self.outbox.send(self._tally, Count(self._id))
 
 

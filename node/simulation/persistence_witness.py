@@ -15,7 +15,7 @@ from node.persistence.formats import records
 from node.projections.messages import Page
 from node.simulation.persistence_checker import Verdict
 from node.simulation.persistence_transfer_checker import Stored
-from node.simulation.persistence_transfers import PURSE, Effect, Step
+from node.simulation.persistence_transfers import PURSE, Effect, Posting
 from node.system.actor_system import ActorSystem
 
 T = TypeVar("T")
@@ -78,7 +78,7 @@ class Witness:
             name=PROJECTION, source=PURSE, store=STORE, handler=self._project, reset=_reset
         )
 
-    async def _project(self, page: Page[Step], database: Any) -> None:
+    async def _project(self, page: Page[Posting], database: Any) -> None:
         position = await database.fetchval("SELECT position FROM tenure_projections")
         readers = read_now(self._journal.readers(self._cluster, PURSE))
         if readers.get(PROJECTION, position) >= position:

@@ -164,7 +164,7 @@ class Ledger(PersistentActor[Totals]):
         self.persist(Recorded(due.command, ""))
 
 
-class History:
+class Observed:
     """What the callers and one reader have seen. Callers stop once `is_closed` is set."""
 
     def __init__(self, clock: Callable[[], float]) -> None:
@@ -229,7 +229,7 @@ class Caller(Actor):
     """Makes one random call after another to `refs`, which are by stream. `name` is unique."""
 
     def __init__(
-        self, name: str, refs: Mapping[str, ActorRef[Any]], history: History, pace: Pace
+        self, name: str, refs: Mapping[str, ActorRef[Any]], history: Observed, pace: Pace
     ) -> None:
         self._name = name
         self._refs = refs
@@ -299,7 +299,7 @@ class Follower(Actor):
     """Reads a type's events as they are written. Several may share one `history`."""
 
     def __init__(
-        self, journal: JournalReader, type_name: str, history: History, every_s: float
+        self, journal: JournalReader, type_name: str, history: Observed, every_s: float
     ) -> None:
         self._journal = journal
         self._type_name = type_name

@@ -311,7 +311,7 @@ class PersistentStandInWorld(StandInWorld):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.history = workload.History(lambda: self.now)
+        self.history = workload.Observed(lambda: self.now)
         self._handled: dict[str, int] = {}  # the tells, numbered at their first run
         self._purses: dict[str, Any] = {}  # by node
         self._audits = StepLog(self)

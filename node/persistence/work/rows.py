@@ -41,7 +41,7 @@ class UnknownItem(WorkItem):
 
     @property
     def label(self) -> str:
-        """Its key, in hexadecimal."""
+        """The row's key, in hexadecimal."""
         return self.key.hex()
 
     def check(self) -> None:

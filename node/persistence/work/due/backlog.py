@@ -143,12 +143,14 @@ class Backlog:
             self._hurry()
 
     def _may_need_slot(self, row: DueRow) -> bool:
+        """Return whether a row's entity is still starting, or has such a job without a slot."""
         if row.name in self._starting:
             return True
         executor = self._executors.get(row.name)
         return executor is not None and row.kind in executor.waiting_jobs()
 
     def _got_slot(self, queue: DueQueue, rows: list[DueRow]) -> None:
+        """Note that a called entity's job has got its slot, so that the next entity may start."""
         queue.called.pop(rows[0].name, None)
         for row in rows:
             self._served(row)

@@ -33,7 +33,7 @@ class Slots:
         slot = Slot(self, actor, granted)
         if self._free:
             self._free -= 1
-            self._grant(slot)
+            self._mark_granted(slot)
         elif actor in self._waiting:
             self._waiting[actor][slot] = None
         else:
@@ -69,12 +69,12 @@ class Slots:
             slots = self._pop_waiting(actor)
             following = next(iter(slots))
             del slots[following]
-            self._grant(following)
+            self._mark_granted(following)
             if slots:
                 self._add_waiting(actor, slots, self._clock())
             following.granted()
 
-    def _grant(self, slot: Slot) -> None:
+    def _mark_granted(self, slot: Slot) -> None:
         slot.is_granted = True
         if served := self._called.pop(slot.actor, None):
             served()

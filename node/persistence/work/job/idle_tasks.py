@@ -1,4 +1,4 @@
-"""Find out whether a job's code does anything beside its waits, which leaving memory would lose.
+"""Find out whether a job's tasks only wait, or do work that leaving memory would lose.
 
 Whatever is not recognized as waiting counts as work, so a doubt keeps the job in memory.
 """

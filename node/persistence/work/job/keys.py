@@ -42,6 +42,7 @@ def start_job(work: PendingWork, transaction: Transaction, key: str, request: ob
 def _stage_start(
     work: PendingWork, transaction: Transaction, key: str, kind: Kind, payload: bytes
 ) -> None:
+    """Stage a new job under `key` and end the old one, unless the old one `_continues`."""
     name = encode_key(key, "job")
     old = find_job(work, transaction, name)
     has_queue = work.get(queue_key(name), transaction) is not None

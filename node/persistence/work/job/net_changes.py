@@ -63,6 +63,7 @@ def _children(value: Any) -> dict[Any, Any]:
 
 
 def _weight(path: str, value: object) -> int:
+    """Return the pseudo-random weight of a value at `path`, without that of its items."""
     if value is _ABSENT:
         return 0
     if type(value) is int:  # linear, so that +1 and -1 cancel on a counter that others change too

@@ -212,6 +212,7 @@ def _build_by_field(
     nodes: list[Any],
     others: Any = None,
 ) -> object:
+    """Rebuild an instance of `record` from the nodes of its fields and of its other attributes."""
     cls = getattr(record, "__origin__", record)
     if not is_record(cls):
         raise MessageError(f"{cls.__qualname__} is no longer a class with fields")

@@ -142,6 +142,7 @@ def _error_in(outcome: bytes) -> TenureError | None:
 
 
 def _log_and_wake(job: JobEntry, transaction: Transaction, label: str, outcome: bytes) -> None:
+    """Log an awaited job's outcome for the step `label`, and wake the job that waits for it."""
     if job.log.get(label) is None:
         earlier = job.log.get(AGAIN + label.encode())
         if earlier and isinstance(_error_in(outcome), JobNotFoundError):
