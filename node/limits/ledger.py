@@ -15,7 +15,7 @@ from node.actors.calls.ask import LocalAsk
 from node.actors.calls.retrying import start_ask
 from node.errors import TenureError
 from node.limits.declaration import DECLARED, TYPE_NAME, Bounds
-from node.limits.queue import GRANTS_MAX, Key, Queue, Share, Ticket, Totals
+from node.limits.queue import Key, Queue, Share, Ticket, Totals
 from node.limits.status import Status
 from node.methods.actors import Entity
 from node.methods.decorators import command, query
@@ -24,7 +24,6 @@ from node.persistence.work.job.permits import NeedsPermit
 from node.persistence.work.outbox import ref_at
 
 CHECK_S = 10.0
-UNUSED_CHECKS_MAX = 3  # after which a step that has not come for its permit goes last
 GRANT_EVERY_S = 0.05  # at most, under a rate
 
 
@@ -44,12 +43,11 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     def __init__(self, limit_id: str) -> None:
         self._name = limit_id.partition("/")[0]
-        self._unused: dict[int, int] = {}  # by token, the checks that a permit has been unused for
 
     def pre_start(self) -> None:
         """Apply this deploy's bounds, and repeat the wake-ups that a crash may have lost."""
         self.state.declared = DECLARED.get(self._name, self.state.declared)
-        self.check.inline()
+        self._question_holders()
         self._tenure_executor.persistence.limits[self] = self.status.inline
 
     def post_stop(self, reason: object) -> None:
@@ -87,17 +85,9 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     @command
     def check(self) -> None:
-        """Question all holders. A job that cannot run must not keep a permit that it never used."""
-        queue, earlier = self._queue(), self._unused
-        holders = queue.tickets("granted")
-        self._unused = {t.token: earlier.get(t.token, 0) + 1 for t in holders if not t.is_used}
-        overdue = [t for t in holders if self._unused.get(t.token, 0) > UNUSED_CHECKS_MAX]
-        for ticket in holders:
-            self._question(ticket)
-        for ticket in overdue[:GRANTS_MAX]:
-            del self._unused[ticket.token]
-            queue.put_back(ticket, is_last=True)
-        self._grant()
+        """Question all holders, and take back the permits that stay unused."""
+        self._queue().revoke_unused()
+        self._question_holders()
 
     @command
     def advance(self) -> None:
@@ -148,6 +138,11 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
             self.reminders.cancel("check")
         elif not self.reminders.is_active("check"):
             self.reminders.every("check", CHECK_S, self.check.message())
+
+    def _question_holders(self) -> None:
+        for ticket in self._queue().tickets("granted"):
+            self._question(ticket)
+        self._grant()
 
     def _question(self, ticket: Ticket) -> None:
         """Ask a job beside this commit. That is safe, because only `enter` lets a step start."""

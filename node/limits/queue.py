@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from node.persistence.state.maps.entries import MapEntries
 
 GRANTS_MAX = 100  # per call, so that they fit one commit
+UNUSED_CHECKS_MAX = 3  # a count instead of a time, which an outage would use up
 LEAD_S = 0.25  # by which a grant precedes its start under a rate, to wake the job
 DELAY_MAX_S = 1.0  # of a reserved start; a step that would wait longer returns to the queue
 
@@ -45,6 +46,7 @@ class Ticket:
     since: float = 0.0
     is_granted: bool = False
     is_used: bool = False  # the step has been allowed to start
+    checks: int = 0  # that have found its permit unused
 
 
 @message("tenure.limit.share")
@@ -100,12 +102,18 @@ class Queue:
         """Delete a ticket, which frees its permit."""
         self._index(ticket, -1)
 
-    def put_back(self, ticket: Ticket, *, is_last: bool = False) -> None:
-        """Free a ticket's permit, and queue it in its former place or as its tenant's last."""
+    def put_back(self, ticket: Ticket, **place: Any) -> None:
+        """Free a ticket's permit, and queue it again, by default in its former place."""
         self.remove(ticket)
-        if is_last:
-            ticket = replace(ticket, number=self._next_number(), priority=-NUMBER_MAX)
-        self._index(replace(ticket, is_granted=False, is_used=False), 1)
+        self._index(replace(ticket, is_granted=False, is_used=False, checks=0, **place), 1)
+
+    def revoke_unused(self) -> None:
+        """Count a check of the unused permits, so that jobs that cannot run block no others."""
+        for ticket in [each for each in self.tickets("granted") if not each.is_used][:GRANTS_MAX]:
+            if ticket.checks < UNUSED_CHECKS_MAX:
+                self._rows["ticket", ticket.slot, 0, 0] = replace(ticket, checks=ticket.checks + 1)
+            else:
+                self.put_back(ticket, number=self._next_number(), priority=-NUMBER_MAX)
 
     def grant(self) -> list[Ticket]:
         """Grant the permits that are due, and return their tickets."""

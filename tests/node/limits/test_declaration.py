@@ -2,7 +2,7 @@
 
 import pytest
 
-from node import ActorFailedError, Limit, MessageError
+from node import ActorFailedError, Limit, UnhandledMessageError
 from node.limits.declaration import Bounds
 from node.limits.ledger import Ledger
 from node.testkit import World
@@ -41,16 +41,14 @@ def test_name_has_one_set_of_bounds():
         (lambda run, limit: run.limited(limit, priority=0.5), "priority=0.5"),
     ],
 )
-def test_invalid_use_fails_the_job(use, text, expect_warning):
-    expect_warning(text)
+def test_invalid_use_fails_the_job(use, text):
     with Scene(lambda scene, run, _: use(run, scene.limit).step("x", int), running=1) as scene:
         scene.send("begin", "x")
         with pytest.raises(ActorFailedError, match=text):
             scene.world.run(scene.tasks["x"].work.result("work"), node="web")
 
 
-def test_spawned_actor_cannot_use_a_limit(expect_warning):
-    expect_warning("spawned actor")
+def test_spawned_actor_cannot_use_a_limit():
     with Scene(running=1) as scene:
         ref = scene.world.spawn(Task, "x", scene, persistence_id="spawned")
         scene.world.run(ref.ask(Task.begin.options(key="once").message()))
@@ -61,7 +59,7 @@ def test_spawned_actor_cannot_use_a_limit(expect_warning):
 def test_client_cannot_change_a_limit():
     with Scene(running=1) as scene:
         ledger = scene.world.client("other").entities(Ledger)["pool"]
-        with pytest.raises(MessageError, match="client"):
+        with pytest.raises(UnhandledMessageError, match="client"):
             scene.world.run(ledger.change("pause", Bounds()), node="other")
 
 

@@ -90,7 +90,9 @@ class Scene:
         return self
 
     def __exit__(self, *error):
+        systems = [self.world.system(node) for node in self.world.running]
         self.world.__exit__(*error)
+        assert not [each for each in systems if "Ledger" in str(each.runtime.diagnostics.warnings)]
         assert not [each for each in self.world.failures if "tenure.limits" in each.path]
 
     def declare(self, **bounds):

@@ -141,6 +141,20 @@ def test_ended_job_frees_its_permit(end):
         assert scene.peak() == 1
 
 
+def test_late_reply_about_an_earlier_attempt_frees_no_permit():
+    with Scene(running=1, work_s=3) as scene:
+        scene.failures.update("x")
+        scene.send("begin", "x")
+        scene.until(lambda: bool(scene.calls))
+        [ledger] = scene.world.system().runtime.persistence().limits
+        [ticket] = scene.world["a"].call(lambda: ledger._queue().tickets("granted"))
+        scene.send("begin", "y")
+        scene.until(lambda: scene.names == ["x", "x"])
+        scene.ask_ledger("leave", ticket.slot, ticket.token)
+        scene.finish(2)
+        assert scene.peak() == 1
+
+
 def test_cancelled_waiter_leaves_the_queue():
     with Scene(running=1) as scene:
         scene.change("pause")

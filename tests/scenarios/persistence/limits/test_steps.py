@@ -6,7 +6,7 @@ from collections import Counter
 
 import pytest
 
-from node import Limit
+from node import Limit, Run, job
 from tests.scenarios.persistence.limits.scene import Scene, Task, named
 
 interrupted_too = pytest.mark.parametrize(
@@ -14,11 +14,18 @@ interrupted_too = pytest.mark.parametrize(
 )
 
 
-def test_retry_keeps_its_permit():
-    with Scene(running=1) as scene:
+class PatientTask(Task):
+    @job(backoff_s=[25])
+    async def work(self, run: Run):
+        return await self.scene.step(run, self.name)
+
+
+@pytest.mark.parametrize(("cls", "within_s"), [(Task, 13), (PatientTask, 110)])
+def test_retry_keeps_its_permit(cls, within_s):
+    with Scene(running=1, cls=cls) as scene:
         scene.failures.update(x=9, y=9)
         scene.send("begin", "x", "y")
-        scene.finish(2, within_s=13)
+        scene.finish(2, within_s)
         assert "".join(scene.names) in ("xxxyyy", "yyyxxx")
 
 
