@@ -1,45 +1,15 @@
-"""`Limit`, and the limits that this process has declared."""
+"""`Limit`, which an application declares and passes to `run.limited`."""
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from node.settings.model import is_unicode
+from node.limits.bounds import DECLARED, NUMBER_MAX, Bounds, check_integer, check_text
 
 if TYPE_CHECKING:
     from node.actors.cell import Cell
     from node.persistence.work.job.permits import Issuer
-
-TYPE_NAME = "tenure.limits"
-NUMBER_MAX = 10**9
-TEXT_MAX = 190  # of a tenant or key; with the name, a key has to fit an entity's id
-
-
-@dataclass(frozen=True)
-class Bounds:
-    """The bounds of a `Limit`, where None is no bound. Raises `ValueError` for an invalid one."""
-
-    running: int | None = None
-    running_per_tenant: int | None = None
-    per_second: float | None = None
-
-    def __post_init__(self) -> None:
-        for name, value in self.given().items():
-            if name != "per_second":
-                _check_integer(name, value, 1)
-            elif type(value) not in (int, float) or not 1 / NUMBER_MAX <= value <= NUMBER_MAX:
-                raise ValueError(
-                    f"invalid {name}={value!r:.80}: expected a number from 1e-9 to 1e9"
-                )
-
-    def given(self) -> dict[str, float]:
-        """Return the bounds that are set, by name."""
-        return {name: value for name, value in vars(self).items() if value is not None}
-
-
-DECLARED: dict[str, Bounds] = {}
 
 
 class Limit:
@@ -82,21 +52,6 @@ class Limit:
 
         check_text("tenant", tenant)
         check_text("key", key)
-        _check_integer("priority", priority, -NUMBER_MAX)
+        check_integer("priority", priority, -NUMBER_MAX)
         limit_id = f"{self._name}/{key}" if key else self._name
         return Request(cell, limit_id, self._bounds, tenant, priority)
-
-
-def check_text(name: str, text: str) -> None:
-    """Raise `ValueError` for an invalid tenant or key."""
-    if not isinstance(text, str) or len(text) > TEXT_MAX or not is_unicode(text):
-        raise ValueError(
-            f"invalid {name}={text!r:.80}: expected a string of at most {TEXT_MAX} characters"
-        )
-
-
-def _check_integer(name: str, value: object, least: int) -> None:
-    if not isinstance(value, int) or isinstance(value, bool) or not least <= value <= NUMBER_MAX:
-        raise ValueError(
-            f"invalid {name}={value!r:.80}: expected an integer from {least} to {NUMBER_MAX}"
-        )

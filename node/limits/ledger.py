@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from node.actors.calls.ask import LocalAsk
 from node.actors.calls.retrying import start_ask
 from node.errors import TenureError
-from node.limits.declaration import DECLARED, TYPE_NAME, Bounds
+from node.limits.bounds import DECLARED, TYPE_NAME, Bounds
 from node.limits.queue import Key, Queue, Share, Ticket, Totals
 from node.limits.status import Status
 from node.methods.actors import Entity

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field, replace
 from math import inf
 from typing import TYPE_CHECKING, Any
 
-from node.limits.declaration import NUMBER_MAX, Bounds
+from node.limits.bounds import NUMBER_MAX, Bounds
 from node.serialization.messages import message
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from node.actors.calls.dated_keys import new_key
 from node.actors.calls.execution import hash_of
 from node.actors.calls.retrying import start_ask
 from node.actors.cell import Cell
-from node.limits.declaration import Bounds
+from node.limits.bounds import Bounds
 from node.limits.ledger import CHECK_S, Ledger
 from node.limits.queue import Ticket
 from node.methods.proxies import ref_of

@@ -6,7 +6,7 @@ import logging
 from typing import TYPE_CHECKING, Any
 
 from node.errors import TenureError
-from node.limits.declaration import DECLARED, Bounds, check_text
+from node.limits.bounds import DECLARED, Bounds, check_text
 from node.management.messages import Request, RequestError, parse_body
 
 if TYPE_CHECKING:

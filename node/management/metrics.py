@@ -17,7 +17,7 @@ from node.actors.figures import FAILED, Method
 from node.entities.entity import PREFIX as ENTITIES
 from node.feeds.host.service import FeedHost
 from node.limits import status as limits
-from node.limits.declaration import DECLARED
+from node.limits.bounds import DECLARED
 from node.singletons.proxy import PREFIX as SINGLETONS
 
 if TYPE_CHECKING:
@@ -53,6 +53,7 @@ def families(system: ActorSystem) -> list[Metric]:
     found += _stand_ins(system)
     if system.reporter is not None:
         found += (*_cluster(system), *_sharding(system), *_projections(system), _failovers(system))
+    if system.reporter is not None and DECLARED:
         found += _limits(limits.statuses(system.reporter.sources.persistence()))
     return found
 

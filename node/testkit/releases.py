@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from types import ModuleType
 
-from node.limits.declaration import DECLARED
+from node.limits.bounds import DECLARED
 from node.serialization.definitions import replacing
 from node.testkit.timeline import WorldError
 

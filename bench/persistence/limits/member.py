@@ -14,7 +14,7 @@ import uvloop
 from bench.persistence.timing import TIMEOUT_S, require
 from node import ActorSystem, Entity, Limit, Run, command, job
 from node.journal.store import Commit
-from node.limits.declaration import Bounds
+from node.limits.bounds import Bounds
 from node.limits.ledger import Ledger
 
 RUNNING = 20

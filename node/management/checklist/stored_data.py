@@ -23,7 +23,7 @@ from node.feeds.host.stored_items import stored_items
 from node.feeds.topics import TYPE_NAME as TOPICS
 from node.journal.errors import JournalDamagedError, JournalNotFoundError
 from node.journal.store import Event, Head, Journal, Loaded, Name, Range, Reminder, Span
-from node.limits.declaration import TYPE_NAME as LIMITS
+from node.limits.bounds import TYPE_NAME as LIMITS
 from node.management.checklist.rules import Finding
 from node.monitoring.inspection.trial import job_values
 from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form

@@ -3,7 +3,7 @@
 import pytest
 
 from node import ActorFailedError, Limit, UnhandledMessageError
-from node.limits.declaration import Bounds
+from node.limits.bounds import Bounds
 from node.limits.ledger import Ledger
 from node.testkit import World
 from tests.scenarios.persistence.limits.scene import Scene, Task

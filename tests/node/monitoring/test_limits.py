@@ -59,7 +59,7 @@ def test_invalid_changes_are_refused(operator):
     for words in ("pause", "set pool", "list pool", "pause pool --running 1"):
         operator.run("limits", *words.split(), code=2)
     assert "this one has pool" in operator.run("limits", "pause", "poll", code=66)
-    assert "running=0" in operator.run("limits", "set", "pool", "--running", "0", code=1)
+    assert "running=0" in operator.run("limits", "set", "pool", "--running", "0", code=2)
     assert "token" in operator.run("limits", "pause", "pool", token=False, code=1)
     for body in ({}, {"running": "1"}, {"burst": 1}, {"name": "pool/\ud800", "running": 1}):
         answer = operator.world.run(operator.post("/limits/set", {"name": "pool"} | body))

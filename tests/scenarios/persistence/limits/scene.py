@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 from node import DomainError, Entity, JobEnded, Limit, Run, command, job, on
-from node.limits.declaration import DECLARED, Bounds
+from node.limits.bounds import DECLARED, Bounds
 from node.limits.ledger import Ledger
 from node.testkit import World
 
