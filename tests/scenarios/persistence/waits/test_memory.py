@@ -20,7 +20,7 @@ async def with_tasks_and_timers(desk, run):
 
 
 def instances():
-    return sum(issubclass(type(each), PersistentExecutor) for each in gc.get_objects())
+    return [each for each in gc.get_objects() if issubclass(type(each), PersistentExecutor)]
 
 
 @pytest.mark.parametrize("script", [lone, with_tasks_and_timers])
@@ -31,14 +31,15 @@ def test_leaving_memory_leaves_no_reference_cycle(script):
 
     with desks(script) as rig:
         gc.collect()
+        _earlier = instances()  # what other tests left behind must not be freed meanwhile
         gc.disable()
         try:
             for call in (("begin",), ("add", "not yet"), ("add", "go")):
                 rig.world.run(call_each(*call), node="web")
                 rig.leave_memory()
-                left = instances()
+                left = len(instances())
                 gc.collect()
-                assert instances() == left, call
+                assert len(instances()) == left, call
         finally:
             gc.enable()
         assert len(rig.ends) == 10
