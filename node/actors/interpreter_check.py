@@ -60,7 +60,8 @@ def check_interpreter(settings: Settings, *, has_lease: bool = False) -> None:
 def failed_assumptions() -> tuple[str, ...]:
     """Run every probe, and return the names of those that fail. Call it from a task."""
     loop, task = asyncio.get_running_loop(), asyncio.current_task()
-    assert task is not None
+    if task is None:  # a patched asyncio hides its tasks, so gating cannot work either
+        return tuple(PROBES)
     hooks = sys.get_asyncgen_hooks()
     asyncio._leave_task(loop, task)
     sys.set_asyncgen_hooks(None, None)
