@@ -265,7 +265,7 @@ def test_dashboard_shows_a_hold_and_the_members_without_it(members, tmp_path):
         shop, flags = Shop(members, page), ["--hold-timers-until", "2999-01-01T00:00Z"]
         seeds = shop.ports[:1]
         server = members.start("a", port=shop.ports[0], seeds=seeds, http=True, arguments=flags)
-        other = members.start("b", port=shop.ports[1], seeds=seeds)
+        members.start("b", port=shop.ports[1], seeds=seeds)
         members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
         page.call("Page.navigate", url=f"http://{server.http}/")
-        shop.shows("#notices", "Timers are held for another", "still fire on", other.address)
+        shop.shows("#notices", "Timers are held for another", "still fire on b.")
