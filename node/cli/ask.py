@@ -24,6 +24,7 @@ from node.settings.model import is_unicode
 from node.settings.spellings import duration_s
 
 TIMEOUT_S = 5.0
+DEV_START_S = 30.0  # its members may be starting or restarting
 EXIT_CODES = (
     "exit codes: 0 success, 1 the ask failed, 2 invalid usage, 66 no such singleton or sharded "
     "type, 69 no member reachable"
@@ -49,10 +50,12 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     try:
         fields = _fields(_text_of(arguments.fields))
         settings = configured(arguments.config, flags, environ)
+        connect_s = TIMEOUT_S
         if not (settings.get("seeds") or settings.get("store")):
+            connect_s = DEV_START_S
             wait_for_dev(arguments.timeout_s or TIMEOUT_S)
             settings = dev_settings("cluster_name") | settings | dev_settings("seeds")
-        client = Client(**settings, connect_timeout_s=arguments.timeout_s or TIMEOUT_S)
+        client = Client(**settings, connect_timeout_s=arguments.timeout_s or connect_s)
         message = JsonAsk(arguments.message, fields)
         print(
             asyncio.run(_ask(client, _as_typed(arguments.recipient), message, arguments.timeout_s))

@@ -17,7 +17,6 @@ DIRECTORY = Path(".tenure")
 TOKEN_FILE = DIRECTORY / "token"
 _HTTP_FILE = DIRECTORY / "http"  # locked while the command runs
 _SETTINGS_FILE = DIRECTORY / "settings.json"
-_LAUNCH_S = 1.0  # which a first `dev` may need to create its directory
 
 
 @contextlib.contextmanager
@@ -63,10 +62,8 @@ def dev_settings(*names: str) -> dict[str, object]:
 
 def wait_for_dev(timeout_s: float) -> None:
     """Give a `dev` that may be starting in this directory the time to publish its settings."""
-    began = time.monotonic()
-    while not dev_settings("seeds") and (waited_s := time.monotonic() - began) < timeout_s:
-        if waited_s > _LAUNCH_S and not DIRECTORY.exists():
-            return
+    until = time.monotonic() + timeout_s
+    while not dev_settings("seeds") and time.monotonic() < until:
         time.sleep(0.05)
 
 
