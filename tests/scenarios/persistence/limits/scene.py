@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 from node import DomainError, Entity, JobEnded, Limit, Run, command, job, on
-from node.limits.declaration import DECLARED, Bounds
+from node.limits.bounds import DECLARED, Bounds
 from node.limits.ledger import Ledger
 from node.testkit import World
 
@@ -90,7 +90,9 @@ class Scene:
         return self
 
     def __exit__(self, *error):
+        systems = [self.world.system(node) for node in self.world.running]
         self.world.__exit__(*error)
+        assert not [each for each in systems if "Ledger" in str(each.runtime.diagnostics.warnings)]
         assert not [each for each in self.world.failures if "tenure.limits" in each.path]
 
     def declare(self, **bounds):
