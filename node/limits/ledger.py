@@ -133,11 +133,16 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
                 self._question(ticket)
         if (delay_s := queue.next_grant_s()) < inf:
             self.context.timers.once("advance", max(delay_s, GRANT_EVERY_S), self.advance.message())
-        # The reminder also keeps a limit that an operator has changed in the members' reports.
+        # The reminder starts a busy or changed limit on its next host. The checks have a timer,
+        # because an operator can hold reminders.
         if not (state.running or state.waiting or state.is_paused or state.override.given()):
-            self.reminders.cancel("check")
-        elif not self.reminders.is_active("check"):
-            self.reminders.every("check", CHECK_S, self.check.message())
+            self.reminders.cancel("start")
+            self.context.timers.cancel("check")
+            return
+        if not self.reminders.is_active("start"):
+            self.reminders.every("start", CHECK_S, self.advance.message())
+        if not self.context.timers.is_active("check"):
+            self.context.timers.every("check", CHECK_S, self.check.message())
 
     def _question_holders(self) -> None:
         for ticket in self._queue().tickets("granted"):

@@ -89,6 +89,21 @@ def test_step_waits_one_turn_behind_another_tenants_backlog(bounds):
         scene.until(lambda: "y" in scene.names, 1)
 
 
+@pytest.mark.long
+def test_step_waits_one_turn_behind_ten_thousand_jobs():
+    with Scene(running=20) as scene:
+        scene.change("pause")
+        for batch in range(20):
+            scene.send("begin", *named(f"x{batch}-", 500))
+        scene.world.deploy(scene.setup)
+        scene.change("resume")
+        scene.world.run_for(s=5.5)
+        assert scene.load()[1] > 9_800
+        scene.send("begin", "y")
+        scene.until(lambda: "y" in scene.names, 1)
+        assert scene.peak() == 20
+
+
 @pytest.mark.slow
 def test_paused_steps_leave_memory_and_then_go_by_priority():
     def body(scene, run, task):
