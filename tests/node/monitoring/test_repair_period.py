@@ -178,6 +178,7 @@ def test_a_longer_period_or_another_function_corrects_no_change_twice(depot):
     depot.call("ann", "add", 30)
     times.append(depot.now())
     undo(depot, times[1], times[2], "add", "undo:hundredth")
+    undo(depot, times[2], times[3], "add", "undo:hundredth")
     assert "has created it" in undo(depot, times[0], times[4], "add", "undo:hundredth", code=1)
     undo(depot, times[0], times[4], "*", "undo:with_new")
     assert [depot.call(name, "show")[0] for name in ("ann", "bob", "new")] == [52, 7, 5]
