@@ -22,6 +22,10 @@ RUN apt-get update \
     && groupadd --gid 10001 tenure \
     && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/tenure tenure \
     && install --directory --owner 10001 --group 10001 /var/lib/tenure
+# The base image has no bytecode for the standard library, and a member cannot write any. Each start,
+# health check and `tenure` command would compile its imports again.
+RUN python -m compileall -q -x site-packages \
+    "$(python -c 'import sysconfig; print(sysconfig.get_path("stdlib"))')"
 COPY --from=build /opt/tenure /opt/tenure
 WORKDIR /app
 COPY examples/*.py examples/

@@ -21,6 +21,7 @@ x-settings: &settings
   TENURE_CLUSTER_KEY: /var/lib/tenure/cluster.key
   TENURE_DATA_PORT: "25521"
   TENURE_HTTP: 0.0.0.0:8550
+  TENURE_HTTP_TOKEN_FILE: /var/lib/tenure/http.token
   PGPASSWORD: ${POSTGRES_PASSWORD:?choose a password for the database}
 
 x-member: &member
@@ -56,11 +57,17 @@ services:
     environment: { <<: *settings, TENURE_HOST: member-3, TENURE_NAME: member-3 }
     ports: ["127.0.0.1:8552:8550"]
 
-  # Creates the cluster key on the first start.
+  # Creates the cluster key and the HTTP API's token, if they are missing.
   keygen:
     <<: *image
     working_dir: /var/lib/tenure
-    command: [sh, -c, "test -e cluster.key || python -m node keygen --cluster-key cluster.key"]
+    command:
+      - sh
+      - -ec
+      - |
+        umask 077
+        test -e cluster.key || python -m node keygen --cluster-key cluster.key
+        test -s http.token || python -c 'import secrets; print(secrets.token_hex(32))' >http.token
     volumes: ["key:/var/lib/tenure"]
 
   postgres:
