@@ -2,7 +2,7 @@
 # Find or install the programs that the optional tests need, and print their paths.
 #
 #   tests/support/install.sh [--find] NAME...
-#   NAME: etcd, kube-apiserver (with kube-controller-manager), helm, docker-compose, postgresql,
+#   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
 #         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi,
 #         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.14
 #
@@ -13,7 +13,7 @@ set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14'
-known+=' chromium nginx promtool node uwsgi openapi-typescript'
+known+=' kubectl chromium nginx promtool node uwsgi openapi-typescript'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -23,6 +23,7 @@ fail() {
 candidates() {
   case $1 in
     etcd | kube-apiserver | helm | docker-compose | promtool | uwsgi) command -v "$1" || echo "$programs/$1/bin/$1" ;;
+    kubectl) echo "$programs/$1/bin/$1" ;; # its version must match the server's
     openapi-typescript) echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
@@ -101,6 +102,7 @@ install() {
   case $1 in
     etcd) if conda_client >/dev/null; then from_conda_forge etcd etcd; else from_debian etcd-server; fi ;;
     kube-apiserver) from_conda_forge kube-apiserver 'kubernetes-server=1.34' ;;
+    kubectl) from_conda_forge kubectl 'kubernetes-client=1.34' ;;
     helm) from_conda_forge helm kubernetes-helm ;;
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;

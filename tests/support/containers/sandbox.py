@@ -160,15 +160,7 @@ class Sandbox:
 
     def get(self, port: int, path: str, timeout_s: float = 5.0) -> tuple[int, bytes]:
         """Send a GET request to the container. The status is 0 if there is no response."""
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        try:
-            with opener.open(f"http://{self.address}:{port}{path}", timeout=timeout_s) as response:
-                return response.status, response.read()
-        except urllib.error.HTTPError as error:
-            with error:
-                return error.code, b""
-        except OSError:
-            return 0, b""
+        return http_get(f"http://{self.address}:{port}{path}", timeout_s)
 
     def close(self) -> None:
         """Kill the container and remove its network. Idempotent."""
@@ -177,6 +169,19 @@ class Sandbox:
             self._process.wait()
         if self._holder.returncode is None:
             self._holder.communicate()
+
+
+def http_get(url: str, timeout_s: float = 5.0) -> tuple[int, bytes]:
+    """Return the status and body of the response. The status is 0 if there is none."""
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    try:
+        with opener.open(url, timeout=timeout_s) as response:
+            return response.status, response.read()
+    except urllib.error.HTTPError as error:
+        with error:
+            return error.code, b""
+    except OSError:
+        return 0, b""
 
 
 def until(what: str, condition: Callable[[], T]) -> T:

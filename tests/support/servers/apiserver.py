@@ -14,6 +14,7 @@ import subprocess
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -28,6 +29,7 @@ from tests.support.waiting import block_until
 READY_S = 120.0
 ADMIN_TOKEN = "token-of-the-administrator"
 NAMESPACE = "tenure-test"
+SERVICE_ADDRESS = "10.0.0.1"  # where the pods of a real node connect
 MANIFEST = Path(__file__).parents[3] / "examples" / "kubernetes" / "lease-rbac.yaml"
 
 
@@ -42,13 +44,16 @@ def program() -> str:
 class ApiServer:
     """An API server and its own etcd, in `folder`. It listens on `address`."""
 
-    def __init__(self, folder: Path, address: str = "127.0.0.1") -> None:
+    def __init__(
+        self, folder: Path, address: str = "127.0.0.1", options: Sequence[str] = ()
+    ) -> None:
         self.etcd = EtcdCluster(folder, options=["--unsafe-no-fsync"])
         self.process: subprocess.Popen[bytes] | None = None
         self.port = free_port()
         self.address = address
         self.url = f"https://{address}:{self.port}"
         self._folder = folder
+        self._options = options
         self._log = folder / "apiserver.log"
         self.authority = Authority(folder, key_ids=False)
         self.ca_file = self.authority.file
@@ -69,7 +74,7 @@ class ApiServer:
 
     def _start(self, key: Path, tokens: Path) -> None:
         certificate, certificate_key = self.authority.issue(
-            "apiserver", "/CN=apiserver", self.address
+            "apiserver", "/CN=apiserver", self.address, SERVICE_ADDRESS
         )
         self._command = [
             program(),
@@ -91,6 +96,7 @@ class ApiServer:
             "--advertise-address=127.0.0.1",
             "--endpoint-reconciler-type=none",
             "--enable-priority-and-fairness=false",
+            *self._options,  # a repeated option replaces the earlier one
         ]
         self._launch()
 

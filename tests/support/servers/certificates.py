@@ -20,10 +20,13 @@ class Authority:
             name, f"/CN={name}", extensions, "-signkey", folder / f"{name}.key"
         )
 
-    def issue(self, name: str, subject: str, address: str = "127.0.0.1") -> tuple[Path, Path]:
-        """Write NAME.crt and NAME.key, valid for a server at `address` and for a client."""
+    def issue(
+        self, name: str, subject: str, address: str = "127.0.0.1", *others: str
+    ) -> tuple[Path, Path]:
+        """Write NAME.crt and NAME.key, valid for a server at these addresses and for a client."""
+        addresses = ",".join(f"IP:{each}" for each in (address, *others))
         extensions = (
-            f"subjectAltName=IP:{address},DNS:{SERVER_NAME}\n"
+            f"subjectAltName={addresses},DNS:{SERVER_NAME}\n"
             "extendedKeyUsage=serverAuth,clientAuth\n"
         )
         signer = ("-CA", self.file, "-CAkey", self._key, "-CAcreateserial")

@@ -23,15 +23,15 @@ CONTROLLERS = (
 )
 
 
-def find_program() -> str | None:
-    """Return the program, which is installed beside the API server."""
-    name, api_server = "kube-controller-manager", programs.find("kube-apiserver")
+def find_program(name: str) -> str | None:
+    """Return a program of Kubernetes, which is installed beside the API server."""
+    api_server = programs.find("kube-apiserver")
     return shutil.which(name) or (api_server and shutil.which(name, path=Path(api_server).parent))
 
 
 @contextlib.contextmanager
-def controllers(api: ApiServer, folder: Path) -> Iterator[Path]:
-    """Run the controllers, and yield the administrator's kubeconfig."""
+def controllers(api: ApiServer, folder: Path, *others: str) -> Iterator[Path]:
+    """Run `CONTROLLERS` and `others`, and yield the administrator's kubeconfig."""
     cluster = {"server": api.url, "certificate-authority": str(api.ca_file)}
     config = {
         "apiVersion": "v1",
@@ -45,9 +45,9 @@ def controllers(api: ApiServer, folder: Path) -> Iterator[Path]:
     kubeconfig.touch(0o600)
     kubeconfig.write_text(json.dumps(config))
     command = [
-        find_program(),
+        find_program("kube-controller-manager"),
         f"--kubeconfig={kubeconfig}",
-        f"--controllers={','.join(CONTROLLERS)}",
+        f"--controllers={','.join(CONTROLLERS + others)}",
         f"--root-ca-file={api.ca_file}",
         "--leader-elect=false",
         "--secure-port=0",

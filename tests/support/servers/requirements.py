@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bench.harness import programs
 from bench.harness.namespaces import can_make_networks
+from tests.support.engine.commands import is_confined
 from tests.support.servers import pgbouncer, postgresql
 
 PROGRAMS = {
@@ -22,6 +23,8 @@ def missing(name: str) -> str | None:
     """Return what the tests with the marker `name` lack here, or None if they can run."""
     if name == "deployment" and (lacks := missing("namespaces") or missing("postgresql")):
         return lacks
+    if name == "containers":
+        return None if is_confined() else "they need their own cgroups: run `make test-containers`"
     if name == "namespaces":
         return None if can_make_networks() else "network namespaces need root and iproute2"
     if name == "postgresql":

@@ -1,0 +1,177 @@
+"""The chart on a real kubelet, while a client in another pod calls it through the Service."""
+
+from __future__ import annotations
+
+import json
+import os
+import string
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+import yaml
+
+from tests.deployment.engine import shop
+from tests.deployment.engine.calls import Calls
+from tests.deployment.records import cluster_of
+from tests.deployment.release import CHART, CORE, NAME, NAMESPACE, helm
+from tests.docs.pages import block
+from tests.support.containers.sandbox import http_get, until
+from tests.support.engine.commands import run
+from tests.support.engine.docker import build
+from tests.support.engine.kubernetes import CTR, KUBECTL_FOLDER, single_node
+
+pytestmark = pytest.mark.containers
+
+HERE = Path(__file__).parent
+VALUES = {
+    "app": "shop",
+    "image": {"repository": "localhost/shop", "tag": "1", "pullPolicy": "Never"},
+    "journal": {"existingSecret": "database"},
+    "service": {"port": 25520},
+    "resources": {"limits": {"memory": "512Mi"}},
+}
+
+
+@pytest.mark.parametrize("strategy", [{}, {"downing": "store"}], ids=["default", "store"])
+def test_every_call_counts_once_through_changes_and_faults(api, home, namespace, strategy) -> None:
+    helm(home, "install", NAME, CHART, values=VALUES | strategy)
+    cluster = settle(api, 3)
+    calls = start_load(api)
+
+    def check(replicas: int) -> None:
+        assert settle(api, replicas) == cluster
+        calls.wait_for_progress()
+
+    def upgrade(**values: object) -> None:
+        helm(home, "upgrade", NAME, CHART, "--reuse-values", values=values)
+
+    check(3)
+    check_restrictions()
+    upgrade(image={"tag": "2"})
+    check(3)
+    assert {execute(name, "printenv", "RELEASE") for name in members(api)} == {"2\n"}
+    for replicas in (4, 2):
+        upgrade(replicas=replicas)
+        check(replicas)
+    assert [member.restarts for member in members(api).values()] == [0, 0]
+
+    kubectl("delete", "pod", json.loads(tenure("ask", "till", "host")), "--force")
+    check(2)
+
+    # A forced deletion still sends SIGTERM. Here no process can hand anything over.
+    host = json.loads(tenure("ask", "till", "host"))
+    run(*CTR, "tasks", "kill", "--all", "--signal=KILL", members(api)[host].container)
+    until("the restart", lambda: members(api)[host].restarts == 1)
+    check(2)
+
+    execute("load", "sh", "-c", "kill 1")
+    totals = calls.audit()
+    for replicas in (0, 1):  # the new member has only the journal
+        upgrade(replicas=replicas)
+        until("the pods", lambda count=replicas: len(members(api)) == count)
+    settle(api, 1)
+    assert {name: int(tenure("ask", name, "total")) for name in totals} == totals
+    assert "account.add" in tenure("state", "history", "account/0")
+
+
+@pytest.fixture(scope="module")
+def home(tmp_path_factory):
+    return tmp_path_factory.mktemp("node")
+
+
+@pytest.fixture(scope="module")
+def api(built_image, home):
+    tags = ["localhost/shop:1", "localhost/shop:2"]
+    for release, tag in enumerate(tags, 1):
+        build(tag, f"FROM {built_image}\nCOPY shop.py /app/\nENV RELEASE={release}", HERE)
+    with single_node(home, [*tags, "postgres:17"]) as api, pytest.MonkeyPatch.context() as patch:
+        patch.setenv("KUBECONFIG", str(home / "kubeconfig"))
+        patch.setenv("PATH", str(KUBECTL_FOLDER), prepend=os.pathsep)
+        yield api
+
+
+@pytest.fixture
+def namespace(api):
+    """Create a namespace that admits only restricted pods, with the Secret of a new database."""
+    kubectl("create", "namespace", NAMESPACE)
+    kubectl("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/enforce=restricted")
+    url = f"postgresql://app:secret@{start_pod(api, 'database')}/app"
+    kubectl("create", "secret", "generic", "database", f"--from-literal=url={url}")
+    yield
+    print(kubectl("get", "pods,events"))  # noqa: T201 - pytest shows these on failure
+    for log in sorted(Path("/var/log/pods").glob(f"{NAMESPACE}_*/*/*.log")):
+        print(log, *log.read_text().splitlines()[-60:], sep="\n")  # noqa: T201
+    kubectl("delete", "namespace", NAMESPACE)
+    run("kubectl", "delete", "pod", "database")
+
+
+class Member(NamedTuple):
+    address: str | None
+    container: str
+    restarts: int
+    is_ready: bool
+
+    def get(self, port: int, path: str) -> tuple[int, bytes]:
+        return http_get(f"http://{self.address}:{port}{path}")
+
+
+def members(api) -> dict[str, Member]:
+    found = {}
+    for pod in api.must("GET", f"{CORE}/pods?labelSelector=app.kubernetes.io/instance")["items"]:
+        (status,) = pod["status"].get("containerStatuses", [{}])
+        found[pod["metadata"]["name"]] = Member(
+            address=pod["status"].get("podIP"),
+            container=status.get("containerID", "").removeprefix("containerd://"),
+            restarts=status.get("restartCount", 0),
+            is_ready=status.get("ready", False) and "deletionTimestamp" not in pod["metadata"],
+        )
+    return found
+
+
+def settle(api, replicas: int) -> str:
+    """Wait until the rollout is complete and its pods are one cluster. Return its id."""
+    kubectl("rollout", "status", f"deployment/{NAME}", "--timeout=240s")
+
+    def settled() -> str | None:
+        pods = list(members(api).values())
+        return cluster_of(pods) if [pod.is_ready for pod in pods] == [True] * replicas else None
+
+    return until("the cluster", settled)
+
+
+def start_pod(api, name: str, **variables: str) -> str:
+    """Start a pod of `neighbours.yaml`, and return its address once it is ready."""
+    text = string.Template((HERE / "neighbours.yaml").read_text()).safe_substitute(variables)
+    pod = yaml.safe_load(text)[name]
+    space = pod["metadata"]["namespace"]
+    api.must("POST", f"/api/v1/namespaces/{space}/pods", pod)
+    run("kubectl", "wait", "-n", space, f"pod/{name}", "--for=condition=Ready", "--timeout=120s")
+    return api.must("GET", f"/api/v1/namespaces/{space}/pods/{name}")["status"]["podIP"]
+
+
+def start_load(api) -> Calls:
+    derive_key = block("docs/kubernetes.md", "client-key")
+    run("bash", "-o", "pipefail", "-c", derive_key.replace("--namespace shop", f"-n {NAMESPACE}"))
+    service = api.must("GET", f"{CORE}/services/{NAME}")["spec"]["clusterIP"]
+    start_pod(api, "load", namespace=NAMESPACE, service=service, command=json.dumps(shop.LOAD))
+    return Calls(lambda: api.call("GET", f"{CORE}/pods/load/log", raw=True)[1].decode())
+
+
+def check_restrictions() -> None:
+    shown = execute(f"deployment/{NAME}", "cat", "/proc/1/status", "/proc/1/mounts")
+    for line in ("Uid:\t10001", "CapBnd:\t0000000000000000", "NoNewPrivs:\t1", "Seccomp:\t2"):
+        assert line in shown
+    assert " / overlay ro," in shown
+
+
+def kubectl(*arguments: str) -> str:
+    return run("kubectl", "--namespace", NAMESPACE, *arguments)
+
+
+def execute(pod: str, *command: str) -> str:
+    return kubectl("exec", pod, "--", *command)
+
+
+def tenure(*arguments: str) -> str:
+    return execute(f"deployment/{NAME}", "tenure", *arguments)

@@ -1,0 +1,14 @@
+# A stand-in for postgres:17, with the same variables and data folder.
+FROM localhost/debian
+ENV PATH=/usr/lib/postgresql/17/bin:/usr/bin PGDATA=/var/lib/postgresql/data
+RUN install --directory --owner postgres --mode 700 $PGDATA /run/postgresql
+USER postgres
+STOPSIGNAL SIGINT
+CMD set -e; \
+    if [ ! -e $PGDATA/PG_VERSION ]; then \
+      echo "$POSTGRES_PASSWORD" >/tmp/password; \
+      initdb --username "$POSTGRES_USER" --pwfile /tmp/password --encoding UTF8 --no-locale; \
+      echo "CREATE DATABASE $POSTGRES_DB" | postgres --single postgres; \
+      echo 'host all all all scram-sha-256' >>$PGDATA/pg_hba.conf; \
+    fi; \
+    exec postgres -c listen_addresses='*' -c jit=off
