@@ -2,9 +2,9 @@
 # Find or install the programs that the optional tests need, and print their paths.
 #
 #   tests/support/install.sh [--find] NAME...
-#   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
-#         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi,
-#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.14
+#   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose,
+#         postgresql, pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node,
+#         uwsgi, openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.14
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the

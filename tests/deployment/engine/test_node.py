@@ -47,6 +47,9 @@ def test_every_call_counts_once_through_changes_and_faults(api, home, namespace,
         helm(home, "upgrade", NAME, CHART, "--reuse-values", values=values)
 
     check(3)
+    for member in members(api).values():
+        downing = json.loads(member.get(8550, "/cluster")[1])["downing"]
+        assert downing["strategy"] == strategy.get("downing", "witness-majority")
     check_restrictions()
     upgrade(image={"tag": "2"})
     check(3)
