@@ -2,9 +2,9 @@
 # Find or install the programs that the optional tests need, and print their paths.
 #
 #   tests/support/install.sh [--find] NAME...
-#   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose,
-#         postgresql, pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node,
-#         uwsgi, openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.14
+#   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
+#         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi,
+#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.14
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -13,7 +13,8 @@ set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14'
-known+=' kubectl chromium nginx promtool node uwsgi openapi-typescript'
+known+=' chromium nginx promtool node uwsgi openapi-typescript'
+known+=' kubectl'
 
 fail() {
   echo "install.sh: $*" >&2
