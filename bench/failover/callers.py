@@ -18,7 +18,7 @@ from typing import NamedTuple
 from bench.failover import callers_capacity, hosts, resume
 from bench.failover.callers_app import COVERED, PLAIN
 from bench.failover.callers_capacity import CALLERS, SAMPLED, Capacity
-from bench.failover.callers_cluster import CalledCluster, open_database, stop
+from bench.failover.callers_cluster import CalledCluster, stop
 from bench.harness import flags
 from bench.harness.child import NotMeasuredError
 from bench.harness.facts import boottime_s
@@ -50,6 +50,7 @@ class Plan:
     levels: Sequence[str]
     rounds: int
     jobs: int
+    downing: str | None
     rate: int
     entities: int
     calm_s: float
@@ -72,7 +73,7 @@ class Lab(NamedTuple):
             for level in levels:
                 hosted = stack.enter_context(self.site.cluster())
                 url = self.new_database(hosted.directory.name)
-                clusters.append(CalledCluster(self.site, hosted, level, url))
+                clusters.append(CalledCluster(self.site, hosted, level, url, self.plan.downing))
             time.sleep(SETTLE_PROBES * Settings().gossip().probe_interval_s)
             yield clusters
 
@@ -149,7 +150,8 @@ def _wait_rounds(lab: Lab, levels: Sequence[str]) -> list[list[float]]:
 def resumption(lab: Lab) -> list[Row]:
     """Time calls and stored work through each of `resume.FAULTS`."""
     jobs = min(lab.plan.jobs, len(resume.FAULTS))
-    return resume.measure(lab.site, lab.new_database, lab.plan.rounds, jobs)
+    downing = lab.plan.downing or resume.STRATEGY
+    return resume.measure(lab.site, lab.new_database, lab.plan.rounds, jobs, downing)
 
 
 def load(lab: Lab) -> list[Row]:
@@ -282,7 +284,7 @@ def _p99(ordered: list[float]) -> float:
 
 EXPERIMENTS: dict[str, tuple[Callable[[Lab], list[Row]], str]] = {
     "wait": (wait, "Stand-ins: a caller's wait after a lost machine"),
-    "resume": (resumption, "Stand-ins: calls and stored work with the production settings"),
+    "resume": (resumption, "Stand-ins: calls and stored work"),
     "load": (load, "Stand-ins: a lost machine at {rate:,} asks per second"),
     "overload": (overload, "Stand-ins: a lost machine without spare capacity"),
     "calm": (calm, "Stand-ins: false alarms under load"),
@@ -297,7 +299,7 @@ def run(arguments: argparse.Namespace) -> int:
     needed = rounds * len(levels) if "wait" in arguments.callers else 1
     needed = max(needed, len(resume.FAULTS) if "resume" in arguments.callers else 1)
     jobs = min(arguments.jobs or JOBS, hosts.JOBS_MAX, needed)
-    plan = Plan(levels, rounds, jobs, **flags.chosen_sizes(arguments, SIZES))
+    plan = Plan(levels, rounds, jobs, arguments.downing, **flags.chosen_sizes(arguments, SIZES))
     words = f"--levels {','.join(levels)}"
     words += flags.spelled(arguments, "nodes", "rounds", "jobs", *SIZES, "quick")
     everything: list[Row] = []
@@ -307,7 +309,10 @@ def run(arguments: argparse.Namespace) -> int:
             title, nodes, own = title.format(rate=plan.rate), arguments.nodes, f" {words}"
             if name == "resume":  # it has fixed levels and sizes
                 nodes, own = resume.HOSTS, flags.spelled(arguments, "rounds", "jobs", "quick")
-            with hosts.open_site(jobs, nodes) as site, open_database(site) as database:
+            if plan.downing:
+                title += f", strategy {plan.downing}"
+                own += f" --downing {plan.downing}"
+            with hosts.open_site(jobs, nodes) as site, hosts.open_database(site.hosts) as database:
                 rows = experiment(Lab(site, database, plan))
             report.draw(title, rows, with_p95=False)
             if arguments.out is not None:

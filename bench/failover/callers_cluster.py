@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from bench.failover import callers_app
 from bench.failover.hosts import Site
 from bench.failover.hosts_cluster import START_TIMEOUT_S, HostedCluster
 from bench.harness.child import Child, NotMeasuredError
-from bench.harness.namespaces import NotPossibleError
 
-CONNECTIONS_MAX = 1000  # for all clusters that run side by side
 VICTIM = "m0"
 
 
@@ -39,10 +36,12 @@ class CalledCluster:
     Each is a `callers_app.Caller`, and `hosted` ends all of them.
     """
 
-    def __init__(self, site: Site, hosted: HostedCluster, level: str, url: str) -> None:
+    def __init__(
+        self, site: Site, hosted: HostedCluster, level: str, url: str, downing: str | None
+    ) -> None:
         self.hosted = hosted
         self.level = level
-        flags = [*site.flags("lan", level, lease=url), "--journal", url]
+        flags = [*site.flags("lan", level, lease=url, downing=downing), "--journal", url]
         commands = hosted.commands(callers_app.__name__, flags)
         victim = self._start(VICTIM, commands.pop(VICTIM))
         victim.reply(START_TIMEOUT_S)
@@ -107,27 +106,3 @@ def stop(*callers: Child) -> Seen:
         seen.waits.extend(reply["waits"])
         seen.errors.update(reply["errors"])
     return seen
-
-
-@contextlib.contextmanager
-def open_database(site: Site) -> Iterator[Callable[[str], str]]:
-    """Run PostgreSQL, with fsync, on the site's own host. Raises `NotPossibleError`.
-
-    Yields a function that creates a database with the given name, and returns its URL.
-    """
-    from tests.support.servers.postgresql import Postgresql, find_programs
-
-    if find_programs() is None:
-        raise NotPossibleError("--callers needs PostgreSQL: tests/support/install.sh postgresql")
-    with contextlib.ExitStack() as stack:
-        with site.hosts.inside(0):
-            server = Postgresql(tcp=True, durable=True, address=site.hosts.addresses[0])
-            stack.enter_context(server)
-            server.ask(f"ALTER SYSTEM SET max_connections = {CONNECTIONS_MAX}")
-            server.restart()
-
-        def create(name: str) -> str:
-            server.ask(f"CREATE DATABASE {name} OWNER app")
-            return f"{server.url().removesuffix('app')}{name}?sslmode=disable"
-
-        yield create

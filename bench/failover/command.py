@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from bench.failover import callers, comparison, config, hosts, pages
+from bench.failover import callers, comparison, config, hosts, pages, resume
 from bench.failover.cells import CUT, UNDER_LEASE, Cell, measure_all
 from bench.failover.prediction import Windows, unavailable_s
 from bench.failover.rounds import FAULTS, CellSamples, Picture, metrics_of
@@ -35,7 +35,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument
     for flag, known in (("--levels", LEVELS), ("--faults", FAULTS)):
         add(flag, type=flags.names(known), default=known, metavar="NAME,…", help=", ".join(known))
-    add("--store", choices=("sqlite", "etcd"), default="sqlite", help="lease store (sqlite)")
+    add("--store", choices=("sqlite", "etcd", "postgresql"), default="sqlite",
+        help="lease store (sqlite); postgresql needs --separate-hosts")  # fmt: skip
     add("--subject", choices=("singleton", "sharding"), default="singleton",
         help="measure a singleton (default) or a sharded entity")  # fmt: skip
     add("--network", choices=("namespaces", "proxies"),
@@ -63,12 +64,14 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="FAULT,…", help=f"{', '.join(hosts.FAULTS)} (all)")  # fmt: skip
     add("--presets", type=flags.names(hosts.PRESETS), default=hosts.PRESETS, metavar="NAME,…",
         help=", ".join(hosts.PRESETS))  # fmt: skip
+    add("--downing", choices=hosts.STRATEGIES,
+        help=f"the strategy (keep-majority; {resume.STRATEGY} for --callers resume)")  # fmt: skip
     add("--soak-s", type=flags.above(0, float), metavar="S",
         help="count false downings under load, at the last preset and level")  # fmt: skip
     group = parser.add_argument_group(
         "callers of persistent actors with stand-ins",
         "Needs --separate-hosts and PostgreSQL. calm and cost use the last level, the others have "
-        f"{callers.ROUNDS} rounds, and wait has {callers.JOBS} jobs. resume has fixed settings.",
+        f"{callers.ROUNDS} rounds, and wait has {callers.JOBS} jobs. resume has a fixed level.",
     )
     names = tuple(callers.EXPERIMENTS)
     group.add_argument("--callers", nargs="?", type=flags.names(names), const=names,
@@ -77,8 +80,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(arguments: argparse.Namespace) -> int:
-    if arguments.config and (arguments.callers or arguments.presets is not hosts.PRESETS):
-        print("--callers and --presets have their own settings: remove --config", file=sys.stderr)
+    has_settings = arguments.downing or arguments.presets is not hosts.PRESETS
+    if arguments.config and (arguments.callers or has_settings):
+        print(
+            "--callers, --downing and --presets have their own settings: remove --config",
+            file=sys.stderr,
+        )
         return 2
     if arguments.separate_hosts and arguments.callers:
         return callers.run(arguments)
@@ -87,8 +94,11 @@ def run(arguments: argparse.Namespace) -> int:
         return 2
     if arguments.separate_hosts:
         return hosts.run(arguments)
-    if arguments.soak_s or arguments.presets is not hosts.PRESETS:
-        print("--presets and --soak-s need --separate-hosts", file=sys.stderr)
+    if arguments.soak_s or has_settings or arguments.store == "postgresql":
+        print(
+            "--store postgresql, --downing, --presets and --soak-s need --separate-hosts",
+            file=sys.stderr,
+        )
         return 2
     arguments.jobs = arguments.jobs or JOBS_PER_CORE * (os.cpu_count() or 1)
     rounds = 1 if arguments.quick else arguments.rounds or 10
@@ -141,7 +151,7 @@ def run(arguments: argparse.Namespace) -> int:
     report.draw("bench failover", [row for row in rows if row.metric in SHOWN or row.met is False])
     for line in pages.matrix(rows, arguments.levels, arguments.faults):
         print(" | ".join(line))
-    return 1 if not rows or any(row.error for row in rows) else 0
+    return report.exit_code(rows) if rows else 1
 
 
 def _note_of(cell: Cell, outcome: Samples | NotPossibleError) -> str:
@@ -268,6 +278,7 @@ def rows_of(cell: Cell, samples: Samples) -> list[Row]:
         target = target if is_default or target == 0.0 else None
         by_worst = target == 0.0 or metric == "acts_without_store_s"
         unit = "s" if metric.endswith("_s") else ""
-        described = Metric(metric, unit, note, target, by_worst=by_worst)
+        is_guard = target == 0.0 and metric in (*ZERO, "handled_twice")
+        described = Metric(metric, unit, note, target, by_worst=by_worst, is_guard=is_guard)
         found.append(described.row(values, cell.rounds, samples.failures))
     return found

@@ -13,7 +13,7 @@ import queue
 import sys
 import tempfile
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -37,12 +37,15 @@ FAULTS = {
     "killed": "Process killed, no supervisor",
     "killed-async": "The same, with `async` handlers",
     "lost": "Machine lost",
+    "majority": "Most machines lost at once",
 }
 LEVELS = {"none": "none", "downing": "downing", "lease": "downing+lease"}
 PRESETS = ("lan", "fast")
+STRATEGIES = ("keep-majority", "witness-majority", "store")
 ROUNDS, JOBS, JOBS_MAX = 3, 8, 24
 FAILOVER_TIMEOUT_S = 60.0
 SOAK_ASKS = 4  # per member, entity and tick
+CONNECTIONS_MAX = 1000  # for all clusters that run side by side
 PAGE = Page(
     "failover-hosts.md",
     "Failover between separate hosts",
@@ -58,10 +61,17 @@ class Cell:
     fault: str
     level: str
     config: Config | None = None
+    downing: str | None = None
 
     @property
     def timings(self) -> Config:
-        return self.config or _config_of(self.preset)
+        return self.config or _config_of(self.preset, self.downing)
+
+    @property
+    def applies(self) -> bool:
+        """Whether a successor is expected. A quorum strategy stops without its majority."""
+        is_store = self.timings.values.get("downing") == "store"
+        return self.fault != "majority" or self.level == "none" or is_store
 
     def metric(self, what: str) -> str:
         return f"{self.preset}_{self.fault}_{self.level}_{what}_s".replace("-", "_")
@@ -73,6 +83,8 @@ class Cell:
             return None
         if self.fault == "supervised":
             return 0.5
+        if self.downing not in (None, "keep-majority"):
+            return None
         if self.preset == "fast":
             return {"downing": 3.0, "lease": 5.0}.get(self.level)
         return 3.0 if self.level == "downing" and self.fault != "lost" else None
@@ -82,7 +94,7 @@ class Cell:
         return [
             Metric(self.metric("singleton"), "s", target=self.target_s),
             Metric(self.metric("entity"), "s", target=self.target_s),
-            Metric(self.metric("overlap"), "s", target=overlap_s, by_worst=True),
+            Metric(self.metric("overlap"), "s", target=overlap_s, by_worst=True, is_guard=True),
         ]
 
 
@@ -111,15 +123,17 @@ class Site:
         finally:
             self._free.put(numbers)
 
-    def flags(self, preset: str, level: str, lease: str = "") -> list[str]:
-        return self.flags_of(_config_of(preset), level, lease)
+    def flags(
+        self, preset: str, level: str, lease: str = "", downing: str | None = None
+    ) -> list[str]:
+        return self.flags_of(_config_of(preset, downing), level, lease)
 
     def flags_of(self, config: Config, level: str, lease: str = "") -> list[str]:
         return [*config.flags(LEVELS[level], lease or self._store), "--cluster-key", str(self.key)]
 
 
-def _config_of(preset: str) -> Config:
-    return Config(values={"preset": preset})
+def _config_of(preset: str, downing: str | None) -> Config:
+    return Config(values={"preset": preset} | ({"downing": downing} if downing else {}))
 
 
 @contextlib.contextmanager
@@ -139,7 +153,33 @@ def open_site(jobs: int, nodes: int, store: str = "sqlite") -> Iterator[Site]:
             with hosts.inside(0):
                 server.wait()
             url = server.url.replace("http", "etcd")
+        elif store == "postgresql":
+            url = stack.enter_context(open_database(hosts))("leases")
         yield Site(directory, hosts, nodes, url)
+
+
+@contextlib.contextmanager
+def open_database(hosts: Hosts) -> Iterator[Callable[[str], str]]:
+    """Run PostgreSQL, with fsync, on host 0. Raises `NotPossibleError`.
+
+    Yields a function that creates a database with the given name, and returns its URL.
+    """
+    from tests.support.servers.postgresql import Postgresql, find_programs
+
+    if find_programs() is None:
+        raise NotPossibleError("PostgreSQL is missing: run tests/support/install.sh postgresql")
+    with contextlib.ExitStack() as stack:
+        with hosts.inside(0):
+            server = Postgresql(tcp=True, durable=True, address=hosts.addresses[0])
+            stack.enter_context(server)
+            server.ask(f"ALTER SYSTEM SET max_connections = {CONNECTIONS_MAX}")
+            server.restart()
+
+        def create(name: str) -> str:
+            server.ask(f"CREATE DATABASE {name} OWNER app")
+            return f"{server.url().removesuffix('app')}{name}?sslmode=disable"
+
+        yield create
 
 
 def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
@@ -155,11 +195,18 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
         cluster.wait_until(boottime_s() + settle_s + phase * settings.lease_ttl_s / 3)
         with site.quiet if is_supervised else contextlib.nullcontext():
             cluster.poll()
-            old = {name: one for name, one in cluster.latest().items() if one.node == "m0"}
+            count = len(cluster.addresses) // 2 + 1 if cell.fault == "majority" else 1
+            victims = [f"m{number}" for number in range(count)]
+            old = {name: one for name, one in cluster.latest().items() if one.node in victims}
             if SINGLETON not in old or len(old) < 2:
-                raise NotSeenError(f"m0 hosts only {sorted(old)}")
-            inject = {"supervised": cluster.kill_supervised, "lost": cluster.lose}
-            inject.get(cell.fault, cluster.kill)()
+                raise NotSeenError(f"only {sorted(old)} run on {victims}")
+            inject = {
+                "supervised": cluster.kill_supervised,
+                "lost": cluster.lose,
+                "majority": cluster.lose,
+            }
+            for victim in victims:
+                inject.get(cell.fault, cluster.kill)(victim)
 
             def has_moved() -> bool:
                 return all(cluster.latest()[name] is not one for name, one in old.items())
@@ -212,7 +259,7 @@ def soak(site: Site, cell: Cell, nodes: int, for_s: float) -> list[Row]:
         found = {
             Metric("members_downed", "", load, 0): sum(not p.running for p in cluster.processes),
             Metric("singleton_restarts", target=0): len(singletons) - 1,
-            Metric("overlap_s", "s", target=0): cluster.steps.overlap_s(),
+            Metric("overlap_s", "s", target=0, is_guard=True): cluster.steps.overlap_s(),
             Metric("unreachable", note="summed over all members"): events["unreachable"],
             Metric("suspensions", note="losses of contact"): events["authority_lost"],
             Metric("longest_pause_s", "s", "between two steps of the singleton"): max(
@@ -227,7 +274,7 @@ def tables(cells: Sequence[Cell], rows: Sequence[Row]) -> list[str]:
     medians = {row.metric: row.median for row in rows}
 
     def shown(cell: Cell) -> str:
-        gaps = [medians[cell.metric(what)] for what in ("singleton", "entity")]
+        gaps = [medians.get(cell.metric(what)) for what in ("singleton", "entity")]
         return " / ".join("-" if s is None else f"{s:.{1 + (s < 1)}f}" for s in gaps) + " s"
 
     levels = list(dict.fromkeys(cell.level for cell in cells))
@@ -251,11 +298,15 @@ def run(arguments: argparse.Namespace) -> int:
     if config := arguments.config:
         presets = (config.settings().preset,)
     cells = [
-        Cell(preset, fault, each, config)
+        Cell(preset, fault, each, config, arguments.downing)
         for preset in presets
         for fault in faults
         for each in levels
     ]
+    cells = [cell for cell in cells if cell.applies]
+    if not cells:
+        print("a quorum strategy stops without its majority: pass --downing store", file=sys.stderr)
+        return 2
     jobs = 1 if arguments.soak_s else min(arguments.jobs or JOBS, JOBS_MAX, len(cells) * rounds)
     try:
         with open_site(jobs, nodes, arguments.store) as site:
@@ -271,11 +322,13 @@ def run(arguments: argparse.Namespace) -> int:
     print("\n\n".join(lead))
     if arguments.out is not None:
         section = "Load without faults" if arguments.soak_s else "Gaps of the singleton / an entity"
+        if arguments.downing:
+            section += f", strategy {arguments.downing}, preset {' and '.join(presets)}"
         command = " ".join(["python -m bench", *sys.argv[1:]])
         PAGE.write(arguments.out, section, command, rows, lead=lead)
     settings = {
         "presets": presets, "faults": faults, "levels": levels, "rounds": rounds, "nodes": nodes,
         "store": arguments.store, "jobs": jobs, "soak_s": arguments.soak_s,
-        "config": config and config.path,
+        "config": config and config.path, "downing": arguments.downing,
     }  # fmt: skip
     return report.publish(arguments.json, "failover-hosts", settings, rows)

@@ -1,4 +1,4 @@
-"""`--callers resume`: how soon calls and stored work resume, at the level of production.md.
+"""`--callers resume`: how soon calls and stored work resume, at level downing + lease.
 
 Each fault has a cluster of its own. `m0` hosts the singletons and the coordinators. The client has
 a separate host, so that a member can lose the database and still be called.
@@ -28,6 +28,7 @@ from node.settings.model import Settings
 from node.simulation.failover import SETTLE_PROBES
 
 HOSTS = 4  # the client has that of `m3`
+STRATEGY = "witness-majority"  # `--downing store` gives the settings of docs/production.md
 ENTITIES = 60
 RATE = 8.0  # calls per second
 SPREAD_S = 2.5, 4.5  # before each cluster's fault, so that the takeovers do not coincide
@@ -69,11 +70,13 @@ FAULTS = (
 class Trial:
     """One cluster and its fault. Call the methods in the order of their definition."""
 
-    def __init__(self, site: Site, hosted: HostedCluster, url: str, fault: Fault) -> None:
+    def __init__(
+        self, site: Site, hosted: HostedCluster, url: str, fault: Fault, downing: str
+    ) -> None:
         self._hosted = hosted
         self._fault = fault
         self._fault_at_s = math.inf
-        flags = ["--store", url, "--protection", "downing+lease", "--downing", "witness-majority"]
+        flags = ["--store", url, "--protection", "downing+lease", "--downing", downing]
         flags += ["--cluster-key", str(site.key), "--processes", "1"]
         self._commands = hosted.commands(resume_app.__name__, flags, has_seed=False)
         self._names = list(self._commands)[: fault.members]
@@ -145,7 +148,9 @@ class Trial:
         return [longest_s, *(gaps[work] for work in resume_app.WORK), seen.errors.total()]
 
 
-def measure(site: Site, new_database: Callable[[str], str], rounds: int, jobs: int) -> list[Row]:
+def measure(
+    site: Site, new_database: Callable[[str], str], rounds: int, jobs: int, downing: str = STRATEGY
+) -> list[Row]:
     """Try each fault in each round, `jobs` at a time."""
     samples, queue = Samples(), FAULTS * rounds
     for first in range(0, len(queue), jobs):
@@ -153,7 +158,8 @@ def measure(site: Site, new_database: Callable[[str], str], rounds: int, jobs: i
         names = [metric.name for fault in faults for metric in fault.metrics()]
         samples.expect(*names)
         try:
-            for name, value in zip(names, _side_by_side(site, new_database, faults), strict=True):
+            values = _side_by_side(site, new_database, faults, downing)
+            for name, value in zip(names, values, strict=True):
                 samples.add(name, value)
         except (NotMeasuredError, NotSeenError) as error:
             samples.fail(error)
@@ -161,13 +167,13 @@ def measure(site: Site, new_database: Callable[[str], str], rounds: int, jobs: i
 
 
 def _side_by_side(
-    site: Site, new_database: Callable[[str], str], faults: Sequence[Fault]
+    site: Site, new_database: Callable[[str], str], faults: Sequence[Fault], downing: str
 ) -> list[float]:
     with contextlib.ExitStack() as stack:
         trials = []
         for fault in faults:
             hosted = stack.enter_context(site.cluster())
-            trials.append(Trial(site, hosted, new_database(hosted.directory.name), fault))
+            trials.append(Trial(site, hosted, new_database(hosted.directory.name), fault, downing))
         for trial in trials:
             trial.grow()
         for trial in trials:

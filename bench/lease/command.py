@@ -329,7 +329,14 @@ def _rows(samples: Samples, kind: str, ttl_s: float) -> list[Row]:
         Metric("requests_per_ttl", "", "while held", 4.0),
         Metric("takeover_after_release_ms", "ms", "release → takeover", AFTER_RELEASE_MS.get(kind)),
         Metric("takeover_after_expiry_s", "s", "TTL expiry → takeover", AFTER_EXPIRY_S.get(kind)),
-        Metric("handled_after_pause", "", f"within {AWAKE_S:g} s of SIGCONT", 0.0, by_worst=True),
+        Metric(
+            "handled_after_pause",
+            "",
+            f"within {AWAKE_S:g} s of SIGCONT",
+            0.0,
+            by_worst=True,
+            is_guard=True,
+        ),
         Metric("outages_survived", "", "1 if survived", 1.0, at_least=True, by_worst=True),
     )
     setup = f"{kind}, ttl {ttl_s:g} s"

@@ -15,7 +15,7 @@ from bench.messaging.rounds import ALL_ROWS, Bench, Plan
 from bench.messaging.table import MAIN_METRICS, reported, selected, summarize
 from bench.reporting import report
 
-ALL_MET, MISSED, NOT_MEASURED = 0, 1, 3
+NOT_MEASURED = 3
 
 ROUNDS, QUICK_ROUNDS = 5, 2
 ROW_S, QUICK_ROW_S = 0.5, 0.2
@@ -67,7 +67,7 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def exit_code(rows: Sequence[report.Row]) -> int:
-    """A missing figure takes precedence over a missed target."""
+    """Return the exit code, in which a missing figure takes precedence over a missed guard."""
     if any(one.error for one in rows):
         return NOT_MEASURED
-    return MISSED if any(one.met is False for one in rows) else ALL_MET
+    return report.exit_code(rows)

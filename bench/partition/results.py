@@ -17,12 +17,21 @@ SIDE_OF_THREE = (7, 8)  # Cluster sizes whose losing side has three members.
 CONTACT_LOSSES_MAX = {"flap, calm": 0.0, "flap, loss": 3.0, "flap, joins": 10.0}
 METRICS = (
     Metric("survivor_sides", "", "surviving sides", 1.0, by_worst=True),
-    Metric("acting_overlap_s", "s", "two instances starting steps", 0.0, by_worst=True),
+    Metric(
+        "acting_overlap_s", "s", "two instances starting steps", 0.0, by_worst=True, is_guard=True
+    ),
     Metric("overrun_s", "s", "an old step still running after the new instance started"),
     Metric("new_instance_s", "s", "fault → first step of the new instance"),
     Metric("loser_exit_s", "s", "fault → exit of the last downed member"),
     Metric("loser_exit_from_detection_s", "s", "a member's last unreachable event → its exit"),
-    Metric("steps_after_pause", "", "steps between SIGCONT and the exit", 0.0, by_worst=True),
+    Metric(
+        "steps_after_pause",
+        "",
+        "steps between SIGCONT and the exit",
+        0.0,
+        by_worst=True,
+        is_guard=True,
+    ),
     Metric("exit_after_pause_s", "s", "SIGCONT → exit"),
     Metric("link_silence_s", "s", "longest time without a step while one link is down"),
     Metric("contact_losses_per_hour", "/h", "authority lost on a healthy host"),

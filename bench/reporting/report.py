@@ -1,7 +1,8 @@
 """Collect samples, summarize them as rows, and print or save the rows.
 
 A benchmark declares each `Metric`, adds its measurements to `Samples` and passes the resulting
-rows to `publish`. Missing or invalid samples make a row an error. A missed target does not.
+rows to `publish`. Missing or invalid samples make a row an error. An error or a missed guard fails
+the run, and a missed target does not.
 """
 
 from __future__ import annotations
@@ -46,7 +47,7 @@ class Metric:
     """A measured quantity. `target` is an upper bound, or with `at_least` a lower bound.
 
     The median must meet the target, or with `by_worst` every sample. With `is_guard`, the target is
-    not a goal: it was set from earlier results, to reveal a regression.
+    not a goal: released code meets it, so a miss is a regression or a wrong result.
     """
 
     name: str
@@ -146,11 +147,16 @@ def report(bench: str, settings: Mapping[str, object], rows: Sequence[Row]) -> d
 def publish(
     path: Path | None, bench: str, settings: Mapping[str, object], rows: Sequence[Row]
 ) -> int:
-    """Write the JSON object if `path` is given. Return the exit code: 1 if a row has an error."""
+    """Write the JSON object if `path` is given. Return the exit code."""
     if path is not None:
         write(path, report(bench, settings, rows))
         print(f"written to {path}")
-    return int(any(row.error for row in rows))
+    return exit_code(rows)
+
+
+def exit_code(rows: Sequence[Row]) -> int:
+    """Return 1 if a row has an error or misses its guard, and otherwise 0."""
+    return int(any(row.error or (row.is_guard and row.met is False) for row in rows))
 
 
 def write(path: Path, content: str | Mapping[str, object]) -> None:

@@ -14,6 +14,7 @@ PAGE = Page(
     "(handler call). The raw rows are in [sharding.json](sharding.json).",
 )
 _floor, _worst = partial(Metric, at_least=True), partial(Metric, by_worst=True)
+_never = partial(Metric, target=0, by_worst=True, is_guard=True)
 
 # By part of the benchmark.
 METRICS = {
@@ -31,10 +32,10 @@ METRICS = {
     ),
     "rolling": (
         _worst("rolling_restart_lost", "", "unanswered asks", 0),
-        _worst("rolling_restart_handled_twice", "", "asks", 0),
+        _never("rolling_restart_handled_twice", "", "asks"),
         _worst("rolling_restart_pause_s", "s", "longest step gap, including the ask interval", 1),
         Metric("rolling_restart_slowest_ask_s", "s"),
-        _worst("rolling_restart_overlaps", "", "entities running on two nodes at once", 0),
+        _never("rolling_restart_overlaps", "", "entities running on two nodes at once"),
         Metric("rolling_restart_hosts", "", "fewest hosts up at any time"),
         Metric("rolling_restart_asks_per_s", "/s", "achieved"),
     ),
@@ -42,12 +43,12 @@ METRICS = {
         _worst("kill9_entity_gap_s", "s", "SIGKILL → all of the node's entities run again", 1),
         _worst("kill9_others_pause_s", "s", "longest step gap of any other entity", 0.1),
         Metric("kill9_undisturbed_pause_s", "s", "baseline: longest step gap before the kill"),
-        _worst("kill9_overlaps", "", "entities running on two nodes at once", 0),
+        _never("kill9_overlaps", "", "entities running on two nodes at once"),
     ),
     "lease": (
         _worst("lease_loss_failed_asks", "", "asks to allocated shards", 0),
         Metric("lease_loss_pause_s", "s", "longest step gap in an allocated shard"),
-        _worst("lease_loss_new_served_early", "", "asks to new shards answered without a lease", 0),
+        _never("lease_loss_new_served_early", "", "asks to new shards answered without a lease"),
         _worst("lease_loss_new_unserved", "", "unanswered asks to new shards", 0),
         Metric("lease_loss_new_after_s", "s", "store recovery → last reply from a new shard"),
     ),

@@ -114,17 +114,18 @@ def test_json_page_and_plot_contain_the_metrics(
 @pytest.mark.parametrize(
     ("values", "errors", "code"),
     [
-        ([1.0], [], command.ALL_MET),
-        ([3.0], [], command.MISSED),
+        ([1.0], [], 0),
+        ([3.0], [], 1),
         ([], ["refused: 1 of 2"], command.NOT_MEASURED),
         ([3.0], ["refused: 1 of 2"], command.NOT_MEASURED),
     ],
 )
-def test_missing_figures_outrank_missed_targets_in_the_exit_code(
+def test_missing_figures_outrank_missed_guards_in_the_exit_code(
     values: list[float], errors: list[str], code: int
 ) -> None:
-    row = report.Metric("x", target=2.0).row(values, 1, errors)
-    assert command.exit_code([row]) == code
+    row = report.Metric("x", target=2.0, is_guard=True).row(values, 1, errors)
+    missed_target = report.Metric("y", target=2.0).row([3.0], 1)
+    assert command.exit_code([row, missed_target]) == code
 
 
 @pytest.mark.parametrize(

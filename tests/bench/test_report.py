@@ -64,15 +64,19 @@ def test_json_report_has_the_documented_keys(tmp_path: Path) -> None:
     assert [entry.name for entry in tmp_path.iterdir()] == ["result.json"]
 
 
-@pytest.mark.parametrize(("samples", "code"), [([9.0], 0), ([], 1)])
-def test_exit_code_reflects_missing_samples_not_missed_targets(
+@pytest.mark.parametrize(
+    ("samples", "is_guard", "code"),
+    [([9.0], False, 0), ([], False, 1), ([9.0], True, 1), ([1.0], True, 0)],
+)
+def test_exit_code_reflects_missing_samples_and_guards_but_not_targets(
     samples: list[float],
+    is_guard: bool,
     code: int,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    row = Metric("x", target=1.0).row(samples, 1)
+    row = Metric("x", target=1.0, is_guard=is_guard).row(samples, 1)
     monkeypatch.setattr(smoke, "measure", lambda quick: [row])
     path = tmp_path / "result.json"
     monkeypatch.setattr("sys.argv", ["bench", "smoke", "--quick", "--json", str(path)])

@@ -8,7 +8,6 @@ import sys
 import pytest
 
 from bench.failover import hosts, resume
-from bench.failover.callers_cluster import open_database
 from bench.harness.processes import spawn
 from node.persistence.hosting.fitness import GRACE_S
 
@@ -41,6 +40,19 @@ def test_quick_run_reports_both_gaps(tmp_path) -> None:
 
 
 @pytest.mark.postgresql
+def test_the_loss_of_a_majority_is_measured_only_with_the_strategy_store(tmp_path) -> None:
+    log = tmp_path / "log"
+    command = [sys.executable, "-m", "bench", "failover", "--separate-hosts", "majority", "--quick"]
+    command += ["--presets", "lan", "--levels", "downing", "--store", "postgresql"]
+    assert spawn(command, log).wait(timeout=240) == 2
+    command += ["--downing", "store", "--out", str(tmp_path)]
+    assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
+    page = (tmp_path / hosts.PAGE.file).read_text()
+    assert "strategy store" in page
+    assert "| `lan_majority_downing_overlap_s` | 0 s |" in page
+
+
+@pytest.mark.postgresql
 def test_callers_wait_is_reported_beside_the_gap_and_keeps_the_other_sections(tmp_path) -> None:
     result, log, page = tmp_path / "callers.json", tmp_path / "log", tmp_path / hosts.PAGE.file
     page.write_text("# Title\n\n## Earlier\n\nfigures\n")
@@ -69,7 +81,7 @@ def test_load_is_measured_in_every_round(tmp_path) -> None:
 def test_calls_and_stored_work_are_timed_on_a_member_that_loses_the_database(monkeypatch) -> None:
     faults = tuple(fault for fault in resume.FAULTS if fault.is_of_database)
     monkeypatch.setattr(resume, "FAULTS", faults)
-    with hosts.open_site(1, resume.HOSTS) as site, open_database(site) as database:
+    with hosts.open_site(1, resume.HOSTS) as site, hosts.open_database(site.hosts) as database:
         *times, failed = resume.measure(site, database, rounds=1, jobs=1)
     assert (failed.error, failed.max) == (None, 0)
     assert [row.min > GRACE_S for row in times] == [True] * 5

@@ -38,7 +38,7 @@ class Rig:
         self._possible = Counter[int]()  # all calls but those that ended as not handled
 
     async def start(self, count: int = 1, *, is_relayed: bool = False) -> Client:
-        """Start members, three of them at the production page's level, and return a client."""
+        """Start members, and return a client. Several have leases and `witness-majority`."""
         url = self._relayed() if is_relayed else self._url
         flags = ["--journal", url]
         if count > 1:

@@ -68,13 +68,7 @@ COMPARISONS = {  # by the other side
             "memory_many": 3.0,
         },
         (
-            Metric(
-                "python_calls",
-                "",
-                "per write of 64 callers, in client and member",
-                120,
-                is_guard=True,
-            ),
+            Metric("python_calls", "", "per write of 64 callers, in client and member", 120),
             Metric(
                 "cold_requests",
                 "",
