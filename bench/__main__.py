@@ -1,8 +1,7 @@
 """Run a benchmark and print its results. Only --json, --results and --out write files.
 
-The exit code is 0 even if a target is missed, 1 if samples are missing or invalid, and 2 for a
-usage error. messaging exits with 1 for a missed target and 3 for a missing figure. lease-load exits
-with 1 if a lease is lost.
+The exit code is 0 even if a target is missed. It is 1 for a missed guard, a wrong result or missing
+samples, and 2 for a usage error. messaging exits with 3 for a missing or invalid figure.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
 from bench.persistence.database import command as database
-from bench.persistence.database import sizing
+from bench.persistence.database import sizing, write_cost
 from bench.persistence.migration import command as migration
 from bench.persistence.waits import command as waits
 from bench.persistence.waits import gathering
@@ -49,6 +48,7 @@ BENCHMARKS = {
     "persistence": (persistence, "persistent actors under faults, and their speed"),
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
     "sizing": (sizing, "CPU time, storage and WAL per call, memory per entity, and connections"),
+    "write-cost": (write_cost, "bytecodes and rows per write, against their budget"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),
     "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),

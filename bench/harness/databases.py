@@ -31,6 +31,12 @@ class Store:
         self.server.ask(f"CREATE DATABASE {name} OWNER app; CHECKPOINT;")
         return f"{self.server.url().removesuffix('app')}{name}?sslmode=disable"
 
+    def number(self, query: str) -> float:
+        """Return the one value that `query` selects from the newest PostgreSQL database."""
+        assert self.server is not None
+        (line,) = self.server.ask(f"\\connect {self.latest}\n{query};")
+        return float(line)
+
 
 @contextmanager
 def open_store(kind: str, directory: Path) -> Iterator[Store]:

@@ -8,7 +8,7 @@ from collections import Counter
 import pytest
 
 from bench.harness.processes import spawn
-from bench.persistence.database import workloads
+from bench.persistence.database import workloads, write_cost
 from bench.persistence.database.command import COMPARISONS, Run, rows_of
 
 
@@ -93,6 +93,17 @@ def test_sizing_finds_the_resources_of_a_write_and_of_an_entity(tmp_path):
     assert medians["records_all_memory"] > medians["write_all_memory"] > 1000
     assert medians["write_many_wal"] > medians["receipt"] > 50
     assert medians["connections"] >= 3
+
+
+@pytest.mark.postgresql
+@pytest.mark.skipif(sys.version_info[:2] != write_cost.PYTHON, reason="bytecodes differ by version")
+def test_a_write_stays_within_its_budget(tmp_path):
+    result, log = tmp_path / "result.json", tmp_path / "log"
+    command = [sys.executable, "-m", "bench", "write-cost", "--json", str(result)]
+    assert spawn(command, log).wait(timeout=400) == 0, log.read_text()
+
+    rows = json.loads(result.read_text())["rows"]
+    assert [row["median"] > 0.9 * row["target"] for row in rows] == [True] * 3, "lower the budget"
 
 
 @pytest.mark.postgresql

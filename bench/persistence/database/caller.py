@@ -7,7 +7,7 @@ import sys
 
 import uvloop
 
-from bench.persistence.database.counting import count
+from bench.persistence.database import counting
 from bench.persistence.database.workloads import serve
 from bench.persistence.timing import TIMEOUT_S
 from node import Client
@@ -17,6 +17,7 @@ async def main(module: str, seed: str, key: str | None = None) -> None:
     application = importlib.import_module(module)
     async with Client(seeds=[seed], client_key=key, connect_timeout_s=TIMEOUT_S) as client:
         calls = application.calls_of(client)
+        count = getattr(application, "count", counting.count)
         await serve(calls, lambda: count(client, calls))
 
 

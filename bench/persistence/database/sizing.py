@@ -52,7 +52,7 @@ def run(arguments: argparse.Namespace) -> int:
         print(f"bench sizing: {error}", file=sys.stderr)
         return 1
     rows = [metric.row(values, sizes["rounds"]) for metric, values in samples.items()]
-    text = "to PostgreSQL, per member with the production settings"
+    text = "to PostgreSQL, per member at level downing + lease, with witness-majority"
     rows.append(Metric("connections", "", text).row([connections], 1))
     draw(TITLE, rows, with_p95=False)
     if arguments.results is not None:
@@ -76,7 +76,7 @@ def _measure_member(store: Store, for_s: float, samples: Samples) -> None:
         for name in WRITES:
             _measure_writes(side, store, name, for_s, samples)
         kept = Metric("receipt", "B", "per write, with its indexes, until it expires")
-        samples[kept].append(_number(store, RECEIPT))
+        samples[kept].append(store.number(RECEIPT))
         side.caller.ask("verify")
 
 
@@ -84,9 +84,9 @@ def _measure_writes(
     side: sides.Side, store: Store, name: str, for_s: float, samples: Samples
 ) -> None:
     side.caller.ask("prepare", workload=name)
-    wal_before = _number(store, WAL)
+    wal_before = store.number(WAL)
     count = side.caller.measure(name, for_s)["count"]
-    wal_bytes = (_number(store, WAL) - wal_before) / count
+    wal_bytes = (store.number(WAL) - wal_before) / count
     rate, used_us = side.measure(name, for_s)
     samples[Metric(name, "/s", WORKLOADS[name].text)].append(rate)
     for part, us in used_us.items():
@@ -99,11 +99,4 @@ def _count_connections(store: Store, for_s: float) -> float:
         side = sides.start("production", store, CACHE, stack)
         side.caller.reply(TIMEOUT_S)
         side.measure("write_many", for_s)  # some connections open on first use
-        return _number(store, CONNECTIONS) / PRODUCTION_MEMBERS
-
-
-def _number(store: Store, query: str) -> float:
-    """Ask the newest database."""
-    assert store.server is not None
-    (line,) = store.server.ask(f"\\connect {store.latest}\n{query};")
-    return float(line)
+        return store.number(CONNECTIONS) / PRODUCTION_MEMBERS
