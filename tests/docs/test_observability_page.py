@@ -21,8 +21,9 @@ SOURCE = "".join(path.read_text() for path in FILES if path.parent.name != "copy
 
 
 def part(heading):
-    """The text of a second-level section, with its subsections."""
-    return PAGE.split(f"\n## {heading}\n")[1].split("\n## ")[0]
+    """The text of a second-level section, with its subsections and the page that continues it."""
+    rest = page("docs/internals/protocol-counters.md") if heading == "Counters" else ""
+    return PAGE.split(f"\n## {heading}\n")[1].split("\n## ")[0] + rest
 
 
 def listed(heading):

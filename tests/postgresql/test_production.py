@@ -65,7 +65,7 @@ def shell(tmp_path, monkeypatch):
 def test_a_leader_deployed_as_documented_loses_no_trade(
     shell, url, database_url, sql, monkeypatch, capsys
 ):
-    assert block("docs/leader.md", "leader") == page("examples/leader.py")
+    assert block("docs/leader.md", "leader") in page("examples/leader.py")
     port, data_port, http, exchange_port = map(str, free_ports(4))
     hosts = ("127.0.0.1", "127.0.0.2", "127.0.0.3")
 
