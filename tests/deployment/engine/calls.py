@@ -9,7 +9,7 @@ from collections.abc import Callable
 from tests.deployment.engine.shop import ACCOUNTS
 from tests.support.containers.sandbox import until
 
-ACTORS = ["till", *(f"account/{number}" for number in range(ACCOUNTS))]
+ACTORS = ["takings", *(f"account/{number}" for number in range(ACCOUNTS))]
 
 
 class Calls:

@@ -29,7 +29,7 @@ class Account(Entity[int], name="account", history=timedelta(days=7)):
         return self.state
 
 
-class Till(Singleton[int], name="till"):
+class Takings(Singleton[int], name="takings"):
     @command
     def add(self) -> int:
         self.state += 1
@@ -65,5 +65,5 @@ async def load():
     asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, stopped.set)
     async with Client.from_environment(connect_timeout_s=60) as client:
         actors = {f"account/{n}": client.entities(Account)[str(n)] for n in range(ACCOUNTS)}
-        actors["till"] = client.singleton(Till)
+        actors["takings"] = client.singleton(Takings)
         await asyncio.gather(*(call(name, actor, stopped) for name, actor in actors.items()))

@@ -59,11 +59,11 @@ def test_every_call_counts_once_through_changes_and_faults(api, home, namespace,
         check(replicas)
     assert [member.restarts for member in members(api).values()] == [0, 0]
 
-    kubectl("delete", "pod", json.loads(tenure("ask", "till", "host")), "--force")
+    kubectl("delete", "pod", json.loads(tenure("ask", "takings", "host")), "--force")
     check(2)
 
     # A forced deletion still sends SIGTERM. Here no process can hand anything over.
-    host = json.loads(tenure("ask", "till", "host"))
+    host = json.loads(tenure("ask", "takings", "host"))
     run(*CTR, "tasks", "kill", "--all", "--signal=KILL", members(api)[host].container)
     until("the restart", lambda: members(api)[host].restarts == 1)
     check(2)
