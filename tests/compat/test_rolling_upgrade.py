@@ -1,6 +1,6 @@
 """Real members of the latest release are upgraded and rolled back one at a time, under ask load.
 
-The scenario with PostgreSQL runs on every submission, and some variations are marked `long`.
+The scenarios with PostgreSQL run on every submission, and some variations are marked `long`.
 """
 
 from __future__ import annotations
@@ -20,7 +20,15 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node import ActorSystem
 from node.transport.cluster_key import generate_file
-from tests.compat import app, durable_app, killed_app, methods_app, persistent_app, release
+from tests.compat import (
+    app,
+    durable_app,
+    killed_app,
+    loans_app,
+    methods_app,
+    persistent_app,
+    release,
+)
 from tests.postgresql.conftest import schema, server, url
 
 __all__ = ["schema", "server", "url"]
@@ -321,6 +329,62 @@ def test_each_call_counts_once_in_an_upgrade_that_kills_members(old_source, tmp_
         replies["total"].append(each["total"])
     for subject, numbers in replies.items():
         assert sorted(numbers) == list(range(1, len(numbers) + 1)), subject
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "store", ["sqlite", pytest.param("postgresql", marks=[POSTGRESQL, pytest.mark.core])]
+)
+def test_waiting_jobs_survive_a_whole_upgrade_and_rollback_under_load(
+    store, old_source, tmp_path, request
+):
+    """Beside the clients' load, the loan `I-J` waits from stage I of the restarts until stage J."""
+    journal = f"sqlite://{tmp_path}/journal.db"
+    if store == "postgresql":
+        journal = request.getfixturevalue("url")
+    flags = ["--protection=downing", f"--journal={journal}"]
+    restarts = [(slot, version) for version in ("new", "old") for slot in "abc"]
+    hosts = {}
+    with Members(tmp_path) as members:
+        cluster = Deployment(members, old_source, flags, application=loans_app)
+        for slot in "abc":
+            cluster.start(slot, "old")
+        seeds = [each.address for each in cluster.running.values()]
+        for version in ("old", "new"):
+            cluster.start_client(version, seeds)
+
+        async def call_each(function, loans):
+            async with loans_app.connect(seeds) as client:
+                results = await asyncio.gather(*(function(client, each) for each in loans))
+            return dict(zip(loans, results, strict=True))
+
+        def play(stage):
+            since = len(cluster.read_events())
+            starting = [f"{stage}-{last + 1}" for last in range(stage, len(restarts))]
+            asyncio.run(call_each(loans_app.begin, starting))
+            ending = [f"{first}-{stage}" for first in range(stage)]
+            hosts.update(asyncio.run(call_each(loans_app.finish, ending)))
+
+            def have_loans():
+                served = {(e["member"], e["caller"]) for e in cluster.named("borrowed", since)}
+                return len(served) == 2 * loans_app.CALLERS
+
+            cluster.wait("every caller of both clients gets a loan", have_loans)
+
+        play(0)
+        for stage, (slot, version) in enumerate(restarts, 1):
+            cluster.terminate(slot)
+            cluster.start(slot, version)
+            play(stage)
+        cluster.stop_clients()
+        loans = [*hosts, *(each["loan"] for each in cluster.named("borrowed"))]
+        entries = asyncio.run(call_each(loans_app.entries_of, loans))
+    assert entries == dict.fromkeys(loans, loans_app.ENTRIES)
+    versions = [[version_of(host) for host in hosts[each]] for each in ("0-3", "3-6", "0-6")]
+    assert versions == [["old", "new"], ["new", "old"], ["old", "old"]]
+    assert {(version_of(each["member"]), *each["sources"]) for each in cluster.named("exited")} == {
+        (version, str(source)) for version, source in cluster.sources.items()
+    }
 
 
 def wait_until_settled(cluster, journal):
