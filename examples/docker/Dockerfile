@@ -29,6 +29,8 @@ RUN python -m compileall -q -x site-packages \
 COPY --from=build /opt/tenure /opt/tenure
 WORKDIR /app
 COPY examples/*.py examples/
+# COPY keeps the checkout's modes, so after a umask of 027 only root could read these files.
+RUN chmod -R a+rX examples
 ENV PATH=/opt/tenure/bin:/usr/local/bin:/usr/bin:/bin PYTHONUNBUFFERED=1
 # The id is numeric so that Kubernetes can verify `runAsNonRoot`.
 USER 10001:10001

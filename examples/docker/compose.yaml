@@ -38,7 +38,10 @@ x-member: &member
       - CMD
       - python
       - -c
-      - import urllib.request as r; r.urlopen("http://127.0.0.1:8550/health/ready")
+      # Docker passes its client's proxy to every container, and `urlopen` would use it.
+      - |
+        from urllib.request import ProxyHandler, build_opener
+        build_opener(ProxyHandler({})).open("http://127.0.0.1:8550/health/ready")
     interval: 5s
     timeout: 5s
     start_period: 60s

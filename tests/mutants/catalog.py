@@ -52,7 +52,8 @@ class Bug:
             raise StaleError(f"{self.old!r} occurs {len(found)} times in {self.source}")
         text = texts[found[0]].replace(self.old, self.new)
         try:
-            compile(text, found[0].name, "exec")
+            if found[0].suffix == ".py":
+                compile(text, found[0].name, "exec")
         except SyntaxError as error:
             raise StaleError(f"the result is not valid Python: {error}") from None
         return found[0], text
