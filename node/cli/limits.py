@@ -21,7 +21,7 @@ def add_limits_arguments(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument
     text = "set overrides bounds until reset; pause starts no more steps until resume (list)"
     add("action", metavar="|".join(ACTIONS), choices=ACTIONS, nargs="?", default="list", help=text)
-    add("name", metavar="NAME", nargs="?", help="a limit; one with a key is separate, as NAME/KEY")
+    add("name", metavar="NAME", nargs="?", help="a limit with all its keys, or NAME/KEY for one")
     add("--running", type=int, metavar="N", help="for set: steps at once")
     add("--running-per-tenant", type=int, metavar="N", help="for set: steps of one tenant at once")
     add("--per-second", type=float, metavar="N", help="for set: starts per second")

@@ -1,6 +1,7 @@
 """The valid arguments of limits, and the bounds that this process has declared."""
 
 from dataclasses import dataclass
+from typing import Any
 
 from node.settings.model import is_unicode
 
@@ -26,7 +27,7 @@ class Bounds:
                     f"invalid {name}={value!r:.80}: expected a number from 1e-9 to 1e9"
                 )
 
-    def given(self) -> dict[str, float]:
+    def given(self) -> dict[str, Any]:
         """Return the bounds that are set, by name."""
         return {name: value for name, value in vars(self).items() if value is not None}
 

@@ -7,6 +7,7 @@ question wakes a waiting step. It is repeated instead of stored, so an outage bu
 from __future__ import annotations
 
 import contextlib
+from collections.abc import Callable
 from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple
@@ -15,15 +16,17 @@ from node.actors.calls.ask import LocalAsk
 from node.actors.calls.pending_call import start_ask
 from node.errors import TenureError
 from node.limits.bounds import DECLARED, TYPE_NAME, Bounds
-from node.limits.queue import Key, Queue, Share, Ticket, Totals
+from node.limits.queue import Key, Override, Queue, Share, Ticket, Totals
 from node.limits.status import Status
 from node.methods.actors import Entity
 from node.methods.decorators import command, query
+from node.methods.proxies import ref_of
 from node.persistence.state.maps.declaration import DurableMap
 from node.persistence.work.job.permits import NeedsPermit
 from node.persistence.work.outbox import ref_at
 
 CHECK_S = 10.0
+FOLLOW_UP_S = 1.0  # after a grant
 GRANT_EVERY_S = 0.05  # at most, under a rate
 
 
@@ -33,16 +36,19 @@ class Entry(NamedTuple):
     is_granted: bool
     delay_s: float | None
     per_second: float | None = None
+    tolerance: int = 1
 
 
 class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
     """One limit. Its id is `NAME` or `NAME/KEY`."""
 
+    __transient__ = ("_tolerance",)
     stand_in = True
     rows = DurableMap[Key, Ticket | Share | str]()
 
     def __init__(self, limit_id: str) -> None:
-        self._name = limit_id.partition("/")[0]
+        self._name, _, self._key = limit_id.partition("/")
+        self._tolerance = 1  # the most that a step has needed lately; see `Request.enter`
 
     def pre_start(self) -> None:
         """Apply this deploy's bounds, and repeat the wake-ups that a crash may have lost."""
@@ -55,19 +61,25 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
         self._tenure_executor.persistence.limits.pop(self, None)
 
     @command
-    def enter(self, ticket: Ticket, bounds: Bounds, is_resumed: bool) -> Entry:
+    def enter(
+        self, ticket: Ticket, bounds: Bounds, inherited: Override, is_resumed: bool, tolerance: int
+    ) -> Entry:
         """Queue a step, or let it start.
 
         A step that `is_resumed` continues after a wait within it, which is not another start.
         """
         self.state.declared = DECLARED.get(self._name, bounds)
+        self.state.inherited = inherited
+        self._tolerance = max(self._tolerance, tolerance)
         queue = self._queue()
         queue.add(ticket)
         self._grant(caller=ticket.slot)
         ticket = queue.get(ticket.slot) or ticket
         if is_resumed and ticket.is_used:
             return Entry(True, 0.0)
-        return Entry(ticket.is_granted, queue.start(ticket), queue.bounds.per_second)
+        return Entry(
+            ticket.is_granted, queue.start(ticket), queue.bounds.per_second, self._tolerance
+        )
 
     @command
     def leave(self, slot: str, token: int, keeps_place: bool = False) -> None:
@@ -86,8 +98,27 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
     @command
     def check(self) -> None:
         """Question all holders, and take back the permits that stay unused."""
+        self._tolerance = max(1, self._tolerance // 2)
         self._queue().revoke_unused()
         self._question_holders()
+        for ticket in self._queue().next_aside():
+            self._question(ticket)
+        if self._key:  # while it is paused, no step enters with a newer override
+            parent = self.context.entities(Ledger)[self._name]
+            self._ask(lambda: ref_of(parent), parent.override.message(), self.inherit.message)
+
+    @command
+    def follow_up(self) -> None:
+        """Question the woken steps that have not entered, as a deploy may have changed them."""
+        for ticket in self._queue().tickets("granted"):
+            if not ticket.is_used:
+                self._question(ticket)
+
+    @command
+    def inherit(self, override: Override) -> None:
+        """Apply the override of `NAME` to this `NAME/KEY`."""
+        self.state.inherited = override
+        self._grant()
 
     @command
     def advance(self) -> None:
@@ -97,13 +128,19 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
     @command
     def change(self, action: str, bounds: Bounds) -> Status:
         """Apply an operator's `set`, `reset`, `pause` or `resume`."""
+        old = self.state.override
         if action in ("pause", "resume"):
-            self.state.is_paused = action == "pause"
+            self.state.override = replace(old, is_paused=action == "pause")
         else:
-            given: dict[str, Any] = bounds.given()
-            self.state.override = replace(self.state.override, **given) if given else Bounds()
+            kept = old.bounds if action == "set" else Bounds()
+            self.state.override = replace(old, bounds=replace(kept, **bounds.given()))
         self._grant()
         return self.status.inline()
+
+    @query
+    def override(self) -> Override:
+        """Return what the keys of this limit inherit."""
+        return self.state.override
 
     @query
     def status(self) -> Status:
@@ -116,8 +153,8 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
             waiting=state.waiting,
             oldest_s=max(0.0, next(ages, 0.0)),
             bounds=queue.bounds.given(),
-            overridden=tuple(state.override.given()),
-            is_paused=state.is_paused,
+            overridden=tuple(queue.overridden),
+            is_paused=queue.is_paused,
         )
 
     def _now(self) -> float:
@@ -131,11 +168,13 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
         for ticket in queue.grant():
             if ticket.slot != caller:
                 self._question(ticket)
+                if not self.context.timers.is_active("follow up"):
+                    self.context.timers.once("follow up", FOLLOW_UP_S, self.follow_up.message())
         if (delay_s := queue.next_grant_s()) < inf:
             self.context.timers.once("advance", max(delay_s, GRANT_EVERY_S), self.advance.message())
         # The reminder starts a busy or changed limit on its next host. The checks have a timer,
         # because an operator can hold reminders.
-        if not (state.running or state.waiting or state.is_paused or state.override.given()):
+        if not (state.running or state.waiting or state.override != Override()):
             self.reminders.cancel("start")
             self.context.timers.cancel("check")
             return
@@ -151,16 +190,23 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     def _question(self, ticket: Ticket) -> None:
         """Ask a job beside this commit. That is safe, because only `enter` lets a step start."""
+        runtime, leave = self.context._cell.runtime, self.leave.message(ticket.slot, ticket.token)
+        self._ask(
+            lambda: ref_at(runtime, ticket.path, ticket.directions),
+            NeedsPermit(ticket.row_key, ticket.wait, ticket.is_granted or ticket.aside > 0),
+            lambda is_needed: None if is_needed else leave,
+        )
+
+    def _ask(self, find: Callable[[], Any], question: Any, react: Callable[[Any], Any]) -> None:
+        """Ask without waiting, and handle the message that `react` makes of a reply, if any."""
         runtime, own = self.context._cell.runtime, self.context.self
-        question = NeedsPermit(ticket.row_key, ticket.wait, ticket.is_granted)
 
         def replied(ask: LocalAsk) -> None:
-            if ask.error is None and not ask.value:
-                own.tell(self.leave.message(ticket.slot, ticket.token))
+            if ask.error is None and (reaction := react(ask.value)):
+                own.tell(reaction)
 
         def send() -> None:
             with contextlib.suppress(TenureError):  # no member hosts the job's type at present
-                holder = ref_at(runtime, ticket.path, ticket.directions)
-                start_ask(runtime, holder, question, CHECK_S, replied)
+                start_ask(runtime, find(), question, CHECK_S, replied)
 
         runtime.loop.call_soon(send, context=runtime.context.copy())

@@ -5,7 +5,8 @@ A step has a *ticket*, which waits or is granted. The rows are part of the journ
     ("ticket", slot, 0, 0)                the `Ticket`
     ("granted", slot, 0, 0)               its slot, if it has a permit
     ("queue", tenant, -priority, number)  its slot, if it waits
-    ("age", "", 0, number)                the same, oldest first
+    ("aside", "", 0, aside)               its slot, if it waits but has left a permit unused
+    ("age", "", 0, number)                the slot of either, oldest first
     ("share", tenant, 0, 0)               the `Share` of a tenant with tickets
     ("next", "", permits, turn)           a tenant with waiting tickets; the first one goes next
 """
@@ -16,7 +17,7 @@ from dataclasses import dataclass, field, replace
 from math import inf
 from typing import TYPE_CHECKING, Any
 
-from node.limits.bounds import NUMBER_MAX, Bounds
+from node.limits.bounds import Bounds
 from node.serialization.messages import message
 
 if TYPE_CHECKING:
@@ -47,6 +48,7 @@ class Ticket:
     is_granted: bool = False
     is_used: bool = False  # the step has been allowed to start
     checks: int = 0  # that have found its permit unused
+    aside: int = 0  # its position among those that get no permit until they enter again
 
 
 @message("tenure.limit.share")
@@ -58,13 +60,21 @@ class Share:
     turn: int = 0
 
 
+@dataclass(frozen=True)
+class Override:
+    """What an operator has changed."""
+
+    bounds: Bounds = field(default_factory=Bounds)
+    is_paused: bool = False
+
+
 @dataclass
 class Totals:
     """The state beside the map. Its times are Unix times."""
 
     declared: Bounds = field(default_factory=Bounds)
-    override: Bounds = field(default_factory=Bounds)
-    is_paused: bool = False
+    override: Override = Override()
+    inherited: Override = Override()  # by `NAME/KEY` from `NAME`, as last read
     running: int = 0
     waiting: int = 0
     last_number: int = 0
@@ -76,8 +86,9 @@ class Queue:
     """The tickets of one limit, at the Unix time `now`."""
 
     def __init__(self, totals: Totals, rows: MapEntries[Key, Any], now: float) -> None:
-        override: dict[str, Any] = totals.override.given()
-        self.bounds = replace(totals.declared, **override)
+        self.overridden = totals.inherited.bounds.given() | totals.override.bounds.given()
+        self.bounds = replace(totals.declared, **self.overridden)
+        self.is_paused = totals.inherited.is_paused or totals.override.is_paused
         self._totals = totals
         self._rows = rows
         self._now = now
@@ -93,19 +104,22 @@ class Queue:
 
     def add(self, ticket: Ticket) -> None:
         """Queue a new ticket, or renew the token of a known one."""
-        if known := self.get(ticket.slot):
-            self._rows["ticket", ticket.slot, 0, 0] = replace(known, token=ticket.token)
-        else:
+        known = self.get(ticket.slot)
+        if known is None:
             self._index(replace(ticket, number=self._next_number(), since=self._now), 1)
+        elif known.aside:
+            self.put_back(replace(known, token=ticket.token))
+        else:
+            self._rows["ticket", ticket.slot, 0, 0] = replace(known, token=ticket.token)
 
     def remove(self, ticket: Ticket) -> None:
         """Delete a ticket, which frees its permit."""
         self._index(ticket, -1)
 
-    def put_back(self, ticket: Ticket, **place: Any) -> None:
-        """Free a ticket's permit, and queue it again, by default in its former place."""
+    def put_back(self, ticket: Ticket, aside: int = 0) -> None:
+        """Free a ticket's permit, and queue it in its former place unless it is set `aside`."""
         self.remove(ticket)
-        self._index(replace(ticket, is_granted=False, is_used=False, checks=0, **place), 1)
+        self._index(replace(ticket, is_granted=False, is_used=False, checks=0, aside=aside), 1)
 
     def revoke_unused(self) -> None:
         """Count a check of the unused permits, so that jobs that cannot run block no others."""
@@ -113,10 +127,20 @@ class Queue:
             if ticket.checks < UNUSED_CHECKS_MAX:
                 self._rows["ticket", ticket.slot, 0, 0] = replace(ticket, checks=ticket.checks + 1)
             else:
-                self.put_back(ticket, number=self._next_number(), priority=-NUMBER_MAX)
+                self.put_back(ticket, aside=self._next_number())
+
+    def next_aside(self) -> list[Ticket]:
+        """Return some of the tickets that are set aside, and others the next time."""
+        tickets = self.tickets("aside", limit=GRANTS_MAX)
+        for ticket in tickets:
+            self.put_back(ticket, aside=self._next_number())
+        return tickets
 
     def grant(self) -> list[Ticket]:
         """Grant the permits that are due, and return their tickets."""
+        # Only a clock that was ahead of this one can have stored later times.
+        self._totals.last_grant = min(self._totals.last_grant, self._now + LEAD_S)
+        self._totals.last_start = min(self._totals.last_start, self._now + DELAY_MAX_S)
         granted: list[Ticket] = []
         while len(granted) < GRANTS_MAX and self.next_grant_s() == 0:
             [(_, tenant)] = self._rows.range(prefix=("next",), limit=1)
@@ -149,9 +173,7 @@ class Queue:
 
     def _allows(self, running: int, of_tenant: int) -> bool:
         fits_tenant = of_tenant <= (self.bounds.running_per_tenant or inf)
-        return (
-            fits_tenant and running <= (self.bounds.running or inf) and not self._totals.is_paused
-        )
+        return fits_tenant and running <= (self.bounds.running or inf) and not self.is_paused
 
     def _next_granted_start(self) -> float:
         return self._after(max(self._totals.last_grant, self._totals.last_start))
@@ -170,6 +192,10 @@ class Queue:
         if ticket.is_granted:
             rows["granted", ticket.slot, 0, 0] = ticket.slot
             self._count(ticket.tenant, running=change)
+        elif ticket.aside:
+            rows["aside", "", 0, ticket.aside] = ticket.slot
+            rows["age", "", 0, ticket.number] = ticket.slot
+            self._totals.waiting += change
         else:
             rows["queue", ticket.tenant, -ticket.priority, ticket.number] = ticket.slot
             rows["age", "", 0, ticket.number] = ticket.slot

@@ -12,7 +12,7 @@ from node.actors.calls.pending_call import start_ask
 from node.actors.cell import Cell
 from node.limits.bounds import Bounds
 from node.limits.ledger import CHECK_S, Ledger
-from node.limits.queue import Ticket
+from node.limits.queue import Override, Ticket
 from node.methods.proxies import ref_of
 from node.persistence.errors import PersistError
 from node.persistence.work.job.step_log import WITHIN
@@ -36,9 +36,10 @@ class Request:
             )
         persistence: Any = self._runtime.persistence()
         self._runtime.context.copy().run(persistence.host_limits)  # if it was declared late
-        self._ledger = Ledger._tenure_handle(self._runtime.router(Ledger._tenure_prefix, 0))[
-            limit_id
-        ]
+        ledgers = Ledger._tenure_handle(self._runtime.router(Ledger._tenure_prefix, 0))
+        name, _, key = limit_id.partition("/")
+        self._ledger = ledgers[limit_id]
+        self._parent = ledgers[name] if key else None
         self._address = cell.path, router.directions_to(cell.path)
         self._place = str.__str__(tenant), int(priority)
         self._bounds = bounds
@@ -51,19 +52,20 @@ class Request:
         while True:
             self._token = self._runtime.rng.getrandbits(63)
             ticket = Ticket(slot, self._token, *self._address, row_key, wait, *self._place)
+            arguments = ticket, self._bounds, await self._inherited(), is_resumed, self._tolerance
             sent_at = clock()
-            entry = await self._call(self._ledger.enter, ticket, self._bounds, is_resumed)
+            entry = await _reply(self._send(self._ledger.enter, *arguments))
             if entry.delay_s is None:
                 # The ledger cannot do this itself: a late request may be of a step that now runs.
                 if entry.is_granted:
-                    await self._call(self._ledger.leave, slot, self._token, True)
+                    await _reply(self._send(self._ledger.leave, slot, self._token, True))
                 return False
             if entry.per_second is None:
                 return True
             await asyncio.sleep(entry.delay_s)
             # Starts that a stall has delayed would come all at once, so they ask again.
             late_s = clock() - sent_at - entry.delay_s
-            if late_s <= self._tolerance * max(LATE_S, LATE_PART / entry.per_second):
+            if late_s <= entry.tolerance * max(LATE_S, LATE_PART / entry.per_second):
                 return True
             self._tolerance *= 2  # a journal that is always slow must not stop all steps
 
@@ -76,19 +78,28 @@ class Request:
     def _slot(self, row_key: bytes, wait: str) -> str:
         return hash_of(self._address[0].encode(), row_key, wait.encode()).hex()
 
-    async def _call(self, method: Any, *args: object) -> Any:
-        ask = self._send(method, *args)
-        await ask.future
-        if ask.error is not None:
-            raise ask.error
-        return ask.value
+    async def _inherited(self) -> Any:
+        """Read the override of a key's limit, which has no list of keys to notify."""
+        if self._parent is None:
+            return Override()
+        return await _reply(self._ask(self._parent, self._parent.override.message()))
 
     def _send(self, method: Any, *args: object) -> LocalAsk:
+        key = new_key(self._runtime.rng, self._runtime.key_time_s())
+        return self._ask(self._ledger, method.options(key=key).message(*args))
+
+    def _ask(self, ledger: Ledger, call: object) -> LocalAsk:
         """Call outside the job's execution, which would give each attempt the first one's reply."""
-        runtime, ref = self._runtime, ref_of(self._ledger)
-        call = method.options(key=new_key(runtime.rng, runtime.key_time_s())).message(*args)
+        runtime, ref = self._runtime, ref_of(ledger)
         ask: LocalAsk = runtime.context.copy().run(start_ask, runtime, ref, call, CHECK_S, _ignore)
         return ask
+
+
+async def _reply(ask: LocalAsk) -> Any:
+    await ask.future
+    if ask.error is not None:
+        raise ask.error
+    return ask.value
 
 
 def _ignore(ask: LocalAsk) -> None:

@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import fcntl
 import os
+import time
 from pathlib import Path
 
 import node
@@ -40,3 +41,11 @@ class Render(Entity[None], name="limited-render", shard_count=6):
     async def work(self, run: Run) -> str:
         steps = run.limited(POOL) if POOL else run
         return await steps.step("use", use_resource, self.context.entity_id)
+
+
+def setup(system):
+    if os.environ.get("INTERRUPT"):  # as `World(interrupt=True)` does
+        from node.testkit.interruptions import Interruptions
+
+        system.runtime.interrupter = Interruptions(1, time.monotonic)
+    system.host(Render)

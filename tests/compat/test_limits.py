@@ -90,9 +90,11 @@ def site(tmp_path, server, capsys):
         yield made
 
 
-@pytest.mark.parametrize("stand_in", [pytest.param("", marks=pytest.mark.core), "1"])
-def test_limit_holds_when_its_host_is_killed(site, stand_in, monkeypatch):
-    monkeypatch.setenv("STAND_IN", stand_in)
+@pytest.mark.parametrize(
+    "mode", [pytest.param("PLAIN", marks=pytest.mark.core), "STAND_IN", "INTERRUPT"]
+)
+def test_limit_holds_when_its_host_is_killed(site, mode, monkeypatch):
+    monkeypatch.setenv(mode, "1")
     members = {each.address: each for each in map(site.add, "abc")}
     host = members[site.queue_up()["member"]]
     assert site.tenure("limits", "resume", "pool")
@@ -101,6 +103,7 @@ def test_limit_holds_when_its_host_is_killed(site, stand_in, monkeypatch):
     site.finish()
     site.until_load(lambda running, waiting: running == waiting == 0)
     assert {lock for _, lock in site.calls()} == {"0", "1", "2"}
+    assert len(site.calls()) >= len(NAMES) * (2 if mode == "INTERRUPT" else 1)
 
 
 @pytest.mark.core

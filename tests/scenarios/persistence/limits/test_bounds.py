@@ -5,6 +5,7 @@ import random
 import pytest
 
 from node import Settings
+from node.limits.bounds import Bounds
 from tests.scenarios.persistence.limits.scene import Scene, Task, named
 
 THREE = {"nodes": "a b c"}
@@ -13,6 +14,17 @@ PROTECTED = THREE | {"settings": Settings(protection="downing"), "supervised": T
 
 class TaskWithStandIns(Task):
     stand_in = True
+
+
+class Other(Task, name="other-limited-task", shard_count=2):
+    pass
+
+
+def begin_and_remove_type(scene, name):
+    others = scene.world["a"].call(scene.world.system().host, Other, scene)
+    scene.world.run(others[name].begin())
+    scene.world.run_for(s=1)
+    scene.world.deploy(scene.setup)
 
 
 def erase(scene, name, type_name="limited-task"):
@@ -135,13 +147,27 @@ def test_retries_crashes_and_stalls_obey_the_rate(interrupt):
         assert scene.most_starts(0.9) == 2
 
 
-def test_starts_that_a_stall_has_delayed_do_not_come_at_once():
+@pytest.mark.parametrize(
+    ("stalls", "count"), [(1, 30), pytest.param(6, 70, marks=pytest.mark.slow)]
+)
+def test_starts_that_a_stall_has_delayed_do_not_come_at_once(stalls, count):
     with Scene(per_second=20, work_s=0.1) as scene:
-        scene.send("begin", *named("x", 30))
-        scene.world.run_for(s=0.5)
-        scene.world.pause("a", s=1)
-        scene.finish(30, within_s=3)
+        scene.send("begin", *named("x", count))
+        for _ in range(stalls):
+            scene.world.run_for(s=0.5)
+            scene.world.pause("a", s=1)
+            scene.world.run_for(s=1)
+        scene.finish(count, within_s=2)
         assert scene.most_starts(0.04) == 1
+
+
+@pytest.mark.slow
+def test_slow_journal_leaves_most_of_the_rate():
+    with Scene(per_second=5, work_s=0.1) as scene:
+        scene.world.journal_faults("a").delay_s = 0.15
+        scene.send("begin", *named("x", 40))
+        scene.finish(40)
+        assert 20 <= scene.most_starts(5) <= 26
 
 
 @pytest.mark.parametrize("end", ["cancel", "delete", "begin", "erase"])
@@ -227,19 +253,65 @@ def test_stand_ins_go_on_before_a_lost_machine_is_downed(victim):
 
 
 @pytest.mark.slow
-def test_steps_of_an_unhosted_type_do_not_keep_unused_permits():
-    class Other(Task, name="other-limited-task", shard_count=2):
-        pass
-
+def test_waiting_step_of_an_unhosted_type_delays_the_others_only_once():
     with Scene(running=1) as scene:
         scene.change("pause")
-        others = scene.world["a"].call(scene.world.system().host, Other, scene)
-        scene.world.run(others["x0"].begin())
-        scene.world.run_for(s=1)
-        scene.world.deploy(scene.setup)
-        scene.send("begin", "x1")
+        begin_and_remove_type(scene, "y")
+        scene.send("begin", *named("x", 5))
         scene.change("resume")
-        scene.until(lambda: scene.ends == {"x1": "x1"})
+        scene.until(lambda: len(scene.ends) == 5, 50)
+        scene.world.run_for(s=1)
+        assert scene.load() == (0, 1)
+        scene.world["a"].call(scene.world.system().host, Other, scene)
+        scene.finish(6, within_s=15)
+
+
+@pytest.mark.slow
+def test_unreachable_step_keeps_a_permit_that_it_has_used():
+    with Scene(running=1, work_s=15) as scene:
+        begin_and_remove_type(scene, "y")
+        scene.send("begin", "x")
+        scene.world.run_for(s=60)
+        assert scene.names == ["y"]
+
+
+@pytest.mark.slow
+def test_pause_and_override_of_a_name_apply_to_its_keys():
+    def body(scene, run, task):
+        return scene.step(run, task.name, key=task.name[0])
+
+    with Scene(body, running=1) as scene:
+        scene.send("begin", *named("x", 6))
+        scene.world.run_for(s=0.5)
+        scene.change("pause")
+        scene.send("begin", *named("y", 4), "z")  # keys that are new
+        scene.ask_ledger("change", "set", Bounds(running=2), name="pool/y")
+        scene.ask_ledger("change", "pause", Bounds(), name="pool/z")
+        scene.world.run_for(s=2)
+        scene.world.deploy(scene.setup)
+        scene.world.run_for(s=15)
+        assert len(scene.calls) == 1
+        assert scene.ask_ledger("status", name="pool/x").is_paused
+        scene.change("set", running=3)
+        scene.change("resume")
+        scene.world.run_for(s=13)
+        assert sorted(scene.ends) == named("x", 6) + named("y", 4)
+        assert (scene.peak("x"), scene.peak("y")) == (3, 2)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("skew_s", [-3600, 3600])
+def test_rate_goes_on_when_the_limit_moves_to_a_member_with_another_time(skew_s):
+    with Scene(per_second=2, running=2, work_s=0.1, world={"nodes": "a b"}) as scene:
+        world = scene.world
+        scene.load()
+        [host] = [each for each in "ab" if world.system(each).runtime.persistence().limits]
+        world.jump_wall_clock(host, s=skew_s)
+        scene.send("begin", *named("x", 20))
+        world.run_for(s=3)
+        world.leave(host)
+        scene.finish(20, within_s=25)
+        assert scene.most_starts(0.9) <= 3  # a later time lets one step start early
 
 
 @pytest.mark.slow

@@ -241,3 +241,28 @@ def test_deploy_removes_the_limit_of_a_waiting_job(is_renamed):
         scene.world.deploy(scene.setup)
         scene.world.skip(s=600)
         assert (len(scene.calls), scene.ends) == (4, {"x": None, "y": None})
+
+
+@pytest.mark.slow
+def test_backlog_that_a_deploy_has_taken_out_of_a_limit_soon_frees_it():
+    with Scene(running=2, work_s=0.1) as scene:
+        scene.change("pause")
+        scene.send("begin", *named("x", 12))
+        scene.until(lambda: not scene.in_memory)
+        scene.limit = None  # it stays declared, as if other steps used it
+        scene.world.deploy(scene.setup)
+        scene.change("resume")
+        scene.finish(12, within_s=10)
+
+
+def test_parked_job_frees_its_permit():
+    def body(scene, run, task):
+        too_large = 2**21
+        return run.limited(scene.limit).step("s", bytes, too_large if task.name == "x" else 0)
+
+    with Scene(body, running=1) as scene:
+        scene.send("begin", "x")
+        scene.world.run_for(s=1)
+        scene.send("begin", "y")
+        scene.finish(1, within_s=30)
+        assert scene.ends == {"y": b""}
