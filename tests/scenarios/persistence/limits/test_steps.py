@@ -29,6 +29,22 @@ def test_retry_keeps_its_permit(cls, within_s):
         assert "".join(scene.names) in ("xxxyyy", "yyyxxx")
 
 
+class FragileTask(PatientTask):
+    def pre_start(self) -> None:
+        if self.name in self.scene.names:
+            raise ConnectionError("it cannot start again")
+
+
+@pytest.mark.slow
+def test_holder_that_cannot_reply_keeps_its_permit():
+    with Scene(running=1, work_s=40, cls=FragileTask) as scene:
+        scene.send("begin", "x", "y")
+        scene.world.run_for(s=1)
+        scene.world.deploy(scene.setup)
+        scene.world.run_for(s=35)
+        assert (len(scene.calls), scene.load()) == (1, (1, 1))
+
+
 def test_waiting_again_keeps_the_count_of_attempts():
     with Scene(per_second=0.1) as scene:
         scene.failures.update(x=9, y=9)
