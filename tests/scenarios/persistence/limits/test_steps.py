@@ -29,6 +29,22 @@ def test_retry_keeps_its_permit(cls, within_s):
         assert "".join(scene.names) in ("xxxyyy", "yyyxxx")
 
 
+class FragileTask(PatientTask):
+    def pre_start(self) -> None:
+        if self.name in self.scene.names:
+            raise ConnectionError("it cannot start again")
+
+
+@pytest.mark.slow
+def test_holder_that_cannot_reply_keeps_its_permit():
+    with Scene(running=1, work_s=40, cls=FragileTask) as scene:
+        scene.send("begin", "x", "y")
+        scene.world.run_for(s=1)
+        scene.world.deploy(scene.setup)
+        scene.world.run_for(s=35)
+        assert (len(scene.calls), scene.load()) == (1, (1, 1))
+
+
 def test_waiting_again_keeps_the_count_of_attempts():
     with Scene(per_second=0.1) as scene:
         scene.failures.update(x=9, y=9)
@@ -241,3 +257,28 @@ def test_deploy_removes_the_limit_of_a_waiting_job(is_renamed):
         scene.world.deploy(scene.setup)
         scene.world.skip(s=600)
         assert (len(scene.calls), scene.ends) == (4, {"x": None, "y": None})
+
+
+@pytest.mark.slow
+def test_backlog_that_a_deploy_has_taken_out_of_a_limit_soon_frees_it():
+    with Scene(running=2, work_s=0.1) as scene:
+        scene.change("pause")
+        scene.send("begin", *named("x", 12))
+        scene.until(lambda: not scene.in_memory)
+        scene.limit = None  # it stays declared, as if other steps used it
+        scene.world.deploy(scene.setup)
+        scene.change("resume")
+        scene.finish(12, within_s=10)
+
+
+def test_parked_job_frees_its_permit():
+    def body(scene, run, task):
+        too_large = 2**21
+        return run.limited(scene.limit).step("s", bytes, too_large if task.name == "x" else 0)
+
+    with Scene(body, running=1) as scene:
+        scene.send("begin", "x")
+        scene.world.run_for(s=1)
+        scene.send("begin", "y")
+        scene.finish(1, within_s=30)
+        assert scene.ends == {"y": b""}
