@@ -164,7 +164,10 @@ class Backlog:
         return name in self._starting or not executor.cell.is_idle
 
     def _is_started(self, name: Name, is_slow: bool) -> bool:
-        """Return whether an entity's start is far enough to give up its place in the window."""
+        """Free an entity's place in the window once it has settled, and return whether it has.
+
+        A start that `is_slow` keeps its place only during the entity's first recovery.
+        """
         executor = self._executors.get(name)
         if executor is not None:
             is_recovering = not executor.is_reliable and not executor.cell.closed

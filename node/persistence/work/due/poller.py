@@ -211,8 +211,10 @@ class DuePoller:
         return sharded + others[start : self._turn]
 
     async def _poll(self, type_name: str, source: PolledType, shards: list[int] | None) -> bool:
-        """Read a page each of a type's scan, its new rows and its empty queues. Return whether the
-        next poll should follow soon."""
+        """Read and dispatch a type's due rows. Return whether the next poll should follow soon.
+
+        A poll reads one page for the scan, one of new rows, and one for each empty queue.
+        """
         if source.backlog is None and source.start is not None:
             source.backlog = Backlog(
                 self._runtime,

@@ -125,6 +125,7 @@ class Permit:
         self._step.attempt.waits.wake(self._wait)
 
     def _leave_unless_needed(self) -> None:
+        """Have the issuer check a failed step's permit now, unless a retry will use it."""
         work, question = self._job.work, NeedsPermit(self._job.key, self._wait, False)
         if not work.cell.closed and not _is_needed(work, question):
             self._issuer.leave(self._job.key, self._wait, is_done=False)
