@@ -83,6 +83,24 @@ def packed_from_json(value: Any, written: Any, where: str, old: Any = ABSENT) ->
         _wrong(value, written, where)
 
 
+def check_times(value: object, given: bytes, stored: bytes) -> None:
+    """Raise `MessageError` if unclear text in `value`, packed as `given`, is `stored` as a time.
+
+    A shape does not tell a time of day from a string, so only the result shows one.
+    """
+    if isinstance(value, dict | list | tuple):
+        for part in value.items() if isinstance(value, dict) else value:
+            check_times(part, given, stored)
+    elif isinstance(value, str):
+        read = b""
+        try:
+            read = msgpack.packb(str(dt.time.fromisoformat(value)))
+            unambiguous(value)
+        except ValueError as error:
+            if read and stored.count(read) > given.count(read):
+                raise MessageError(str(error)) from None
+
+
 def _model_field(value: Any, written: Untyped, where: str, old: Any) -> Any:
     """Pack an edit of a field that pydantic may serialize; in the exact form, if possible."""
     had, inner, shape = ABSENT, written.inner if written.is_plain else None, None

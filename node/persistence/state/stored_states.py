@@ -19,7 +19,7 @@ from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.stored import Scan
 from node.persistence.state.rewriting import Rewrite, last_of, plan
 from node.serialization.fields import ABSENT
-from node.serialization.json_edits import packed_from_json
+from node.serialization.json_edits import check_times, packed_from_json
 from node.serialization.json_form import json_form
 from node.serialization.shapes import strict_shape
 
@@ -205,7 +205,10 @@ class StoredStates:
                 old = records.unpack(given.dump(given.load(row)))[0]
         written = strict_shape(given.kind.shape).root().parts[0]
         packed = [packed_from_json(state, written, "state", old), *given.suffix]
-        return await self.plan(head, row, (given.kind, msgpack.packb(packed)))
+        event = given.kind, msgpack.packb(packed)
+        if (stored := given.dump(given.load(event))) != event[1]:
+            check_times(state, event[1], stored)
+        return await self.plan(head, row, event)
 
     async def plan(self, head: Head, row: Row, event: Event) -> Rewrite:
         """Plan to store a state in place of `row`. Raises one of `UNREADABLE`."""

@@ -197,3 +197,38 @@ def test_refused_input_changes_and_fences_nothing(site):
 def test_an_inspection_shows_that_a_migration_would_add_an_existing_key(site):
     site.deploy(CENTS.replace("old.drafts", "{'jan': 1.0}"))
     assert "exists already" in site.run("inspect", "migrated/ann", code=1)
+
+
+HOURS = """
+from datetime import time
+
+@dataclass
+class Hours:
+    label: str = ""
+    opens: time | None = None
+    shifts: dict[str, list[time]] = field(default_factory=dict)
+
+class T(Entity[Hours], name="opening-hours"):
+    @command
+    def open(self) -> None:
+        self.state.opens = time(8)
+
+    @query
+    def show(self) -> str:
+        return f"{self.state.label} {self.state.opens}"
+"""
+
+
+def test_a_time_of_day_is_read_as_it_was_meant_or_refused(site):
+    def edit(code, **fields):
+        site.path.with_name("hours").write_text(json.dumps(state | fields))
+        flags = str(site.path.with_name("hours")), "--if-seq", "1"
+        return site.run("state", "set", "opening-hours/shop", *flags, code=code)
+
+    state = {"label": "09.30", "opens": None, "shifts": {}}
+    site.deploy(HOURS)
+    site.call("shop", "open")
+    assert "'09.30'" in edit(2, opens="09.30")
+    assert "'09-15'" in edit(2, shifts={"early": ["06:00", "09-15"]})
+    edit(0, opens="09:30")
+    assert site.call("shop", "show") == "09.30 09:30:00"
