@@ -26,7 +26,8 @@ _USAGES = {
     "repair": (
         (
             "TYPE [MODULE:FUNCTION] --since TIME --until TIME --method NAME, or TYPE "
-            "MODULE:FUNCTION [--at TIME] [--include-changed]; and [--dry-run] [--label TEXT]"
+            "MODULE:FUNCTION [--at TIME]; and [--dry-run] [--label TEXT]; with a function, "
+            "also [--include-changed]"
         ),
         {"file", "at", "dry_run", "label", "include_changed", *_PERIOD},
     ),
@@ -49,12 +50,12 @@ def add_state_arguments(parser: argparse.ArgumentParser) -> None:
     add("--until", metavar="TIME", type=_time, help="for repair: when the bad code last ran")
     text = "for repair: a method whose changes were wrong, or '*' for all; can be repeated"
     add("--method", metavar="NAME", action="append", help=text)
-    text = "for repair: also take the states that have changed since the command first ran"
+    text = "for repair with a function: also take the states that may be correct by now"
     add("--include-changed", action="store_true", default=None, help=text)
     add("--limit", metavar="N", type=int, help="for history: print only the latest changes (all)")
     text = "for repair: show counts and sample differences; change nothing"
     add("--dry-run", action="store_true", default=None, help=text)
-    text = "for repair: change even what a run with another label has repaired"
+    text = "for repair: name a separate repair, which may change the same states again"
     add("--label", metavar="TEXT", help=text)
 
 
@@ -73,7 +74,9 @@ def misuse_of_state(arguments: argparse.Namespace) -> str:
     given = {name for name in options if getattr(arguments, name) is not None}
     needed = allowed & {"file"}
     if given & _PERIOD:
-        needed, allowed = set(_PERIOD), allowed - {"at", "include_changed"}
+        needed, allowed = set(_PERIOD), allowed - {"at"}
+    if "include_changed" in given:
+        needed.add("file")
     if given - allowed or needed - given:
         return f"{arguments.action} takes {usage}"
     if "since" in given and arguments.since > arguments.until:

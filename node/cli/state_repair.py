@@ -37,9 +37,10 @@ _AT = (
 )
 _OLDER = (
     "members of an older release can neither repair a period nor guard a second run: finish the "
-    "upgrade, or pass a function with --include-changed"
+    "upgrade, or pass a function with --include-changed and no period"
 )
 _CHANGED = "it has changed since this repair first ran; if it is wrong, pass --include-changed"
+_CORRECTED = "{} may have corrected it; if all skipped ones are still wrong, pass --include-changed"
 
 Json = dict[str, Any]
 
@@ -87,7 +88,7 @@ class Repair:
         if arguments.at:
             note(_AT)
         if not self._ask("ids").get("has_periods"):
-            if not arguments.include_changed:
+            if arguments.since or not arguments.include_changed:
                 return fail(_OLDER, FAILED)
         elif arguments.since:
             self._open_period()
@@ -178,10 +179,12 @@ class Repair:
 
     def _read_series(self, ids: list[str]) -> Json:
         """Read states with their bad commits, which a member omits if an attempt has had them."""
-        page = self._ask("series", ids=ids, known=list(self._series))
+        known = {basis: row["seq"] for basis, row in self._series.items()}
+        page = self._ask("series", ids=ids, known=known)
         for row in page["states"]:
             if "basis" in row:
-                row.update(self._series.setdefault(row["basis"], dict(row)) | row)
+                self._series.setdefault(row["basis"], {}).update(row)
+                row.update(self._series[row["basis"]])
         return page
 
     def _apply(self, function: RepairFunction, ids: list[str], page: Json) -> tuple[Json, Json]:
@@ -198,6 +201,8 @@ class Repair:
                     row.setdefault("outcome", "unchanged")
                 elif entity_id in self._changed:
                     row.update(outcome="skipped", why=_CHANGED)
+                elif row.get("corrected_by") and not self._arguments.include_changed:
+                    row.update(outcome="skipped", why=_CORRECTED.format(row["corrected_by"]))
                 else:
                     changes[entity_id] = {"seq": row["seq"], "state": result[0]}
                     row["diff"] = result[1]

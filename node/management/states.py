@@ -38,7 +38,7 @@ _STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types o
         {"ids": list, "repair": str, "version": int, "period": list, "dry_run": bool},
     ),
     "read": ("read", {"ids": list, "repair": str, "at": str | None}),
-    "series": ("read", {"ids": list, "repair": str, "period": list, "known": list}),
+    "series": ("read", {"ids": list, "repair": str, "period": list, "known": dict}),
     "store": (
         "repair",
         {"changes": dict, "repair": str, "version": int, "shape": str, "dry_run": bool},
@@ -123,6 +123,8 @@ def _period(given: object) -> object:
 
 def _has_valid_items(order: Json) -> bool:
     changes = order.get("changes", {}).values()
+    if not all(type(seq) is int for seq in order.get("known", {}).values()):
+        return False
     texts = *order.get("ids", ()), *order.get("methods", ())
     return all(isinstance(each, str) for each in texts) and all(
         isinstance(each, dict) and {key: type(each[key]) for key in each} == _CHANGE

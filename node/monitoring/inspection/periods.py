@@ -50,6 +50,7 @@ class Series:
     before: Event | None = None  # None if they have created the entity
     entries: list[Entry] = field(default_factory=list)  # latest first
     more_entries: int = 0
+    seq: int = 0  # of `before`
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -105,6 +106,7 @@ class BadCommits:
                     self.series.append(series)
                     room -= SERIES_BYTES + 2 * len(state[1])
                 series.before = before
+                series.seq = record.seq
                 series.entries += record.entries
                 series.more_entries += record.more_entries
                 room -= sum(len(part or b"") for entry in record.entries for part in entry)
@@ -115,3 +117,18 @@ class BadCommits:
             if (state := before) is None:
                 return
         raise GapError(f"its history has a gap after {time_text(period.since_us)}, or began later")
+
+
+async def other_correction(history: History, seqs: range, own_name: str) -> str:
+    """Describe a change of the states `seqs` that may have corrected them; empty if there is none.
+
+    Only the repair `own_name` is known to have covered other commits.
+    """
+    seq = seqs.stop
+    async for at_us, record in history.latest(PAGE_RECORDS):
+        if seq <= seqs.start or record.next_seq != seq:
+            break
+        if record.cause == "operator" and record.seq != seq and record.name != own_name:
+            return f"`{record.name}` at {time_text(at_us)}"
+        seq = record.seq
+    return "a change in a gap of its history" if seq > seqs.start else ""

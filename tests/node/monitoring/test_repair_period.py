@@ -8,6 +8,9 @@ from datetime import datetime, timedelta
 import pytest
 
 from node import FeedGapError
+from node.cli.state_repair import Repair
+from node.management.states import _time_us
+from node.monitoring.inspection.states import Keeper
 from node.testkit import World
 from tests.node.feeds.rooms import Listener
 from tests.node.monitoring.parcels import IN_KILOS, PARCELS, UNDO, WITHOUT, Depot
@@ -126,6 +129,10 @@ def hundredth(state: Details, before: Details, after: Details) -> Details:
     state.grams -= (after.grams - before.grams) * 99 // 100
     return state
 
+def lighten(state: Details) -> Details:
+    state.grams %= 495
+    return state
+
 def with_new(state: Details, before: Details | None, after: Details) -> Details:
     return hundredth(state, before or Details(), after)
 """
@@ -179,11 +186,12 @@ def test_a_longer_period_or_another_function_corrects_no_change_twice(depot):
     times.append(depot.now())
     undo(depot, times[1], times[2], "add", "undo:hundredth")
     undo(depot, times[2], times[3], "add", "undo:hundredth")
+    undo(depot, times[0], times[1], "add", "undo:hundredth")
     assert "has created it" in undo(depot, times[0], times[4], "add", "undo:hundredth", code=1)
     undo(depot, times[0], times[4], "*", "undo:with_new")
     assert [depot.call(name, "show")[0] for name in ("ann", "bob", "new")] == [52, 7, 5]
     until = depot.now()
-    assert "0 repaired" in undo(depot, times[5], until, "*")  # a repair is no method
+    assert "0 repaired," in undo(depot, times[5], until, "*")  # a repair is no method
 
 
 def test_the_map_goes_back_unless_an_entry_has_changed_again(depot):
@@ -277,7 +285,7 @@ def test_the_listed_times_and_every_name_of_a_method_select_its_commits(depot):
         depot.call("ann", "zero")
         since, until = depot.changes("ann")[0]["at"], depot.now()
         assert "no call of 'zeor'" in undo(depot, since, until, "zeor", code=1)
-        assert "0 repaired" in undo(depot, since, until, "scan")
+        assert "0 repaired," in undo(depot, since, until, "scan")
         undo(depot, since, since, method)
         assert depot.call("ann", "show") == (7, 0)
 
@@ -378,6 +386,7 @@ def test_incomplete_arguments_change_nothing(depot):
     assert "after --until" in undo(depot, until, since, "add", code=2)
     assert "--method NAME" in undo(depot, since, until, "add", "--at", since, code=2)
     assert "before: State, after: State" in undo(depot, since, until, "add", "undo:undo", code=2)
+    assert "with a function" in undo(depot, since, until, "add", "--include-changed", code=2)
     assert "future" in undo(depot, since, "2999-01-01T00:00:00Z", "add", code=2)
 
 
@@ -406,3 +415,93 @@ def test_sums_are_corrected_under_load_and_through_a_crash(depot, seed):
         undo(depot, since, until, "add", "undo:with_new")
     world.run_until(lambda: all(each.done() for each in tasks))
     assert {name: depot.call(name, "show")[0] for name in right} == right
+
+
+def set_grams(depot, name, grams):
+    found = depot.get(name)
+    found["state"]["grams"] = grams
+    depot.set(name, found)
+
+
+@pytest.mark.parametrize("way", ["set", "set in the period", "no period", "label"])
+def test_a_function_skips_what_an_operator_has_corrected_in_another_way(depot, way):
+    since = depot.now()
+    set_grams(depot, "bob", 8)  # precedes its bad commit, so it has corrected nothing
+    depot.call("ann", "add", 500)
+    if way == "set in the period":
+        set_grams(depot, "ann", 12)
+        depot.call("ann", "add", 100)
+    middle = depot.now()
+    depot.call("bob", "add", 100)
+    until = depot.now()
+    if way == "set":
+        set_grams(depot, "ann", 12)
+    elif way == "no period":
+        depot.run("state", "repair", depot.name("").type_name, "undo:lighten")
+    elif way == "label":
+        undo(depot, since, middle, "add", "undo:hundredth", "--label", "first")
+    depot.call("ann", "scan")
+    corrected = depot.call("ann", "show")
+    for flags in (["--dry-run"], []):
+        text = undo(depot, since, until, "add", "undo:hundredth", *flags, code=1)
+        assert "ann: skipped" in text
+        assert "--include-changed" in text
+    assert [depot.call(name, "show") for name in ("ann", "bob")] == [corrected, (9, 0)]
+    undo(depot, since, until, "add", "undo:hundredth", "--include-changed")
+    assert depot.call("ann", "show") < corrected
+    assert depot.call("bob", "show") == (9, 0)
+
+
+def test_a_correction_between_two_attempts_is_not_repeated(depot, monkeypatch):
+    def correct_first(repair, *arguments):
+        monkeypatch.setattr(Repair, "_apply", apply)
+        set_grams(depot, "ann", 12)
+        return apply(repair, *arguments)
+
+    since, apply = depot.now(), Repair._apply
+    depot.call("ann", "add", 500)
+    monkeypatch.setattr(Repair, "_apply", correct_first)
+    assert "state set" in undo(depot, since, depot.now(), "add", "undo:hundredth", code=1)
+    assert depot.call("ann", "show") == (12, 0)
+
+
+@pytest.mark.parametrize("is_recorded_again", [False, True])
+def test_a_later_gap_may_hide_a_correction(depot, is_recorded_again):
+    since = depot.now()
+    depot.call("ann", "add", 500)
+    depot.call("bob", "note", "key", "bad")
+    until = depot.now()
+    for name in ("ann", "bob"):
+        depot.call(name, "scan")
+    depot.deploy(WITHOUT)
+    set_grams(depot, "ann", 12)
+    depot.call("bob", "note", "key", "good")
+    depot.deploy(SOURCE if is_recorded_again else WITHOUT)
+    depot.call("ann", "scan")
+    assert "ann: skipped" in undo(depot, since, until, "add", "undo:hundredth", code=1)
+    assert depot.call("ann", "show") == (12, 2)
+    assert "bob: skipped: an entry of its map" in undo(depot, since, until, "note", code=1)
+
+
+def test_a_commit_whose_entries_were_not_kept_is_skipped(depot, monkeypatch):
+    monkeypatch.setattr("node.persistence.instance.history.COMMIT_BYTES_MAX", 1)
+    since = depot.now()
+    depot.call("ann", "note", "key", "bad")
+    assert "ann: skipped: its history lacks" in undo(depot, since, depot.now(), "note", code=1)
+
+
+def test_a_run_does_not_forget_the_period_of_one_that_overtakes_it(depot, monkeypatch):
+    async def overtaken(keeper, entity_id, *arguments, **order):
+        monkeypatch.setattr(Keeper, "_store", store)
+        await keeper._undo(entity_id, [_time_us(since), _time_us(until), ["add"]], **order)
+        return await store(keeper, entity_id, *arguments, **order)
+
+    since, store = depot.now(), Keeper._store
+    depot.call("ann", "add", 500)
+    depot.call("ann", "scan")
+    until = depot.now()
+    monkeypatch.setattr(Keeper, "_store", overtaken)
+    assert "run the command again" in undo(depot, since, until, "scan", code=1)
+    undo(depot, since, until, "scan")
+    undo(depot, since, until, "add", "undo:hundredth")
+    assert depot.call("ann", "show") == (7, 0)
