@@ -460,9 +460,11 @@ def test_a_correction_between_two_attempts_is_not_repeated(depot, monkeypatch):
 
     since, apply = depot.now(), Repair._apply
     depot.call("ann", "add", 500)
+    until = depot.now()
+    depot.call("ann", "scan")  # closes the period, so the second attempt does not read it again
     monkeypatch.setattr(Repair, "_apply", correct_first)
-    assert "state set" in undo(depot, since, depot.now(), "add", "undo:hundredth", code=1)
-    assert depot.call("ann", "show") == (12, 0)
+    assert "state set" in undo(depot, since, until, "add", "undo:hundredth", code=1)
+    assert depot.call("ann", "show") == (12, 1)
 
 
 @pytest.mark.parametrize("is_recorded_again", [False, True])
