@@ -258,6 +258,8 @@ def blocked_on(coroutine: object) -> tuple[Literal["semaphore", "tasks", "signal
     "signal" is an event, lock or queue, or a library's task group. A sleep counts as "other".
     """
     frames = _frames_of(stack_of(coroutine))
+    if frames and _module_of(frames[-1]) == "asyncio.futures":
+        frames.pop()  # nest_asyncio installs the futures that are written in Python
     if not frames or (at := _location(frames[-1])).is_sleep:
         return "other", None
     if (at.module, at.function) == ("asyncio.locks", "Semaphore.acquire"):

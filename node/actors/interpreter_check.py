@@ -46,8 +46,9 @@ def check_interpreter(settings: Settings, *, has_lease: bool = False) -> None:
     if unsafe and is_protected and not settings.allow_unsupported_python:
         raise SettingsError(
             f"{python} fails tenure's checks of {', '.join(unsafe)}, so an actor's task could run "
-            "beside its next instance despite downing or a lease: use a supported Python, or "
-            "start anyway with --allow-unsupported-python (allow_unsupported_python=True)"
+            "beside its next instance despite downing or a lease: use a supported Python without "
+            "patches such as nest_asyncio, or start anyway with --allow-unsupported-python "
+            "(allow_unsupported_python=True)"
         )
     risk = "tasks may run without authority" if unsafe else "cleanup, timeouts or jobs may fail"
     logger.warning(

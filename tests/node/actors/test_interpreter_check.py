@@ -14,7 +14,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from node import Actor, Settings, SettingsError, interpreter
-from node.actors.interpreter_check import PROBES, failed_assumptions
+from node.actors.interpreter_check import PROBES, check_interpreter, failed_assumptions
 from node.testkit import World, WorldError
 
 pytestmark = pytest.mark.asyncio_versions
@@ -159,6 +159,20 @@ async def test_an_applications_mocks_and_tracer_fail_no_probe(monkeypatch):
             assert failed_assumptions() == ()
         finally:
             sys.settrace(tracer)
+
+
+async def test_the_python_futures_that_nest_asyncio_installs_fail_no_probe(monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(asyncio, "Future", asyncio.futures._PyFuture)
+        patch.setattr(asyncio.futures, "Future", asyncio.futures._PyFuture)
+        assert failed_assumptions() == ()
+
+
+async def test_the_refusal_of_a_patched_asyncio_names_that_cause(monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr(asyncio, "current_task", lambda: None)  # nest_asyncio on Python 3.15
+        with pytest.raises(SettingsError, match="nest_asyncio"):
+            check_interpreter(Settings(), has_lease=True)
 
 
 def test_each_listed_assumption_has_a_probe_and_a_simulated_change():
