@@ -161,9 +161,9 @@ def _may_change(cls: type) -> bool:
         return False
     if _is_record(cls):
         return not _is_frozen(cls)
-    # Only the standard library and extensions can be trusted to hash just immutable values.
+    # Only these packages and extensions can be trusted to hash just immutable values.
     package = cls.__module__.partition(".")[0]
-    is_trusted = package in sys.stdlib_module_names or interpreter.is_built_in(cls)
+    is_trusted = package in {*sys.stdlib_module_names, "pydantic"} or interpreter.is_built_in(cls)
     return not is_trusted or cls.__hash__ in (None, object.__hash__)
 
 

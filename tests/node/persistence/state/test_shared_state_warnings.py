@@ -11,6 +11,7 @@ import uuid
 import zoneinfo
 from dataclasses import dataclass
 
+import pydantic
 import pytest
 
 from node import PersistentEntity, command, message
@@ -96,6 +97,16 @@ def test_constants_copies_and_own_objects_are_not_reported(caplog):
         show.is_taken = lambda seat: seat in show.alias
 
     assert book_twice(build, caplog) == (False, [])
+
+
+def test_the_defaults_of_a_model_are_not_reported(caplog):
+    class Webhook(pydantic.BaseModel):
+        url: pydantic.HttpUrl = pydantic.HttpUrl("https://example.com")
+        secret: pydantic.SecretStr = pydantic.SecretStr("")
+        topics: list[str] = ["booked"]
+
+    _, warnings = book_twice(lambda show: setattr(show.state, "extra", Webhook()), caplog)
+    assert warnings == []
 
 
 VIEWS = {
