@@ -38,3 +38,20 @@ def test_overtaken_reply_is_ignored():
 
 def test_member_exits_although_the_record_has_forgotten_its_eviction():
     assert read(replace(HELD, revision=900, members=(PEER,))) == (EVICTED, [])
+
+
+def test_eviction_waits_for_a_read_that_missed_the_mark_while_our_own_was_under_way():
+    effects, settings = [], DowningSettings()
+    record = replace(HELD, wait_s=settings.quiet_needed_s)
+    own = Registration(ME, 7, settings, effects.append, is_founder=False)
+    peer = Registration(PEER, 7, settings, effects.append, is_founder=False)
+    peer.take(RecordReturned(RequestRecord(2.8), record, "first"), {ME}, 2.9)
+    marked = replace(record, revision=6, marks=((PEER, 6),), marker=ME)
+    own.take(RecordReturned(RequestRecord(1.0), marked, "second"), {PEER}, 3.0)
+
+    def evicted_at(now):
+        own.update(marked, {PEER}, (), now)
+        return [each.write.evicted for each in effects if isinstance(each, RequestRecord)]
+
+    assert evicted_at(peer.contact_until + settings.grace_s) == []
+    assert evicted_at(3.0 + record.wait_s) == [(PEER,)]

@@ -229,6 +229,21 @@ def test_the_subscription_of_a_singleton_yields_nothing_without_authority() -> N
         assert held == [True] * 3
 
 
+def test_an_item_that_is_published_without_authority_is_dropped() -> None:
+    class Stalling(Board):
+        @on(Type)
+        def type(self, request: Type) -> None:
+            if request.texts == ["stale"]:
+                self.context._cell.runtime.gate.extend(0.0)  # as after a pause in the handler
+            super().type(request)
+
+    with chat(Stalling) as room:
+        listener = room.listen(feed=Board.marks)
+        for text in ("before", "stale", "after"):
+            room.ask(Type([text]))
+        assert listener.until(2) == ["before", "after"]
+
+
 class Typed(Room):
     values = Feed[tuple[int, str] | uuid.UUID]()
 

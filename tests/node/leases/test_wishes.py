@@ -21,7 +21,8 @@ def test_the_last_wish_during_a_release_decides_what_follows_it(wishes):
     assert desk.machine.state is (State.ACQUIRING if wishes[-1] else State.IDLE)
 
 
-def test_the_grace_period_of_a_leased_singleton_ends_before_a_fast_clock_takes_over():
+@pytest.mark.parametrize(("downing", "ttl_s"), [("none", None), ("keep-majority", 3.0)])
+def test_the_grace_period_of_a_leased_singleton_ends_before_a_fast_clock_takes_over(downing, ttl_s):
     graces_s, leases = [], []
 
     class Holder(Actor):
@@ -29,10 +30,10 @@ def test_the_grace_period_of_a_leased_singleton_ends_before_a_fast_clock_takes_o
             graces_s.append(self.context.authority.grace_s)
 
     def setup(system):
-        leases.append(system.lease("holder", store="sqlite:leases.db"))
+        leases.append(system.lease("holder", ttl_s=ttl_s, store="sqlite:leases.db"))
         system.cluster.singleton.start(type_name="holder", actor=Holder, lease=leases[0])
 
-    with World(seed=1, nodes="a", settings=Settings(downing="none"), setup=setup) as world:
+    with World(seed=1, nodes="a", settings=Settings(downing=downing), setup=setup) as world:
         world.run_until(lambda: graces_s)
     settings = leases[0].settings
     ends_at = (settings.valid_s + graces_s[0]) / (1 - CLOCK_RATE_ERROR)

@@ -314,6 +314,26 @@ def test_post_stop_joins_own_tasks_and_calls_methods_without_authority():
     assert not asyncio.all_tasks(rig.loop)
 
 
+@pytest.mark.parametrize("has_awaited", [True, False])
+def test_task_that_post_stop_declares_ends_with_the_instance(has_awaited):
+    rig = Gated()
+
+    class Flushing(Owner):
+        async def post_stop(self, _reason):
+            self.context.create_task(worker(self.log, 500)())
+            await asyncio.sleep(0.15)
+
+    ref = rig.runtime.spawn_at("/singleton/two", Flushing, (rig.log,), gated=True)
+    if has_awaited:
+        ref.tell(DoLater(lambda actor: actor.echo(1)))
+    rig.run_for(1.0)
+    rig.take()
+    rig.runtime.stop(ref)
+    rig.run_for(1.0)
+    assert rig.take() == ["step"]
+    assert not asyncio.all_tasks(rig.loop)
+
+
 @pytest.mark.parametrize("gated", [True, False])
 def test_declared_task_ends_before_the_next_instance_in_every_actor(gated):
     rig = Rig(gated=gated, stop_timeout_s=1.0)
