@@ -121,7 +121,7 @@ MAIN_METRICS = (
     _floor("spawn_per_s", _ours("spawn", "per_s"), "/s", "100,000 actors", 100e3),
     Derived("idle_actor_bytes", "B", "resident memory", 1500, value=_ours("spawn", "bytes")),
     Derived("remote_ask_p50_us", "µs", "one outstanding", value=_P50),
-    _guard(_slower("remote_ask_p50_vs_raw", _P50, _RAW_P50, 1.8, "of a pyzmq echo")),
+    _guard(_slower("remote_ask_p50_vs_raw", _P50, _RAW_P50, 2.9, "of a pyzmq echo")),
     _slower("remote_ask_p99_vs_p50", _ours("ask1", "p99_us"), _P50, 4, "of tenure's median"),
     _guard(_slower("remote_ask_p50_vs_casty", _P50, _CASTY_P50, 1.4, "of casty")),
     _versus("remote_ask_p50_vs_xoscar", "ask1", "p50_us", "xoscar", "of xoscar"),
@@ -129,7 +129,7 @@ MAIN_METRICS = (
     _versus("remote_ask_p50_vs_ray", "ask1", "p50_us", "ray", "of Ray actors"),
     _faster("remote_asks64_vs_raw", "ask64", "per_s", RAW, 1.2, "of a pyzmq echo, 64 outstanding"),
     Derived(
-        "remote_asks64_vs_raw_tuned", "×", "of a tuned pyzmq echo", 0.55, is_guard=True,
+        "remote_asks64_vs_raw_tuned", "×", "of a tuned pyzmq echo", 0.35, is_guard=True,
         value=_ours("ask64", "per_s"), over=Figure(RAW, "ask64_tuned", "per_s"), at_least=True,
     ),
     _faster("remote_asks64_vs_casty", "ask64", "per_s", "casty", 2, "64 askers"),

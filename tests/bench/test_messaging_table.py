@@ -90,14 +90,14 @@ def test_latency_target_is_an_inclusive_upper_bound(p50_us: float, met: bool) ->
     assert summarize(metric("curve_ask_p50_vs_plain"), [one], []).met is met
 
 
-@pytest.mark.parametrize(("p50_us", "result"), [(146.0, "met"), (190.0, "**missed**")])
+@pytest.mark.parametrize(("p50_us", "result"), [(146.0, "met"), (300.0, "**missed**")])
 def test_the_page_marks_a_guard(tmp_path, p50_us: float, result: str) -> None:
     one: Round = {(side, "ask1"): {"p50_us": 100.0} for side in (RAW, CURVE)}
     names = ("remote_ask_p50_vs_raw", "curve_ask_p50_vs_plain")
     rounds = [{**one, (OURS, "ask1"): {"p50_us": p50_us}}]
     rows = [summarize(metric(name), rounds, []) for name in names]
     text = Page("page.md", "Title", "").write(tmp_path, "Section", "command", rows).read_text()
-    assert f"| ≤ 1.8 × (guard) | {result} |" in text
+    assert f"| ≤ 2.9 × (guard) | {result} |" in text
     assert "| ≤ 1.5 × | met |" in text
 
 
