@@ -159,7 +159,9 @@ class Drawn(Cluster):
         period = "--since", journal_time(0), "--until", journal_time(self.now - CLOCK_ERROR_S)
         methods = "--method", "plain", "--method", "suspending"
         self.monkeypatch.setitem(sys.modules, "repairs", SimpleNamespace(note=note))
-        self.tenure("state", "repair", TYPE, "repairs:note", *period, *methods)
+        # The command cannot know that the other repair has corrected something else.
+        flags = ["--include-changed"] if self.repairs else []
+        self.tenure("state", "repair", TYPE, "repairs:note", *period, *methods, *flags)
 
 
 def check_feeds(world, states):
