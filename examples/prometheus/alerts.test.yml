@@ -301,13 +301,6 @@ tests:
       - series: 'tenure_method_calls_total{job="shop",type="cart",method="show",kind="query",outcome="failed"}'
         values: 0x15 50+50x14
     alert_rule_test:
-      - {alertname: TenureQueriesFailing, eval_time: 18m}
-      - alertname: TenureQueriesFailing
-        eval_time: 25m
-        exp_alerts:
-          - exp_labels: {severity: warning, job: shop, type: cart, method: show}
-            exp_annotations:
-              summary: "More than 1 % of the calls of cart.show raise."
       - {alertname: TenureCommandsFailing, eval_time: 18m}
       - alertname: TenureCommandsFailing
         eval_time: 25m
@@ -315,6 +308,13 @@ tests:
           - exp_labels: {severity: warning, job: shop, type: cart, method: pay}
             exp_annotations:
               summary: "More than 1 % of the calls of cart.pay raise."
+      - {alertname: TenureQueriesFailing, eval_time: 18m}
+      - alertname: TenureQueriesFailing
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: shop, type: cart, method: show}
+            exp_annotations:
+              summary: "More than 1 % of the calls of cart.show raise."
 
   - interval: 1m
     input_series:
