@@ -169,9 +169,9 @@ class Traffic:
 def census() -> Counter[str]:
     """Count the live objects by class."""
     gc.collect()
-    return Counter(
-        f"{type(each).__module__}.{type(each).__qualname__}" for each in gc.get_objects()
-    )
+    names = (f"{type(each).__module__}.{type(each).__qualname__}" for each in gc.get_objects())
+    # Otherwise a second census would itself add a block for each class that other tests have used.
+    return Counter(map(sys.intern, names))
 
 
 def settled(world: World, traffic: Traffic) -> tuple[Counter[str], int]:
