@@ -9,7 +9,7 @@ import enum
 import subprocess
 import sys
 from decimal import Decimal
-from typing import Annotated, Any, Literal, NamedTuple, NewType
+from typing import Annotated, Any, Literal, LiteralString, NamedTuple, NewType
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
@@ -331,6 +331,7 @@ def test_decimal_keeps_digits_beyond_the_context_precision() -> None:
         (set[int] | Place, "decorate Place with @message"),
         (dt.tzinfo, "tzinfo cannot be serialized"),
         (tuple[int, *tuple[str, ...]], "cannot be serialized"),
+        (tuple[int, *tuple[LiteralString, ...]], "cannot be serialized"),
     ],
 )
 def test_ambiguous_or_unsupported_type_is_rejected_when_compiled(
