@@ -8,6 +8,7 @@ import itertools
 import os
 import sys
 from collections.abc import Iterator
+from importlib.machinery import ModuleSpec, SourceFileLoader
 from pathlib import Path
 from types import ModuleType
 
@@ -27,6 +28,9 @@ def loaded(source: str | os.PathLike[str]) -> Iterator[ModuleType]:
     module = ModuleType(f"{path.stem}_release_{next(_numbers)}")
     module.__file__ = str(path)
     module.__package__ = package
+    # From Python 3.15, formatting a traceback warns of a module without a loader.
+    name = f"{package}.{module.__name__}" if package else module.__name__
+    module.__spec__ = ModuleSpec(name, SourceFileLoader(name, str(path)), origin=str(path))
     sys.modules[module.__name__] = module  # annotations are resolved there, also later
     imported = dict(DECLARED)
     with replacing(module.__name__), patch.dict(DECLARED, clear=True):  # it may change a `Limit`

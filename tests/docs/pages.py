@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 import types
+from importlib.machinery import ModuleSpec, SourceFileLoader
 from pathlib import Path
 from unittest import mock
 
@@ -51,6 +52,7 @@ def load(path: str, *names: str) -> types.ModuleType:
     classes resolve their annotations.
     """
     module = types.ModuleType(re.sub(r"\W", "_", "_".join((path, *names))))
+    module.__spec__ = ModuleSpec(module.__name__, SourceFileLoader(module.__name__, path))
     sys.modules[module.__name__] = module
     for source in [block(path, name) for name in names] or blocks(path, "python"):
         padding = "\n" * page(path).partition(source)[0].count("\n")
