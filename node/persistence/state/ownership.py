@@ -29,6 +29,7 @@ from node.serialization.models import is_model
 
 _COLLECTIONS: tuple[Any, ...] = (dict, list, deque, set, frozenset, tuple)
 _CONSTANTS = (*SCALARS, Enum, type, ModuleType, tzinfo, logging.Logger)
+_TRUSTED_PACKAGES = frozenset({*sys.stdlib_module_names, "pydantic", "pydantic_core"})
 SHARED_PARTS_MAX = 200
 """Bounds the search of what an attribute shares with other actors, which every start repeats."""
 
@@ -163,7 +164,7 @@ def _may_change(cls: type) -> bool:
         return not _is_frozen(cls)
     # Only these packages and extensions can be trusted to hash just immutable values.
     package = cls.__module__.partition(".")[0]
-    is_trusted = package in {*sys.stdlib_module_names, "pydantic"} or interpreter.is_built_in(cls)
+    is_trusted = package in _TRUSTED_PACKAGES or interpreter.is_built_in(cls)
     return not is_trusted or cls.__hash__ in (None, object.__hash__)
 
 
