@@ -96,7 +96,7 @@ FOUND_BY = {
     "no-gate": 9,
     "gate-per-message": 186,
     "ungated-children": 186,
-    "candidate-answers": 937,
+    "candidate-answers": 99,
     "digest-without-reachability": 20,
     "nonce-per-process": 15,
     "early-release": 1,
