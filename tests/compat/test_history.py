@@ -34,15 +34,18 @@ def test_a_rollback_leaves_a_gap_and_a_copy_has_the_history(tmp_path, capsys):
         for name in ("changed", "idle"):
             call(member, name, "reweigh", 1)
         members.end(member, signal.SIGTERM)
+        assert members.wait_end(member) == 0
         (member,), flags = start(members, journal, "o", old)
         call(member, "changed", "reweigh", 2)
         assert "reweigh(grams=1)" in state("history", "parcel/changed").out
         members.end(member, signal.SIGTERM)
+        assert members.wait_end(member) == 0
         (member,), _ = start(members, journal, "b", old | {"PARCELS": "plain"})
         assert call(member, "idle", "show") == (1, 0)
         call(member, "changed", "reweigh", 3)
         during = datetime.now(UTC).isoformat()
         members.end(member, signal.SIGTERM)
+        assert members.wait_end(member) == 0
         assert main(["journal", "copy", journal, copy]) == 0
         (member,), flags = start(members, copy, "c")
         for name in ("changed", "idle"):
@@ -79,6 +82,7 @@ def test_the_latest_release_reads_and_copies_a_repaired_journal(tmp_path, capsys
         repair(*period)
         repair(double)
         members.end(member, signal.SIGTERM)
+        assert members.wait_end(member) == 0
         command = [sys.executable, "-m", "node", "journal", "copy", journal, copy]
         subprocess.run(command, env=os.environ | old, check=True)
         (member,), flags = start(members, copy, "o", old)
@@ -91,6 +95,7 @@ def test_the_latest_release_reads_and_copies_a_repaired_journal(tmp_path, capsys
         assert "1 repaired before" in repair(double, "--include-changed")
         call(member, "new", "reweigh", 5)
         members.end(member, signal.SIGTERM)
+        assert members.wait_end(member) == 0
         (member,), flags = start(members, copy, "b")
         assert "1 repaired before" in repair(*period)
         assert "parcel/new: skipped" in repair(double, code=1)

@@ -65,7 +65,7 @@ class Drill:
         with BlockingClient(seeds=[member.address], connect_timeout_s=PATIENCE_S) as self.client:
             yield
         self.members.end(member, signal.SIGTERM)
-        assert member.process.wait(timeout=PATIENCE_S) == 0
+        assert self.members.wait_end(member) == 0
 
     @contextlib.contextmanager
     def traffic(self):

@@ -77,6 +77,7 @@ def test_a_bad_deploy_is_undone_and_no_later_change_is_lost(url, tmp_path, way):
     def stop():
         for member in reversed(started):
             members.end(member, signal.SIGTERM)
+            assert members.wait_end(member) == 0
 
     with Members(tmp_path) as members:
         started, _ = start(members, url, "a")
