@@ -262,8 +262,21 @@ async def test_full_disk_loses_nothing(connect):
         await fill_and_recover(journal, disk)
 
 
-async def test_documented_backup_and_restore(connect, server, documented):
-    url = server.url("schema=journal")
+@pytest.fixture(scope="module")
+def own_server():
+    """The manual's dump covers the whole database, which other tests must not share."""
+    with Postgresql(tcp=True) as started:
+        yield started
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("query", ["", "schema=journal"])
+async def test_documented_backup_and_restore(connect, own_server, tmp_path, query):
+    def documented(marker):
+        login = {"PGHOST": own_server.host, "PGPORT": str(own_server.port), "PGUSER": "app"}
+        run_documented(marker, tmp_path, path=[str(find_programs())], **login)
+
+    url = own_server.url(query)
     journal = connect(url)
     head = await write(journal, await claim(journal), b"read", receipts={b"k": RECEIPT})
     identity, (seen,) = await journal.identity(), await read_all(journal)
