@@ -40,13 +40,24 @@ class Deletion:
 
     def expire(self, age_us: int) -> Steps[int]:
         """See `Journal.expire_receipts`."""
-        before = self._db.now_us() - age_us
+        now = self._db.now_us()
+        before = now - age_us
         yield from self._delete("receipts", sql.EXPIRED, before)
         deleted = self.count
-        while count := (yield from self._reserve(sql.ENDED_HOLDS, before)):
+        while count := (yield from self._reserve_ended_holds(before, now)):
             deleted += self._db.execute(sql.EXPIRE_HELD, before, count).rowcount
             self._db.execute(sql.END_HOLDS, before, count)
         return deleted
+
+    def _reserve_ended_holds(self, before: int, now: int) -> Steps[int]:
+        """Give the live holds on the way a new date, so that the next call passes over them."""
+        while self.count < self._limit and before < now:
+            yield from self._end_step_if_full()
+            renewed = self._db.execute(sql.RENEW_HOLDS, now, before, self._rows_left).rowcount
+            self._rows_left -= renewed
+            if self._rows_left:
+                break
+        return (yield from self._reserve(sql.ENDED_HOLDS, before))
 
     def expire_digests(
         self, start: bytes, end: bytes, after_us: int, until_us: int, limit: int
@@ -126,8 +137,7 @@ class Deletion:
         """Return how many of the selected rows fit into this step, or if it is full the next."""
         if self.count >= self._limit:
             return 0
-        if self._rows_left <= 0 or self._bytes_left <= 0:
-            yield from self._end_step()
+        yield from self._end_step_if_full()
         most = min(self._rows_left, self._limit - self.count)
         statement = sql.MEASURE.format(selection=selection)
         count, size = self._db.execute(statement, *arguments, most, self._bytes_left).fetchone()
@@ -135,6 +145,10 @@ class Deletion:
         self._rows_left -= count
         self._bytes_left -= size
         return int(count)
+
+    def _end_step_if_full(self) -> Steps[None]:
+        if self._rows_left <= 0 or self._bytes_left <= 0:
+            yield from self._end_step()
 
     def _end_step(self) -> Steps[None]:
         yield

@@ -182,9 +182,13 @@ SET_HOLDS = """INSERT OR REPLACE INTO tenure_journal_holds
     SELECT column1, column2, ?, column3, column4 FROM ({values}) WHERE column1"""
 HOLD_RECEIPTS = f"""UPDATE OR FAIL tenure_journal_receipts SET at_us = {HELD_US}
     FROM ({{values}}) WHERE stream = column1 AND key = column2"""
-_ENDED_HOLDS = """SELECT stream, key FROM tenure_journal_holds h WHERE at_us <= ? AND NOT EXISTS (
-        SELECT 1 FROM tenure_journal_reminders r WHERE r.stream = holder AND r.key = holder_key)
-    ORDER BY at_us LIMIT ?"""
+_HAS_HOLDER = """EXISTS (
+        SELECT 1 FROM tenure_journal_reminders r WHERE r.stream = holder AND r.key = holder_key)"""
+RENEW_HOLDS = f"""UPDATE tenure_journal_holds SET at_us = ? WHERE (key, stream) IN (
+        SELECT key, stream FROM tenure_journal_holds WHERE at_us <= ? ORDER BY at_us LIMIT ?)
+    AND {_HAS_HOLDER}"""
+_ENDED_HOLDS = f"""SELECT stream, key FROM tenure_journal_holds h
+    WHERE at_us <= ? AND NOT {_HAS_HOLDER} ORDER BY at_us LIMIT ?"""
 ENDED_HOLDS = f"""SELECT coalesce(length(answer), 0) AS size
     FROM ({_ENDED_HOLDS}) LEFT JOIN tenure_journal_receipts USING (stream, key)"""
 EXPIRE_HELD = f"""DELETE FROM tenure_journal_receipts WHERE rowid IN (

@@ -383,6 +383,7 @@ class Journal(ABC):
         """Delete up to `limit` receipts, of any stream, that are at least `age_s` old.
 
         Returns their number. Receipts expire only through this call, so make it periodically.
+        A held receipt may stay for up to `age_s` after its hold has ended.
         """
 
     @abstractmethod

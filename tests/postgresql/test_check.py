@@ -84,7 +84,7 @@ def test_a_new_schema_and_fsync_are_tried_through_a_pooler(pooled_url, schema, s
         ("ALTER ROLE ROLE_ NOLOGIN", STORES, "failed", "cannot be checked"),
         ("UPDATE tenure_formats SET version = 9", STORES, "failed", "format 9"),
         ("DROP TABLE tenure_journal_holds", STORES[:1], "failed", "lost the table"),
-        ("DROP PROCEDURE tenure_journal_open3_v1", STORES[:1], "failed", "upgrade the tables"),
+        ("DROP PROCEDURE tenure_journal_open4_v1", STORES[:1], "failed", "upgrade the tables"),
         ("ALTER TABLE tenure_leases ENABLE ROW LEVEL SECURITY", STORES[1:], "skipped", "row-level"),
     ],
 )
@@ -100,7 +100,7 @@ def test_tables_of_another_owner(
 
 def test_an_upgrade_is_tried_and_undone(url, schema, sql, capsys):
     sql(f"SET ROLE app; {journal_tables.SCHEMA.script(schema)}")
-    sql("DROP PROCEDURE tenure_journal_open3_v1")
+    sql("DROP PROCEDURE tenure_journal_open4_v1")
     before = objects_in(sql, schema)
     assert shows(check(capsys, "--store", url)["journal"], "ok", "upgrade the tables")
     assert objects_in(sql, schema) == before

@@ -134,6 +134,20 @@ async def test_role_that_may_not_upgrade_keeps_all_features_of_0_3(
     assert "cannot upgrade" in caplog.text
 
 
+@pytest.mark.core
+async def test_role_that_may_not_upgrade_keeps_all_features_of_0_7(
+    connect, server, schema, sql, install, caplog
+):
+    install("0.7")
+    journal = connect(add_member(sql, server, schema))
+    head = await write(journal, await claim(journal), b"a", receipts={b"k": RECEIPT})
+    (claimed,) = await journal.claim_and_load([ClaimRequest(NAME, keys=[b"k"])])
+    assert claimed.receipts == {b"k": RECEIPT}
+    await journal.expire_receipts(0)
+    assert await journal.receipt_keys([head], 9) == [[]]
+    assert "cannot upgrade" in caplog.text
+
+
 async def test_claims_bring_no_reads_until_the_upgrade_from_0_4(
     connect, server, schema, sql, install, monkeypatch
 ):
@@ -201,7 +215,7 @@ async def test_upgrade_that_a_trigger_refuses_is_repeated_later(
     (warning,) = (each for each in caplog.records if "cannot upgrade" in each.message)
     assert "go through migrations" in warning.error
     await journal.identity()
-    assert sql("SELECT to_regproc('tenure_journal_open3_v1') IS NOT NULL") == ["t"]
+    assert sql("SELECT to_regproc('tenure_journal_open4_v1') IS NOT NULL") == ["t"]
     head = await write(journal, head, b"b", values={b"k": b"v"})
     assert await replay(journal, head) == [b"a", b"b"]
 

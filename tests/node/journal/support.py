@@ -12,7 +12,9 @@ import pytest
 
 from node.journal.conformance import (
     DONE,
+    DUE,
     NAME,
+    RECEIPT,
     advanced,
     claim,
     claim_all,
@@ -23,7 +25,7 @@ from node.journal.conformance import (
 )
 from node.journal.conformance_full import compact
 from node.journal.errors import JournalFullError
-from node.journal.store import Receipt, Snapshot
+from node.journal.store import Hold, Receipt, Snapshot
 from tests.docs.pages import block
 
 PAGE = "docs/journal-stores.md"
@@ -105,3 +107,29 @@ async def check_expiry_by_digest(journal):
     assert await deleted() == {b"d1"}
     assert await journal._expire_digests(b"d", b"d5", reached_us, until_us, 100) == until_us
     assert await deleted() == {b"d1", b"d2", b"d3"}
+
+
+async def check_expiry_of_holds(journal, sql, limit):
+    """A clean-up leaves no old hold for the next one to examine, and misses no ended one."""
+
+    async def clean_up():
+        counts = [await journal.expire_receipts(limit=limit)]
+        while counts[-1] == limit:
+            counts.append(await journal.expire_receipts(limit=limit))
+        assert max(counts) <= limit
+        return sum(counts)
+
+    head = await write(journal, await claim(journal), reminders={b"waiting": DUE})
+    waiting = []
+    for group, (job, count) in enumerate([(b"waiting", 23), (b"ended", 6)] * 3):
+        holds = {b"%d %d" % (group, number): Hold(head.id, job) for number in range(count)}
+        head = await write(journal, head, receipts=dict.fromkeys(holds, RECEIPT), holds=holds)
+        waiting += holds if job == b"waiting" else ()
+    pass_a_day = "UPDATE tenure_journal_holds SET at_us = at_us - 86400000000"
+    sql(pass_a_day)
+    assert await clean_up() == 18
+    assert sorted((await journal.receipt_keys([head], 100))[0]) == sorted(waiting)
+    await write(journal, head, reminders={b"waiting": None})
+    assert await clean_up() == 0  # it would delete any hold that it examined
+    sql(pass_a_day)
+    assert await clean_up() == len(waiting)
