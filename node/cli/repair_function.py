@@ -5,6 +5,7 @@ from __future__ import annotations
 import inspect
 import typing
 from base64 import b64decode, b64encode
+from types import SimpleNamespace
 from typing import Any
 
 from node.actors.supervision import describe
@@ -12,16 +13,24 @@ from node.cli.application import ApplicationError, import_application
 from node.errors import MessageError, SettingsError
 from node.journal.store import Kind
 from node.monitoring.inspection.differences import differences, first_of
+from node.persistence.formats import records
+from node.persistence.formats.migrating_reader import message_from
 from node.persistence.formats.state_forms import CHANGED, StateForm
 from node.persistence.formats.upgrades import Upgrades
+from node.serialization.messages import message_class
+from node.serialization.shape_format import Definition
+from node.serialization.shape_reader import concrete
+from node.serialization.shapes import strict_shape
 from node.serialization.signatures import signature_of
 
 Json = dict[str, Any]
 _FORMS = (
     ("without --at or --since", ""),
     ("with --at", ", earlier: State"),
-    ("with --since", ", before: State, after: State"),
+    ("with --since", ", before: State, after: State, call"),
 )
+# Values of these types are stored as they are.
+_PLAIN = ("none", "bool", "int", "float", "str")
 
 
 class RepairFunction:
@@ -37,15 +46,19 @@ class RepairFunction:
             names = list(signature_of(self._function).parameters)
         except (ApplicationError, AttributeError, NameError, TypeError) as error:
             raise SettingsError(f"cannot use {spec}: {error}") from None
-        self._takes_id = "entity_id" in names[1:]
-        given = [hints.get(each) for each in names if each != "entity_id"]
+        self._names = [each for each in names if each != "entity_id"]
+        # The states may have any names, so `call` counts only in addition to all of them.
+        self.takes_call = others == 2 and len(self._names) > 3 and "call" in self._names
+        if self.takes_call:
+            self._names = [each for each in self._names if each not in ("call", "method")]
+        self._optional = [each for each in names if each not in self._names]
+        given = [hints.get(each) for each in self._names]
         if len(given) != 1 + others or None in given or inspect.iscoroutinefunction(self._function):
             case, more = _FORMS[others]
             raise SettingsError(
                 f"{spec} has the wrong signature: {case}, write "
                 f"def {name}(state: State{more}) -> State"
             )
-        self._names = [each for each in names if each != "entity_id"]
         self._takes_none = others and type(None) in typing.get_args(given[1])
         self._annotation = given[0]
         self._forms: dict[int, StateForm] = {}
@@ -67,13 +80,20 @@ class RepairFunction:
         stored = kind, b64decode(row["state"])
         new = form.load(stored)
         before = form.dump(new)  # the function may change it in place
-        for others in row.get("series") or [[row.get("earlier")] * (len(self._names) - 1)]:
+        series = row.get("series") or [[row.get("earlier")] * (len(self._names) - 1)]
+        for index, others in enumerate(series):
             if None in others and not self._takes_none:
                 if "series" in row:
                     raise MessageError("one of these calls has created it; let `before` admit None")
                 return None
             states = (each and form.load((kind, b64decode(each))) for each in others)
-            new = self._call(entity_id, new, *states)
+            offered: Json = {"entity_id": entity_id}
+            if self.takes_call:
+                place, arguments = row["calls"][index]
+                name, shape = row["call_kinds"][place]
+                offered["call"] = _read_call(name, b64decode(shape), b64decode(arguments))
+                offered["method"] = name.rpartition(".")[2]
+            new = self._call(offered, new, *states)
             if new is None and form.dump(new) != before:
                 raise MessageError("the function returned None; it must return the state")
         data = form.dump(new)
@@ -82,9 +102,27 @@ class RepairFunction:
             return None
         return b64encode(data).decode(), first_of(differences(form.load(stored), new, "state"))
 
-    def _call(self, entity_id: str, *states: object) -> object:
+    def _call(self, offered: Json, *states: object) -> object:
         given = dict(zip(self._names, states, strict=True))
         try:
-            return self._function(**given, **({"entity_id": entity_id} if self._takes_id else {}))
+            return self._function(**given, **{each: offered[each] for each in self._optional})
         except (Exception, SystemExit) as error:  # noqa: BLE001 - user code
             raise MessageError(f"the function raised {describe(error)}") from None
+
+
+def _read_call(name: str, shape: bytes, data: bytes) -> object:
+    """Return an object whose attributes are a stored call's arguments. Raises `MessageError`.
+
+    The class ignores an argument that it lacks, because the bad release may have added that.
+    """
+    packed = records.unpack(data)
+    if message_class(name) is not None:
+        return message_from(name, packed, shape, lenient=False)
+    written = typing.cast(Definition, strict_shape(shape).root())
+    pairs = zip(packed, written.parts, strict=True)
+    if all(concrete(value, part, name)[1].form in _PLAIN for value, part in pairs):
+        return SimpleNamespace(**dict(zip(written.field_names, packed, strict=True)))
+    raise MessageError(
+        f"the arguments of {name} cannot be read without their types; import the entity's class, "
+        f"with that method, in the function's module"
+    )

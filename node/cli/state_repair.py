@@ -19,7 +19,7 @@ from lease.terminal import note
 from node.cli.migrate import paced, print_line
 from node.cli.repair_function import RepairFunction
 from node.cli.state_history import diff_lines
-from node.errors import MessageError
+from node.errors import MessageError, SettingsError
 from node.exit_codes import FAILED, OK
 
 ATTEMPTS = 10  # for a state that keeps changing
@@ -33,6 +33,15 @@ _OUTCOMES = ("repaired", "unchanged", "already", "skipped", "failed")
 _AT = (
     "warning: going back to --at also reverts the correct changes since then; to take back only "
     "the wrong ones, pass --since, --until and --method instead"
+)
+_ALL_WRONG = (
+    "warning: this repair treats every call of these methods in the period as wrong, also those "
+    "that correct code has handled, as in a rolling deploy; to recompute each call instead, pass a "
+    "function with the parameters (state, before, after, call)"
+)
+_NO_CALLS = (
+    "a member of release 0.7 cannot pass `call` to a function, so nothing was changed; finish the "
+    "upgrade, or pass the --http address of an upgraded member that hosts this type"
 )
 _CHANGED = "it has changed since this repair first ran; if it is wrong, pass --include-changed"
 _CORRECTED = "{} may have corrected it; if all skipped ones are still wrong, pass --include-changed"
@@ -48,6 +57,7 @@ class Repair:
         self._post = post
         spec, others = arguments.file, 2 if arguments.since else int(bool(arguments.at))
         self._function = RepairFunction(spec, others=others) if spec else None
+        self._is_by_call = self._function is not None and self._function.takes_call
         name = arguments.label or (f"{spec} at {arguments.at}" if arguments.at else spec)
         if arguments.since:
             name = f"of a period {arguments.label or ''}".rstrip()
@@ -97,6 +107,10 @@ class Repair:
     def _open_period(self) -> None:
         given = self._arguments
         found = self._ask("period", since=given.since, until=given.until, methods=given.method)
+        if not self._is_by_call:
+            note(_ALL_WRONG)
+        elif not found.get("has_calls"):
+            raise SettingsError(_NO_CALLS)
         self._order |= {"period": found["period"], "version": found["version"]}
         self._unknown = set(found["unknown"])
 
@@ -172,7 +186,7 @@ class Repair:
     def _read_series(self, ids: list[str]) -> Json:
         """Read states with their bad commits, which a member omits if an attempt has had them."""
         known = {basis: row["seq"] for basis, row in self._series.items()}
-        page = self._ask("series", ids=ids, known=known)
+        page = self._ask("calls" if self._is_by_call else "series", ids=ids, known=known)
         for row in page["states"]:
             if "basis" in row:
                 self._series.setdefault(row["basis"], {}).update(row)

@@ -39,6 +39,7 @@ _STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types o
     ),
     "read": ("read", {"ids": list, "repair": str, "at": str | None}),
     "series": ("read", {"ids": list, "repair": str, "period": list, "known": dict}),
+    "calls": ("read", {"ids": list, "repair": str, "period": list, "known": dict}),
     "store": (
         "repair",
         {"changes": dict, "repair": str, "version": int, "shape": str, "dry_run": bool},
@@ -99,6 +100,8 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
         raise RequestError(400, "invalid label", f"pass 1 to {LABEL_MAX} printable characters")
     if action in ("read", "repair") and "period" in body:
         order["period"] = _period(body["period"])
+    if body["step"] == "calls":
+        order["by_call"] = True
     if action == "read":
         at = order.pop("at", None)
         order["at_us"] = _time_us(at) if at else None

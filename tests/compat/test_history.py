@@ -9,11 +9,13 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bench.harness.processes import Members
+from bench.harness.processes import Members, free_ports
 from node.cli.entry import main
 from tests.compat import release
 from tests.processes import parcels_app
+from tests.processes.test_dashboard import get
 from tests.processes.test_history import call, start
+from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
@@ -101,3 +103,37 @@ def test_the_latest_release_reads_and_copies_a_repaired_journal(tmp_path, capsys
         assert b"1 repaired before" in subprocess.check_output(command, env=os.environ | old)
         assert "parcel/new: skipped" in repair(double, code=1)
         assert [call(member, name, "show") for name in ("p", "new")] == [(2, 0), (5, 0)]
+
+
+def test_a_repair_by_call_needs_only_one_member_of_this_version(tmp_path, capsys):
+    def repair(member, *arguments, code=0):
+        capsys.readouterr()
+        words = ["state", "repair", "parcel", *arguments, *period, *flags, "--http", member.http]
+        assert main(words) == code
+        return "".join(capsys.readouterr())
+
+    (tmp_path / "release").mkdir()
+    variables = release.environment(release.extract(tmp_path / "release", release.LATEST))
+    journal, add_up = f"sqlite://{tmp_path}/journal.db", f"{parcels_app.__name__}:add_up"
+    with Members(tmp_path) as members:
+        (old,), flags = start(members, journal, "o", variables)
+        call(old, "dormant", "reweigh", 1)
+        period = ["--method", "reweigh", "--since", datetime.now(UTC).isoformat()]
+        for name in "pqrstu":
+            for grams in (3, 4):
+                call(old, name, "reweigh", grams)
+        period += ["--until", datetime.now(UTC).isoformat()]
+        new = members.start(
+            "n",
+            port=free_ports(1)[0],
+            seeds=[old.port],
+            app=parcels_app.__name__,
+            http=True,
+            arguments=["--journal", journal, "--http-token-file", flags[-1]],
+        )
+        members.wait_all_up([old, new])
+        members.wait("it is ready", lambda: get(new, "/health/ready"), PATIENCE_S)
+        assert "release 0.7" in repair(old, add_up, code=2)
+        assert "6 repaired, 1 unchanged" in repair(new, add_up)
+        assert "1 unchanged, 6 repaired before" in repair(old)
+        assert {call(old, name, "show") for name in "pqrstu"} == {(4, 7)}

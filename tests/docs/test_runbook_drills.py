@@ -132,10 +132,27 @@ def drill(members, tmp_path, monkeypatch, capsys):
     return Drill(members, capsys)
 
 
+def test_a_repair_of_a_generous_period_in_which_right_and_wrong_calls_alternate(drill):
+    path("drill_calls.py").write_text(block("docs/history.md", "recompute"))
+    values = {"MODULE:FUNCTION": "drill_calls:recompute", "START": now(hours=-1)}
+    with drill.running():
+        with drill.traffic():
+            for _ in range(4):
+                drill.switch("bug")
+                for name in ("new", *BUSY):
+                    drill.send(Wallet, name, "deposit", 7)
+                drill.go_on()
+            command = filled(quoted("tenure state repair TYPE --since"), END=now(), **values)
+            assert ": 5 would be repaired" in drill.run(*command, "--dry-run")
+            assert ": 5 repaired" in drill.run(*command)
+            assert "5 repaired before" in drill.run(*command)
+        drill.audit()
+
+
 def test_a_repair_that_is_repeated_with_a_function_and_a_longer_period(drill):
     for module in ("drill_fix", "drill_renamed"):
         path(f"{module}.py").write_text(block("docs/history.md", "correct"))
-    command = quoted("tenure state repair TYPE --since")
+    command = quoted("tenure state repair TYPE --since").removesuffix("MODULE:FUNCTION")
     with drill.running():
         drill.open("idle", *BUSY)
         with drill.traffic():

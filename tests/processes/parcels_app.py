@@ -56,6 +56,11 @@ def correct(state: Details, before: Details, after: Details) -> Details:
     return state
 
 
+def add_up(state: Details, before: Details | None, after: Details, call) -> Details:
+    state.scans += call.grams
+    return state
+
+
 def double(state: Details) -> Details:
     state.grams *= 2
     return state

@@ -31,7 +31,7 @@ class Period(NamedTuple):
 
     since_us: int
     until_us: int
-    methods: list[str]  # wire names, their last parts, or "*"
+    methods: list[str]  # wire names, class names, their last parts, or "*"
 
     async def matches(self, history: History, at_us: int, record: Record) -> set[str]:
         """Return those of `methods` that select a commit."""
@@ -51,6 +51,8 @@ class Series:
     entries: list[Entry] = field(default_factory=list)  # latest first
     more_entries: int = 0
     seq: int = 0  # of `before`
+    # A series has a call only if it was found `by_call`, and so is a single commit.
+    call: Event | None = None
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -82,8 +84,11 @@ class BadCommits:
         """Return whether an earlier run has repaired a commit."""
         return any([await each.matches(history, at_us, record) for each in self.done])
 
-    async def find(self, history: History, current: Event) -> None:
-        """Fill `series` and `met`. Raises `GapError` and `ConflictError`."""
+    async def find(self, history: History, current: Event, *, by_call: bool = False) -> None:
+        """Fill `series` and `met`. Raises `GapError` and `ConflictError`.
+
+        With `by_call`, adjacent commits are not merged.
+        """
         period, room = self.period, BYTES_MAX
         series: Series | None = None
         later: Record | None = None
@@ -101,10 +106,13 @@ class BadCommits:
             methods = await period.matches(history, at_us, record)
             self.met |= methods
             if methods and not await self.is_done(history, at_us, record):
-                if series is None:
+                if series is None or by_call:
                     series = Series(at_us, state)
                     self.series.append(series)
                     room -= SERIES_BYTES + 2 * len(state[1])
+                if by_call:
+                    series.call = await _call_of(history, at_us, record)
+                    room -= len(series.call[1])
                 series.before = before
                 series.seq = record.seq
                 series.entries += record.entries
@@ -117,6 +125,15 @@ class BadCommits:
             if (state := before) is None:
                 return
         raise GapError(f"its history has a gap after {time_text(period.since_us)}, or began later")
+
+
+async def _call_of(history: History, at_us: int, record: Record) -> Event:
+    if record.call is None:
+        raise ConflictError(
+            f"the arguments of {record.name} at {time_text(at_us)} were not kept; leave out that "
+            f"method or that time, or first repair that commit without `call`"
+        )
+    return await history.event(record.call)
 
 
 async def other_correction(history: History, seqs: range, own_name: str) -> str:
