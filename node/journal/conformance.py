@@ -22,6 +22,7 @@ import pytest_asyncio
 
 from node.journal.errors import JournalDamagedError, JournalReadOnlyError, JournalUnavailableError
 from node.journal.store import (
+    DELAY_MAX_S,
     KEY_BYTES_MAX,
     NAME_BYTES_MAX,
     PAGE_BYTES,
@@ -37,6 +38,7 @@ from node.journal.store import (
     Reminder,
     Snapshot,
     Span,
+    WorkScan,
 )
 
 PATIENCE_S = 120.0
@@ -389,6 +391,29 @@ class JournalContract:
         )
         found = await self.journal._due_kinds(await self.journal.due(*NAME[:2]))
         assert found in (None, [[(b"", KIND.name), (b"\xffJ", KIND.name)], [(b"\xffO", "é")]])
+
+    async def test_a_scan_finds_the_streams_with_reminders_due_or_not(self) -> None:
+        """Only the built-in stores can scan."""
+        everything = WorkScan(*NAME[:2])
+        if type(self.journal)._scan_work is Journal._scan_work:
+            return
+        *heads, other = await claim_all(self.journal, [*names(5), NAME._replace(type_name="other")])
+        await write(self.journal, other, reminders={b"a": DUE})
+        stored = [(b"a", DELAY_MAX_S), (b"\xffJ1", 1e6), (b"a", 1000.0), (b"\xffJ2", -1000.0)]
+        for place, (key, delay_s) in enumerate(stored):
+            row = DUE._replace(delay_s=delay_s)
+            heads[place] = await write(self.journal, heads[place], reminders={key: row, b"b": row})
+
+        async def found(scan: WorkScan) -> list[int]:
+            page = await self.journal._scan_work(scan)
+            assert page is not None
+            return [*map(heads.index, page.heads), *(await found(page.rest) if page.rest else ())]
+
+        for limit in (1, 2, 1000):
+            scan = everything._replace(limit=limit)
+            assert await found(scan) == [3, 2, 1, 0]
+            assert await found(scan._replace(start=b"\xffJ", end=b"\xffK")) == [3, 1]
+            assert await found(scan._replace(within_s=2000.0)) == [3, 2]
 
     # Reading, listing and erasing
 

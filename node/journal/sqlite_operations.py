@@ -41,6 +41,8 @@ from node.journal.store import (
     Reminder,
     RowKind,
     Span,
+    WorkPage,
+    WorkScan,
 )
 
 T = TypeVar("T")
@@ -147,6 +149,16 @@ class SqliteOperations(Journal):
         wanted = json.dumps([due[:2] for due in listed]), rows.type_id(*listed[0].name[:2])
         found = await self._run("due", lambda: self._db.execute(sql.DUE_KINDS, *wanted).fetchall())
         return rows.due_kinds(len(listed), found)
+
+    async def _scan_work(self, scan: WorkScan) -> WorkPage | None:
+        start, end, type_id, *selection = rows.scan_arguments(scan)
+        found = await self._run(
+            "scan_work",
+            lambda: self._db.execute(
+                sql.SCAN_WORK, start, end, type_id, self._db.now_us(), *selection
+            ).fetchall(),
+        )
+        return rows.work_page(scan, found)
 
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS

@@ -95,6 +95,11 @@ DUE_KINDS = """SELECT DISTINCT w.key + 1,
     FROM json_each(?) w CROSS JOIN tenure_journal_reminders r
     WHERE r.type = ? AND due_us = json_extract(w.value, '$[0]')
         AND stream = json_extract(w.value, '$[1]')"""
+SCAN_WORK = """SELECT due_us, stream, entity_id, epoch, version, seq, erased FROM (
+        SELECT due_us, stream, max(key >= ? AND key < ?) AS is_wanted FROM tenure_journal_reminders
+        WHERE type = ? AND due_us <= ? + ? AND (due_us, stream) > (?, ?)
+        GROUP BY due_us, stream ORDER BY due_us, stream LIMIT ?)
+    LEFT JOIN tenure_journal_streams ON id = CASE WHEN is_wanted THEN stream END"""
 READ = """SELECT position, entity_id, stream, e.seq, kind, checksum, data
     FROM tenure_journal_events e LEFT JOIN tenure_journal_streams ON id = stream
     WHERE e.type = ? AND position > ? AND stream IS NOT -?

@@ -256,6 +256,30 @@ class RowKind(NamedTuple):
     name: str
 
 
+class WorkScan(NamedTuple):
+    """A request for the streams of a type that have a reminder with `start <= key < end`, which is
+    due within `within_s`. Only the runtime uses this."""
+
+    cluster: str
+    type_name: str
+    start: bytes = b""
+    end: bytes = b"\xff\xff"
+    within_s: float = DELAY_MAX_S
+    limit: int = 1000
+    """The number of pairs of a due time and a stream that one request examines."""
+    after: tuple[int, int] = (1 - 2**63, 0)
+    """The last pair that the previous request examined."""
+
+
+class WorkPage(NamedTuple):
+    """The result of a `WorkScan`, in order of due time. Only the runtime uses this."""
+
+    heads: list[Head]
+    """It may be empty before the end. A stream with several due times may be on several pages."""
+    rest: WorkScan | None
+    """The request for the next page, or None at the end."""
+
+
 class Entry(NamedTuple):
     """An event with its position. The positions of one type ascend, with gaps."""
 
@@ -540,6 +564,13 @@ class Journal(ABC):
         """Return the distinct kinds behind each item of a page of `due`, which is not empty.
 
         The result is None if this store cannot tell.
+        """
+        return None
+
+    async def _scan_work(self, scan: WorkScan) -> WorkPage | None:
+        """List streams that have reminders, due or not, at no cost for the streams without any.
+
+        The result is None if this store cannot. The caller then has to walk `streams`.
         """
         return None
 
