@@ -277,10 +277,14 @@ class SqliteOperations(Journal):
         await self._run("discard", lambda: self._discard(wanted), writes=True)
 
     async def prune(self, heads: Sequence[Head]) -> int:
+        return await self._prune_erased([head for head in heads if not head.seq])
+
+    async def _prune_erased(self, heads: Sequence[Head]) -> int:
         wanted = [(head.id, head.epoch, head.version) for head in heads]
 
         def work() -> int:
             unused = self._db.for_rows(sql.CLAIM_UNUSED, wanted, self._db.least_epoch())
+            self._db.for_rows(sql.DROP_ERASURES, unused)
             self._discard(unused)
             return len(unused)
 

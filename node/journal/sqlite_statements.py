@@ -174,8 +174,11 @@ _HOLDS_NOTHING = " AND ".join(
 # Prepares for `DISCARD`. The new epoch logs a claim, which explains the removal to a writer.
 CLAIM_UNUSED = f"""UPDATE tenure_journal_streams SET epoch = max(epoch + 1, ?), version = 0
     WHERE id IN (SELECT id FROM ({{values}}) CROSS JOIN tenure_journal_streams
-        ON id = column1 AND epoch = column2 AND version = column3 AND seq = 0 AND {_HOLDS_NOTHING})
+        ON id = column1 AND epoch = column2 AND version = column3 AND seq = erased
+            AND {_HOLDS_NOTHING})
     RETURNING id, epoch"""
+DROP_ERASURES = """DELETE FROM tenure_journal_erasures
+    WHERE stream IN (SELECT column1 FROM ({values}))"""
 
 USED_KEYS = """SELECT stream FROM ({values})
     CROSS JOIN tenure_journal_receipts ON stream = column1 AND key = column2"""

@@ -552,6 +552,13 @@ class Journal(ABC):
         """
         return 0
 
+    async def _prune_erased(self, heads: Sequence[Head]) -> int:
+        """As `prune`, but also remove streams whose events are all erased and compacted.
+
+        Readers may miss such an erasure, and the name's sequence numbers start again at 1.
+        """
+        return await self.prune(heads)
+
     async def _fingerprint(self) -> str:
         """Name the database as no copy would; empty if unknown. A restart may change the name."""
         return ""

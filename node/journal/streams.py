@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+LIMITS_TYPE = "tenure.limits"
+"""Nothing follows the sequence numbers of this type, so its erased streams are removed."""
+
 
 class Name(NamedTuple):
     """The name of a stream. `cluster` and `type_name` contain no NUL; any part may be empty."""

@@ -3,9 +3,10 @@
 from dataclasses import dataclass
 from typing import Any
 
+from node.journal.streams import LIMITS_TYPE
 from node.settings.model import is_unicode
 
-TYPE_NAME = "tenure.limits"
+TYPE_NAME = LIMITS_TYPE
 NUMBER_MAX = 10**9
 TEXT_MAX = 190  # of a tenant or key; with the name, a key has to fit an entity's id
 

@@ -19,7 +19,11 @@ from node.journal.conformance import (
 )
 from node.journal.conformance_full import TYPE, compact, values
 from node.persistence.reader import erase_stream
-from tests.node.journal.support import check_expiry_of_holds, sizes_under_retention
+from tests.node.journal.support import (
+    check_expiry_of_holds,
+    check_pruning_of_erased_streams,
+    sizes_under_retention,
+)
 from tests.postgresql.requests import eventually
 from tests.support.servers.postgresql import Postgresql
 
@@ -147,3 +151,8 @@ async def test_reader_learns_of_a_failover_only_if_it_lost_its_position(connect)
 @pytest.mark.parametrize("limit", [4, 1000])
 async def test_the_calls_of_a_waiting_job_are_examined_once_a_day(connect, sql, limit):
     await check_expiry_of_holds(connect(), sql, limit)
+
+
+@pytest.mark.core
+async def test_an_erased_stream_can_be_removed(connect):
+    await check_pruning_of_erased_streams(connect())

@@ -28,6 +28,7 @@ from node.journal.store import (
     Range,
     Span,
 )
+from node.journal.streams import LIMITS_TYPE
 from node.persistence.commits.batch_limit import BatchLimit
 from node.persistence.commits.doubts import clear_doubts, needs_proof
 from node.persistence.commits.queue import BATCH_BYTES_MAX, CommitQueue, Stream
@@ -88,7 +89,9 @@ class JournalClient:
         self._unusable = unusable
         self._wrote = wrote
         self._losses = losses
-        self._last_write: tuple[Head, int, int, float] | None = None  # version, seq and time
+        # The head, version, seq and time, by whether a limit wrote it. A limit's stream may be
+        # removed later, so its write must not displace another.
+        self._last_writes: dict[bool, tuple[Head, int, int, float]] = {}
         self._is_in_doubt = False  # a request has failed since that write was last seen
         self._batch_bytes = BatchLimit(BATCH_BYTES_MAX)
         self._limits: dict[str, BatchLimit] = {}  # of `attempt_up_to`, by operation
@@ -289,26 +292,26 @@ class JournalClient:
         lost the last one, even if the actor that made it has stopped.
         """
         self._is_in_doubt = False
-        if self._last_write is None:
-            return True
-        head, version, seq, written_at = self._last_write
-        name = head.name
-
-        async def is_lost() -> bool:
-            stored = await self.journal.head(name)
-            if stored is not None and stored.version >= version:
+        for head, version, seq, written_at in list(self._last_writes.values()):
+            look_up = functools.partial(self._is_lost, head, version, seq, written_at)
+            if (is_lost := await self.attempt("verify", look_up)) is None:
                 return False
-            if seq or self.journal.revision < 3:
-                return True
-            # A stream without events may have been pruned, which only the log of claims shows.
-            is_logged = self.runtime.wall_clock() - written_at < CLAIM_LOG_US / 1e6
-            check = Commit(head.id, head.epoch, confirmed=version)
-            return is_logged and await self.journal.append([check]) == [Outcome.WENT_BACK]
+            if is_lost:
+                self._last_writes.clear()
+                self._losses.found(head.name, seq, is_new=True)
+                break
+        return True
 
-        if outcome := await self.attempt("verify", is_lost):
-            self._last_write = None
-            self._losses.found(name, seq, is_new=True)
-        return outcome is not None
+    async def _is_lost(self, head: Head, version: int, seq: int, written_at: float) -> bool:
+        stored = await self.journal.head(head.name)
+        if stored is not None and stored.version >= version:
+            return False
+        if (seq and head.name.type_name != LIMITS_TYPE) or self.journal.revision < 3:
+            return True
+        # The stream may have been pruned, which only the log of claims shows.
+        is_logged = self.runtime.wall_clock() - written_at < CLAIM_LOG_US / 1e6
+        check = Commit(head.id, head.epoch, confirmed=version)
+        return is_logged and await self.journal.append([check]) == [Outcome.WENT_BACK]
 
     async def _let_batch_grow(self) -> None:
         """Wait briefly while runnable actors keep adding to the batch. A busy loop would otherwise
@@ -349,7 +352,8 @@ class JournalClient:
                 elif claim.is_fenced:
                     runtime.count("journal: fenced")
                 elif commit.version is not None:
-                    self._last_write = claim.head, claim.version, claim.seq, now
+                    is_limit = claim.head.name.type_name == LIMITS_TYPE
+                    self._last_writes[is_limit] = claim.head, claim.version, claim.seq, now
                     events += len(commit.events)
                     written.append((claim.head.name, commit))
                 try:
@@ -365,7 +369,7 @@ class JournalClient:
         runtime.count("journal: events", events)
         self._notify_space()
         for claim in lost:
-            self._last_write = None
+            self._last_writes.clear()
             self._losses.found(claim.head.name, claim.seq, is_new=False)
         if outcomes is None and is_oversized:
             await self._split(*batch[0])

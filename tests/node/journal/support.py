@@ -13,6 +13,7 @@ import pytest
 from node.journal.conformance import (
     DONE,
     DUE,
+    FENCED,
     NAME,
     RECEIPT,
     advanced,
@@ -23,7 +24,7 @@ from node.journal.conformance import (
     replay,
     write,
 )
-from node.journal.conformance_full import compact
+from node.journal.conformance_full import TYPE, compact
 from node.journal.errors import JournalFullError
 from node.journal.store import Hold, Receipt, Snapshot
 from tests.docs.pages import block
@@ -133,3 +134,26 @@ async def check_expiry_of_holds(journal, sql, limit):
     assert await clean_up() == 0  # it would delete any hold that it examined
     sql(pass_a_day)
     assert await clean_up() == len(waiting)
+
+
+async def check_pruning_of_erased_streams(journal):
+    """Only a compacted stream without rows goes. Its writer is fenced, and its name is free."""
+    heads = await claim_all(journal, names(5))
+    assert set(await journal.append([commit(head, b"old") for head in heads])) == {DONE}
+    heads = [advanced(head, 1) for head in heads]
+    await write(journal, await write(journal, heads[1], erases=True), b"again")
+    await write(journal, heads[2], erases=True, receipts={b"k": RECEIPT})
+    await write(journal, heads[3], erases=True)
+    stale = await write(journal, heads[4], erases=True)
+    heads = await journal.streams()
+    await claim(journal, heads[3].name)
+    assert await journal._prune_erased(heads) == 0
+    await compact(journal)
+    assert (await journal.prune(heads), await journal._prune_erased(heads)) == (0, 1)
+    assert [head.name for head in await journal.streams()] == names(4)
+    assert await journal.append([commit(stale, b"late", confirmed=2)]) == [FENCED]
+    await write(journal, await claim(journal, stale.name), b"new")
+    assert await journal.append([commit(stale, b"late", confirmed=2)]) == [FENCED]
+    page = await journal.read(*TYPE)
+    assert [each.data for each in page.entries] == [b"old", b"again", b"new"]
+    assert [each.entity_id for each in page.erasures] == [each.entity_id for each in names(4)[1:]]

@@ -10,7 +10,11 @@ from node.journal.conformance import DONE, NAME, RECEIPT, claim, claim_all, comm
 from node.journal.conformance_full import release
 from node.journal.sqlite_database import FileDatabase
 from node.journal.store import Hold, Receipt
-from tests.node.journal.support import check_expiry_by_digest, check_expiry_of_holds
+from tests.node.journal.support import (
+    check_expiry_by_digest,
+    check_expiry_of_holds,
+    check_pruning_of_erased_streams,
+)
 from tests.node.journal.test_sqlite_upkeep import connect, count, database
 
 __all__ = ["connect", "database"]
@@ -168,3 +172,7 @@ async def test_receipts_expire_by_digest_within_a_period(connect):
 @pytest.mark.parametrize("limit", [4, 1000])
 async def test_the_calls_of_a_waiting_job_are_examined_once_a_day(connect, database, limit):
     await check_expiry_of_holds(connect(), database.execute, limit)
+
+
+async def test_an_erased_stream_can_be_removed(connect):
+    await check_pruning_of_erased_streams(connect())
