@@ -154,7 +154,7 @@ class Skipper:
             world.network.has_fault
             or any(loop.paused for loop in self._loops())
             or self._has_store_fault()
-            or not all(system.runtime.gate.is_open_now for system in self._systems())
+            or any(map(_lacks_contact, self._systems()))
             or self._is_restarting()
         )
 
@@ -205,6 +205,11 @@ class Skipper:
         names = (name for each in self._persistences() for name in each.executors)
         running = {(rows.type_id(*name[:2]), name.entity_id) for name in names}
         return {row for row in due if row[:2] not in running}
+
+
+def _lacks_contact(system: ActorSystem) -> bool:
+    """A member that hosts nothing asks for no contact, so its closed gate is no fault."""
+    return not system.runtime.gate.is_open_now and system.cluster.sharding._core._contact_wanted
 
 
 def _latest(timer: asyncio.TimerHandle, kind: Timer) -> float:

@@ -6,7 +6,19 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from node import Actor, Ask, AskTimeoutError, DurableActor, JobEnded, Settings, job, message, on
+from node import (
+    Actor,
+    Ask,
+    AskTimeoutError,
+    DurableActor,
+    JobEnded,
+    Settings,
+    Singleton,
+    command,
+    job,
+    message,
+    on,
+)
 from node.testkit import World, WorldError
 
 HOUR, DAY = 3600.0, 86_400.0
@@ -229,3 +241,24 @@ def test_timers_and_the_timeouts_of_asks_are_exact_without_a_cluster():
 def test_an_invalid_duration_is_refused(s):
     with World(seed=1) as world, pytest.raises(WorldError, match="invalid s="):
         world.skip(s=s)
+
+
+class Nightly(Singleton[int], name="skip.nightly"):
+    def pre_start(self) -> None:
+        self.reminders.cron("bill", "0 2 * * *", self.bill.message())
+
+    @command
+    def bill(self) -> int:
+        self.state += 1
+        return self.state
+
+
+def test_members_that_host_nothing_do_not_slow_a_skip():
+    settings = Settings(protection="downing+lease", lease="sqlite:leases.db")
+    with World(1, 3, settings=settings, setup=[Nightly], wall_time=MONDAY) as world:
+        world.until_all_up().skip(s=40)
+        before = sum(node.loop.callbacks for node in world)
+        world.skip(s=100)
+        assert sum(node.loop.callbacks for node in world) - before < 500
+        world.skip(s=3 * DAY)
+        assert world.run(world.client("web").singleton(Nightly).bill(), node="web") == 4
