@@ -22,7 +22,7 @@ YOUNG_ROUNDS = 20
 OLD_ROUNDS = 20
 KEPT_BYTES_MAX = 64 * 1024 * 1024
 MAPPED_BYTES_MIN = 16 * 1024 * 1024
-ACTORS_MIN = 25_000
+PAUSE_S = 0.1
 GROWTH_MAX = 2.0
 SLOW_S = 0.5
 
@@ -55,71 +55,117 @@ class _Runtime(Protocol):
 
 
 def limit_collection_pauses(runtime: _Runtime) -> Callable[[], None]:
-    """Keep the collector from blocking a member with very many actors. Pass `system.runtime`.
+    """Keep the collector from blocking a member with a large heap. Pass `system.runtime`.
 
-    CPython's full collection visits every object without a break, which takes seconds for a few
-    hundred thousand entities, and runs whenever the heap has grown by a quarter. From `ACTORS_MIN`
-    actors on, the survivors of young collections are therefore frozen, which hides them from the
+    CPython's full collection visits every object without a break, which takes seconds for many
+    entities or large states, and runs whenever the heap has grown by a quarter. Once one has taken
+    0.1 s, the survivors of young collections are therefore frozen, which hides them from the
     collector. Reference counting still frees them, unless they are part of a cycle. To reclaim
-    those, a full collection runs when the heap is `GROWTH_MAX` times as large as the number of
-    actors explains.
+    those, a full collection runs when the heap is twice as large as the number of actors explains.
 
     Returns a function that ends this.
     """
     return _Freezer(runtime).close
 
 
+class _ExpectedHeap:
+    """The heap size that the number of actors explains, in the allocator's blocks."""
+
+    def __init__(self, blocks: int, empty_blocks: int, actors: int) -> None:
+        self.blocks: float = blocks
+        self._blocks_per_actor = max(0, blocks - empty_blocks) / max(1, actors)
+        # The count never falls, so that a leave or a hand-off causes no collection.
+        self._most_actors = actors
+
+    def update(self, blocks: int, actors: int) -> None:
+        if actors <= self._most_actors:
+            return
+        allowed = self._blocks_per_actor * (actors - self._most_actors)
+        # New actors explain only growth that has happened. Otherwise many small actors that follow
+        # a few large ones would hide any leak.
+        self.blocks += min(allowed, max(0, blocks - self.blocks))
+        self._most_actors = actors
+
+
 class _Freezer:
-    """Heap sizes are counted in the allocator's blocks."""
+    """Times the collections, and freezes their survivors while a full one is slow."""
 
     def __init__(self, runtime: _Runtime) -> None:
         self._runtime = runtime
         self._empty_blocks = sys.getallocatedblocks()
-        self._actors = 0  # when `_blocks` was measured; 0 while nothing is being frozen
-        self._blocks = 0
-        self._most_actors = 0  # since then, so that a leave or a hand-off causes no collection
+        # An expectation exists exactly while survivors are being frozen.
+        self._expected: _ExpectedHeap | None = None
+        self._begun_at = time.monotonic()
+        # Young collections have taken this long since the last full one.
+        self._young_s = 0.0
         self._is_due = False
-        gc.callbacks.append(self._collected)
+        gc.callbacks.append(self._on_collection)
 
     def close(self) -> None:
-        if self._collected in gc.callbacks:
-            gc.callbacks.remove(self._collected)
-            if self._actors:
-                gc.unfreeze()
+        if self._on_collection in gc.callbacks:
+            gc.callbacks.remove(self._on_collection)
+            self._unfreeze()
 
-    def _collected(self, phase: str, info: dict[str, int]) -> None:
+    def _on_collection(self, phase: str, info: dict[str, int]) -> None:
         """Called by the collector, on any thread."""
-        if phase != "stop" or info["generation"] == 0 or self._is_due:
+        if info["generation"] == 0:
             return
-        if not self._actors and not self._measure():
+        if phase == "start":
+            self._begun_at = time.monotonic()
             return
-        gc.freeze()
-        self._most_actors = max(self._most_actors, self._runtime.actor_count)
-        per_actor = max(0, self._blocks - self._empty_blocks) / self._actors
-        explained = self._blocks + per_actor * (self._most_actors - self._actors)
-        loop = self._runtime.loop
-        if sys.getallocatedblocks() > GROWTH_MAX * explained and not loop.is_closed():
-            self._is_due = True  # a collection cannot start inside another
-            loop.call_soon_threadsafe(self._collect_all)
+        took_s = time.monotonic() - self._begun_at
+        if self._expected is not None:
+            self._freeze_survivors(self._expected)
+        elif info["generation"] == 1:
+            self._after_young_collection(took_s)
+        else:
+            self._after_full_collection(took_s)
 
-    def _measure(self) -> bool:
-        """Take the present heap as the expected one, and return whether to freeze."""
-        count = self._runtime.actor_count
-        self._blocks = sys.getallocatedblocks() if count >= ACTORS_MIN else 0
-        # Another allocator reports no blocks, so growth could not be noticed.
-        self._actors = self._most_actors = count if self._blocks else 0
-        return bool(self._actors)
+    def _after_young_collection(self, took_s: float) -> None:
+        # A full collection visits these survivors again. CPython's own may come so late that it
+        # takes a second, so the pause is measured while it is still short.
+        self._young_s += took_s
+        if self._young_s >= PAUSE_S and self._empty_blocks:
+            self._collect_all_soon()
+
+    def _after_full_collection(self, took_s: float) -> None:
+        self._young_s = 0.0
+        # Another allocator than CPython's reports no blocks, so a leak could not be noticed.
+        if took_s < PAUSE_S or not self._empty_blocks:
+            return
+        blocks = sys.getallocatedblocks()
+        self._expected = _ExpectedHeap(blocks, self._empty_blocks, self._runtime.actor_count)
+        gc.freeze()
+
+    def _freeze_survivors(self, expected: _ExpectedHeap) -> None:
+        gc.freeze()
+        blocks = sys.getallocatedblocks()
+        expected.update(blocks, self._runtime.actor_count)
+        if blocks > GROWTH_MAX * expected.blocks:
+            self._collect_all_soon()
+
+    def _unfreeze(self) -> None:
+        if self._expected is not None:
+            self._expected = None
+            gc.unfreeze()
+
+    def _collect_all_soon(self) -> None:
+        """Leave the collection to the loop, because it cannot start inside another."""
+        loop = self._runtime.loop
+        if not self._is_due and not loop.is_closed():
+            self._is_due = True
+            loop.call_soon_threadsafe(self._collect_all)
 
     def _collect_all(self) -> None:
         begun_at = time.monotonic()
-        gc.unfreeze()
+        self._unfreeze()
         freed = gc.collect()
-        if self._measure():
-            gc.freeze()
         self._is_due = False
-        if (took_s := time.monotonic() - begun_at) >= SLOW_S:
+        took_s = time.monotonic() - begun_at
+        if took_s >= SLOW_S:
+            actors = self._runtime.actor_count
             logger.warning(
                 "a full garbage collection blocked the event loop; avoid reference cycles in "
                 "actors, run fewer per member, or raise contact_s and down_after_s",
-                extra={"took_s": round(took_s, 3), "actors": self._actors, "freed": freed},
+                extra={"took_s": round(took_s, 3), "actors": actors, "freed": freed},
             )

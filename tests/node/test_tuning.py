@@ -5,43 +5,84 @@ import sys
 
 import pytest
 
+pytestmark = [pytest.mark.slow, pytest.mark.core]
+
+# The collector is real. Its clock advances by the objects that it visits, so nothing is timed.
 PROGRAM = """
-import asyncio, gc, types, weakref
+import asyncio, gc, sys, types, weakref
 from node import tuning
+
+OBJECTS_PER_SECOND = 300_000
+now = 0.0
+full_pauses = []
+actors = []
+runtime = types.SimpleNamespace(actor_count=0)
 
 class Cycle:
     def __init__(self):
         self.me = self
 
-async def main():
-    runtime = types.SimpleNamespace(loop=asyncio.get_running_loop(), actor_count=0)
-    gc.collect()
-    tuning.limit_collection_pauses(runtime)
-    visited = []
-    gc.callbacks.append(lambda phase, info: visited.append(len(gc.get_objects()))
-                        if phase == "start" and info["generation"] == 2 else None)
-    tuning.ACTORS_MIN, actors = 2000, []
+def advance_clock(phase, info):
+    global now
+    if phase == "start" and info["generation"] > 0:
+        visited = sum(len(gc.get_objects(each)) for each in range(info["generation"] + 1))
+        now += visited / OBJECTS_PER_SECOND
+        if info["generation"] == 2:
+            full_pauses.append(visited / OBJECTS_PER_SECOND)
 
-    async def grow(count):
-        for _ in range(count // 1000):
-            actors.extend([Cycle() for _ in range(10)] for _ in range(1000))
-            runtime.actor_count = len(actors)
-            await asyncio.sleep(0)
+async def grow(count, objects_each):
+    for _ in range(count):
+        actors.append([Cycle() for _ in range(objects_each)])
+        runtime.actor_count = len(actors)
+        await asyncio.sleep(0)
 
-    await grow(30_000)
-    assert not visited, "growth that the actors explain caused a full collection"
-    first = weakref.ref(actors[0][0])
-    for _ in range(3):
-        actors.clear()
-        await grow(30_000)
+async def leak(objects):
+    first = weakref.ref(actors[-1][0])
+    for _ in range(objects // 20_000):
+        actors[-1] = [Cycle() for _ in range(20_000)]
+        await asyncio.sleep(0)
     assert first() is None, "frozen cycles were not reclaimed"
-    assert visited
+
+async def many_small_actors():
+    await grow(30_000, 10)
+    assert max(full_pauses) < 0.3, full_pauses
+    await leak(1_000_000)
+
+async def few_large_actors():
+    await grow(300, 1000)
+    assert max(full_pauses) < 0.3, full_pauses
+    await leak(1_000_000)
+
+async def small_actors_after_a_large_one():
+    await grow(1, 100_000)
+    await grow(10_000, 1)
+    await leak(1_000_000)
+
+async def small_heap():
+    frozen = gc.get_freeze_count()
+    for _ in range(30):
+        held = [[] for _ in range(12_000)]
+        await asyncio.sleep(0)
+        del held
+    assert gc.get_freeze_count() <= frozen
+
+async def main():
+    runtime.loop = asyncio.get_running_loop()
+    gc.freeze()
+    gc.set_threshold(700, 10, 20)
+    tuning.time = types.SimpleNamespace(monotonic=lambda: now)
+    tuning.limit_collection_pauses(runtime)
+    gc.callbacks.append(advance_clock)
+    await globals()[sys.argv[1]]()
 
 asyncio.run(main())
 """
 
 
-@pytest.mark.slow
-def test_many_actors_cause_no_full_collection_until_cycles_leak():
-    done = subprocess.run([sys.executable, "-c", PROGRAM], capture_output=True, text=True)
+@pytest.mark.parametrize(
+    "heap",
+    ["many_small_actors", "few_large_actors", "small_actors_after_a_large_one", "small_heap"],
+)
+def test_pauses_stay_short_and_cycles_are_reclaimed(heap):
+    done = subprocess.run([sys.executable, "-c", PROGRAM, heap], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
