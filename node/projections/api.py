@@ -104,6 +104,7 @@ class Projections:
             SettingsError: An argument is invalid, or conflicts with an earlier start.
             TypeError: `handler` or `reset` does not accept its arguments.
         """
+        from node.persistence.hosting.seals import MAP_EVENTS, MARKS
         from node.projections.handle import Projection
         from node.projections.runner import Plan, Runner
 
@@ -125,8 +126,11 @@ class Projections:
             projection = Projection(self._runtime, name, ref)
             self._started[name] = plan, projection
             self._persistence.followers.setdefault(type_name, []).append(projection._nudge)
+        seals = self._persistence.types.seals
+        seals.declare(PREFIX + name, MARKS, is_done=bool(maps))
         if maps:
             self._persistence.followed_maps.add(type_name)
+            seals.declare(type_name, MAP_EVENTS)
         return self._started[name][1]
 
     @by_keyword('table(name="name", source=TYPE)')
@@ -229,12 +233,15 @@ class Projections:
         return [m for m in view.members if m.status < Status.DOWN] if view else []
 
     def _writers(self, plan: Plan) -> Writers:
+        from node.persistence.hosting.seals import MAP_EVENTS, is_host, shows
         from node.projections.review import Writers
 
-        members, source = self._members(), {plan.source, COORDINATOR_PREFIX + plan.source}
+        members = self._members()
+        # A member of release 0.7 shows no duties, but only that it offers the projection.
         has_silent = any(
-            not source.isdisjoint(types) and PREFIX + plan.name not in types
-            for types in map(hosted_types, members)
+            not (shows(member, plan.source, MAP_EVENTS) or is_host(member, PREFIX + plan.name))
+            for member in members
+            if is_host(member, plan.source)
         )
         return Writers(frozenset(member.id.uid for member in members), has_silent)
 

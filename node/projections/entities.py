@@ -24,6 +24,7 @@ from node.persistence.state.maps.change_log import NO_LOG, Place
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.form import ReadRecord
 from node.persistence.state.stored_states import StoredStates
+from node.projections.code_digest import code_digest
 from node.projections.marks import SKIPPED, Mark, Marks
 from node.projections.messages import MapChange, Page
 from node.projections.source import Batch, Damaged, Item, identify
@@ -80,8 +81,8 @@ class EntityReader:
         source: Name,
         actor: type,
         marks: Callable[[Sequence[bytes]], Awaitable[dict[bytes, Mark]]],
-        uid: int,
     ) -> None:
+        self.actor = actor
         self.state_form = form_of(actor)
         self.map_form = map_form(actor)
         self._journal = journal
@@ -90,8 +91,10 @@ class EntityReader:
         self._marks = marks
         shapes = self.state_form.kind.shape + (self.map_form.tag if self.map_form else b"")
         self._form = hashlib.sha256(shapes).hexdigest()[:16]
-        # The shapes do not show a corrected migration, so its results count only in this process.
-        self._migrated_form = f"{self._form}/{uid}"
+        upgrades = self.state_form.upgrades
+        code = code_digest(step.function for step in (*upgrades.steps, *upgrades.value_steps))
+        # The shapes do not show a corrected migration, so its results count only for this code.
+        self.migrated_form = f"{self._form}/{code}"
 
     async def outdated(self, heads: list[Head], position: int) -> tuple[list[Item], Name]:
         """Return the last events of the first entities whose marks are behind, as items at
@@ -136,7 +139,7 @@ class EntityReader:
         return [each.scan.head.name.entity_id for each in short], readings[-1].scan.head.name
 
     def _is_current(self, each: _Reading) -> bool:
-        old, forms = each.old, (self._form, self._migrated_form)
+        old, forms = each.old, (self._form, self.migrated_form)
         return old is not None and old.form in forms and old.place == each.place
 
     async def read(self, batch: Batch) -> Update:
@@ -180,7 +183,7 @@ class EntityReader:
                 try:
                     each.state, each.moved = self.state_form.upgrade((item.kind, item.data))
                     is_migrated = version_of(item.kind) != self.state_form.version
-                    each.form = self._migrated_form if is_migrated else self._form
+                    each.form = self.migrated_form if is_migrated else self._form
                 except MessageError as error:
                     each.error = str(error)
                 summary = each.scan.summary or stored.Summary(0, 0, 0)

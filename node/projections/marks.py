@@ -58,6 +58,14 @@ class MarkTable:
                 found[key] = Mark(form, Place(*place), bool(has_moved))
         return found
 
+    async def keys(self, connection: Any, after: bytes, end: bytes) -> list[bytes]:
+        """Return the first keys between two others, in order."""
+        query = (
+            f"SELECT entity_id FROM {self._table} WHERE {_ROWS} AND entity_id > $3 "
+            f"AND entity_id < $4 ORDER BY entity_id LIMIT {IDS_TOGETHER}"
+        )
+        return [row[0] for row in await connection.fetch(query, *self._key, after, end)]
+
     async def write(self, connection: Any, marks: Mapping[bytes, Mark | None]) -> None:
         """Replace marks, or with None delete them."""
         await connection.executemany(

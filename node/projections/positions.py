@@ -155,6 +155,12 @@ class DatabasePositions:
         async with self._database.transaction() as connection:
             return await self._marks.read(connection, ids)
 
+    async def mark_keys(self, after: bytes, end: bytes) -> list[bytes]:
+        """See `MarkTable.keys`."""
+        assert self._marks is not None
+        async with self._database.transaction() as connection:
+            return await self._marks.keys(connection, after, end)
+
     async def replace(
         self,
         old: Progress,

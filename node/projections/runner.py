@@ -255,6 +255,9 @@ class Runner(DurableActor[Progress]):
         await self._register(min(old.position, self._registered[0] if self._registered else 0))
         if not await self._handled.catch_up(await self._executions.load(), old.position):
             return 0.0
+        if plan.maps and not await self._swept().prepare(old, self._writers(plan)):
+            self._progress = None
+            return PAUSE_S
         size = 1 if self._crashes.is_suspect else self._page_size
         batch = await self._source.read(old.position, size)
         await self._register(old.position)  # only the read shows that the journal has not lost it
@@ -268,7 +271,7 @@ class Runner(DurableActor[Progress]):
         complete_at: float | None = began_at
         if plan.maps:
             assert self._progress is not None
-            complete_at = await self._swept().advance(self._progress, self._writers(plan), began_at)
+            complete_at = await self._swept().advance(self._progress, began_at)
         if complete_at is None:
             return 0.0
         is_first = self._complete_at is None
@@ -281,7 +284,10 @@ class Runner(DurableActor[Progress]):
         if self._sweeps is None:
             positions = self._opened()
             assert isinstance(positions, DatabasePositions)
-            self._sweeps = Sweeps(self._persistence, self._plan, positions, self._handle_swept)
+            own_type = self._tenure_executor.name.type_name
+            self._sweeps = Sweeps(
+                self._persistence, self._plan, own_type, positions, self._handle_swept
+            )
         return self._sweeps
 
     async def _handle_swept(self, progress: Progress, items: list[Item]) -> Batch | None:
@@ -382,6 +388,8 @@ class Runner(DurableActor[Progress]):
                 )
             await self._opened().forget()  # it has read nothing, as when a database was only tried
             found = Progress()
+        if found.position < self._position:  # the notes have gone back with the store
+            self._sweeps = None
         self._progress = found
         self._reload_at = self.context.now() + RELOAD_EVERY_S
         return found

@@ -1,8 +1,8 @@
 """The built-in projection that keeps the states and map entries of a type as JSON in SQL tables.
 
 An entity that cannot be read, or that the database refuses, keeps its rows and gets an `error`. It
-loses its mark, so its next change and the next review try again. `upkeep.py` schedules the further
-attempts for a refused one.
+loses its mark and gets a note, so its next change and the next instance try again. `upkeep.py`
+schedules the further attempts for a refused one.
 """
 
 from __future__ import annotations
@@ -20,6 +20,7 @@ from node.actors.supervision import describe
 from node.errors import MessageError
 from node.journal.store import PAGE_EVENTS
 from node.persistence.formats.state_forms import StateForm
+from node.projections import notes
 from node.projections.entities import EntityReader, Update
 from node.projections.errors import ProjectionError
 from node.projections.marks import Marks
@@ -126,6 +127,8 @@ class Table:
         failed = [each for each in (*removed, *entities) if each.error]
         await writer.write_errors(failed)
         marks.update({each.id.encode(): None for each in failed})
+        marks.update({notes.FAILED + each.encode(): None for each in ids if each in failures})
+        marks.update({notes.FAILED + each.id.encode(): notes.encode(()) for each in failed})
         for each in entities:
             if each in unreadable:
                 failures.unreadable(each.id, each.error)

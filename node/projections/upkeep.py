@@ -10,11 +10,10 @@ import math
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from node.journal.store import Name
-
 RETRY_PAUSE_S = 1.0  # at least, between two rounds
 RETRY_EVERY_S = 30.0  # without a change, because the user may have dropped the constraint
 AUDIT_PAUSE_S = 5.0  # at least, between two pages
+AUDIT_SAVE_S = 60.0  # between two notes of an audit that is not urgent
 IDLE_FACTOR = 50  # what nothing has prompted pauses for this many times as long as it took
 
 
@@ -28,8 +27,8 @@ class Refusal(NamedTuple):
 
 @dataclass(slots=True, eq=False, repr=False)
 class Failures:
-    """The entities whose rows are out of date. They have no mark, so a new instance finds them all
-    in its first review. Every refusal before `complete_at` has been tried again."""
+    """The entities whose rows are out of date. They have no mark, and a new instance finds them
+    by their notes. Every refusal before `complete_at` has been tried again."""
 
     errors: dict[str, str] = field(default_factory=dict)  # those that have been reported, by id
     refused: dict[str, Refusal] = field(default_factory=dict)
@@ -39,6 +38,9 @@ class Failures:
     _has_changed: bool = False
     _earliest: float = -math.inf
     _latest: float = -math.inf
+
+    def __contains__(self, entity_id: str) -> bool:
+        return entity_id in self.errors or entity_id in self.refused
 
     def summary(self) -> str:
         """Return the error for the projection's status, which is empty if there is none."""
@@ -100,22 +102,42 @@ class Failures:
 @dataclass(slots=True, eq=False, repr=False)
 class Audit:
     """Goes round the entities to count their rows. It is urgent, and never pauses, in the first
-    round of an instance and for a whole round after it has found a loss."""
+    round of a table and for a whole round after it has found a loss."""
 
-    after: Name | None = None  # the last stream that it has covered
+    # This is the last id that it has covered.
+    after: str | None = None
     is_urgent: bool = True
     _next_at: float = -math.inf
+    _save_at: float = -math.inf
+
+    def resume(self, note: tuple[str | None, bool], now: float) -> None:
+        """Continue the round of an earlier instance."""
+        self.after, self.is_urgent = note
+        self._next_at = now + AUDIT_PAUSE_S
+
+    def note(self) -> tuple[str | None, bool]:
+        """Return what `resume` needs."""
+        return self.after, self.is_urgent
+
+    def should_save(self, now: float) -> bool:
+        """Return whether to store the note after a page that was not urgent."""
+        is_due = now >= self._save_at
+        if is_due:
+            self._save_at = now + AUDIT_SAVE_S
+        return is_due
+
+    def found_loss(self) -> None:
+        """Begin an urgent round, unless one is in progress."""
+        if not self.is_urgent:
+            self.after = None
+            self.is_urgent = True
 
     def is_due(self, now: float) -> bool:
         """Return whether to check the next page."""
         return self.is_urgent or now >= self._next_at
 
-    def checked(self, last: Name | None, began_at: float, now: float, *, has_lost: bool) -> None:
-        """Note a page that has ended with the stream `last`, or with None the round."""
+    def checked(self, last: str | None, began_at: float, now: float) -> None:
+        """Note a page that has ended with the id `last`, or with None the round."""
         self._next_at = now + max(AUDIT_PAUSE_S, IDLE_FACTOR * (now - began_at))
-        if has_lost and not self.is_urgent:
-            self.after = None
-            self.is_urgent = True
-        else:
-            self.after = last
-            self.is_urgent &= last is not None
+        self.after = last
+        self.is_urgent &= last is not None

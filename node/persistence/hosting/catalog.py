@@ -34,19 +34,30 @@ class Catalog:
 
     async def read(self, key: str) -> Record:
         """Return a record. A missing or damaged one is empty, so the next update replaces it."""
-        return await self._value(await self.journal.head(self._name(key)))
+        for _ in range(ATTEMPTS):
+            record = await self._value(await self.journal.head(self._name(key)))
+            if record is not None:
+                return record
+        raise JournalUnavailableError(f"other writers keep replacing {self._name(key)}; try again")
 
-    async def update(self, key: str, change: Callable[[Record], Record]) -> Record:
-        """Atomically replace a record with `change(record)` if that differs, and return it."""
+    async def update(
+        self, key: str, change: Callable[[Record], Record], *, supersedes: bool = False
+    ) -> Record:
+        """Atomically replace a record with `change(record)` if that differs, and return it.
+
+        `supersedes` deletes the earlier values. It needs a journal of revision 2, and a record
+        that release 0.7 does not read, because that takes a deleted value for an empty one.
+        """
         for attempt in range(ATTEMPTS):
             record = await self.read(key)  # a claim would fence other writers needlessly
             if change(record) == record:
                 return record
             (head,) = await self.journal.claim([self._name(key)])
             if head is not None:
-                record = change(await self._value(head))
+                record = change(await self._value(head) or {})
                 events = [(_KIND, json.dumps(record).encode())]
                 commit = Commit(head.id, head.epoch, head.version, head.seq, events)
+                commit.superseded = head.seq if supersedes else 0
                 if await self.journal.append([commit]) == [Outcome.DONE]:
                     return record
             await asyncio.sleep(self._rng.uniform(0, PAUSE_S * (attempt + 1) ** 2))
@@ -55,9 +66,12 @@ class Catalog:
     def _name(self, key: str) -> Name:
         return Name(self.cluster, TYPE_NAME, key.encode())
 
-    async def _value(self, head: Head | None) -> Record:
+    async def _value(self, head: Head | None) -> Record | None:
+        """Return None if `head` is outdated."""
         if head is None or head.seq == head.erased:
             return {}
         (page,) = await self.journal.load([Span(head, head.seq - 1, reminders=False)])
+        if page is None:
+            return None
         record: Record = json.loads(page.events[0][1]) if isinstance(page, Loaded) else {}
         return record

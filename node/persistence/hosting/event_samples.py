@@ -32,6 +32,13 @@ DOUBT_VALUES_MAX = 200_000
 Place = list[Any]  # the entity id in hex, and the source's number of the value
 Sample = tuple[Place, Event]
 
+SEAL = "seal:"
+"""Starts the key of an entry that belongs to `seals.py`."""
+SEARCHED = "searched"
+"""The key of an entry which says that a long search has found no value. Writers add later ones."""
+NOWHERE: Place = ["ff", 1]
+"""The place of both. Its id is not UTF-8, so no entity has it."""
+
 
 class Source(Protocol):
     """One sort of a type's stored values, such as its events or the items of one feed."""
@@ -74,6 +81,7 @@ class Samples:
         *,
         is_sharded: bool,
     ) -> None:
+        self.has_seals = False
         self._client = client
         self._catalog = catalog
         self._source = source
@@ -108,20 +116,26 @@ class Samples:
 
     async def _samples(self) -> dict[Kind, Sample]:
         """Load the samples, and replace those that have disappeared."""
-        places = await self._catalog.read(self._key)
+        record = await self._catalog.read(self._key)
+        self.has_seals = any(key.startswith(SEAL) for key in record)
+        places = _places(record)
         samples = {each[1][0]: each for at in places.values() for each in await self._load(at)}
         kept = {_digest(kind) for kind in samples}
         gone = {digest: place for digest, place in places.items() if digest not in kept}
         self._found |= {
             _digest(k): at for k, (at, _) in samples.items() if _digest(k) not in places
         }
-        if gone or not places:
+        if gone or not (places or SEARCHED in record):
+            pages = 0
             async for page in self._pages((), SEARCH_PAGES_MAX):
+                pages += 1
                 for place, event in page or ():
                     if event[0] not in samples:
                         samples[event[0]] = place, event
                         self._found[_digest(event[0])] = place
             self._gone |= gone
+            if pages > 1 and not samples:
+                self._found[SEARCHED] = NOWHERE
         self._save_soon()
         return samples
 
@@ -196,12 +210,16 @@ async def sampled(
     catalog: Catalog, source: Source, type_name: str, *, is_sharded: bool
 ) -> list[tuple[bytes, int, Event]]:
     """Return the catalog's samples like a page of the source. It neither searches nor writes."""
-    places = await catalog.read(source.key_prefix + record_key(type_name, is_sharded=is_sharded))
+    record = await catalog.read(source.key_prefix + record_key(type_name, is_sharded=is_sharded))
     return [
         (bytes.fromhex(entity_id), number, event)
-        for place in places.values()
+        for place in _places(record).values()
         for (entity_id, number), event in await _load(catalog, source, type_name, place)
     ]
+
+
+def _places(record: Record) -> dict[str, Place]:
+    return {key: place for key, place in record.items() if place != NOWHERE}
 
 
 async def _load(catalog: Catalog, source: Source, type_name: str, place: Place) -> list[Sample]:

@@ -11,7 +11,9 @@ import contextlib
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
+from node.journal.errors import JournalUnavailableError
 from node.journal.store import PAGE_EVENTS, Head, Name, Range
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.queue import Extras
@@ -19,6 +21,8 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.formats import history
 from node.persistence.formats.history import RECORDS, RECORDS_END, Record
 from node.persistence.hosting.catalog import Catalog
+from node.persistence.hosting.history_walks import Walk, due, walks_in, with_walks
+from node.persistence.hosting.seals import HISTORY, Seals
 from node.persistence.instance.executor import PersistentExecutor
 from node.persistence.state import rewriting
 from node.persistence.state.history import Recorder, kept_for, now_us
@@ -30,11 +34,13 @@ CATALOG_KEY = "history"  # the seconds that each type keeps, which outlast its o
 WALKS = 8  # per retention period
 DAY_S = 86_400.0
 GATHER_S = 0.5  # in which further shards open
+SAVE_EVERY_S = 2.0  # during a walk
+LEFT_MAX = 1000  # stored ids to visit again; a new host leaves further ones to the next walk
 
 
 @dataclass(slots=True)
-class _Walk:
-    """What has been visited of one type since `began_at`."""
+class _Visits:
+    """What this member knows of one type. `began_at` is for actors without a shard."""
 
     began_at: float = -math.inf
     shards: set[int] = field(default_factory=set)
@@ -43,14 +49,15 @@ class _Walk:
 
 @dataclass(slots=True, eq=False, repr=False)
 class HistoryUpkeep:
-    """Visits each stream when it comes to this member, and then `WALKS` times per period."""
+    """Visits each stream `WALKS` times per period, and after a host that may have left a gap."""
 
     _client: JournalClient
     _catalog: Catalog
+    _seals: Seals
     _types: Mapping[str, PolledType]
     _executors: Mapping[Name, PersistentExecutor]
     _actor_of: Callable[[str], type | None]
-    _walks: dict[str, _Walk] = field(default_factory=dict)
+    _visits: dict[str, _Visits] = field(default_factory=dict)
     _kept_s: dict[str, float] = field(default_factory=dict)  # as in the catalog
     _read_at: float = -math.inf
     _is_running: bool = False
@@ -59,13 +66,13 @@ class HistoryUpkeep:
     def arrived(self, type_name: str, name: Name | None = None) -> None:
         """Note a new shard, or an actor that has none. Another release may have hosted it."""
         if kept_for(self._actor_of(type_name)) or type_name in self._kept_s:
-            walk = self._walks.setdefault(type_name, _Walk())
-            walk.left.update([name] if name else ())
+            visits = self._visits.setdefault(type_name, _Visits())
+            visits.left.update([name] if name else ())
             self._start()
 
     def sweep(self) -> None:
         """Start what is due, without waiting for it."""
-        if self._types and (self._walks or self._must_read):
+        if self._types and (self._visits or self._must_read):
             self._start()
 
     @property
@@ -99,36 +106,94 @@ class HistoryUpkeep:
         return self._kept_s.get(type_name)
 
     async def _tend_type(self, type_name: str, polled: PolledType) -> None:
-        here = set(polled.shards() if polled.shards else ())
-        if not (here or polled.actors) or (kept_s := await self._period_s(type_name)) is None:
+        is_used = _shards(polled) or polled.actors
+        if not is_used or (kept_s := await self._period_s(type_name)) is None:
             return
-        journal, now = self._client.journal, self._client.runtime.clock()
-        walk = self._walks.setdefault(type_name, _Walk())
-        if now - walk.began_at > min(kept_s / WALKS, DAY_S):
-            walk.began_at = now
-            walk.shards = set()
-            if polled.shards is None:
-                walk.left.update(name for name in self._executors if name.type_name == type_name)
-        for name in sorted(walk.left):
-            head = await journal.head(name)
-            walk.left.discard(name)
-            await self._visit(walk, [head] if head else [], kept_s)
-        shards, after = here - walk.shards, None
-        while shards and (
-            heads := await journal.streams(self._catalog.cluster, type_name, after=after)
-        ):
-            own = [head for head in heads if _shard(polled, head.name) in shards]
-            for first in range(0, len(own), STATES_TOGETHER):
-                await self._visit(walk, own[first : first + STATES_TOGETHER], kept_s)
-            after = heads[-1].name
-        walk.shards = here
+        visits = self._visits.setdefault(type_name, _Visits())
+        if polled.shards is not None:
+            await self._tend_shards(type_name, polled, kept_s)
+            return
+        if (now := self._client.runtime.clock()) - visits.began_at > _every_s(kept_s):
+            visits.began_at = now
+            visits.left.update(name for name in self._executors if name.type_name == type_name)
+        await self._visit_left(visits, kept_s)
 
-    async def _visit(self, walk: _Walk, heads: Sequence[Head], kept_s: float) -> None:
+    async def _visit_left(self, visits: _Visits, kept_s: float) -> None:
+        for name in sorted(visits.left):
+            head = await self._client.journal.head(name)
+            visits.left.discard(name)
+            await self._visit(visits, [head] if head else [], kept_s)
+
+    async def _tend_shards(self, type_name: str, polled: PolledType, kept_s: float) -> None:
+        visits = self._visits[type_name]
+        here = _shards(polled)
+        has_history = kept_for(self._actor_of(type_name)) is not None
+        seal = await self._seals.current(type_name, HISTORY) if has_history else "only expiry"
+        if self._client.runtime.journal_offset_s is None:
+            await self._client.read_clock()
+        record = await self._catalog.read(_walks_key(type_name))
+        stored = walks_in(record)
+        if not seal:  # the previous host of a new shard may have left gaps
+            stored = {shard: walk for shard, walk in stored.items() if shard in visits.shards}
+        new = Walk(f"{kept_s} {polled.shard_count} {seal}", now_us(self._client))
+        walks = due(stored, here, new, _every_s(kept_s) * 1e6)
+        left = {name for name in self._left_in(record, type_name) if _shard(polled, name) in here}
+        visits.left |= left
+        await self._visit_left(visits, kept_s)
+        if walks or left:
+            walks = await self._walk(type_name, polled, walks, kept_s)
+            await self._save(type_name, polled, walks, left)
+        visits.shards = here
+
+    async def _walk(
+        self, type_name: str, polled: PolledType, walks: dict[int, Walk], kept_s: float
+    ) -> dict[int, Walk]:
+        """Take walks to their end, and return those whose shards are still here."""
+        clock = self._client.runtime.clock
+        saved_at = clock()
+        while places := [walk.after for walk in walks.values() if walk.after is not None]:
+            after = Name(self._catalog.cluster, type_name, bytes.fromhex(min(places)))
+            heads = await self._client.journal.streams(*after[:2], after=after, limit=PAGE_EVENTS)
+            own = [
+                head
+                for head in heads
+                if (walk := walks.get(_shard(polled, head.name)))
+                and not walk.has_covered(head.name.entity_id)
+            ]
+            for first in range(0, len(own), STATES_TOGETHER):
+                part = own[first : first + STATES_TOGETHER]
+                await self._visit(self._visits[type_name], part, kept_s)
+            last = heads[-1].name.entity_id if heads else None
+            walks = {shard: walks[shard].reaching(last) for shard in walks.keys() & _shards(polled)}
+            if heads and clock() - saved_at >= SAVE_EVERY_S:
+                with contextlib.suppress(JournalUnavailableError):  # the next save makes up for it
+                    await self._save(type_name, polled, walks, set())
+                saved_at = clock()
+        return walks
+
+    async def _save(
+        self, type_name: str, polled: PolledType, walks: dict[int, Walk], retried: set[Name]
+    ) -> None:
+        """Store the progress of walks, and the streams that they have had to pass over."""
+        done = {name for name in retried if _shard(polled, name) in _shards(polled)}
+
+        def change(record: dict[str, Any]) -> dict[str, Any]:
+            left = (self._left_in(record, type_name) - done) | self._visits[type_name].left
+            ids = sorted(name.entity_id.hex() for name in left)
+            return with_walks(record, walks) | {"left": ids[:LEFT_MAX]}
+
+        await self._catalog.update(_walks_key(type_name), change, supersedes=True)
+
+    def _left_in(self, record: dict[str, Any], type_name: str) -> set[Name]:
+        ids = map(bytes.fromhex, record.get("left", ()))
+        return {Name(self._catalog.cluster, type_name, each) for each in ids}
+
+    async def _visit(self, visits: _Visits, heads: Sequence[Head], kept_s: float) -> None:
         expired = history.key_at(now_us(self._client) - int(kept_s * 1e6))
 
         async def visit(head: Head) -> None:
             if await self._needs_commit(head, expired) and not await self._tend(head, expired):
-                walk.left.add(head.name)
+                visits.left.add(head.name)
 
         await asyncio.gather(*(visit(head) for head in heads if head.seq > head.erased))
 
@@ -199,6 +264,18 @@ class HistoryUpkeep:
         return (
             await rewriting.submit(client, claimed, rewriting.Rewrite([], extras, 1, 0)) is not None
         )
+
+
+def _walks_key(type_name: str) -> str:
+    return f"history-walks/{type_name}"
+
+
+def _every_s(kept_s: float) -> float:
+    return min(kept_s / WALKS, DAY_S)
+
+
+def _shards(polled: PolledType) -> set[int]:
+    return set(polled.shards() if polled.shards else ())
 
 
 def _shard(polled: PolledType, name: Name) -> int:
