@@ -89,7 +89,7 @@ def open_database(
 
     `table` is the name of the SQL table, if the projection keeps one.
     """
-    from node.projections.sqlite import SqliteDatabase, SqliteFileDatabase
+    from node.projections.sqlite import SqliteFileDatabase, StandInDatabase
 
     try:
         check_separators(url)
@@ -101,7 +101,7 @@ def open_database(
                 "sqlite:///absolute/file or postgresql://host/database"
             )
         if (stand_in := environment.stand_in_database) is not None:
-            return SqliteDatabase(lambda: stand_in(url))
+            return StandInDatabase(lambda: stand_in(url), url)
         if is_file:
             return SqliteFileDatabase(sqlite_path(url))
         from node.projections.postgresql import PostgresqlDatabase

@@ -27,6 +27,7 @@ T = TypeVar("T")
 
 BUSY_TIMEOUT_S = 5.0
 GAP_S = 0.002  # before a transaction; other writers poll the file's lock every millisecond
+BUSY_POLL_S = 0.01  # of a stand-in
 
 _NUMBERED = re.compile(r"""'[^']*'|"[^"]*"|--.*|/\*[\s\S]*?\*/|(\$\d)""")
 _turns = WeakValueDictionary[tuple[object, str], asyncio.Lock]()  # by event loop and file
@@ -106,13 +107,18 @@ class SqliteDatabase:
 
     table = "tenure_projections"
 
-    def __init__(self, connect: Callable[[], sqlite3.Connection]) -> None:
+    def __init__(self, connect: Callable[[], sqlite3.Connection], name: str) -> None:
         self._connect = connect
+        self._name = name
         self._connection: sqlite3.Connection | None = None  # during a transaction
         self._cleanup = contextlib.ExitStack()
 
     @contextlib.asynccontextmanager
     async def transaction(self) -> AsyncIterator[SqliteConnection]:
+        """Take turns with the process's other projections in the database of this name.
+
+        Together they would starve a journal in that file, and in a `World` they share a connection.
+        """
         is_open = True
 
         async def run(work: Callable[[sqlite3.Connection], T]) -> T:
@@ -120,13 +126,14 @@ class SqliteDatabase:
                 raise ProjectionError("the database cannot be used after its handler has ended")
             return await self._run(lambda: work(self._current()))
 
-        try:
-            await self._run(self._begin)
-            yield SqliteConnection(run)
-            await self._run(self._commit)
-        finally:
-            is_open = False
-            self._start(self._end)  # not awaited, so that a cancellation cannot skip it
+        async with _turns.setdefault((asyncio.get_running_loop(), self._name), asyncio.Lock()):
+            try:
+                await self._enter()
+                yield SqliteConnection(run)
+                await self._run(self._commit)
+            finally:
+                is_open = False
+                self._start(self._end)  # not awaited, so that a cancellation cannot skip it
 
     async def create_schema(self, connection: Any) -> None:
         """See `Database`. SQLite has none."""
@@ -157,6 +164,9 @@ class SqliteDatabase:
         await asyncio.sleep(0)
         return work()
 
+    async def _enter(self) -> None:
+        await self._run(self._begin)
+
     def _begin(self) -> None:
         connection = self._connection = self._connect()
         connection.execute("BEGIN IMMEDIATE")
@@ -180,25 +190,33 @@ class SqliteDatabase:
                 connection.rollback()
 
 
+class StandInDatabase(SqliteDatabase):
+    """The store of a `World`. It waits for the lock of another process in virtual time."""
+
+    async def _enter(self) -> None:
+        for _ in range(round(BUSY_TIMEOUT_S / BUSY_POLL_S)):
+            try:
+                return await super()._enter()
+            except sqlite3.OperationalError as error:
+                if getattr(error, "sqlite_errorcode", None) != sqlite3.SQLITE_BUSY:
+                    raise
+            await asyncio.sleep(BUSY_POLL_S)
+        return await super()._enter()
+
+
 class SqliteFileDatabase(SqliteDatabase):
     """A file, used on a thread of its own. Raises `ValueError` if it cannot be created."""
 
     def __init__(self, path: str) -> None:
-        super().__init__(self._locked)
         check_sqlite_version(UPSERT_VERSION_MIN, "projection's store")
         place = checked_place(path, "projection's store")
+        super().__init__(self._locked, os.path.realpath(place))
         self._file = SqliteFile(place, _prepare, timeout_s=BUSY_TIMEOUT_S)
         self._thread = StoreThread("tenure-projection")
-        self._real_path = os.path.realpath(place)
 
-    @contextlib.asynccontextmanager
-    async def transaction(self) -> AsyncIterator[SqliteConnection]:
-        """Take turns with the file's other projections, which together would starve a journal."""
-        turn = _turns.setdefault((asyncio.get_running_loop(), self._real_path), asyncio.Lock())
-        async with turn:
-            await asyncio.sleep(GAP_S)
-            async with super().transaction() as connection:
-                yield connection
+    async def _enter(self) -> None:
+        await asyncio.sleep(GAP_S)
+        await super()._enter()
 
     async def close(self) -> None:
         closed = asyncio.wrap_future(self._thread.submit(self._file.close))

@@ -282,3 +282,28 @@ def test_it_follows_a_corrected_migration(monkeypatch):
         monkeypatch.setattr(to_length, "__code__", (lambda old: 2 * len(old)).__code__)
         world.deploy(migrated)
         assert world.maps() == {"a": {"0": 8}}
+
+
+@pytest.mark.parametrize("nodes", ["a", "a b"])
+def test_two_tables_share_a_database_on_one_member_or_on_two(nodes):
+    def setup(system):
+        system.host(Tenant)
+        for name, node in (("first", nodes[0]), ("second", nodes[-1])):
+            if system.settings.name == node:
+                system.cluster.projections.table(name=name, source=Tenant)
+
+    with Billing(setup, nodes) as world:
+        for each in "uvwxyz":
+            world.do(each, FILL % 1)
+        world.run_for(s=3)
+        both = world.database().execute("SELECT id FROM first JOIN second USING (id)").fetchall()
+        assert (len(both), world.failures) == (6, [])
+
+
+def test_a_table_waits_for_the_transaction_of_another_process():
+    with Billing() as world:
+        world.rows("BEGIN IMMEDIATE")
+        world.do("a", FILL % 1)
+        world.run_for(s=2)
+        world.database().execute("COMMIT")
+        assert (world.maps(), world.failures) == ({"a": {"0": "open"}}, [])
