@@ -62,9 +62,11 @@ def _parts(value: Any) -> Iterable[object]:
         case type() if _is_application(value.__module__):
             items = vars(value).items()
             own = [each for name, each in items if name[:2] != "__" or isinstance(each, _METHODS)]
-            return *value.__bases__, *own
-        case MethodType():
-            return value.__func__, value.__self__
+            fields = getattr(value, "model_fields", {}).values()
+            defaults = [(each.default, each.default_factory) for each in fields]
+            return *value.__bases__, *own, *defaults
+        case MethodType() | classmethod():
+            return value.__func__, getattr(value, "__self__", None)
         case property():
             return [value.fget]
         case functools.partial():

@@ -388,7 +388,7 @@ class Runner(DurableActor[Progress]):
                 )
             await self._opened().forget()  # it has read nothing, as when a database was only tried
             found = Progress()
-        if found.position < self._position:  # the notes have gone back with the store
+        if self._sweeps is not None and await self._sweeps.is_outdated():
             self._sweeps = None
         self._progress = found
         self._reload_at = self.context.now() + RELOAD_EVERY_S

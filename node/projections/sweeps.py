@@ -102,6 +102,13 @@ class Sweeps:
             self._circumstances = circumstances
         return await self._save(progress, {notes.REVIEW: notes.encode(self._review.note())})
 
+    async def is_outdated(self) -> bool:
+        """Return whether the store has another note of the review, as after its restore."""
+        if self._notes is None:
+            return False
+        found = await self._positions.marks([notes.REVIEW])
+        return found.get(notes.REVIEW) != self._notes.get(notes.REVIEW)
+
     async def advance(self, progress: Progress, now: float) -> float | None:
         """Return the time before which every change is handled, or None if more pages wait.
 
@@ -123,7 +130,6 @@ class Sweeps:
         assert self._notes is not None
         if not dropped and all(self._notes.get(key) == note for key, note in new.items()):
             return True
-        self._notes |= dict.fromkeys(new, notes.encode(["unknown"]))  # in case the commit raises
         rows = new | dict.fromkeys(dropped)
         if is_stored := await self._positions.replace(progress, progress, None, [], rows):
             self._notes |= new

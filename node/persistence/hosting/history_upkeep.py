@@ -34,6 +34,7 @@ CATALOG_KEY = "history"  # the seconds that each type keeps, which outlast its o
 WALKS = 8  # per retention period
 DAY_S = 86_400.0
 GATHER_S = 0.5  # in which further shards open
+CLOCK_SLACK_US = 86_400_000_000  # by which the journal's clock may go back, as in a failover
 SAVE_EVERY_S = 2.0  # during a walk
 LEFT_MAX = 1000  # stored ids to visit again; a new host leaves further ones to the next walk
 
@@ -129,13 +130,16 @@ class HistoryUpkeep:
         here = _shards(polled)
         has_history = kept_for(self._actor_of(type_name)) is not None
         seal = await self._seals.current(type_name, HISTORY) if has_history else "only expiry"
-        if self._client.runtime.journal_offset_s is None:
-            await self._client.read_clock()
+        journal_us = await self._client.journal._clock_us()
         record = await self._catalog.read(_walks_key(type_name))
         stored = walks_in(record)
         if not seal:  # the previous host of a new shard may have left gaps
             stored = {shard: walk for shard, walk in stored.items() if shard in visits.shards}
-        new = Walk(f"{kept_s} {polled.shard_count} {seal}", now_us(self._client))
+        new = Walk(
+            basis=f"{kept_s} {polled.shard_count} {seal}",
+            began_us=journal_us or now_us(self._client),
+            least_unsettled=journal_us - CLOCK_SLACK_US if journal_us else 0,
+        )
         walks = due(stored, here, new, _every_s(kept_s) * 1e6)
         left = {name for name in self._left_in(record, type_name) if _shard(polled, name) in here}
         visits.left |= left
@@ -157,14 +161,14 @@ class HistoryUpkeep:
             own = [
                 head
                 for head in heads
-                if (walk := walks.get(_shard(polled, head.name)))
-                and not walk.has_covered(head.name.entity_id)
+                if (walk := walks.get(_shard(polled, head.name))) and walk.must_visit(head)
             ]
+            unsettled: list[int] = []
             for first in range(0, len(own), STATES_TOGETHER):
                 part = own[first : first + STATES_TOGETHER]
-                await self._visit(self._visits[type_name], part, kept_s)
-            last = heads[-1].name.entity_id if heads else None
-            walks = {shard: walks[shard].reaching(last) for shard in walks.keys() & _shards(polled)}
+                unsettled += await self._visit(self._visits[type_name], part, kept_s)
+            here = walks.keys() & _shards(polled)
+            walks = {shard: walks[shard].after_page(heads, unsettled) for shard in here}
             if heads and clock() - saved_at >= SAVE_EVERY_S:
                 with contextlib.suppress(JournalUnavailableError):  # the next save makes up for it
                     await self._save(type_name, polled, walks, set())
@@ -188,21 +192,27 @@ class HistoryUpkeep:
         ids = map(bytes.fromhex, record.get("left", ()))
         return {Name(self._catalog.cluster, type_name, each) for each in ids}
 
-    async def _visit(self, visits: _Visits, heads: Sequence[Head], kept_s: float) -> None:
+    async def _visit(self, visits: _Visits, heads: Sequence[Head], kept_s: float) -> list[int]:
+        """Return the epochs of the streams that were not settled."""
         expired = history.key_at(now_us(self._client) - int(kept_s * 1e6))
+        unsettled = [head.epoch for head in heads if head.name in self._executors]
 
         async def visit(head: Head) -> None:
-            if await self._needs_commit(head, expired) and not await self._tend(head, expired):
+            ranges = [Range(head, RECORDS, RECORDS_END, 1), Range(head, expired, RECORDS_END, 2)]
+            newest, old = await self._client.values.submit_all(ranges)
+            needs_commit = head.seq > head.erased and self._needs_commit(head, newest, old)
+            if needs_commit or newest != old:
+                unsettled.append(head.epoch)
+            if needs_commit and not await self._tend(head, expired):
                 visits.left.add(head.name)
 
-        await asyncio.gather(*(visit(head) for head in heads if head.seq > head.erased))
+        await asyncio.gather(*map(visit, heads))
+        return unsettled
 
     def _records(self, name: Name) -> bool:
         return kept_for(self._actor_of(name.type_name)) is not None
 
-    async def _needs_commit(self, head: Head, expired: bytes) -> bool:
-        ranges = [Range(head, RECORDS, RECORDS_END, 1), Range(head, expired, RECORDS_END, 2)]
-        newest, old = await self._client.values.submit_all(ranges)
+    def _needs_commit(self, head: Head, newest: object, old: object) -> bool:
         if not (isinstance(newest, list) and isinstance(old, list)):
             return True
         if not self._records(head.name):

@@ -1,13 +1,18 @@
 """Decide which shards the upkeep of history walks, and from which id. It does no I/O.
 
 The catalog has one record per type, so a shard's next host continues where the last has stopped.
+
+A stream is *settled* if it has no instance and nothing that will expire. Only a new claim can end
+that, and it raises the epoch to the journal's time. So a walk finds the least epoch of an unsettled
+stream, and the next one reads no stream below that.
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
+from node.journal.store import Head
 from node.persistence.hosting.catalog import Record
 
 
@@ -16,18 +21,22 @@ class Walk(NamedTuple):
 
     basis: str
     began_us: int
+    # This is the least epoch of an unsettled stream that it has met, or that can still appear.
+    least_unsettled: int
+    # This is the `least_unsettled` of the previous walk.
+    settled_below: int = 0
     # This is the last id that it has covered, in hex, or None once it has ended.
     after: str | None = ""
 
-    def has_covered(self, entity_id: bytes) -> bool:
-        """Return whether an id needs no visit. Ids have the same order in hex."""
-        return self.after is None or entity_id.hex() <= self.after
+    def must_visit(self, head: Head) -> bool:
+        """Return whether a stream of its shard is still ahead, and may be unsettled."""
+        is_ahead = self.after is not None and head.name.entity_id.hex() > self.after
+        return is_ahead and head.epoch >= self.settled_below
 
-    def reaching(self, entity_id: bytes | None) -> Walk:
-        """Return the walk once it has covered the ids up to this one, or with None all."""
-        if entity_id is None:
-            return self._replace(after=None)
-        return self if self.has_covered(entity_id) else self._replace(after=entity_id.hex())
+    def after_page(self, heads: Sequence[Head], unsettled: Sequence[int]) -> Walk:
+        """Return the walk after a page with these unsettled epochs. An empty page ends it."""
+        after = max(self.after or "", heads[-1].name.entity_id.hex()) if heads else None
+        return self._replace(after=after, least_unsettled=min([self.least_unsettled, *unsettled]))
 
 
 def due(
@@ -41,7 +50,8 @@ def due(
     walks = {shard: valid.get(shard, new) for shard in shards}
     ended = [shard for shard, walk in walks.items() if walk.after is None]
     if any(abs(new.began_us - walks[shard].began_us) > every_us for shard in ended):
-        walks |= dict.fromkeys(ended, new)
+        settled_below = min(walks[shard].least_unsettled for shard in ended)
+        walks |= dict.fromkeys(ended, new._replace(settled_below=settled_below))
     return {shard: walk for shard, walk in walks.items() if walk.after is not None}
 
 

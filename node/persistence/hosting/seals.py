@@ -29,6 +29,7 @@ MAP_EVENTS = "maps"
 """Each change of a map has an event."""
 MARKS = "marks"
 """A projection keeps its marks and its notes."""
+DUTIES_PROTOCOL = 9  # that of release 0.8
 
 
 def shows(member: Member, type_name: str, duty: str) -> bool:
@@ -65,7 +66,9 @@ class Seals:
         return view is not None and all(
             shows(member, type_name, duty)
             for member in view.members
-            if member.status < Status.DOWN and is_host(member, type_name)
+            if member.status < Status.DOWN
+            # An earlier release removes seals only at its start, and may host much later.
+            and (is_host(member, type_name) or member.protocol_max < DUTIES_PROTOCOL)
         )
 
     async def current(self, type_name: str, duty: str) -> str:
