@@ -17,7 +17,10 @@ async def clean_up(client: JournalClient, *sweeps: Callable[[], Awaitable[None]]
     journal = client.journal
     while True:
         await asyncio.sleep(CLEAN_EVERY_S * client.runtime.rng.uniform(0.5, 1.5))
-        await delete_all(client, "expire", lambda limit: journal.expire_receipts(limit=limit))
+        # A restored backup may be older than its receipts' lifetime. They must still answer the
+        # requests that an operator sends again while timers are held.
+        if not client.runtime.held_s():
+            await delete_all(client, "expire", lambda limit: journal.expire_receipts(limit=limit))
         await delete_all(client, "compact", journal.compact)
         for sweep in sweeps:
             await sweep()

@@ -116,6 +116,20 @@ def test_overdue_timers_wait_while_commands_and_jobs_go_on(is_loaded):
         assert call(world, "approved", "seen") == ["paid"]
 
 
+def test_the_receipts_of_an_old_backup_last_until_the_hold_ends():
+    def send():
+        world.run(world.system("a").entities(Order)["one"].note.options(key="17")("sent"))
+        return call(world, "one", "seen")
+
+    with World(seed=1, nodes="a", setup=lambda system: system.host(Order, idle_s=1)) as world:
+        send()
+        restart_held(world, down_s=2 * 86_400, held_s=110)
+        world.run_for(s=95)
+        assert send() == ["sent"]
+        world.run_for(s=110)
+        assert send() == ["sent", "sent"]
+
+
 def test_a_begun_reminder_ends():
     with World(seed=1, nodes="a", setup=Order) as world:
         call(world, "one", "pass_on_soon")
