@@ -35,6 +35,12 @@ def block(path: str, marker: str) -> str:
     return found
 
 
+def quoted(path: str, beginning: str) -> str:
+    """The page's only line or inline code whose beginning matches this regular expression."""
+    (found,) = re.findall(rf"(?m)(?:^|`)({beginning}[^`\n]*)", page(path))
+    return found
+
+
 def markers(path: str, language: str) -> list[str]:
     """The marker of each block in `language`, or an empty string for a block without one."""
     return re.findall(rf"(?m)^(?:<!-- test: (\S+) -->\n)?```{language}$", page(path))

@@ -2,32 +2,27 @@
 
 import asyncio
 import contextlib
-import json
 import os
-import re
-import shutil
 import signal
-import subprocess
-import sys
+import tomllib
 from pathlib import Path
 
 import asyncpg
 import pytest
 
-from bench.harness.ports import free_ports
-from bench.harness.processes import ROOT, clean_environment
 from examples import leader
-from node import Client
-from node.cli import main
-from tests.docs.pages import block, page
+from node.journal.conformance import claim, read_all, write
+from node.journal.postgresql import PostgresJournal
+from tests.docs.pages import block, page, quoted
 from tests.postgresql import exports_app
 from tests.postgresql.exports_app import Report, Total
-from tests.support.servers.postgresql import PASSWORD
+from tests.postgresql.production_site import BACKUPS, Site, child_of, shell
+from tests.support.servers.postgresql import Postgresql, find_programs
 from tests.support.waiting import PATIENCE_S, block_until, until
 
+__all__ = ["shell"]
+
 pytestmark = pytest.mark.postgresql
-PAGE = "docs/production.md"
-HOSTS = ("127.0.0.1", "127.0.0.2", "127.0.0.3")
 REPORTS = list("012345678")
 
 
@@ -45,85 +40,6 @@ async def test_the_table_rejects_an_earlier_leader(database_url):
         assert await pool.fetchval(leader.ADD, 7, 2, 100) is None
         assert await pool.fetchval(leader.CLAIM, 7) is None
         assert await pool.fetchval("SELECT count(*) FROM trades") == 1
-
-
-@pytest.fixture
-def shell(tmp_path, monkeypatch):
-    """Start scripts in the test's directory. SIGTERM ends those that still run."""
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=os.pathsep)
-    monkeypatch.setenv("PYTHONPATH", str(ROOT))
-    started = []
-
-    def start(script):
-        started.append(subprocess.Popen(["bash", "-ec", script], env=clean_environment()))
-        return started[-1]
-
-    yield start
-    for process in started:
-        process.terminate()
-    for process in started:
-        process.wait(PATIENCE_S)
-
-
-class Site:
-    """The page's files and commands, with a loopback address for each host."""
-
-    def __init__(self, shell, url, capsys):
-        self._shell = shell
-        self._url = f"postgresql://app@{url.partition('@')[2]}"  # only the file has the password
-        self._capsys = capsys
-        self._port, self._data_port, self._http, self.spare_port = map(str, free_ports(4))
-        self.supervisors = {}
-
-    def shown(self, marker, host=HOSTS[0]):
-        names = {"25520": self._port, "25521": self._data_port}
-        names |= {"127.0.0.1:8550": f"{host}:{self._http}"}
-        names |= {
-            "10.0.0.1": host,
-            "postgresql://app@db.example.com/app?": self._url + ("&" if "?" in self._url else "?"),
-        }
-        return re.sub("|".join(map(re.escape, names)), lambda m: names[m[0]], block(PAGE, marker))
-
-    def run(self, command, code=0):
-        assert main(command.split()[1:]) == code
-        return self._capsys.readouterr().out
-
-    def install(self, app):
-        shutil.copy(app.__file__, "app.py")
-        Path("db.password").write_text(f"{PASSWORD}\n")
-        Path("cluster.toml").write_text(self.shown("settings"))
-        assert self._shell(self.shown("secrets")).wait(PATIENCE_S) == 0
-
-    def start(self):
-        for host in HOSTS:
-            command = f"exec {self.shown('start', host).splitlines()[1]} --http {host}:{self._http}"
-            self.supervisors[f"{host}:{self._port}"] = self._shell(command)
-        self.settled_host()
-
-    def verifications(self):
-        return [f"{line} --timeout-s {PATIENCE_S}" for line in self.shown("verify").splitlines()]
-
-    def settled_host(self):
-        """Wait until all members agree, and return the supervisor of the singleton's host."""
-
-        def is_settled():
-            state.update(json.loads(self.run(f"{status} --json")))
-            is_agreed = state["converged"] and state["downing"]["agreed_members"] == 3
-            is_up = [member["status"] for member in state["members"]] == ["up"] * 3
-            return is_agreed and is_up and state["singletons"][0]["host"]
-
-        state = {}
-        status, _ = self.verifications()
-        block_until(is_settled, "three members and a leader")
-        return self.supervisors[state["singletons"][0]["host"]]
-
-    def member_pids(self):
-        return [child_of(each.pid) for each in self.supervisors.values()]
-
-    def client(self):
-        seeds = list(self.supervisors)
-        return Client(seeds=seeds, client_key="client.key", connect_timeout_s=PATIENCE_S)
 
 
 @pytest.fixture
@@ -210,6 +126,46 @@ async def test_the_last_of_three_members_serves_again_without_an_operator(export
             assert await finish_exports(client) <= {1, 2}
 
 
+@pytest.mark.parametrize("has_own_schema", [pytest.param(False, marks=pytest.mark.core), True])
+async def test_the_manuals_restore_brings_back_the_backup_and_keeps_what_it_replaces(
+    shell, capsys, monkeypatch, open_store, has_own_schema
+):
+    async def add(event):
+        """Return all events of the journal."""
+        journal = open_store(store, PostgresJournal)
+        await write(journal, await claim(journal), event)
+        events = [each.data for each in await read_all(journal)]
+        await journal.close()
+        return events
+
+    def run(marker, flag=""):
+        script = site.shown("postgresql-login", page=BACKUPS) + block(BACKUPS, marker).strip()
+        assert shell(f"{script} {flag}").wait(PATIENCE_S) == 0
+
+    monkeypatch.setenv("PATH", str(find_programs()), prepend=os.pathsep)
+    flag = ""
+    set_aside = block(BACKUPS, "postgresql-replace")
+    kept = "\\connect app_replaced\nTABLE newer"
+    schema = "name" if has_own_schema else "public"  # SQL reads the placeholder NAME as that
+    if has_own_schema:
+        flag = quoted(BACKUPS, "--schema=")
+        set_aside = f"\\connect app\n{quoted(BACKUPS, 'ALTER SCHEMA')}"
+        kept = "\\connect app\nTABLE replaced.newer"
+    with Postgresql(tcp=True) as server:
+        site = Site(shell, server.url("schema=name" if has_own_schema else ""), capsys)
+        site.save_password()
+        store = tomllib.loads(site.shown("settings"))["store"]
+        await add(b"saved")
+        run("postgresql-backup", flag)
+        await add(b"lost")
+        server.ask(f"\\connect app\nCREATE TABLE {schema}.newer AS SELECT 7")
+        server.ask(set_aside)
+        run("postgresql-restore")
+        assert await add(b"new") == [b"saved", b"new"]
+        assert server.ask(f"\\connect app\nSELECT to_regclass('{schema}.newer') IS NULL") == ["t"]
+        assert server.ask(kept) == ["7"]
+
+
 @contextlib.contextmanager
 def lost_machines(*supervisors):
     """Freeze the processes. If they were killed, the shared kernel would prove their crash."""
@@ -250,11 +206,3 @@ async def finish_exports(client):
 async def connect_client(site):
     async with site.client():
         pass
-
-
-def child_of(pid):
-    for status in Path("/proc").glob("[0-9]*/status"):
-        with contextlib.suppress(OSError):
-            if f"\nPPid:\t{pid}\n" in status.read_text():
-                return int(status.parent.name)
-    raise AssertionError("the supervisor has no member")

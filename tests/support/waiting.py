@@ -23,8 +23,8 @@ async def until(condition, what="the condition"):
         await asyncio.sleep(next(pauses))
 
 
-def block_until(condition, what="the condition"):
-    """Like `until`, for a test without an event loop."""
+def block_until(condition, what="the condition", *, pause_min_s=0.0):
+    """Like `until`, for a test without an event loop. Pass a pause if the condition is costly."""
     pauses = _pauses(what)
     while not condition():
-        time.sleep(next(pauses))
+        time.sleep(max(next(pauses), pause_min_s))

@@ -40,7 +40,8 @@ def find_program() -> str | None:
 class PgBouncer:
     """Pools the database `app` of a server that was started with `tcp`. Use it as a context."""
 
-    def __init__(self, server: Postgresql) -> None:
+    def __init__(self, server: Postgresql, password: str = PASSWORD) -> None:
+        self._password = password
         self._server = server
         self.port = free_port()
 
@@ -51,7 +52,7 @@ class PgBouncer:
         users, file, log = (
             self._server.folder / f"pgbouncer.{suffix}" for suffix in ("users", "ini", "log")
         )
-        users.write_text(f'"app" "{PASSWORD}"\n')
+        users.write_text(f'"app" "{self._password}"\n')
         file.write_text(
             _CONFIGURATION.format(server_port=self._server.port, port=self.port, users=users)
         )
