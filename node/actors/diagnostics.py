@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
+from collections import Counter
 from collections.abc import Callable, Coroutine, Iterator
 from typing import Any
 
@@ -36,6 +37,8 @@ class Diagnostics:
         show_fields()
         self.events = EventStream()
         self.counters: dict[str, int] = {}
+        # This counts how often a costly check has run, by the place in the application's code.
+        self.checks = Counter[object]()
         self.warnings: dict[tuple[str, str], None] = {}  # the arguments of `warn`, oldest first
         self.internal_messages: set[type] = set()  # their dead letters are only counted
         self.record_failure: Callable[[ActorFailed, BaseException], None] | None = None
