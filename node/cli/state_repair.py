@@ -96,13 +96,24 @@ class Repair:
             self._open_period()
         else:
             self._find_first_run()
-        for page in paced(lambda after: self._ask("ids", after=after), self._progress):
-            self._repair_all(page["ids"])
+        self._repair_pages()
         totals = {each: tally[each] for each in _OUTCOMES} | {"dry_run": bool(arguments.dry_run)}
         print_line(arguments, totals, f"{arguments.name}: {self._progress()}")
         for method in sorted(self._unknown):
             note(f"found no call of {method!r} to repair; `tenure state history` shows the names")
         return FAILED if tally["skipped"] or tally["failed"] or self._unknown else OK
+
+    def _repair_pages(self) -> None:
+        """Gather the ids of sparse pages, because the entities of a batch share their requests."""
+        since = self._arguments.since
+        ids: list[str] = []
+        for page in paced(lambda after: self._ask("ids", after=after, since=since), self._progress):
+            self._tally["unchanged"] += page.get("unchanged", 0)
+            ids += page["ids"]
+            is_sparse = page.get("unchanged") and len(ids) < BATCH_MAX
+            if not is_sparse or page["next"] is None:
+                self._repair_all(ids)
+                ids = []
 
     def _open_period(self) -> None:
         given = self._arguments

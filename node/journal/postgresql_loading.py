@@ -114,6 +114,13 @@ _VALUES = f"""
         FOR span IN SELECT * FROM {sql_table("ranges", "stream *low *high count")} w LOOP{_RANGE}
             {_COLLECT}"""
 
+_PEEK_VALUES = f"""
+        SELECT {sql_rows("w.stream *key *beginning")} INTO reply
+        FROM {sql_table("heads", "stream")} w, LATERAL (
+            SELECT key, substr(data, 1, most::int) AS beginning FROM {T}_values v
+            WHERE v.stream = w.stream AND key >= low AND key < high ORDER BY key LIMIT 1) v
+        WHERE {is_not_erasing("w.stream")};"""
+
 _IN_RANGE = f"FROM {T}_reminders WHERE stream = span.stream AND key >= span.low AND key < span.high"
 _REMINDERS = f"""
         FOR span IN SELECT * FROM {sql_table("ranges", "stream *low *high count")} w LOOP
@@ -198,6 +205,9 @@ PROCEDURES = {
     "load": _load(_page("s.erased beyond.seq", "span.after", "false")),
     "load2": _load(_PAGE),
     "values": procedure(_VALUES, tables="ranges", declare=f"span record; {_COLLECTED}"),
+    "peek_values": procedure(
+        _PEEK_VALUES, scalars="low bytea, high bytea, most bigint", tables="heads"
+    ),
     "reminders": procedure(_REMINDERS, tables="ranges", declare=f"span record; {_COLLECTED}"),
     "receipt_keys": procedure(
         _RECEIPT_KEYS,

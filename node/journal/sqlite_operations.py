@@ -227,6 +227,15 @@ class SqliteOperations(Journal):
             ],
         )
 
+    async def _peek_values(
+        self, heads: Sequence[Head], start: bytes, end: bytes, size: int
+    ) -> dict[int, tuple[bytes, bytes]]:
+        wanted = size, json.dumps([head.id for head in heads]), start, end
+        found = await self._run(
+            "values", lambda: self._db.execute(sql.PEEK_VALUES, *wanted).fetchall()
+        )
+        return {stream: (key, data or b"") for stream, key, data in found}
+
     async def receipt_keys(self, heads: Sequence[Head], limit: int) -> list[list[bytes] | None]:
         rows.check_number("limit", limit, 0)
         wanted, most = [(head.id,) for head in heads], min(limit + 1, rows.INT_MAX)

@@ -211,6 +211,10 @@ CLEAR_VALUES = """DELETE FROM tenure_journal_values WHERE (key, stream) IN (
     ON stream = column1 AND key >= column2 AND key < column3)"""
 SET_VALUES = """INSERT OR REPLACE INTO tenure_journal_values
     SELECT * FROM ({values}) WHERE column1"""
+PEEK_VALUES = """SELECT v.stream, v.key, substr(CAST(v.data AS BLOB), 1, ?)
+    FROM json_each(?) w CROSS JOIN tenure_journal_values v
+    WHERE v.stream = w.value AND v.key = (SELECT min(x.key) FROM tenure_journal_values x
+        WHERE x.stream = w.value AND x.key >= ? AND x.key < ?)"""
 VALUES = """SELECT key, checksum, data FROM tenure_journal_values
     WHERE stream = ? AND key >= ? AND key < ? ORDER BY key LIMIT ?"""
 

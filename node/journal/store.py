@@ -581,6 +581,15 @@ class Journal(ABC):
         """
         return None
 
+    async def _peek_values(
+        self, heads: Sequence[Head], start: bytes, end: bytes, size: int
+    ) -> dict[int, tuple[bytes, bytes]]:
+        """Return each stream's first key in a range and `size` bytes of its value, by stream id.
+
+        No checksum is verified. A store may leave out any stream, and this default leaves out all.
+        """
+        return {}
+
     async def _clock_us(self) -> int | None:
         """Return the store's time, or None if it lacks `_expire_digests`."""
         return None

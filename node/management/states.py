@@ -29,7 +29,7 @@ _SET = '{"name": "TYPE/ID", "seq": 1, "version": 1, "state": …}'
 _MIGRATE = '{"type": "TYPE", "after": null, "dry_run": false}'
 _REPAIR = "what `tenure state repair` sends"
 _STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types of its fields
-    "ids": ("ids", {"after": str | None}),
+    "ids": ("ids", {"after": str | None, "since": str | None}),
     "began": ("began", {"repair": str, "position": int | None}),
     "changed": ("changed", {"position": int}),
     "period": ("period", {"since": str, "until": str, "methods": list}),
@@ -105,6 +105,9 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
     if action == "read":
         at = order.pop("at", None)
         order["at_us"] = _time_us(at) if at else None
+    elif action == "ids":
+        since = order.pop("since")
+        order["since_us"] = _time_us(since) if since else None
     elif action == "period":
         order["since_us"] = _time_us(order.pop("since"))
         order["until_us"] = _time_us(order.pop("until"))

@@ -26,6 +26,8 @@ from node.persistence.formats import records
 
 KINDS, KINDS_END, RECORDS, RECORDS_END, REPAIRS = b"Uf", b"Ug", b"Ur", b"Us", b"Ux"
 TAG_BYTES = 8
+# A record's positions lie within this many bytes of its beginning.
+POSITIONS_BYTES = 40
 NO_MAP = -1
 _LAST_US = (1 << 64) - 1
 
@@ -66,6 +68,20 @@ class Record(NamedTuple):
     def leads_to(self, position: tuple[int, int]) -> bool:
         """Return whether no gap lies between this record and a later position."""
         return self.next_seq == position[0] and self.next_map_writer >= position[1]
+
+
+def next_seq_of(beginning: bytes) -> int | None:
+    """Return `next_seq` from the first `POSITIONS_BYTES` of a record; None if they are damaged."""
+    unpacker = msgpack.Unpacker(max_buffer_size=POSITIONS_BYTES)
+    try:
+        unpacker.feed(beginning)
+        unpacker.read_array_header()
+        unpacker.skip()
+        unpacker.skip()
+        next_seq = unpacker.unpack()
+    except (msgpack.UnpackException, ValueError):
+        return None
+    return next_seq if type(next_seq) is int else None
 
 
 def mark(position: tuple[int, int]) -> bytes:
