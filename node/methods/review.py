@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import Any
 
+from node.actors.option_places import ignored_attributes
 from node.methods.constraints import is_enforced, library_of, rules_in
 from node.methods.handlers import is_unimplemented
 from node.methods.inheritance import Declaration, annotations_of, declarations_of
@@ -15,9 +16,10 @@ from node.persistence.work.outbox import Undeliverable
 from node.serialization.signatures import signature_of
 
 
-def warnings_about(cls: Any) -> Iterator[tuple[str, str]]:
+def warnings_about(cls: Any, host_options: Collection[str] = ()) -> Iterator[tuple[str, str]]:
     """Yield the subject and the text of each warning."""
-    for text in (*_of_type_options(cls), *_of_handlers(cls)):
+    ignored = ignored_attributes(cls, host_options)
+    for text in (*ignored, *_of_type_options(cls), *_of_handlers(cls)):
         yield cls.__name__, text
     for attribute, generated in cls._tenure_methods.items():
         declarations = declarations_of(cls, attribute)

@@ -90,17 +90,10 @@ class StoredActor(Actor, Generic[S]):
         except TypeError as error:
             if not kwargs:
                 raise
-            for key in kwargs:
-                if hasattr(cls, key):
-                    raise TypeError(
-                        f"{error}. {key} is a class attribute: write {key} = {kwargs[key]!r:.40} "
-                        f"in the body of {name}"
-                    ) from error
-            options = ", ".join(f"{key}={value!r:.40}" for key, value in kwargs.items())
-            raise TypeError(
-                f"{error}. An option of the host, such as table= or idle_s=, does not belong in "
-                f"the class statement: write system.host({cls.__name__}, {options}) in setup"
-            ) from error
+            from node.actors.option_places import advice
+
+            remedies = (advice(cls, key, f"{value!r:.40}") for key, value in kwargs.items())
+            raise TypeError(f"{error}. {'; '.join(remedies)}") from error
         cls._tenure_jobs = collect_jobs(cls)
         if getattr(type(vars(cls).get("state")), "__hash__", None) is None:
             raise TypeError(

@@ -338,10 +338,13 @@ class ActorSystem:
         `cluster.sharding.start` or `cluster.singleton.start`. With `table="name"`, the journal's
         database also has the type's data as JSON; see `Projections.table`.
         """
+        from node.actors.option_places import why_not_hostable
         from node.methods.review import warnings_about
 
         declared = declaration_of(cls)
-        for subject, text in warnings_about(cls):
+        if why := why_not_hostable(cls, options):
+            raise TypeError(why)
+        for subject, text in warnings_about(cls, options):
             self.runtime.diagnostics.warn(subject, text)
         if (table := options.pop("table", None)) is not None:
             self.cluster.projections.table(name=table, source=cls, role=options.get("role"))
