@@ -38,8 +38,9 @@ class UnknownFieldError(MessageError):
 
     def __init__(self, field: str) -> None:
         super().__init__(
-            f"the stored field {field} is unknown here; run the code that wrote it, or declare "
-            f"its removal in __former_fields__"
+            f"the stored field {field} is unknown here; restore its declaration in the class, "
+            f"also after a rollback. Only to delete its values, declare its removal in "
+            f"__former_fields__"
         )
         self.field = field
 
@@ -230,7 +231,8 @@ class ShapeReader:
             raise MessageError(
                 f"{cls.__name__}.{defaulted[0]} is missing while the writer's field "
                 f"{unknown[0][:100]!r} is unknown here, so one may be a rename of the other; "
-                f"declare the rename or the removal in __former_fields__ of the newer class"
+                f"restore that field's declaration, or declare the rename in __former_fields__ of "
+                f"the newer class. Declaring its removal there deletes its values"
             )
         needed = [unused[name] for name in unknown if name not in written.optional]
         return plan, needed if written.is_strict else []
@@ -290,7 +292,10 @@ def _read_enum(value: object, written: Any, kind: FieldKind, where: str) -> obje
         if member is not None:
             kind.check(member, 0)  # a Literal accepts only some members
             return member
-    raise MessageError(f"{where}: {enums[0].__name__} has no member {names[0][:100]!r} here")
+    raise MessageError(
+        f"{where}: {enums[0].__name__} has no member {names[0][:100]!r} here; restore or add its "
+        f"declaration"
+    )
 
 
 def item_types(written: WrittenType, key: object, where: str) -> tuple[WrittenType, ...]:
