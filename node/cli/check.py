@@ -101,7 +101,10 @@ def _report(found: Mapping[str, Finding], arguments: argparse.Namespace) -> int:
     else:
         for row in rows:
             show(f"{row['status']:<8} {row['check']:<13} {row['explain']}")
-        print(", ".join(f"{statuses.count(each)} {each}" for each in ("ok", "failed", "skipped")))
+        counts = [f"{statuses.count(each)} {each}" for each in ("ok", "failed", "skipped")]
+        if warnings := statuses.count("warning"):
+            counts.append(f"{warnings} warning{'s' * (warnings > 1)}")
+        print(", ".join(counts))
     return FAILED if "failed" in statuses else OK
 
 

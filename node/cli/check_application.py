@@ -1,4 +1,4 @@
-"""The checks `application` and `stored-data`, in a process of their own.
+"""The checks of the application and its stored data, in a process of their own.
 
 An import can print, exit, hang or start threads, and a migration can loop. None of that may cost
 the other findings. The application's setup never runs, because it can have any effect.
@@ -7,6 +7,7 @@ the other findings. The application's setup never runs, because it can have any 
 from __future__ import annotations
 
 import asyncio
+import inspect
 import json
 import os
 import subprocess
@@ -21,7 +22,8 @@ from node.cli.application import ApplicationError, import_application, load_appl
 from node.entities.declaration import EntityType
 from node.errors import SettingsError
 from node.journal.urls import journal_from_url
-from node.management.checklist.report import APPLICATION, STORED_DATA
+from node.management.checklist.declarations import check_declarations
+from node.management.checklist.report import APPLICATION, DECLARATIONS, ROLLBACK, STORED_DATA
 from node.management.checklist.rules import Finding, observe
 from node.management.checklist.stored_data import Code, StoredType, check_stored_data
 from node.methods.hosting import classes_of, imported_classes
@@ -31,7 +33,7 @@ from node.settings.model import Settings
 
 TRIAL_S = 60.0
 SPARE_S = 60.0
-"""What the import and the last reads may take, in addition to the trial's own time."""
+"""What the import, stored work and the last reads may take, in addition to the trial's own time."""
 LISTED_MAX = 3
 
 _NOT_IMPORTED = Finding("skipped", "the application has to pass first")
@@ -88,7 +90,9 @@ async def _serve(request: Mapping[str, Any], replies: IO[str]) -> None:
         journal = journal_from_url(url, read_only=True)
         try:
             code = Code(classes, has_setup, request["ignored_types"])
-            return await check_stored_data(journal, request["cluster"], code, request["trial_s"])
+            found = await check_stored_data(journal, request["cluster"], code, request["trial_s"])
+            reply(ROLLBACK, found.rollback)
+            return found.stored_data
         finally:
             await journal.close()
 
@@ -99,7 +103,11 @@ async def _serve(request: Mapping[str, Any], replies: IO[str]) -> None:
         return
     finding = _review(classes, has_setup=has_setup)
     reply(APPLICATION, finding)
-    if finding.status != "failed" and request["trial_s"] is not None:
+    if finding.status == "failed":
+        return
+    setup = inspect.getmodule(load_application(request["app"])) if has_setup else None
+    reply(DECLARATIONS, check_declarations(list(dict.fromkeys(classes.values())), setup))
+    if request["trial_s"] is not None:
         reply(STORED_DATA, await observe(url, try_journal()))
 
 

@@ -27,7 +27,11 @@ CHECKS_OF_0_4 = (
     *("protection", "key", "journal", "lease-store"),
     *("members", "grace-period", "replication"),
 )
-CHECKS = (*CHECKS_OF_0_4, "connections", "privileges", READINESS, APPLICATION, STORED_DATA)
+_ALWAYS_LISTED = (*CHECKS_OF_0_4, "connections", "privileges", READINESS, APPLICATION, STORED_DATA)
+# These two have a row only once the application was imported, or tried on its journal.
+DECLARATIONS = "declarations"
+ROLLBACK = "rollback"
+CHECKS = (*_ALWAYS_LISTED, DECLARATIONS, ROLLBACK)
 IGNORED = Finding("skipped", "ignored on request")
 NEEDS_MEMBER = Finding("skipped", "pass --http to check a running member")
 NEEDS_CODE = Finding("skipped", "run it without --http, with the --app that you will deploy")
@@ -39,7 +43,7 @@ async def run_checks(
     deployment: Deployment, ignored: Collection[str] = (), overview: ReadOverview | None = None
 ) -> dict[str, Finding]:
     """Return the findings by name. Those about the application need another process."""
-    found = dict.fromkeys(CHECKS, NEEDS_CODE) | {READINESS: NEEDS_MEMBER}
+    found = dict.fromkeys(_ALWAYS_LISTED, NEEDS_CODE) | {READINESS: NEEDS_MEMBER}
     found |= {
         "protection": rules.check_protection(deployment),
         "key": rules.check_key(deployment),

@@ -20,9 +20,9 @@ TIMEOUT_S = 15.0
 
 
 class Finding(NamedTuple):
-    """The outcome of one check. The text of a failure ends with its remedy."""
+    """The outcome of one check. The text of a failure or warning ends with its remedy."""
 
-    status: Literal["ok", "failed", "skipped"]
+    status: Literal["ok", "warning", "failed", "skipped"]
     explain: str
 
 

@@ -1,6 +1,7 @@
 """Try actor classes on a read-only journal, with the readers that a member would use.
 
-Streams are read one by one. Reading a type by position would store the positions.
+Stored work comes first, because a deploy breaks it soonest. The remaining time goes to entities
+from across the range of their ids. Reading a type by position would store the positions.
 """
 
 from __future__ import annotations
@@ -19,11 +20,24 @@ from node.entities.entity import PREFIX as ENTITY_PREFIX
 from node.errors import MessageError
 from node.feeds.declaration import feeds_of
 from node.feeds.host.stored import feeds_with_items
-from node.feeds.host.stored_items import stored_items
+from node.feeds.host.stored_items import StoredItems, stored_items
 from node.feeds.topics import TYPE_NAME as TOPICS
 from node.journal.errors import JournalDamagedError, JournalNotFoundError
-from node.journal.store import Event, Head, Journal, Loaded, Name, Range, Reminder, Span
+from node.journal.store import (
+    Event,
+    Head,
+    Journal,
+    Kind,
+    Loaded,
+    Name,
+    Range,
+    Reminder,
+    Span,
+    WorkScan,
+)
 from node.limits.bounds import TYPE_NAME as LIMITS
+from node.management.checklist.id_blocks import AFTER_ALL_IDS, IdBlocks
+from node.management.checklist.rollback import StoredClasses, check_rollback
 from node.management.checklist.rules import Finding
 from node.monitoring.inspection.trial import job_values
 from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
@@ -32,7 +46,7 @@ from node.persistence.hosting.catalog import Catalog
 from node.persistence.hosting.event_samples import Source, sampled
 from node.persistence.hosting.survey import survey
 from node.persistence.state import retention
-from node.persistence.state.maps.samples import stored_entries
+from node.persistence.state.maps.samples import StoredEntries, stored_entries
 from node.persistence.state.maps.stored import ENTRIES, ENTRIES_END
 from node.persistence.state.stored_events import StoredEvents
 from node.persistence.state.stored_states import StoredStates
@@ -45,7 +59,8 @@ from node.singletons.declaration import SingletonType
 STREAMS_PER_READ = 32
 LISTED_MAX = 3
 PROBLEM_MAX = 400
-_AFTER_ALL_IDS = b"\xff"  # no text starts with it
+WORK_S_MIN = 30.0
+"""Stored work gets this long even in a shorter trial."""
 
 Steps = AsyncIterator[None]  # yields after each read, so that the types take turns
 
@@ -68,32 +83,59 @@ class Code(NamedTuple):
     ignored_types: Collection[str]
 
 
+class Findings(NamedTuple):
+    """Whether this code reads what is stored, and whether earlier code will read what it stores."""
+
+    stored_data: Finding
+    rollback: Finding = Finding("skipped", "the stored data has to be read first")
+
+
 async def check_stored_data(
     journal: Journal, cluster: str, code: Code, duration_s: float
-) -> Finding:
+) -> Findings:
     """Passes only if it has tried everything. Raises what the journal raises."""
     try:
         found = await survey(journal, cluster)
     except JournalNotFoundError:
-        return Finding("skipped", f"there is no journal at {journal.location}")
+        return Findings(Finding("skipped", f"there is no journal at {journal.location}"))
     if found.retired:
-        return Finding("failed", found.retired)
+        return Findings(Finding("failed", found.retired))
     if misnamed := sorted(found.elsewhere.keys() & {each.name for each in code.classes}):
-        return Finding("failed", found.why_misnamed(misnamed[0]))
+        return Findings(Finding("failed", found.why_misnamed(misnamed[0])))
     stored = await _stored_types(journal, cluster)
     if not stored:
-        return Finding("skipped", f"{journal.location} has no data of the cluster {cluster!r}")
+        text = f"{journal.location} has no data of the cluster {cluster!r}"
+        return Findings(Finding("skipped", text))
     tally = _Tally()
     known = [each for each in stored if _is_triable(code.classes.get(each))]
     trials = [_Trial(journal, cluster, each, code, tally) for each in known]
-    parts = [part for trial in trials for part in trial.parts()]
-    parts += [_find_data(journal, cluster, e, code, tally) for e in stored if e not in known]
-    is_complete = await _take_turns(parts, duration_s)
-    if not is_complete:
+    searches = [_find_data(journal, cluster, e, code, tally) for e in stored if e not in known]
+    if not await _run_trials(trials, searches, duration_s):
         tally.gaps.add(f"there is more than fits in --trial-s {duration_s:g}")
-        for trial in trials:
-            await trial.try_samples()
-    return tally.finding(len(trials))
+    for trial in trials:
+        await trial.try_samples()
+    finding = tally.finding(len(trials), _coverage(trials))
+    if tally.failed:
+        return Findings(finding)
+    unread = {e.classes.type_name for e in trials if not (e.has_read_streams or e.classes.events)}
+    untried = sorted(tally.unknown | unread)
+    return Findings(finding, check_rollback([each.classes for each in trials], untried))
+
+
+async def _run_trials(trials: Sequence[_Trial], searches: list[Steps], duration_s: float) -> bool:
+    """Return whether everything was read in time."""
+    now = asyncio.get_running_loop().time
+    until = now() + duration_s
+    await _take_turns([each.work() for each in trials], max(duration_s, WORK_S_MIN))
+    if now() < until:
+        await _take_turns([each.list_ids() for each in trials], (until - now()) / 2)
+    return await _take_turns([*searches, *(each.streams() for each in trials)], until - now())
+
+
+def _coverage(trials: Sequence[_Trial]) -> str:
+    shares = [each.share() for each in trials if not each.has_read_streams]
+    work = "all" if all(each.has_read_work for each in trials) else "only a part of the"
+    return f"{work} stored work, and {', '.join(shares) or '100 % of the entities'}"
 
 
 def _is_triable(actor: type | None) -> bool:
@@ -105,12 +147,12 @@ def _is_triable(actor: type | None) -> bool:
 
 async def _stored_types(journal: Journal, cluster: str) -> list[StoredType]:
     """List the application's types, without markers and the runtime's own actors."""
-    found, after = [], Name(cluster, CATALOG, _AFTER_ALL_IDS)
+    found, after = [], Name(cluster, CATALOG, AFTER_ALL_IDS)
     while heads := await journal.streams(cluster, after=after, limit=1):
         _, name, entity_id = heads[0].name
         if not _is_of_runtime(name):
             found.append(StoredType(name, bool(entity_id)))
-        after = Name(cluster, name, entity_id and max(entity_id, _AFTER_ALL_IDS))
+        after = Name(cluster, name, entity_id and max(entity_id, AFTER_ALL_IDS))
     return list(dict.fromkeys(found))
 
 
@@ -174,10 +216,13 @@ async def _feeds_in(journal: Journal, heads: Sequence[Head]) -> set[str]:
 
 
 async def _take_turns(parts: Iterable[Steps], duration_s: float) -> bool:
-    """Return whether all parts have ended in time."""
-    loop, waiting = asyncio.get_running_loop(), deque(parts)
-    until = loop.time() + duration_s
-    while waiting and loop.time() < until:
+    """Return whether all parts have ended in time. Each gets at least one turn."""
+    now = asyncio.get_running_loop().time
+    until = now() + duration_s
+    waiting = deque(parts)
+    first_turns = len(waiting)
+    while waiting and (first_turns > 0 or now() < until):
+        first_turns -= 1
         part = waiting.popleft()
         with contextlib.suppress(StopAsyncIteration):
             await anext(part)
@@ -201,9 +246,9 @@ class _Tally:
         if len(self.problems) < LISTED_MAX:
             self.problems.append(f"{what}: {why!s:.{PROBLEM_MAX}}")
 
-    def finding(self, types: int) -> Finding:
+    def finding(self, types: int, coverage: str) -> Finding:
         parts = [f"{count} {what}" for what, count in sorted(self.tried.items()) if count]
-        amounts = ", ".join(parts) or "nothing"
+        amounts = f"{', '.join(parts)} ({coverage})" if parts else "nothing"
         if failures := self._failures(amounts):
             return Finding("failed", ". Also, ".join(failures))
         ignored = f"; ignored on request: {', '.join(sorted(self.ignored))}" if self.ignored else ""
@@ -216,7 +261,8 @@ class _Tally:
         if self.problems:
             found.append(
                 f"tried {amounts}, and this code cannot read {self.failed} of them: "
-                f"{'; '.join(self.problems)}. Keep the stored classes and methods, or add upgrades="
+                f"{'; '.join(self.problems)}. Keep or restore the stored classes and methods, or "
+                f"add upgrades="
             )
         if unhosted := sorted(self.unhosted):
             name = unhosted[0].name
@@ -253,27 +299,82 @@ class _Trial:
         self._tally = tally
         self._code = code
         self._events = StoredEvents(journal, actor)
-        self._values: list[tuple[str, Source]] = [
-            *(("map entries", each) for each in stored_entries(journal, actor)),
-            *(("feed items", each) for each in stored_items(journal, actor)),
-        ]
+        self._ids = IdBlocks(journal, cluster, stored.name)
+        self._streams_read = 0
+        self.has_read_work = False
+        self.has_read_streams = False
+        self.classes = StoredClasses(stored.name, actor)
+        self._kinds: dict[Source, set[Kind]] = {self._events: self.classes.events}
+        self._values: list[tuple[str, StoredEntries | StoredItems]] = []
+        for entries in stored_entries(journal, actor):
+            self._values.append(("map entries", entries))
+            self._kinds[entries] = self.classes.entries
+        for feed in stored_items(journal, actor):
+            assert isinstance(feed, StoredItems)
+            self._values.append(("feed items", feed))
+            self._kinds[feed] = self.classes.items[feed.name]
 
-    def parts(self) -> list[Steps]:
-        first = self._states() if self._actor in DURABLE_CLASSES else self._histories()
-        return [
-            first,
-            self._work(),
-            self._undeclared(),
-            *(self._pages(*each) for each in self._values),
-        ]
+    async def work(self) -> Steps:
+        """Read all work, and no dormant entity. If the journal cannot list it, `streams` does."""
+        scan: WorkScan | None = WorkScan(self._cluster, self._type.name)
+        seen: set[int] = set()
+        while scan is not None:
+            if (page := await self._journal._scan_work(scan)) is None:
+                return
+            own = {each.id: each for each in page.heads if self._is_own(each.name.entity_id)}
+            heads = sorted(each for each in own.values() if each.id not in seen)
+            seen.update(own)
+            for start in range(0, len(heads), STREAMS_PER_READ):
+                async for _ in self._work(heads[start : start + STREAMS_PER_READ]):
+                    yield
+            scan = page.rest
+            yield
+        self.has_read_work = True
+
+    async def list_ids(self) -> Steps:
+        """Count the entities, and prepare the order in which `streams` reads them."""
+        if self._type.is_sharded:
+            async for _ in self._ids.list_ids():
+                yield
+
+    async def streams(self) -> Steps:
+        """Read everything that a few streams hold, and then take the next few."""
+        async for heads in self._heads():
+            parts = [] if self.has_read_work else [self._work(heads)]
+            parts.append(
+                (self._states if self._actor in DURABLE_CLASSES else self._histories)(heads)
+            )
+            parts += [self._pages(what, source, heads) for what, source in self._values]
+            await self._find_undeclared(heads)
+            for part in parts:
+                async for _ in part:
+                    yield
+            self._streams_read += len(heads)
+            yield
+        self.has_read_work = True
+        self.has_read_streams = True
+
+    def share(self) -> str:
+        """Say how far an unfinished trial has come."""
+        if not self._type.is_sharded:
+            return f"not all of {self._type}"
+        read = self._streams_read
+        count = max(self._ids.count, read)  # entities may have been created since the listing
+        if not self._ids.count:
+            return f"{read} entities of {self._type.name}, with no time to count the others"
+        share = f"{10_000 * read // count / 100:g} % of {self._type.name}"
+        if self._ids.is_listed:
+            return f"{share}: {read} of {count} entities"
+        return f"at most {share}: {read} of {count} or more entities"
 
     async def try_samples(self) -> None:
-        """Read one value of each version of each class, as a starting member does."""
+        """Read one value of each version of each class that the trial has not met."""
         catalog = Catalog(self._journal, self._cluster, random.Random())
         name, is_sharded = self._type
-        for source in (self._events, *(source for _, source in self._values)):
+        for source in self._kinds:
             for value in await sampled(catalog, source, name, is_sharded=is_sharded):
-                self._read("samples", source, *value)
+                if value[2][0] not in self._kinds[source]:
+                    self._read("samples", source, *value)
 
     def _is_own(self, entity_id: bytes | str) -> bool:
         return bool(entity_id) == self._type.is_sharded
@@ -281,67 +382,71 @@ class _Trial:
     def _name(self, entity_id: bytes) -> Name:
         return Name(self._cluster, self._type.name, entity_id)
 
-    def _heads(self) -> AsyncIterator[list[Head]]:
-        return _heads(self._journal, self._cluster, self._type)
+    async def _heads(self) -> AsyncIterator[list[Head]]:
+        if self._type.is_sharded:
+            async for heads in self._ids.heads():
+                yield heads
+        elif head := await self._journal.head(self._name(b"")):
+            yield [head]
 
     def _read(self, what: str, source: Source, entity_id: bytes, number: int, event: Event) -> None:
         self._tally.tried[what] += 1
+        self._kinds[source].add(event[0])
         try:
             source.read(event)
         except Exception as error:  # noqa: BLE001 - a class may run its own code
             place = source.describe(self._name(entity_id), number, event[0])
             self._tally.fail(place, _text(error))
 
-    async def _states(self) -> Steps:
-        form, after = known_form(self._actor), None
+    async def _states(self, heads: list[Head]) -> Steps:
+        form = known_form(self._actor)
         assert form is not None
         states = StoredStates(self._journal, self._actor, form)
         while True:
-            page = await states.survey(self._cluster, self._type.name, after, tries=True)
+            page = await states.survey_of(heads, tries=True)
             self._tally.tried["states"] += page["versions"].total()
+            self.classes.events |= states.surveyed_kinds
             for entity_id, why in page["failed"].items():
-                if self._is_own(entity_id):
-                    self._tally.fail(str(self._name(entity_id.encode())), why)
-            if (after := page["next"]) is None:
+                self._tally.fail(str(self._name(entity_id.encode())), why)
+            if page["next"] is None:
                 return
+            heads = [head for head in heads if head.name.entity_id > page["next"].encode()]
             yield
 
-    async def _pages(self, what: str, source: Source) -> Steps:
-        async for page in source.pages(self._cluster, self._type.name, ()):
+    async def _pages(
+        self, what: str, source: StoredEntries | StoredItems, heads: list[Head]
+    ) -> Steps:
+        async for page in source.pages_of(heads):
             for value in page:
-                if self._is_own(value[0]):
-                    self._read(what, source, *value)
+                self._read(what, source, *value)
             yield
 
-    async def _undeclared(self) -> Steps:
+    async def _find_undeclared(self, heads: list[Head]) -> None:
         """A member runs without these declarations, and leaves their values stored."""
         has_map = getattr(self._actor, "_tenure_map", None) is not None
         feeds = {feed.name for feed in feeds_of(self._actor).values() if feed.durable}
-        async for heads in self._heads():
-            parts = [f"feed {name}" for name in await _feeds_in(self._journal, heads) - feeds]
-            if not has_map and await _have_entries(self._journal, heads):
-                parts.append("map")
-            self._tally.gaps.update(
-                f"the {part} of {self._type.name} is stored, and this code would not see it: "
-                f"keep its declaration, unless it is no longer needed"
-                for part in parts
-            )
-            yield
+        parts = [f"feed {name}" for name in await _feeds_in(self._journal, heads) - feeds]
+        if not has_map and await _have_entries(self._journal, heads):
+            parts.append("map")
+        self._tally.gaps.update(
+            f"the {part} of {self._type.name} is stored, and this code would not see it: "
+            f"keep its declaration, unless it is no longer needed"
+            for part in parts
+        )
 
-    async def _histories(self) -> Steps:
+    async def _histories(self, heads: list[Head]) -> Steps:
         """Read what a recovery can need: the retained snapshot, and the events after it."""
-        async for heads in self._heads():
-            spans = [Span(head, 0, retention.RETAINED, reminders=False) for head in heads]
-            while spans:
-                pages = await self._load(spans)
-                for span, page in pages:
-                    self._read_history(span.head, page)
-                spans = [
-                    Span(span.head, page.seq, reminders=False)
-                    for span, page in pages
-                    if page.seq < span.head.seq
-                ]
-                yield
+        spans = [Span(head, 0, retention.RETAINED, reminders=False) for head in heads]
+        while spans:
+            pages = await self._load(spans)
+            for span, page in pages:
+                self._read_history(span.head, page)
+            spans = [
+                Span(span.head, page.seq, reminders=False)
+                for span, page in pages
+                if page.seq < span.head.seq
+            ]
+            yield
 
     def _read_history(self, head: Head, page: Loaded) -> None:
         entity_id = head.name.entity_id
@@ -365,18 +470,17 @@ class _Trial:
                 found.append((span, page))
         return found
 
-    async def _work(self) -> Steps:
-        async for heads in self._heads():
-            for span, page in await self._load([Span(head, head.seq) for head in heads]):
-                for key, row in page.reminders.items():
-                    self._read_work(span.head, key, row)
-                keys = [key for key, row in page.reminders.items() if not is_resumable(key, row)]
-                async for what, why in job_values(self._journal, self._actor, span.head, keys):
-                    self._tally.tried[f"{what}s"] += 1
-                    if why:
-                        self._tally.fail(f"a {what} of {span.head.name}", why)
-                    yield
-            yield
+    async def _work(self, heads: list[Head]) -> Steps:
+        for span, page in await self._load([Span(head, head.seq) for head in heads]):
+            for key, row in page.reminders.items():
+                self._read_work(span.head, key, row)
+            keys = [key for key, row in page.reminders.items() if not is_resumable(key, row)]
+            async for what, why in job_values(self._journal, self._actor, span.head, keys):
+                self._tally.tried[f"{what}s"] += 1
+                if why:
+                    self._tally.fail(f"a {what} of {span.head.name}", why)
+                yield
+        yield
 
     def _read_work(self, head: Head, key: bytes, row: Reminder) -> None:
         try:
@@ -398,6 +502,7 @@ class _Trial:
                 self._tally.foreign += 1  # only its recipient has to know the class
                 return
         self._tally.tried["reminders, jobs and outbox messages"] += 1
+        self.classes.work.add(row.kind)
         why = found["error"]
         if not why and is_pending and found["kind"] == "job":
             why = why_no_method(self._actor, found["message"])

@@ -12,7 +12,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalUnavailableError
-from node.journal.store import Event, Head, Journal, Loaded, Name
+from node.journal.store import Event, Head, Journal, Kind, Loaded, Name
 from node.persistence.formats import records
 from node.persistence.formats.state_forms import CHANGED, StateForm, version_of
 from node.persistence.state.maps.declaration import map_form
@@ -55,6 +55,7 @@ class StoredStates:
     def __init__(self, journal: Journal, actor: type, form: StateForm) -> None:
         self.form = form
         self.actor = actor
+        self.surveyed_kinds: set[Kind] = set()
         self._journal = journal
 
     async def read(self, name: Name) -> tuple[Head, Row] | None:
@@ -98,6 +99,12 @@ class StoredStates:
         With `tries`, also read and migrate each entity in memory.
         """
         heads = await self._page(cluster, type_name, after)
+        return await self.survey_of(heads, tries=tries, trial=trial)
+
+    async def survey_of(
+        self, heads: list[Head], *, tries: bool, trial: Trial | None = None
+    ) -> Json:
+        """Like `survey`, for at most a page of streams in the order of their ids."""
         found: Json = {"versions": Counter(), "outdated": [], "failed": {}, "next": None}
         loop = asyncio.get_running_loop()
         until = loop.time() + PAGE_S
@@ -125,6 +132,7 @@ class StoredStates:
         try:
             version = version_of(intact(row)[0])
             found["versions"][str(version)] += 1
+            self.surveyed_kinds.add(intact(row)[0])
             if tries:
                 await self._try(head, intact(row), reads_entries=True)
         except UNREADABLE as error:

@@ -151,7 +151,7 @@ def test_tenure_check_reads_them_too(site, name):
     site.world.run_for(s=0.1)
     site.deploy(NEW + APP)
     code = Code({StoredType("migrated", True): site.app.T}, False, ())
-    finding = site.world.run(check_stored_data(site.world.journal, "tenure", code, 60))
+    finding, _ = site.world.run(check_stored_data(site.world.journal, "tenure", code, 60))
     assert finding.status == "failed"
     assert f"migrated/{name}: " in finding.explain
 

@@ -63,8 +63,12 @@ class StoredEntries:
         after = None
         while heads := await self._journal.streams(cluster, type_name, after=after):
             after = heads[-1].name
-            async for page in self._pages_of([Scan(head) for head in heads]):
+            async for page in self.pages_of(heads):
                 yield page
+
+    def pages_of(self, heads: Sequence[Head]) -> AsyncIterator[Page]:
+        """Yield the entries of some streams."""
+        return self._pages_of([Scan(head) for head in heads])
 
     async def _pages_of(self, scans: Sequence[Scan]) -> AsyncIterator[Page]:
         """Skips the rest of a damaged map."""
