@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import json
 import sys
+import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -18,8 +19,12 @@ from node.exit_codes import FAILED, OK, USAGE
 ACTIONS = ("list", "retry", "cancel", "discard")
 LIST_S = 35.0  # a member waits for the others, and for two searches of the journal
 COMMAND_S = 15.0  # beyond its own timeout, for finding the host and for its reply
+LIMIT_DEFAULT = 100
 LIMIT_MAX = 1_000  # of a list
-_FILTERS = ("kind", "status", "long_s", "limit", "job")
+PROGRESS_S = 5.0
+STALLS_MAX = 200  # pages in a row that end where they began, while members collect their actors
+_FILTERS = ("kind", "status", "long_s", "limit", "job", "schedule")
+_SCHEDULES = ("orphaned", "scheduled")
 
 Json = dict[str, Any]
 Post = Callable[[str, Json, float], Any]  # takes a path, a body and the extra time for its response
@@ -40,13 +45,22 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
     add("--job", metavar="NAME", help="only the jobs of this method, such as settle (all)")
     add(
         "--status",
-        help="failing, parked, postponed, running, overdue or failed (all), or waiting",
+        help="failing, parked, postponed, running, overdue, orphaned or failed (all), or waiting",
     )
+    text = "the schedules that pre_start has set under this key, also those of dormant entities"
+    add("--schedule", metavar="KEY", help=text)
     add("--long-s", metavar="S", help="running or overdue for this many seconds (30)")
-    add("--limit", metavar="N", help="for list: print the oldest N items, at most 1000 (100)")
-    text = "cancel an outbox message that may still be handled, or discard a whole job queue"
+    add(
+        "--limit",
+        metavar="N",
+        help="for list: print the oldest N items, at most 1000, or `all` (100)",
+    )
+    text = (
+        "cancel an outbox message that may still be handled or a schedule that an earlier release "
+        "has stored, or discard a whole job queue"
+    )
     add("--force", action="store_true", help=text)
-    text = "act on every item that list shows for NAME, --status, --kind, --job and --long-s"
+    text = "act on every item that list shows for NAME and the same filters"
     add("--all", action="store_true", help=text)
     add("--dry-run", action="store_true", help="with --all: print the items, and change nothing")
 
@@ -83,8 +97,12 @@ def _why_no_selection(arguments: argparse.Namespace) -> str:
         return f"invalid name {name!r:.80}: expected TYPE or TYPE/ID"
     if arguments.job == "":  # an unset shell variable must not select every job
         return "--job is empty: pass the name of a job's method"
-    if arguments.all and not (name and arguments.status):
-        return "--all needs a TYPE and a --status, so that it hits no other work"
+    if arguments.schedule == "":
+        return "--schedule is empty: pass the key of a repeating reminder"
+    if arguments.schedule and arguments.action == "retry":
+        return "retry takes no --schedule: a schedule can only be listed or cancelled"
+    if arguments.all and not (name and (arguments.status or arguments.schedule)):
+        return "--all needs a TYPE and a --status or --schedule, so that it hits no other work"
     if arguments.all and arguments.limit is not None:
         return "--all takes no --limit: select fewer items with TYPE/ID or --kind"
     return ""
@@ -93,9 +111,42 @@ def _why_no_selection(arguments: argparse.Namespace) -> str:
 def _search(arguments: argparse.Namespace, get: Get) -> Json:
     type_name, _, entity_id = (arguments.name or "").partition("/")
     query = {each: value for each in _FILTERS if (value := getattr(arguments, each))}
-    query |= {"limit": str(LIMIT_MAX)} if arguments.all else {}
-    found: Json = get(route("/work", type=type_name, id=entity_id, **query), LIST_S)
+    query |= {"type": type_name, "id": entity_id}
+    wants_all = arguments.all or arguments.limit == "all"
+    largest = query | {"limit": str(LIMIT_MAX)}
+    found: Json = get(route("/work", **(largest if wants_all else query)), LIST_S)
+    if found.get("first_page") and (wants_all or found["incomplete"]):
+        found = _with_all_pages(found, lambda at: get(route("/work", **largest, after=at), LIST_S))
+        if not wants_all:
+            del found["items"][int(arguments.limit or LIMIT_DEFAULT) :]
     return found
+
+
+def _with_all_pages(found: Json, get_page: Callable[[str], Json]) -> Json:
+    """Return a list with all its items, oldest first."""
+    items: list[Json] = []
+    incomplete: list[Json] = []
+    cursor = found["first_page"]
+    stalls = 0
+    noted_at = time.monotonic()
+    while cursor is not None:
+        page = get_page(cursor)
+        items += page["items"]
+        incomplete += [gap for gap in page["incomplete"] if gap not in incomplete]
+        stalls = stalls + 1 if page["next"] == cursor else 0
+        cursor = page["next"]
+        if stalls == STALLS_MAX:
+            why = "the search makes no progress; select a type or an id"
+            incomplete.append({"member": "the cluster", "why": why})
+            break
+        if time.monotonic() - noted_at >= PROGRESS_S:
+            noted_at = time.monotonic()
+            note(f"still searching; {len(items)} items so far")
+    if incomplete:  # a member of release 0.7 has answered only the first request
+        paged = {(row["name"], row["item"]) for row in items}
+        items += [row for row in found["items"] if (row["name"], row["item"]) not in paged]
+    items.sort(key=lambda row: (row["status"] == "failed", -row["for_s"]))
+    return found | {"items": items, "count": len(items), "incomplete": incomplete}
 
 
 def _act_on_all(arguments: argparse.Namespace, get: Get, post: Post) -> int:
@@ -124,6 +175,8 @@ def _act_on_all(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     note(f"{action}: {done} done, {gone} had already ended, {failed} refused or not confirmed")
     if unlisted := found["count"] - len(found["items"]):
         note(f"up to {unlisted} items were not reached, because older ones keep their status")
+    if arguments.status == "orphaned":
+        note("entities that have not started since the deploy are reached only by --schedule KEY")
     for gap in gaps(found):
         note(gap)
     return FAILED if failed or unlisted or found["incomplete"] else OK
@@ -143,7 +196,7 @@ def _list(arguments: argparse.Namespace, get: Get) -> int:
         behind = f", and each behind them that becomes {arguments.status}" if follows else ""
         note(f"dry run: it would {arguments.action} {found['count']} items{behind}")
     elif found["count"] > len(items):
-        note(f"these are {len(items)} of {found['count']} items: raise --limit, or filter them")
+        note(f"these are {len(items)} of {found['count']} items: pass --limit all, or filter them")
     elif not items and not found["incomplete"]:
         is_filtered = any(getattr(arguments, e) for e in ("name", *_FILTERS) if e != "limit")
         note(f"no {'such ' if is_filtered else ''}work needs attention")
@@ -161,7 +214,9 @@ def _lines(row: Json) -> Iterator[str]:
     if row["pending"] > 1:
         what += f", with {row['pending'] - 1} more behind it"
     start = f"{row['name']:<28} {row['item'] or '-':<12} {row['status']:<9}"
-    yield f"{start} {span(row['for_s']):>7}  {what}"
+    yield f"{start} {'-' if row['status'] in _SCHEDULES else span(row['for_s']):>7}  {what}"
+    if row["status"] == "orphaned":
+        yield f"    pre_start no longer sets it; next run in {span(row['next_in_s'] or 0)}"
     facts = [f"failed {times(row['failures'])}"] if row["failures"] else []
     if row["status"] == "failed":
         facts.append(f"can be retried for {span(row['next_in_s'] or 0)}")

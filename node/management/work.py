@@ -15,7 +15,7 @@ logger = logging.getLogger(__name__)
 
 LIMIT_DEFAULT, LIMIT_MAX = 100, 1_000
 KINDS = ("job", "reminder", "outbox", "command", "watcher", "unknown")
-STATUSES = ("failing", "parked", "postponed", "running", "overdue", "failed", "waiting")
+STATUSES = ("failing", "parked", "postponed", "running", "overdue", "failed", "waiting", "orphaned")
 _USAGE = '{"name": "TYPE/ID", "item": "ITEM", "force": false, "timeout_s": 30}'
 _CHECK = "`tenure work list` shows the current items"
 _FAILURES = {
@@ -30,8 +30,11 @@ async def list_work(desk: WorkDesk, request: Request, *, is_private: bool) -> di
     """Handle `GET /work`."""
     from node.monitoring.inspection.troubles import Query
     from node.monitoring.inspection.work_desk import LONG_S
+    from node.persistence.work.pending import encode_key
 
-    query = parse_query(request, None, "type", "id", "kind", "status", "long_s", "limit", "job")
+    query = parse_query(
+        request, None, "type", "id", "kind", "status", "long_s", "limit", "job", "schedule", "after"
+    )
     for name, choices in (("kind", KINDS), ("status", STATUSES)):
         if query[name] not in ("", *choices):
             what = f"invalid {name}={query[name][:40]!r}"
@@ -39,7 +42,12 @@ async def list_work(desk: WorkDesk, request: Request, *, is_private: bool) -> di
     long_s = parse_count("long_s", query["long_s"], int(LONG_S), range(10**9))
     limit = parse_count("limit", query["limit"], LIMIT_DEFAULT, range(1, LIMIT_MAX + 1))
     wanted = Query(query["type"], query["id"], query["kind"], query["status"], long_s, limit)
-    return await desk.list(wanted._replace(job=query["job"]), is_private=is_private)
+    wanted = wanted._replace(job=query["job"], schedule=query["schedule"])
+    if wanted.schedule:
+        encode_key(wanted.schedule)
+    if query["after"]:
+        return await desk.page(wanted, query["after"], is_private=is_private)
+    return await desk.list(wanted, is_private=is_private)
 
 
 async def change_work(desk: WorkDesk, request: Request) -> dict[str, Any]:

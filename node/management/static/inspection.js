@@ -8,7 +8,7 @@ import { awaits, workTable } from "./work";
 const POLL_MS = 2000;
 const WORK_POLL_MS = 10000;
 const WORK_MAX = 500;
-const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "failed", "waiting"];
+const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "orphaned", "failed", "waiting"];
 const TRACEBACK_MS = 3000;
 const TIMEOUT_MS = 40000;
 const TONES = { running: "good", stored: "", stopped: "", backoff: "bad", suspended: "bad" };
@@ -202,10 +202,14 @@ async function searchPage(text) {
 }
 
 async function workPage(status) {
-  const found = await get("work", { status, limit: WORK_MAX });
-  const links = element("nav", "", link({ work: "" }, "All"), STATUSES.map((each) => link({ work: each }, each)));
+  const after = view.get("after") ?? "";
+  const found = await get("work", { status, limit: WORK_MAX, ...(after && { after }) });
+  const links = element("nav", "", link({ work: "" }, "All"), STATUSES.map((each) => link({ work: each }, each)),
+    found.first_page && link({ work: status, after: found.first_page }, "Page through all ›"),
+    found.next && found.next !== after && link({ work: status, after: found.next }, "Next page ›"));
   const rest = found.count > found.items.length && empty(`These are the oldest ${count(found.items.length)} of ${count(found.count)}.`);
-  const none = !found.count && !found.incomplete.length && empty(`No ${status ? "such " : ""}work needs attention.`);
+  const onPage = found.next === after ? "Still searching…" : "There is none on this page.";
+  const none = !found.items.length && !found.incomplete.length && empty(after ? onPage : `No ${status ? "such " : ""}work needs attention.`);
   const content = [title(bold("Stored work"), status && muted(` ${status}`)), element("section", "", links, scrolling(workTable(found)), rest, none)];
   return { content, found, pollMs: WORK_POLL_MS };
 }

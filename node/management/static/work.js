@@ -22,6 +22,7 @@ function what(row) {
 }
 
 function why(row) {
+  if (row.status === "orphaned") return muted(`pre_start no longer sets it; next run in ${age(row.next_in_s ?? 0)}`);
   const when = row.status === "failed" ? "can be retried for" : "next attempt in";
   const next = row.next_in_s != null && row.status !== "parked" && muted(` ${when} ${age(row.next_in_s)}`);
   const failures = row.failures > 0 && [" ", badge(plural(row.failures, "failure"), "bad")];
@@ -32,7 +33,7 @@ export function workTable({ items, incomplete }) {
   const columns = [
     ["Actor", "wrap", (row) => actor(row.path, row.member)],
     ["Work", "wrap", what],
-    ["Status", "keep", (row) => [badge(row.status, TONES[row.status] ?? "warn"), muted(` for ${age(row.for_s)}`)]],
+    ["Status", "keep", (row) => [badge(row.status, TONES[row.status] ?? "warn"), row.status !== "orphaned" && muted(` for ${age(row.for_s)}`)]],
     ["Member", "", (row) => (row.member ? member(row.member) : muted("not running"))],
     ["Details", "wrap", why],
   ];

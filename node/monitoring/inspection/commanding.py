@@ -11,7 +11,7 @@ from node.journal.errors import JournalError
 from node.journal.store import Name
 from node.monitoring.inspection.troubles import leading_items, loaded_work
 from node.monitoring.texts import PATH_MAX, short
-from node.persistence.work.commands import DONE, GONE, GONE_TEXT, UNKNOWN, Command, item_id
+from node.persistence.work.commands import DONE, GONE, GONE_TEXT, UNKNOWN, Command, has_id
 from node.persistence.work.rows import kind_of
 from node.persistence.work.stored_rows import read_rows
 
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
+FIRST_POLL_S = 0.005  # most entities start within this, and a bulk command waits for each
 POLL_S = 0.1
 MOVED, NOT_APPLIED = "moved", "not applied"
 
@@ -54,20 +55,20 @@ class Order:
         except TimeoutError:
             if self._command is not None and self._command.is_applied:
                 return {"outcome": UNKNOWN, "explain": "the journal has not confirmed the commit"}
-            why = self._persistence.problem or "its actor has not recovered"
+            why = self._persistence.problem or "its actor has not recovered, or is busy with it"
             return {"outcome": NOT_APPLIED, "explain": f"after {timeout_s:g} s, {why}"}
 
     async def _find(self, wanted: str) -> WorkItem | None:
         """Return the item with its stored status. A wrong name thus starts no entity."""
         if work := loaded_work(self._persistence, self._stream):
-            item = next((each for each in leading_items(work) if item_id(each) == wanted), None)
+            item = next((each for each in leading_items(work) if has_id(each, wanted)), None)
             if item is None or item.is_known:
                 return item
         await self._persistence.check_shared()
         journal = self._persistence.client.journal
         head = await journal.head(self._stream)
         items = [] if head is None else (await read_rows(journal, head, 0.0)).items
-        return next((each for each in items if item_id(each) == wanted), None)
+        return next((each for each in items if has_id(each, wanted)), None)
 
     def _reporter(
         self, action: str, name: str, item: WorkItem, by: str
@@ -90,6 +91,7 @@ class Order:
         persistence, stream = self._persistence, self._stream
         waiting = persistence.commands.setdefault(stream, [])
         waiting.append(command)
+        pause_s = FIRST_POLL_S
         try:
             while not command.is_applied:
                 if work := loaded_work(persistence, stream):
@@ -97,7 +99,8 @@ class Order:
                 elif stream not in persistence.executors and not self._wake(command):
                     return False
                 if not command.is_applied:
-                    await asyncio.sleep(POLL_S)
+                    await asyncio.sleep(pause_s)
+                    pause_s = min(2 * pause_s, POLL_S)
             return True
         finally:
             waiting.remove(command)

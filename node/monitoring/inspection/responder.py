@@ -28,6 +28,7 @@ from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_sto
 from node.monitoring.inspection.target import Target, parse_target
 from node.monitoring.inspection.troubles import Query, Search
 from node.monitoring.inspection.work import running_work, stored_work
+from node.monitoring.inspection.work_candidates import Rosters
 from node.monitoring.texts import unquoted, unquoted_document
 from node.persistence.instance.executor import PersistentExecutor
 from node.persistence.work.commands import GONE
@@ -65,6 +66,7 @@ class Responder:
         self._state_max = min(STATE_BYTES_MAX, self._bytes_max // 2)
         self._rows_max = min(ROWS_MAX, self._bytes_max // ROW_BYTES)
         self._censuses: dict[str, Census] = {}
+        self._rosters = Rosters()
         self._running = 0
         self._is_replaying = False
 
@@ -217,23 +219,38 @@ class Responder:
 
     # Stored work
 
-    async def _on_work(self, query: list[Any], is_private: bool, rest: Json | None = None) -> Json:
-        """Search this member's actors and shards, or else the `rest` that has no host."""
+    async def _on_work(
+        self,
+        query: list[Any],
+        is_private: bool,
+        rest: Json | None = None,
+        cursor: list[str] | None = None,
+    ) -> Json:
+        """Search this member's actors and shards, or else the `rest` that has no host.
+
+        A `cursor` has the name of a list, and the place after which its next page begins.
+        """
         wanted, persistence = Query(*query), self._sources.persistence()
         types = {} if rest else self._persistent_types(wanted.type_name)
         names = (*self._sources.regions.by_type, *self._sources.core.singletons)
         found: Json = {"types": types, "is_known": wanted.type_name in names}
         if persistence is None:
-            return found | {"rows": [], "count": 0, "gaps": []}
+            return found | {"rows": [], "count": 0, "gaps": [], "is_cut": False, "last": None}
         found["is_known"] |= wanted.type_name in persistence.poller.sources
         search = Search(persistence, self._failures, wanted, is_private=is_private)
-        if not rest:
-            await search.running()
         local = {
             name: (each["here"], each["count"]) if each["count"] else None
             for name, each in types.items()
             if each["here"]
         }
+        if cursor is not None:
+            scopes = rest or local
+            key = json.dumps([cursor[0], wanted._replace(limit=0), scopes])
+            return found | await search.page(
+                scopes, self._rosters, key, cursor[1], self._bytes_max, is_rest=bool(rest)
+            )
+        if not rest:
+            await search.running()
         await search.stored(rest or local)
         return found | search.result(self._bytes_max)
 

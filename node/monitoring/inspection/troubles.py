@@ -1,45 +1,51 @@
 """Find one member's share of the work that needs attention, without starting or claiming anything.
 
-Running actors are read from memory. The others are found through the journal's due rows and through
-`node.persistence.work.due.wait_markers`, so healthy work that waits costs nothing.
+Running actors are read from memory, and `work_candidates.py` finds the others. A search keeps
+the oldest items that it finds in `SEARCH_S`, or returns one page of all items in order of *place*.
+An item's place depends only on its actor and key, so the pages of all members fit together.
 """
 
 from __future__ import annotations
 
 import asyncio
+import bisect
+import contextlib
 import json
 from collections.abc import AsyncIterator, Iterable, Mapping
+from hashlib import blake2b
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from node.actors.parts import State
 from node.entities.entity import PREFIX, escaped
 from node.journal.errors import JournalDamagedError, JournalError
-from node.journal.store import Name
+from node.journal.store import Head, Name
 from node.monitoring.inspection.target import Target
 from node.monitoring.inspection.work import LISTS, awaited_at, step_of
+from node.monitoring.inspection.work_candidates import Candidates, Roster, Rosters, Scopes
 from node.monitoring.texts import PATH_MAX, error_class, short
+from node.persistence.formats.schedule_marks import Setter
 from node.persistence.work.begun import BegunEntry
-from node.persistence.work.commands import item_id
-from node.persistence.work.due import wait_markers
+from node.persistence.work.commands import item_id, schedule_id
 from node.persistence.work.job.ended import EndedEntry
 from node.persistence.work.job.entry import FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry
 from node.persistence.work.life_cycle import Phase
+from node.persistence.work.orphans import is_orphan
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
+from node.persistence.work.reminders import ReminderEntry
 from node.persistence.work.rows import kind_of
 from node.persistence.work.stored_rows import END, REMINDERS_END, read_rows
 from node.singletons.proxy import PREFIX as SINGLETON_PREFIX
-from sharding.settings import shard_of
 
 if TYPE_CHECKING:
     from node.monitoring.failures import Failure
     from node.persistence.service import Persistence
     from node.persistence.work.pending import PendingWork, WorkItem
 
-STREAMS_MAX = 2_000  # that are read from the journal
+STREAMS_MAX = 2_000  # that are read from a journal which has to be walked
 SEARCH_S = 8.0  # for all requests to the journal
+PAGE_S = 3.0  # after which a page begins no further request
 READERS = 8  # streams that are read at a time
-DUE_PAGE = 1000
 SLICE = 500  # items that are judged between two awaits
 _PREFIXES = [p for group in LISTS.values() for p in group if p != OutboxEntry.PREFIX]
 _PREFIXES.append(BegunEntry.PREFIX)
@@ -57,6 +63,8 @@ class Query(NamedTuple):
     long_s: float
     limit: int
     job: str = ""  # its wire name, or the last part of that
+    # With a key, it selects the schedules under that key that no handler has set, however healthy.
+    schedule: str = ""
 
 
 def oldest(rows: Iterable[Json], limit: int) -> list[Json]:
@@ -66,6 +74,11 @@ def oldest(rows: Iterable[Json], limit: int) -> list[Json]:
         return row["status"] == "failed", -row["for_s"], row["name"], row["key"]
 
     return sorted(rows, key=order)[:limit]
+
+
+def _place(stream: Name, item: str = "z") -> str:
+    """Return a text that sorts by stream and then by a hexadecimal `item`. The default is last."""
+    return f"{stream.type_name.encode().hex()}-{stream.entity_id.hex()}-{item}"
 
 
 def leading_items(work: PendingWork) -> list[WorkItem]:
@@ -108,15 +121,60 @@ class Search:
         self._gaps: dict[str, None] = {}
         self._seen: set[Name] = set()  # in memory
         self._read: set[Name] = set()  # from the journal
+        self._is_cut = False
+        # A search for a page has the place after which that page begins.
+        self._after: str | None = None
 
     def result(self, bytes_max: int) -> Json:
         """Return the oldest `rows` that fit, the `count` of all, and what was not searched."""
-        rows = []
-        for row in oldest(self._rows, self._query.limit):
-            if (bytes_max := bytes_max - len(json.dumps(row))) < 0:
-                break
-            rows.append(row)
-        return {"rows": rows, "count": self._count, "gaps": list(self._gaps)}
+        rows = _fitting(oldest(self._rows, self._query.limit), bytes_max)
+        return {"rows": rows, "count": self._count, "gaps": [*self._gaps], "is_cut": self._is_cut}
+
+    async def page(
+        self,
+        scopes: Scopes,
+        rosters: Rosters,
+        key: str,
+        after: str,
+        bytes_max: int,
+        *,
+        is_rest: bool,
+    ) -> Json:
+        """Return all `rows` after a place and up to the place `last`, which is None at the end.
+
+        `key` names the roster. With `is_rest`, the scopes are those of other members.
+        """
+        self._after = after
+        last = None
+        if (roster := rosters.take(key)) is None:
+            running = (work.name for work in self._persistence.working if not is_rest)
+            candidates = Candidates(self._persistence, self._query, scopes)
+            roster = Roster(candidates, filter(self._is_wanted, running))
+        async with self._reading():
+            await self._persistence.check_shared()
+            last = await self._read_page(roster, after)
+            rosters.keep(key, roster)
+        self._rows.sort(key=lambda row: row["place"])
+        rows = _fitting(self._rows[: self._query.limit], bytes_max) or self._rows[:1]
+        if len(rows) < len(self._rows):
+            last = rows[-1]["place"]
+        return {"rows": rows, "last": last, "gaps": [*self._gaps]}
+
+    async def _read_page(self, roster: Roster, after: str) -> str | None:
+        """Search until the page is full or its time is over, and return the place reached."""
+        clock = self._runtime.loop.time
+        until = clock() + PAGE_S
+        while roster.streams is None:
+            await roster.advance()
+            if clock() >= until:
+                return after
+        streams = roster.streams
+        for start in range(bisect.bisect(streams, after, key=_place), len(streams), READERS):
+            batch = streams[start : start + READERS]
+            await self._search(batch)
+            if batch[-1] != streams[-1] and (self._count >= self._query.limit or clock() >= until):
+                return _place(batch[-1])
+        return None
 
     def _is_wanted(self, stream: Name) -> bool:
         type_name, entity_id = self._query[:2]
@@ -141,6 +199,7 @@ class Search:
         queued = {path: len(q.entries) for path, q in outbox.by_path.items()} if outbox else {}
         behind = _waiting_jobs(items)
         for item in items:
+            self._judge_schedule(stream, item, work)
             if item.is_known or item.status.error or self._query.status == "waiting":
                 self._judge(stream, item, _pending(item, queued, behind), work)
         if (judged := self._judged + len(items)) >= SLICE:
@@ -150,81 +209,57 @@ class Search:
 
     # The journal
 
-    async def stored(self, scopes: Mapping[str, tuple[list[int], int] | None]) -> None:
-        """Search some shards of each type, given with their total, or a singleton for None."""
+    async def stored(self, scopes: Scopes) -> None:
+        """Search the actors of `scopes` that may have more to show than `running` has found."""
+        candidates = Candidates(self._persistence, self._query, scopes)
+        async with self._reading():
+            await self._persistence.check_shared()
+            async for page in candidates.pages():
+                streams = [each for each in dict.fromkeys(page) if each not in self._read]
+                room = (
+                    max(0, STREAMS_MAX - len(self._read)) if candidates.walks_all else len(streams)
+                )
+                taken = streams[:room]
+                self._read.update(taken)
+                for start in range(0, len(taken), READERS):
+                    await self._search(taken[start : start + READERS])
+                if len(taken) < len(streams):
+                    self._cut(f"it read only {STREAMS_MAX} actors from the journal")
+                    return
+
+    @contextlib.asynccontextmanager
+    async def _reading(self) -> AsyncIterator[None]:
+        """Limit the time for requests to the journal, and report their failure as a gap."""
         try:
             async with asyncio.timeout(SEARCH_S):
-                await self._persistence.check_shared()
-                await self._read_all(self._candidates(scopes))
+                yield
         except TimeoutError:
-            self._gaps[f"its journal was not searched to the end within {SEARCH_S:g} s"] = None
+            self._cut(f"its journal was not searched to the end within {SEARCH_S:g} s")
         except JournalError as error:
             self._gaps[f"the journal was not read: {error}"] = None
 
-    async def _read_all(self, streams: AsyncIterator[Name]) -> None:
-        batch: list[Name] = []
-        async for stream in streams:
-            if stream in self._read:
-                continue
-            if len(self._read) == STREAMS_MAX:
-                text = f"it read only {STREAMS_MAX} actors from the journal; select a type or an id"
-                self._gaps[text] = None
-                break
-            self._read.add(stream)
-            batch.append(stream)
-            if len(batch) == READERS:
-                await asyncio.gather(*map(self._in_journal, batch))
-                batch = []
-        await asyncio.gather(*map(self._in_journal, batch))
+    def _cut(self, why: str) -> None:
+        self._gaps[why] = None
+        self._is_cut = True
 
-    async def _candidates(
-        self, scopes: Mapping[str, tuple[list[int], int] | None]
-    ) -> AsyncIterator[Name]:
-        """Yield the streams that may have more to show than their actor has in memory."""
-        entity_id, sharded = self._query.entity_id, []
-        for type_name, scope in scopes.items():
-            first = Name(self._persistence.cluster, type_name, entity_id.encode())
-            if scope is None or entity_id:
-                if not entity_id or (scope and shard_of(entity_id, scope[1]) in scope[0]):
-                    await self._in_memory(first)
-                    yield first
-                continue
-            sharded.append((first, *scope))
-            if self._query.status not in ("failed", "waiting"):
-                async for stream in self._due(type_name, *scope):
-                    if not await self._in_memory(stream):
-                        yield stream
-        # These come last, because the failed jobs of a week could use up `STREAMS_MAX`.
-        for first, shards, count in sharded:
-            async for stream in self._marked(first, set(shards), count):
-                await self._in_memory(stream)
-                yield stream
+    async def _search(self, streams: list[Name]) -> None:
+        unread = [
+            each for each in streams if not await self._in_memory(each) or self._has_unread(each)
+        ]
+        if unread:
+            heads = await self._persistence.client.journal.heads(unread)
+            await asyncio.gather(*(self._in_journal(head) for head in heads if head))
 
-    async def _marked(self, after: Name, shards: set[int], count: int) -> AsyncIterator[Name]:
-        """Yield the streams with a marker. Waiting jobs have none, so any stream may have those."""
-        journal, is_any = self._persistence.client.journal, self._query.status == "waiting"
-        while markers := await (
-            journal.streams(after.cluster, after.type_name, after=after, limit=DUE_PAGE)
-            if is_any
-            else wait_markers.marked_after(journal, after)
-        ):
-            for marker in markers:
-                after = after._replace(entity_id=marker.name.entity_id)
-                if shard_of(after.entity_id.decode(), count) in shards:
-                    yield after
+    def _has_unread(self, stream: Name) -> bool:
+        """Return whether the query needs the record of a running actor's reminder."""
+        if self._query.schedule or self._query.status in ("waiting", "orphaned", "failed"):
+            return False
+        work = loaded_work(self._persistence, stream)
+        reminders = work.rows(ReminderEntry.PREFIX).values() if work else ()
+        return not all(each.is_known for each in reminders)
 
-    async def _due(self, type_name: str, shards: list[int], count: int) -> AsyncIterator[Name]:
-        journal, cluster, after = self._persistence.client.journal, self._persistence.cluster, None
-        while page := await journal.due(
-            cluster, type_name, shards, shard_count=count, after=after, limit=DUE_PAGE
-        ):
-            for after in page:
-                yield after.name
-
-    async def _in_journal(self, stream: Name) -> None:
-        journal = self._persistence.client.journal
-        if (head := await journal.head(stream)) is None:
-            return
+    async def _in_journal(self, head: Head) -> None:
+        journal, stream = self._persistence.client.journal, head.name
         # A running actor reads the record of a reminder only when that is due.
         end = REMINDERS_END if stream in self._seen else END
         try:
@@ -239,17 +274,38 @@ class Search:
         for item in rows.items:
             loaded = work and work.get(item.key, None)
             is_unread = loaded and not loaded.is_known and not loaded.status.error
+            if end == END:
+                self._judge_schedule(stream, item, None)
             if is_unread or end == END:
                 self._judge(stream, item, _pending(item, rows.queued, behind), None)
 
     # Items
+
+    def _judge_schedule(self, stream: Name, item: WorkItem, work: PendingWork | None) -> None:
+        """Add a schedule that is orphaned or has the wanted key. Its next run is another item."""
+        query = self._query
+        if not isinstance(item, ReminderEntry) or not item.repeats:
+            return
+        word = "orphaned" if is_orphan(item) else "scheduled"
+        if query.schedule:
+            is_in_use = item.setter is Setter.HANDLER or (work and item.key in work.mentioned)
+            is_wanted = item.label == query.schedule and not is_in_use
+        else:
+            is_wanted = word == "orphaned"
+        if (
+            is_wanted
+            and query.status in ("", word)
+            and query.kind in ("", "reminder")
+            and not query.job
+        ):
+            self._add(stream, item, work, {"item": schedule_id(item.key), "status": word})
 
     def _judge(self, stream: Name, item: WorkItem, pending: int, work: PendingWork | None) -> None:
         """Add an item if it is in trouble and wanted. Without `work` it is from the journal."""
         query, status, now = self._query, item.status, self._runtime.loop.time()
         position = step_of(item, now, self._runtime.wall_clock(), is_private=self._is_private)
         is_waiting = "status" in position
-        if is_waiting != (query.status == "waiting"):  # which is no trouble
+        if query.schedule or is_waiting != (query.status == "waiting"):  # which is no trouble
             return
         if not (status.error or is_waiting) and item.due > now:
             return
@@ -283,29 +339,48 @@ class Search:
         awaits = running[1] if running else None
         if work is not None and running is None and word == "overdue":
             awaits = (work.cell.lifecycle.running or (None, None))[1]  # what it waits behind
+        details = {
+            "item": item_id(item),
+            "status": word,
+            "for_s": round(max(0.0, for_s), 3),
+            "failures": status.failures + status.lost,
+            "error": short(error) if self._is_private else error_class(error),
+            "pending": pending,
+            "awaits": awaited_at(awaits),
+            "step": position.get("step"),
+        }
+        self._add(stream, item, work, details)
+
+    def _add(self, stream: Name, item: WorkItem, work: PendingWork | None, details: Json) -> None:
+        path = _path_of(stream) if work is None else work.cell.path
+        next_in_s = item.next_at - self._runtime.loop.time()
+        row: Json = {
+            "name": Target(path, stream.type_name, stream.entity_id.decode()).name,
+            "path": short(path, PATH_MAX),
+            "kind": kind_of(item.key),
+            "key": short(item.label, PATH_MAX),
+            "message": short(item.kind.name),
+            "is_outcome": isinstance(item, EndedEntry | RefusedEntry),
+            "for_s": 0.0,
+            "next_in_s": round(next_in_s, 3) if next_in_s > 0 else None,
+            "failures": 0,
+            "error": "",
+            "pending": 1,
+            "awaits": [],
+            "is_running": work is not None,
+            "step": None,
+            **details,
+        }
+        if self._after is not None:
+            # A cursor is public, unlike the id of a reminder, which is a digest of its message.
+            digest = blake2b(item.key, digest_size=8).hexdigest()
+            row["place"] = _place(stream, f"{digest}{row['item'] == schedule_id(item.key):d}")
+            if row["place"] <= self._after:
+                return
         self._count += 1
-        self._rows.append(
-            {
-                "name": Target(path, stream.type_name, stream.entity_id.decode()).name,
-                "path": short(path, PATH_MAX),
-                "item": item_id(item),
-                "kind": kind,
-                "key": short(item.label, PATH_MAX),
-                "message": short(item.kind.name),
-                "is_outcome": isinstance(item, EndedEntry | RefusedEntry),
-                "status": word,
-                "for_s": round(max(0.0, for_s), 3),
-                "next_in_s": round(item.next_at - now, 3) if item.next_at > now else None,
-                "failures": status.failures + status.lost,
-                "error": short(error) if self._is_private else error_class(error),
-                "pending": pending,
-                "awaits": awaited_at(awaits),
-                "is_running": work is not None,
-                "step": position.get("step"),
-            }
-        )
-        if len(self._rows) > 2 * query.limit:
-            self._rows = oldest(self._rows, query.limit)
+        self._rows.append(row)
+        if self._after is None and len(self._rows) > 2 * self._query.limit:
+            self._rows = oldest(self._rows, self._query.limit)
 
     def _running(self, item: WorkItem, work: PendingWork | None) -> tuple[float, object] | None:
         """Return for how long the application's code has run for an item, and its coroutine."""
@@ -323,6 +398,13 @@ class Search:
         if failure is None or failure.event.during not in ("start", "recovery"):
             return ""
         return f"{failure.event.type_name}: the actor cannot start: {failure.event.text}"
+
+
+def _fitting(rows: list[Json], bytes_max: int) -> list[Json]:
+    for count, row in enumerate(rows):
+        if (bytes_max := bytes_max - len(json.dumps(row))) < 0:
+            return rows[:count]
+    return rows
 
 
 def _waiting_jobs(items: list[WorkItem]) -> dict[bytes, int]:

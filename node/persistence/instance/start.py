@@ -28,6 +28,7 @@ from node.persistence.state.policies import UNRECOVERED
 from node.persistence.state.recovery import StreamErasedError, recover
 from node.persistence.work.commands import apply_at_start
 from node.persistence.work.due.start_guard import StartGuard, record_due_attempts
+from node.persistence.work.orphans import review_schedules
 from node.persistence.work.reminders import find_postponed
 from node.persistence.work.rows import load_work
 
@@ -199,6 +200,8 @@ class Start:
                 if transaction.size:
                     transaction.emit(lambda: None)  # so that a fenced start is repeated
                 error = executor.running.commit(transaction, None, None)
+                if error is None and executor.loaded_work is not None:
+                    review_schedules(executor.loaded_work)
             if error is None:
                 self._end_guard(running)
             else:

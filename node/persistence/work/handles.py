@@ -14,7 +14,13 @@ from node.persistence.work import outbox, schedules
 from node.persistence.work.job import keys as job_keys
 from node.persistence.work.job import queues as job_queues
 from node.persistence.work.pending import PendingWork, encode_key
-from node.persistence.work.reminders import cancel_reminder, due_at, schedule_reminder, set_reminder
+from node.persistence.work.reminders import (
+    cancel_reminder,
+    due_at,
+    has_reminder,
+    schedule_reminder,
+    set_reminder,
+)
 
 M = TypeVar("M")
 
@@ -205,4 +211,4 @@ class Reminders:
 
     def is_active(self, key: str) -> bool:
         """Return whether the reminder under `key` will be delivered again."""
-        return self._executor.work.get(encode_key(key), self._executor.transaction) is not None
+        return has_reminder(self._executor.work, self._executor.transaction, encode_key(key))

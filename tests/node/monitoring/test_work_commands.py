@@ -244,8 +244,8 @@ def test_list_says_when_it_is_incomplete(operator, monkeypatch):
         operator.do(str(number), "call")
     operator.world.run_for(s=10)
     with monkeypatch.context() as patch:
-        patch.setattr(troubles, "STREAMS_MAX", 1)
-        assert "read only 1 actors" in operator.run("work", "list", code=1)
+        patch.setattr(troubles, "SEARCH_S", 0.0)
+        assert "not searched to the end" in operator.run("work", "list", code=1)
     operator.world.journal_faults("b").unavailable = True
     assert "the journal was not read" in operator.run("work", "list", code=1)
     operator.world.crash("b", silent=True)

@@ -2,7 +2,7 @@
 
 All other work in trouble stays due, which the journal has an index for. A stored wait looks like
 healthy waiting work. Its entity therefore has a *marker*: a stream without commits, of the type
-`failing/TYPE`. No decision about the work depends on it.
+`failing/TYPE`. No decision about the work depends on it. An orphaned schedule gets one too.
 
 A marker is claimed after each commit that stores a wait. A sweep discards it under the epoch that
 it had before the entity's rows were read, so the marker of a later wait stays.
@@ -18,6 +18,7 @@ from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal, Name
 from node.persistence.commits.client import JournalClient
 from node.persistence.work.due.poller import PolledType
+from node.persistence.work.orphans import is_orphan
 from node.persistence.work.stored_rows import read_rows
 from sharding.settings import shard_of
 
@@ -111,4 +112,6 @@ class WaitMarkers:
             rows = await read_rows(journal, head, 0.0)
         except JournalDamagedError:
             return True
-        return not rows.is_complete or any(item.status.error for item in rows.items)
+        return not rows.is_complete or any(
+            item.status.error or is_orphan(item) for item in rows.items
+        )

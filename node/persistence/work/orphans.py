@@ -1,0 +1,58 @@
+"""Report the schedules that `pre_start` has set and no longer mentions, which are *orphaned*.
+
+Such a schedule goes on running, because a program may rely on it. Only an operator ends it.
+"""
+
+from __future__ import annotations
+
+import functools
+import shlex
+
+from node.persistence.formats.schedule_marks import Setter, with_setter
+from node.persistence.work.pending import PendingWork, WorkItem
+from node.persistence.work.reminders import ReminderEntry
+
+WARNED_MAX = 20
+"""The number of keys of one type that a member warns of. A key may be made from data."""
+
+
+def is_orphan(item: WorkItem) -> bool:
+    """Return whether the latest start of its actor has found a row orphaned."""
+    return isinstance(item, ReminderEntry) and item.setter is Setter.FORMER_START
+
+
+def review_schedules(work: PendingWork) -> None:
+    """Store and report which schedules are orphaned, after `pre_start` has committed."""
+    changed: dict[bytes, WorkItem | None] = {}
+    for key, entry in work.rows(ReminderEntry.PREFIX).items():
+        assert isinstance(entry, ReminderEntry)
+        is_adopted = entry.setter is Setter.UNKNOWN and entry.repeats and work.mentioned.get(key)
+        if entry.setter not in (Setter.START, Setter.FORMER_START) and not is_adopted:
+            continue
+        setter = Setter.START if key in work.mentioned else Setter.FORMER_START
+        if (kind := with_setter(entry.kind, setter)) != entry.kind:
+            entry.kind = kind
+            changed[key] = entry
+        if setter is Setter.FORMER_START:
+            work.note_orphan()
+            _warn(work, entry.label)
+    # Each start claims the marker again, because a crash or release 0.7 may have lost it.
+    mark = functools.partial(work.persistence.mark_failing, work.name)
+    if changed:
+        work.write(changed, mark if work.has_orphans else None)
+    elif work.has_orphans:
+        mark()
+
+
+def _warn(work: PendingWork, key: str) -> None:
+    type_name = work.name.type_name
+    warned = work.persistence.orphans_warned.setdefault(type_name, set())
+    if key in warned or len(warned) == WARNED_MAX:
+        return
+    warned.add(key)
+    command = shlex.join(["tenure", "work", "cancel", type_name, "--schedule", key, "--all"])
+    work.runtime.diagnostics.warn(
+        type_name,
+        f"still runs the schedule {key!r}, which pre_start no longer sets: end it with "
+        f"`{command}`, or keep it by setting it in pre_start",
+    )
