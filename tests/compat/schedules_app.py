@@ -1,5 +1,6 @@
 """Wallets with a waiting job and two schedules. `SCHEDULE` is the key of the yearly one."""
 
+import asyncio
 import os
 from pathlib import Path
 
@@ -37,7 +38,7 @@ class Starter(Actor):
         for number in range(COUNT):
             await self.wallets[str(number)].open()
         await self.wallets["0"].tick()
-        Path(os.environ["OPENED"]).touch()
+        await asyncio.to_thread(Path(os.environ["OPENED"]).touch)
 
 
 def setup(system):
