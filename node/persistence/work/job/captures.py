@@ -16,7 +16,7 @@ from node.serialization.models import is_model
 
 _SCALARS = (int, float, str, bytes, date, timedelta, Decimal, UUID, Enum)
 _MUTABLE = (list, dict, set, bytearray)
-_VIEWS = (type({}.keys()), type({}.values()), type({}.items()))
+_VIEWS: tuple[type, ...] = (type({}.keys()), type({}.values()), type({}.items()))
 _HOLDERS = (FunctionType, CellType, tuple, frozenset, *_VIEWS)
 
 
