@@ -158,7 +158,6 @@ def test_frequent_restarts_do_not_keep_the_audit_from_the_last_rows(reads, monke
 
 
 def test_history_expires_without_reading_the_entities_that_have_none_left(reads):
-    """Covers I-1011."""
     with Shop(hosting(table=None)) as world:
         for days in (9, 2, 2):
             world.deploy(hosting(table=None))
