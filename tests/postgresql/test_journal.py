@@ -308,6 +308,7 @@ async def use_every_procedure(journal, heads):
     await journal.append([*batch[:-2], check(heads[-1]), commit(advanced(heads[-2], 5))])
     await journal.load([Span(head, shape=b"") for head in heads])
     await journal.receipts([(head, b"k") for head in heads])
+    await journal._peek_values(heads, b"a", b"z", 8)
     await journal.expire_receipts()
     await journal.due(*NAME[:2], [0, 1], shard_count=2, limit=5)
     await journal._due_kinds(await journal.due(*NAME[:2], limit=5))
