@@ -188,3 +188,7 @@ def test_no_two_pages_use_one_wire_name() -> None:
     names = [name for text in texts for name in set(re.findall(r'@message\(\s*"([^"]+)"', text))]
     assert "balance.deposit" in names
     assert {name for name in names if names.count(name) > 1} == set()
+
+
+def test_the_worked_change_of_the_contributors_guide_runs():
+    load("CONTRIBUTING.md", "worked-change").test_a_refused_command_changes_nothing()
