@@ -3,7 +3,7 @@
 #
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
-#         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi,
+#         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
 #         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
@@ -14,7 +14,7 @@ set -euo pipefail
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
 known+=' chromium nginx promtool node uwsgi openapi-typescript'
-known+=' kubectl'
+known+=' kubectl actionlint'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -23,7 +23,7 @@ fail() {
 
 candidates() {
   case $1 in
-    etcd | kube-apiserver | helm | docker-compose | promtool | uwsgi) command -v "$1" || echo "$programs/$1/bin/$1" ;;
+    etcd | kube-apiserver | helm | docker-compose | promtool | uwsgi | actionlint) command -v "$1" || echo "$programs/$1/bin/$1" ;;
     kubectl) echo "$programs/$1/bin/$1" ;; # its version must match the server's
     openapi-typescript) echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
@@ -104,6 +104,7 @@ install() {
     etcd) if conda_client >/dev/null; then from_conda_forge etcd etcd; else from_debian etcd-server; fi ;;
     kube-apiserver) from_conda_forge kube-apiserver 'kubernetes-server=1.34' ;;
     kubectl) from_conda_forge kubectl 'kubernetes-client=1.34' ;;
+    actionlint) from_conda_forge actionlint actionlint ;;
     helm) from_conda_forge helm kubernetes-helm ;;
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;
