@@ -1,6 +1,6 @@
 """`tenure check` reads all work, and then entities from across the range of ids."""
 
-import asyncio
+import inspect
 import random
 import re
 import uuid
@@ -50,8 +50,12 @@ class Counting:
 
     def __getattr__(self, name):
         found = getattr(self.journal, name)
-        self.requests += asyncio.iscoroutinefunction(found)
-        return found
+
+        def request(*args, **kwargs):
+            self.requests += 1
+            return found(*args, **kwargs)
+
+        return request if inspect.iscoroutinefunction(found) else found
 
 
 async def check_work_comes_first(url):
