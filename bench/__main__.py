@@ -23,6 +23,7 @@ from bench.partition import command as partition
 from bench.persistence import command as persistence
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing, write_cost
+from bench.persistence.growth import command as growth
 from bench.persistence.limits import burst
 from bench.persistence.limits import command as limits
 from bench.persistence.migration import command as migration
@@ -56,6 +57,7 @@ BENCHMARKS = {
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
     "limits": (limits, "limited steps: use of permits, commits, CPU, and speed beside DBOS"),
     "burst": (burst, "a limit under a burst: its rate, its fairness, and CPU per gathered step"),
+    "growth": (growth, "the cost of routine work with a million dormant entities"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),

@@ -146,6 +146,14 @@ def test_a_limit_adds_few_commits(tmp_path):
 
 
 @pytest.mark.postgresql
+def test_growth_finds_all_work_among_copied_entities(tmp_path):
+    medians = medians_of(tmp_path, "growth")
+
+    assert (medians["list_found"], medians["check_found"], medians["repair_found"]) == (20, 20, 10)
+    assert 0 < medians["check_requests"] <= 2
+
+
+@pytest.mark.postgresql
 def test_a_burst_is_measured_on_one_member_and_on_three(tmp_path):
     medians = medians_of(tmp_path, "burst")
 

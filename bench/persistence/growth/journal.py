@@ -1,0 +1,114 @@
+"""A PostgreSQL journal that grows by copies of one order, and counts what members ask of it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from bench.persistence.growth.app import TABLE, TYPE_NAME
+from node.journal.rows import type_id
+
+if TYPE_CHECKING:
+    from tests.support.servers.postgresql import Postgresql
+
+CLUSTER = "tenure"
+ID_DIGITS = 9
+COPIES_PER_REQUEST = 100_000
+
+_TYPE = type_id(CLUSTER, TYPE_NAME)
+# A checksum covers the lowest 32 bits of its stream's number, so it is valid for these copies.
+_COPY = f"""
+CREATE TEMPORARY TABLE copies AS
+SELECT n, id AS original, id + (n::bigint << 32) AS copy, lpad(n::text, {ID_DIGITS}, '0') AS label
+FROM tenure_journal_streams, generate_series(:first, :last) n
+WHERE type = {_TYPE} AND entity_id = :'original';
+INSERT INTO tenure_journal_streams
+SELECT copy, type, epoch, version, seq, erased, erased_by, label::bytea
+FROM copies JOIN tenure_journal_streams ON id = original;
+INSERT INTO tenure_journal_events SELECT copy, seq, kind, checksum, data
+FROM copies JOIN tenure_journal_events ON stream = original;
+INSERT INTO tenure_journal_values SELECT copy, checksum, key, data
+FROM copies, LATERAL (SELECT * FROM tenure_journal_values WHERE stream = original ORDER BY key) v;
+INSERT INTO tenure_journal_marks SELECT copy, superseded, released, 0, false, false
+FROM copies JOIN tenure_journal_marks ON stream = original;
+INSERT INTO tenure_journal_batches (type, position, count, streams, firsts, lasts)
+SELECT {_TYPE}, n, 1, ARRAY[copy], ARRAY[seq], ARRAY[seq]
+FROM copies JOIN tenure_journal_events ON stream = original;
+INSERT INTO {TABLE} SELECT label, seq, state, error FROM copies, {TABLE} WHERE id = :'original';
+INSERT INTO {TABLE}_map SELECT label, key, value FROM copies, {TABLE}_map WHERE id = :'original';
+INSERT INTO tenure_projections_marks
+SELECT cluster, name, label::bytea, form, log, changes, has_moved
+FROM copies, tenure_projections_marks WHERE entity_id = :'original';"""
+
+# A compaction has just passed the copies, as it would have passed real orders.
+_SETTLE = f"""
+INSERT INTO tenure_journal_sweeps (type, garbage, at_us, horizon, reached, newest, kept, supersedes)
+SELECT id, 0, extract(epoch FROM now()) * 1e6, position, position, position, :count, true
+FROM tenure_journal_types WHERE id = {_TYPE}
+ON CONFLICT (type) DO UPDATE SET kept = excluded.kept;
+VACUUM ANALYZE;"""
+
+_COST = """
+SELECT coalesce(sum(shared_blks_hit + shared_blks_read), 0), coalesce(sum(calls), 0)
+FROM pg_stat_statements JOIN pg_database ON oid = dbid
+WHERE datname = :'name' AND userid = 'app'::regrole"""
+
+
+class Cost(NamedTuple):
+    buffers: float
+    requests: float
+
+    def since(self, earlier: Cost, per: float = 1) -> Cost:
+        return Cost(*((now - then) / per for now, then in zip(self, earlier, strict=True)))
+
+
+def order_id(number: int) -> str:
+    return f"{number:0{ID_DIGITS}}"
+
+
+def count_statements(server: Postgresql) -> None:
+    """Restart the server with the extension that `GrownJournal.cost` reads."""
+    server.ask("ALTER SYSTEM SET shared_preload_libraries = pg_stat_statements")
+    server.restart()
+    server.ask("CREATE EXTENSION pg_stat_statements")
+
+
+class GrownJournal:
+    """A database for the orders 0 to `size - 1`. Leases have another, so they are not counted."""
+
+    def __init__(self, server: Postgresql, name: str, size: int) -> None:
+        self.name = name
+        self.size = size
+        self.url = f"{server.url().removesuffix('app')}{name}?sslmode=disable"
+        self.lease_url = self.url.replace("?", "_leases?")
+        self._server = server
+
+    def create(self) -> None:
+        for database in (self.name, f"{self.name}_leases"):
+            self._server.ask(f"CREATE DATABASE {database} OWNER app")
+
+    def reserve_positions(self) -> None:
+        """Leave room for the copies before the first order, so that the table has read them."""
+        row = f"{_TYPE}, '{CLUSTER}', '{TYPE_NAME}', {self.size}"
+        self.ask(f"INSERT INTO tenure_journal_types VALUES ({row})")
+
+    def shows_cents(self, entity_id: str, cents: int) -> bool:
+        """Return whether the table has this state of an order."""
+        if self.ask(f"SELECT to_regclass('{TABLE}')") != [TABLE]:
+            return False
+        found = self.ask(f"SELECT state ->> 'cents' FROM {TABLE} WHERE id = :'id'", id=entity_id)
+        return found == [str(cents)]
+
+    def copy_first_order(self) -> None:
+        """Add the other orders while no member runs. They have no receipts, as after a day."""
+        for first in range(1, self.size, COPIES_PER_REQUEST):
+            last = min(first + COPIES_PER_REQUEST, self.size) - 1
+            self.ask(_COPY, original=order_id(0), first=first, last=last)
+        self.ask(_SETTLE, count=self.size)
+
+    def cost(self) -> Cost:
+        """Return the sum over all requests of members and commands so far."""
+        (line,) = self._server.ask(_COST, name=self.name)
+        return Cost(*map(float, line.split("|")))
+
+    def ask(self, sql: str, **variables: object) -> list[str]:
+        return self._server.ask(f"\\connect {self.name}\n{sql}", **variables)
