@@ -5,12 +5,13 @@ order with a map, `history=` and `table=`. SQL then copies its rows, as if this 
 all orders. The members start again, and add waiting jobs across the range of ids.
 
 `pg_stat_statements` counts the requests to the journal's database and the buffers that they touch.
-Leases are in another database. Except for `check`, the counts include the members' periodic work.
+Leases are in another database. The counts include the members' periodic work, unless stated.
 
 - `list` is `tenure work list --status waiting`, the cheapest of five runs.
 - `restart` is a rolling restart and its next minute. `idle` is the mean of the three minutes after.
 - `write` starts a dormant order, changes it and updates its table: the lowest of five means.
-- `repair` is a dry run of `tenure state repair` for the period of those writes.
+- `repair` is a dry run of `tenure state repair` for the period of those writes. The requests
+  that idle members make in the same time are subtracted.
 - `check` is `tenure check --trial-s 0.001`, which leaves no time for states. No member runs.
 """
 
@@ -44,7 +45,7 @@ SIZES: flags.Sizes = {
 ROUNDS = 5
 IDLE_MINUTES = 3
 RATIO_MAX = 2
-ENTITIES_PER_REQUEST_MIN = 500
+REPAIR_ENTITIES = 500  # dormant ones, per request
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -84,11 +85,14 @@ class _Side:
         self.shop = shop
         self.costs: dict[str, Cost] = {}
         self.found: dict[str, int] = {}
+        self.took_s: dict[str, float] = {}
 
     @contextlib.contextmanager
     def counting(self, operation: str, per: int = 1) -> Iterator[None]:
         before = self.shop.journal.cost()
+        began_at = time.monotonic()
         yield
+        self.took_s[operation] = (time.monotonic() - began_at) / per
         cost = self.shop.journal.cost().since(before, per)
         self.costs[operation] = min(cost, self.costs.get(operation, cost))
 
@@ -132,7 +136,15 @@ def _rows(pair: list[_Side], jobs: int, written: int) -> list[Row]:
         for unit, few, many in costs:
             metric = Metric(f"{operation}_{unit}", "×", f"{many:,.0f} / {few:,.0f}", RATIO_MAX)
             rows.append(metric.row([many / few], 1))
-    size, repair = large.shop.journal.size, large.costs["repair"]
-    note = f"per request: {size:,} / {repair.requests:,.0f}, with {repair.buffers:,.0f} buffers"
-    metric = Metric("repair_entities", "", note, ENTITIES_PER_REQUEST_MIN, at_least=True)
-    return [*rows, metric.row([size / repair.requests], 1)]
+    return [*rows, _repair_row(large)]
+
+
+def _repair_row(side: _Side) -> Row:
+    cost, took_s = side.costs["repair"], side.took_s["repair"]
+    idle = side.costs["idle"].requests * took_s / side.took_s["idle"]
+    note = (
+        f"per {REPAIR_ENTITIES} entities; {cost.requests:,.0f} in {took_s:.0f} s less {idle:,.0f} "
+        f"of idle members, with {cost.buffers:,.0f} buffers"
+    )
+    share = (cost.requests - idle) * REPAIR_ENTITIES / side.shop.journal.size
+    return Metric("repair_requests", "", note, 1).row([share], 1)
