@@ -156,3 +156,26 @@ async def test_the_calls_of_a_waiting_job_are_examined_once_a_day(connect, sql, 
 @pytest.mark.core
 async def test_an_erased_stream_can_be_removed(connect):
     await check_pruning_of_erased_streams(connect())
+
+
+@pytest.mark.core
+async def test_neither_a_restart_nor_a_day_makes_a_write_sweep_all_streams(connect, sql, count):
+    async def rewrite(heads):
+        heads = await claim_all(journal, [head.name for head in heads])
+        await journal.append([commit(head, b"x", b"y", superseded=head.seq + 1) for head in heads])
+
+    journal = connect()
+    heads = await claim_all(journal, names(400))
+    await rewrite(heads)
+    await compact(journal, 100)
+    for change in ("SELECT", "SELECT", "UPDATE tenure_journal_sweeps SET at_us = 0"):
+        sql(change)
+        journal = connect()  # the positions jump
+        await rewrite(heads[:1])
+        assert await journal.compact(100) < 100
+    await rewrite(heads)
+    await compact(journal, 100)
+    assert count("batches") == [1]
+    await write(journal, await claim(journal), erases=True)
+    sql("UPDATE tenure_journal_sweeps SET at_us = 0")
+    assert await journal.compact(100) >= 400
