@@ -1,12 +1,14 @@
 """`tenure migrate`: bring all stored entities of a type to the current version, page by page.
 
-It keeps no position: each entity's own version shows whether it is done.
+It stores no position: each entity's own version shows whether it is done. `--after` only saves
+reading those again.
 """
 
 from __future__ import annotations
 
 import argparse
 import json
+import shlex
 import sys
 import time
 from collections import Counter
@@ -31,6 +33,7 @@ def add_migrate_arguments(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="try each migration, and all work and feeds; change nothing",
     )
+    add("--after", metavar="ID", help="continue an interrupted run, as its last report says")
     text = "for --dry-run before a deploy: import the type from here, and read the journal directly"
     add("--app", metavar="MODULE", help=text)
     add("--journal", metavar="URL", help="for --app; also TENURE_JOURNAL or --config")
@@ -46,7 +49,7 @@ def run_pages(arguments: argparse.Namespace, page_after: Callable[[str | None], 
     def progress() -> str:
         return f"{versions.total()} read, {migrated} {verb}, {failed} failed"
 
-    for page in paced(page_after, progress):
+    for page in paced(page_after, progress, arguments.after):
         versions.update(page["versions"])
         migrated += page["migrated"]
         failed += len(page["failed"])
@@ -63,17 +66,31 @@ def run_pages(arguments: argparse.Namespace, page_after: Callable[[str | None], 
     return FAILED if failed else OK
 
 
-def paced(page_after: Callable[[str | None], Json], progress: Callable[[], str]) -> Iterator[Json]:
-    """Yield the pages of a type, with reports and pauses between them."""
-    after, shown_at = None, time.monotonic()
+def paced(
+    page_after: Callable[[str | None], Json],
+    progress: Callable[[], str],
+    after: str | None,
+    is_caught_up: Callable[[], bool] = lambda: True,
+) -> Iterator[Json]:
+    """Yield the pages of a type, with reports and pauses between them.
+
+    `is_caught_up` tells whether the caller has finished all pages so far.
+    """
+    finished = after
+    shown_at = time.monotonic()
+    if after is not None:
+        note(f"this run and its totals leave out the ids up to {after!r}")
     while True:
         began_at = time.monotonic()
         yield (page := page_after(after))
         if (after := page["next"]) is None:
             return
+        if is_caught_up():
+            finished = after
         if (now := time.monotonic()) >= shown_at + PROGRESS_EVERY_S:
             shown_at = now
-            note(f"{progress()}; at {after!r}")
+            hint = f"; if interrupted, pass --after={shlex.quote(finished)}" if finished else ""
+            note(progress() + hint)
         time.sleep(min(now - began_at, PAUSE_MAX_S))  # callers have the journal to themselves
 
 

@@ -26,10 +26,10 @@ _USAGES = {
     "repair": (
         (
             "TYPE [MODULE:FUNCTION] --since TIME --until TIME --method NAME, or TYPE "
-            "MODULE:FUNCTION [--at TIME]; and [--dry-run] [--label TEXT]; with a function, "
-            "also [--include-changed]"
+            "MODULE:FUNCTION [--at TIME]; and [--dry-run] [--label TEXT] [--after ID]; with a "
+            "function, also [--include-changed]"
         ),
-        {"file", "at", "dry_run", "label", "include_changed", *_PERIOD},
+        {"file", "at", "dry_run", "label", "after", "include_changed", *_PERIOD},
     ),
 }
 
@@ -52,6 +52,7 @@ def add_state_arguments(parser: argparse.ArgumentParser) -> None:
     add("--method", metavar="NAME", action="append", help=text)
     text = "for repair with a function: also take the states that may be correct by now"
     add("--include-changed", action="store_true", default=None, help=text)
+    add("--after", metavar="ID", help="for repair: continue a run, as its last report says")
     add("--limit", metavar="N", type=int, help="for history: print only the latest changes (all)")
     text = "for repair: show counts and sample differences; change nothing"
     add("--dry-run", action="store_true", default=None, help=text)

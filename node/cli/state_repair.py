@@ -27,6 +27,7 @@ SAMPLES = 5
 BATCH_BYTES = 512 << 10
 BATCH_FIRST, BATCH_MAX = 8, 128  # entities
 BATCH_S = 2.0  # a batch shrinks if it takes longer, as with long histories
+GATHERED_PAGES_MAX = 25  # an interrupted run reads them again
 REPORT_EVERY_S = 5.0
 _REPEATED = (409, 504)  # after an unknown outcome, the next read shows the repair's name
 _OUTCOMES = ("repaired", "unchanged", "already", "skipped", "failed")
@@ -107,11 +108,17 @@ class Repair:
         """Gather the ids of sparse pages, because the entities of a batch share their requests."""
         since = self._arguments.since
         ids: list[str] = []
-        for page in paced(lambda after: self._ask("ids", after=after, since=since), self._progress):
+        pages = paced(
+            lambda after: self._ask("ids", after=after, since=since),
+            self._progress,
+            self._arguments.after,
+            is_caught_up=lambda: not ids,
+        )
+        for number, page in enumerate(pages, 1):
             self._tally["unchanged"] += page.get("unchanged", 0)
             ids += page["ids"]
             is_sparse = page.get("unchanged") and len(ids) < BATCH_MAX
-            if not is_sparse or page["next"] is None:
+            if not is_sparse or page["next"] is None or number % GATHERED_PAGES_MAX == 0:
                 self._repair_all(ids)
                 ids = []
 

@@ -1,5 +1,7 @@
 """A repair of a period passes over the entities that have not changed since its start."""
 
+import re
+
 import pytest
 
 from node.journal.memory import MemoryJournal
@@ -81,3 +83,19 @@ def test_no_touched_entity_is_passed_over(depot, monkeypatch, is_custom, scanned
 @pytest.mark.parametrize("beginning", [b"", b"\xc1", b"\x94\x01", b"\x94\xc1\1\1", b"\x94\1\1\xa0"])
 def test_a_damaged_record_leads_to_no_state(beginning):
     assert next_seq_of(beginning) is None
+
+
+def test_continuing_from_any_report_misses_no_gathered_entity(depot, monkeypatch):
+    monkeypatch.setattr(touched, "SCANNED_STREAMS", 2)
+    monkeypatch.setattr("node.cli.migrate.PROGRESS_EVERY_S", 0)
+    monkeypatch.setattr("node.cli.state_repair.GATHERED_PAGES_MAX", 3)
+    for name in "0123456789":
+        depot.call(name, "reweigh", 1)
+    since = depot.now()
+    for name in "27":
+        depot.call(name, "add", 100)
+    order = since, depot.now(), "add", "--dry-run"
+    reports = set(re.findall(r"(\d) would be repaired.* (--after=\S+)", undo(depot, *order)))
+    assert {done for done, _ in reports} == {"0", "1", "2"}
+    for done, flag in sorted(reports):
+        assert f": {2 - int(done)} would be" in undo(depot, *order, flag).rpartition("migrated")[2]

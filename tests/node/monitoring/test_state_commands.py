@@ -232,3 +232,14 @@ def test_a_time_of_day_is_read_as_it_was_meant_or_refused(site):
     assert "'09-15'" in edit(2, shifts={"early": ["06:00", "09-15"]})
     edit(0, opens="09:30")
     assert site.call("shop", "show") == "09.30 09:30:00"
+
+
+def test_migrate_continues_where_its_report_says(site, monkeypatch):
+    monkeypatch.setattr("node.persistence.state.stored_states.PAGE_STREAMS", 2)
+    monkeypatch.setattr("node.cli.migrate.PROGRESS_EVERY_S", 0)
+    for name in ("ann b", "cy"):
+        site.call(name, "open")
+    site.deploy(CENTS)
+    assert "pass --after='ann b'" in site.run("migrate", "migrated", "--dry-run")
+    assert "found 1 of version 1; 1 migrated" in site.run("migrate", "migrated", "--after=ann b")
+    assert "2 of version 1, 1 of version 3" in site.run("migrate", "migrated", "--dry-run")
