@@ -5,7 +5,6 @@ Each command is read from the manual, and only its placeholders are replaced.
 
 import contextlib
 import random
-import re
 import signal
 import threading
 from collections import Counter
@@ -17,21 +16,16 @@ import pytest
 from node import BlockingClient
 from node.cli.entry import main
 from tests.docs import wallets_app
-from tests.docs.pages import block, page
+from tests.docs.pages import block, quoted
 from tests.docs.wallets_app import Order, Wallet, path
 from tests.processes.test_history import start
 from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
+RUNBOOK = "docs/runbook.md"
 BUSY = [f"busy{number}" for number in range(4)]
 ORDERS = {str(number): 100 + number for number in range(10)}
-
-
-def quoted(beginning):
-    """Return the runbook's only command or flag with this beginning."""
-    (found,) = re.findall(rf"(?m)(?:^|`)({beginning}[^`\n]*)", page("docs/runbook.md"))
-    return found
 
 
 def filled(text, **values):
@@ -142,7 +136,9 @@ def test_a_repair_of_a_generous_period_in_which_right_and_wrong_calls_alternate(
                 for name in ("new", *BUSY):
                     drill.send(Wallet, name, "deposit", 7)
                 drill.go_on()
-            command = filled(quoted("tenure state repair TYPE --since"), END=now(), **values)
+            command = filled(
+                quoted(RUNBOOK, "tenure state repair TYPE --since"), END=now(), **values
+            )
             assert ": 5 would be repaired" in drill.run(*command, "--dry-run")
             assert ": 5 repaired" in drill.run(*command)
             assert "5 repaired before" in drill.run(*command)
@@ -152,7 +148,7 @@ def test_a_repair_of_a_generous_period_in_which_right_and_wrong_calls_alternate(
 def test_a_repair_that_is_repeated_with_a_function_and_a_longer_period(drill):
     for module in ("drill_fix", "drill_renamed"):
         path(f"{module}.py").write_text(block("docs/history.md", "correct"))
-    command = quoted("tenure state repair TYPE --since").removesuffix("MODULE:FUNCTION")
+    command = quoted(RUNBOOK, "tenure state repair TYPE --since").removesuffix("MODULE:FUNCTION")
     with drill.running():
         drill.open("idle", *BUSY)
         with drill.traffic():
@@ -176,7 +172,7 @@ def test_a_repair_that_is_repeated_with_a_function_and_a_longer_period(drill):
 
 def test_a_second_repair_without_a_period(drill):
     function = {"MODULE:FUNCTION": f"{wallets_app.__name__}:remove_bonus"}
-    command = filled(quoted("tenure state repair TYPE MODULE"), **function)
+    command = filled(quoted(RUNBOOK, "tenure state repair TYPE MODULE"), **function)
     with drill.running():
         drill.switch("bug")
         drill.open("idle", *BUSY)
@@ -192,7 +188,7 @@ def test_a_second_repair_without_a_period(drill):
 
 
 def test_a_restore(drill):
-    hold = filled(quoted("--hold-timers-until"), TIME=now(hours=1))
+    hold = filled(quoted(RUNBOOK, "--hold-timers-until"), TIME=now(hours=1))
     with drill.running(*hold):  # so the deadlines pass during the outage, on any machine
         with drill.traffic():
             for name in (*ORDERS, "forgotten"):
@@ -229,7 +225,7 @@ def test_a_bulk_retry(drill):
             block_until(lambda: len(failed()) == len(ORDERS) + 1)
             drill.switch("outage")
             for _ in range(2):
-                drill.run(*filled(quoted("tenure work retry order --status")))
+                drill.run(*filled(quoted(RUNBOOK, "tenure work retry order --status")))
                 drill.await_charges()
             assert ["refund" in each for each in failed()] == [True]
         drill.audit()

@@ -269,7 +269,6 @@ def own_server():
         yield started
 
 
-@pytest.mark.core
 @pytest.mark.parametrize("query", ["", "schema=journal"])
 async def test_documented_backup_and_restore(connect, own_server, tmp_path, query):
     def documented(marker):

@@ -1,0 +1,287 @@
+"""The manual's procedures, one after another, on one cluster and one database under traffic.
+
+Settings and commands are read from the manual. Only addresses and placeholders are replaced.
+Where a stage does damage, the audit must report it before the remedy, and nothing afterwards.
+"""
+
+import contextlib
+import json
+import os
+import re
+import time
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from node import BlockingClient
+from tests.docs.pages import block, quoted
+from tests.postgresql.first_year import payouts_app
+from tests.postgresql.first_year.books import (
+    SHOPS,
+    Books,
+    billed_nights,
+    call,
+    expected,
+    poll,
+    read_all,
+)
+from tests.postgresql.production_site import BACKUPS, HOSTS, LOG, PAGE, Site, shell
+from tests.support.servers.pgbouncer import PgBouncer
+from tests.support.servers.postgresql import Postgresql, find_programs
+from tests.support.waiting import PATIENCE_S
+
+__all__ = ["shell"]
+
+pytestmark = [
+    pytest.mark.postgresql,
+    pytest.mark.alone,
+    pytest.mark.linux("binds further loopback addresses"),
+]
+
+COPIES = "docs/database-copies.md"
+RUNBOOK = "docs/runbook.md"
+DRILL_HOST = "127.0.0.4"
+NEW_PASSWORD = "an0ther $ecret"
+OFFER_S = PATIENCE_S
+
+# Each edit is a text of the application, and the text that a release has in its place.
+FIELD = ("    under_way: int = 0\n", '    under_way: int = 0\n    last_paid: str = ""\n')
+USE_OF_FIELD = ("self.payment.start(", "self.state.last_paid = purpose; self.payment.start(")
+BUG = ("cents  # a sale", "cents * 100  # a sale")
+NEW_KEY = ('"nightly"', '"billing"')
+
+
+def test_an_applications_first_year(year):
+    for stage in (
+        year.add_a_field_and_roll_back,
+        year.repair_a_bad_release,
+        year.rename_a_schedule,
+        year.maintain_the_database,
+        year.back_up_and_practise,
+    ):
+        with year.books.traffic():
+            stage()
+        year.verify()
+    year.restore()
+    year.verify()
+    year.falsify_the_banks_records()
+
+
+@pytest.fixture
+def own_server():
+    with Postgresql(tcp=True, durable=True) as started:
+        yield started
+
+
+@pytest.fixture
+def year(own_server, shell, tmp_path, monkeypatch, capsys):
+    (tmp_path / "bank").mkdir()
+    monkeypatch.setenv("BANK", str(tmp_path / "bank"))
+    monkeypatch.setenv("HOLD_UNTIL", now(hours=1))
+    monkeypatch.setenv("PATH", str(find_programs()), prepend=os.pathsep)
+    monkeypatch.delenv("PGCONNECT_TIMEOUT")  # the members have only the manual's settings
+    monkeypatch.syspath_prepend(tmp_path)
+    site = Site(shell, own_server.url(), capsys)
+    site.install(payouts_app)
+    site.run(site.shown("start").splitlines()[0])
+    site.start()
+    with contextlib.ExitStack() as pooling, site.client(BlockingClient) as client:
+        books = Books(client)
+        books.send_to_all("deposit", 1_000_000)
+        books.send_to_all("offer", "bonus", 5000, 365 * 86_400.0)  # these jobs wait all year
+        yield Year(site, shell, own_server, books, pooling)
+        site.stop(*HOSTS)
+
+
+def now(**later):
+    return (datetime.now(UTC) + timedelta(**later)).isoformat()
+
+
+def replaced(text, *edits):
+    for old, new in edits:
+        assert text.count(old) == 1, old
+        text = text.replace(old, new)
+    return text
+
+
+class Year:
+    def __init__(self, site, shell, server, books, pooling):
+        self.site = site
+        self.shell = shell
+        self.server = server
+        self.books = books
+        self.pooling = pooling
+        self.pooler = PgBouncer(server, NEW_PASSWORD)
+
+    def add_a_field_and_roll_back(self):
+        assert re.search("(?i)warning.*last_paid", self.check(FIELD, USE_OF_FIELD))
+        self.roll()
+        self.books.send_to_all("pay_out", "with the field", 10)
+        assert "last_paid" in self.check(code=1)  # the first release can no longer read the shops
+        assert "last_paid" not in self.check(FIELD)
+        self.roll()
+        for name in SHOPS:
+            assert json.loads(self.run(f"tenure state get year-shop/{name}"))["state"]["last_paid"]
+
+    def repair_a_bad_release(self):
+        period = {"START": now(minutes=-10)}  # generous: it includes each wallet's first call
+        for release in ([FIELD, BUG], [FIELD]):
+            self.check(*release)
+            self.roll()
+        period["END"] = now()
+        damage = self.books.audit()
+        assert list(damage) == ["wrong balances"]
+        assert list(damage["wrong balances"]) == SHOPS
+        Path("year_fixes.py").write_text(block("docs/history.md", "recompute"))
+        names = {"TYPE": "year-wallet", "METHOD": "deposit", **period}
+        names["MODULE:FUNCTION"] = "year_fixes:recompute"
+        repair = quoted(RUNBOOK, "tenure state repair TYPE --since[^`\n]*MODULE:FUNCTION")
+        self.run(f"{repair} --dry-run", **names)
+        assert self.books.audit() == damage
+        for _ in range(2):
+            self.run(repair, **names)
+            assert self.books.audit() == {}
+
+    def rename_a_schedule(self):
+        self.check(FIELD, NEW_KEY)
+        self.roll()
+        self.books.pass_a_night()
+        assert quoted(RUNBOOK, "still runs the schedule") in LOG.read_text()
+        listing, cancel = block(RUNBOOK, "cancel-schedule").splitlines()
+        for command in ("tenure work list", listing):
+            listed = self.run(command, wallet="year-shop")
+            assert sorted(re.findall(r"year-shop/(\w+) .*orphaned", listed)) == SHOPS, listed
+        self.run(cancel, wallet="year-shop")
+        assert "year-shop/" not in self.run(listing, wallet="year-shop")
+        self.books.pass_a_night()
+        damage = self.books.audit()
+        assert list(damage) == ["wrong balances", "billed twice"]
+        for name, night in damage["billed twice"]:
+            self.books.send("refund", name, night)
+
+    def maintain_the_database(self):
+        pids = self.site.member_pids()
+        self.server.restart()
+        self.books.go_on()
+        self.server.ask("ALTER ROLE app PASSWORD :'password'", password=NEW_PASSWORD)
+        assert "password" in self.site.run(self.site.verifications()[1], code=1)
+        self.site.save_password(NEW_PASSWORD)
+        self.server.restart()  # no connection with the old password remains
+        self.verify()
+        assert self.site.member_pids() == pids
+        self.pooling.enter_context(self.pooler)
+        settings = Path("cluster.toml")
+        ports = (f":{self.server.port}/", f":{self.pooler.port}/")
+        settings.write_text(replaced(settings.read_text(), ports))
+        self.check(FIELD, NEW_KEY)
+        self.roll()
+
+    def back_up_and_practise(self):
+        books = self.books
+        books.send_to_all("offer", "discount", 70, OFFER_S)
+        self.offers_end_at = time.monotonic() + OFFER_S
+        Path("bank/outage").touch()
+        books.send_to_all("pay_out", "unfinished in the backup", 40)
+        self.backed_up = len(books.log)
+        self.run_with_login("postgresql-backup")
+        # The backup may also have the one request whose reply is on its way.
+        lengths = range(self.backed_up, len(books.log) + 2)
+        Path("bank/outage").unlink()
+        books.send_to_all("approve", "discount")
+        with self.drill() as copy:
+            nights = billed_nights(copy)
+            possible = [expected(books.log[:length], nights)[0] for length in lengths]
+            poll(lambda: read_all(copy, "cents") in possible, "the backup's balances")
+            for name in SHOPS:  # production's audit would find these
+                call(copy, "pay_out", name, "only in the drill", 900)
+            self.verify()
+            assert billed_nights(copy) == nights
+
+    @contextlib.contextmanager
+    def drill(self):
+        self.server.ask(quoted(COPIES, "CREATE DATABASE"))
+        restore = self.site.shown("drill-restore", page=COPIES)
+        *keys, start = self.site.shown("drill", page=COPIES).splitlines()
+        start = f"exec {start} --host {DRILL_HOST} --http {self.site.http(DRILL_HOST)}"
+        member = self.shell("\n".join([self.login(), restore, *keys, "unset BANK", start]))
+        poll(lambda: self.site.is_ready(DRILL_HOST), "the drill's member is ready")
+        (url,) = re.findall("COPY_URL='(.*)'", restore)
+        options = {"client_key": "drill-client.key", "connect_timeout_s": PATIENCE_S}
+        with BlockingClient(store=url, **options) as client:
+            yield client
+        member.terminate()
+        assert member.wait(PATIENCE_S) == 0
+
+    def restore(self):
+        books = self.books
+        self.site.stop(*HOSTS)
+        self.pooling.close()
+        self.server.ask(block(BACKUPS, "postgresql-replace"))
+        self.run_with_login("postgresql-restore")
+        self.pooling.enter_context(self.pooler)
+        self.site.start("start-held", BACKUPS)
+        poll(lambda: time.monotonic() > self.offers_end_at, "only the hold keeps the offers")
+        assert list(books.audit()) == ["wrong balances", "extra payments"]
+        books.send_again(self.backed_up - 30)
+        self.book_the_lost_nights()
+        with books.traffic():
+            self.roll()
+            self.run(block(BACKUPS, "end-hold"), TYPE="year-shop")
+            books.send_to_all("approve", "bonus")
+
+    def book_the_lost_nights(self):
+        damage = self.books.audit()
+        assert list(damage) == ["extra payments"]
+        for name in SHOPS:
+            paid = [purpose for shop, purpose, _ in damage["extra payments"] if shop == name]
+            # The schedule itself repeats the first one.
+            for night in sorted(int(each.removeprefix("night ")) for each in paid)[1:]:
+                self.books.send("bill", name, night)
+
+    def falsify_the_banks_records(self):
+        """No stage has lost or doubled a payout, so show that the audit would notice."""
+        self.books.log.append(("pay_out", "a", "never sent", 1))
+        payouts_app.pay("another key", "b", "bonus", 5000)
+        assert self.books.audit() == {
+            "wrong balances": {"a": 1},
+            "missing payments": [("a", "never sent", 1)],
+            "extra payments": [("b", "bonus", 5000)],
+        }
+
+    def verify(self):
+        """Audit the money and the bank, and check that the cluster and its schedules work."""
+
+        def is_table_current():
+            rows = self.server.ask("\\connect app\nSELECT id, state FROM wallets ORDER BY id")
+            balances = read_all(self.books.client, "cents")
+            return rows == [f"{name}|{cents}" for name, cents in balances.items()]
+
+        self.books.pass_a_night()
+        assert self.books.audit() == {}
+        poll(is_table_current, "the SQL table has the balances")
+        self.site.settled_host()
+        for command in self.site.verifications():
+            self.site.run(command)
+
+    def check(self, *edits, code=0):
+        """Install the first release with these edits, and return what `tenure check` prints."""
+        Path("app.py").write_text(replaced(Path(payouts_app.__file__).read_text(), *edits))
+        return self.site.run(quoted(PAGE, "tenure check --config cluster.toml(?=`)"), code)
+
+    def roll(self):
+        for host in HOSTS:
+            self.site.restart(host)
+            self.books.send_to_all("deposit", 25)  # each mix of releases gets calls
+
+    def run(self, command, **placeholders):
+        words = [placeholders.get(word, word) for word in command.split()]
+        config = [] if "--config" in words else ["--config", "cluster.toml"]
+        return self.site.run(" ".join(words + config))
+
+    def login(self):
+        return self.site.shown("postgresql-login", page=BACKUPS)
+
+    def run_with_login(self, marker):
+        script = self.login() + self.site.shown(marker, page=BACKUPS)
+        assert self.shell(script).wait(PATIENCE_S) == 0
