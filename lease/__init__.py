@@ -50,11 +50,8 @@ _HOME_OF = {
     "from_url": "lease.urls",
 }
 
-if not TYPE_CHECKING:  # a type checker cannot evaluate this, and reads the imports above
-    __all__ = sorted(_HOME_OF)
 
-
-def __getattr__(name: str) -> object:
+def _load(name: str) -> object:
     if name not in _HOME_OF:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     return getattr(importlib.import_module(_HOME_OF[name]), name)
@@ -62,3 +59,9 @@ def __getattr__(name: str) -> object:
 
 def __dir__() -> list[str]:
     return sorted([*globals(), *_HOME_OF])
+
+
+# A type checker reads the imports above. It would accept every name if it saw `__getattr__`.
+if not TYPE_CHECKING:
+    __all__ = sorted(_HOME_OF)
+    __getattr__ = _load

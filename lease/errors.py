@@ -19,6 +19,10 @@ if TYPE_CHECKING:
 class LeaseError(Exception):
     """The base of this package's errors. Invalid settings raise ValueError instead."""
 
+    def __reduce__(self) -> tuple[object, ...]:
+        # By default, pickle calls the constructor with the message, which a subclass may not take.
+        return type(self).__new__, (type(self), *self.args), {**vars(self), "args": self.args}
+
 
 class WriteConflict(LeaseError):  # noqa: N818  # an expected result, not a failure
     """The write was based on an outdated version and was not applied.

@@ -27,6 +27,7 @@ from typing import Any, ClassVar
 
 from lease.connections.credentials import SecretFile, TlsFiles
 from lease.connections.http_pool import Priority
+from lease.delays import Delay, seconds
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.etcd_client import NOT_FOUND, REQUEST_TIMEOUT_S, EtcdClient, RefusedError, text
 from lease.host_clock import boot_time_s
@@ -71,9 +72,10 @@ class EtcdStore(LeaseStore):
         user: str | None = None,
         password: str | SecretFile | None = None,
         ssl_context: ssl.SSLContext | TlsFiles | None = None,
-        request_timeout_s: float = REQUEST_TIMEOUT_S,
+        request_timeout_s: Delay = REQUEST_TIMEOUT_S,
         known_as: str | None = None,
     ) -> None:
+        request_timeout_s = seconds(request_timeout_s)
         self._client = EtcdClient(
             endpoints,
             unavailable=self._unavailable,

@@ -15,6 +15,7 @@ from collections.abc import Callable
 from typing import Self
 
 from lease.backoff import DELAY_MIN_S
+from lease.delays import Delay, seconds
 from lease.errors import LeaseUnavailableError
 from lease.events import LeaseLost
 from lease.guarded_block import GuardedBlock
@@ -130,8 +131,9 @@ class Lease:
         """Release the lease."""
         await self._block.exit(self, error)
 
-    async def wait_for_change(self, within_s: float) -> None:
+    async def wait_for_change(self, within_s: Delay) -> None:
         """After `acquire` has returned False, wait at most `within_s` for a chance to succeed."""
+        within_s = seconds(within_s)
         await asyncio.sleep(min(DELAY_MIN_S, within_s))
         keeper, record = self._keeper, self.record
         if keeper is None or record is None:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
+from lease.delays import Delay, seconds
 from lease.record import MAX_TTL_S
 
 
@@ -20,7 +22,24 @@ class LeaseSettings:
     acquire_retry_interval_s: float = 5.0  # poll interval when the store reports no change
     acquire_retries: int = 3  # consecutive lost races before an attempt is denied
 
+    if TYPE_CHECKING:  # The constructor takes more types than the fields keep.
+
+        def __init__(
+            self,
+            *,
+            name: str,
+            owner: str,
+            ttl_s: Delay,
+            renewal_s: Delay = 0.0,
+            margin_s: Delay = 0.0,
+            drain_s: Delay = 0.0,
+            acquire_retry_interval_s: Delay = 5.0,
+            acquire_retries: int = 3,
+        ) -> None: ...
+
     def __post_init__(self) -> None:
+        for field in ("ttl_s", "renewal_s", "margin_s", "drain_s", "acquire_retry_interval_s"):
+            object.__setattr__(self, field, seconds(getattr(self, field)))
         for field in ("name", "owner"):
             _check_text(field, getattr(self, field))
         _check_seconds("ttl_s", self.ttl_s)

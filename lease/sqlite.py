@@ -24,6 +24,7 @@ from typing import Any, ClassVar, Generic, TypeVar
 
 from lease.connections.fingerprints import file_fingerprint
 from lease.connections.store_thread import StoreThread
+from lease.delays import Delay, seconds
 from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.host_clock import boot_time_s, clock_identity
 from lease.record import LeaseRecord, store_remaining_s
@@ -126,8 +127,9 @@ class SqliteStore(LeaseStore):
     poll_interval_s: ClassVar[float] = 0.02
 
     def __init__(
-        self, path: str | os.PathLike[str], *, request_timeout_s: float = REQUEST_TIMEOUT_S
+        self, path: str | os.PathLike[str], *, request_timeout_s: Delay = REQUEST_TIMEOUT_S
     ) -> None:
+        request_timeout_s = seconds(request_timeout_s)
         self.path = checked_place(path, "lease store")
         self._timeout_s = request_timeout_s
         self._had_lock_at = -math.inf

@@ -1,4 +1,4 @@
-"""Actors that run across processes. Start with `ActorSystem`, `Actor` and `on`.
+"""Actors that run across processes. Start with `Entity`, `command` and `Client`.
 
 This package exports the actor and cluster API. Test tools are in `node.testkit`, logging setup in
 `node.logs` and process tuning in `node.tuning`; import those modules explicitly. Names load on
@@ -130,6 +130,8 @@ if TYPE_CHECKING:
     from node.singletons.declaration import SingletonType as SingletonType
     from node.system.actor_system import ActorSystem as ActorSystem
 
+    __version__: str
+
 _HOMES = {
     "node.actors.actor": ("Actor", "Context", "Terminated", "on"),
     "node.actors.authority": ("Authority", "InstanceEndedError"),
@@ -229,12 +231,11 @@ _HOMES = {
 }
 _HOME_OF = {name: module for module, names in _HOMES.items() for name in names}
 
-if not TYPE_CHECKING:  # a type checker cannot evaluate this, and reads the imports above
-    __all__ = sorted(_HOME_OF)
 
-
-def __getattr__(name: str) -> object:
+def _load(name: str) -> object:
     """Load a public name at its first use. Raises AttributeError for others."""
+    if name == "__version__":
+        return importlib.import_module("lease.version").VERSION
     module = _HOME_OF.get(name)
     if module is None:
         if name in MOVED:
@@ -247,3 +248,13 @@ def __getattr__(name: str) -> object:
         raise
     globals()[name] = value
     return value
+
+
+def __dir__() -> list[str]:
+    return sorted({*globals(), *_HOME_OF, "__version__"})
+
+
+# A type checker reads the imports above. It would accept every name if it saw `__getattr__`.
+if not TYPE_CHECKING:
+    __all__ = sorted(_HOME_OF)
+    __getattr__ = _load

@@ -11,6 +11,10 @@ if TYPE_CHECKING:
 class TenureError(Exception):
     """Base class of tenure's errors."""
 
+    def __reduce__(self) -> tuple[object, ...]:
+        # By default, pickle calls the constructor with the message, which a subclass may not take.
+        return type(self).__new__, (type(self), *self.args), {**vars(self), "args": self.args}
+
 
 class SettingsError(TenureError, ValueError):
     """A setting is invalid. The message gives the setting, its value and how to fix it."""

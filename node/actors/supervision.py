@@ -9,9 +9,12 @@ import enum
 import math
 from collections import deque
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
+from lease import delays
 from lease.backoff import doubled_s
 from lease.connections.redaction import redact_store_urls
+from lease.delays import Delay
 from node.errors import ActorFailedError, TenureError
 from node.serialization.domain_errors import DomainError, for_asker
 
@@ -83,6 +86,17 @@ class Restart:
     backoff_max_s: float = 10.0
     starts_only: bool = False
 
+    if TYPE_CHECKING:  # The constructor takes more types than the fields keep.
+
+        def __init__(
+            self,
+            retries: int = 10,
+            within_s: Delay = 60.0,
+            backoff_s: Delay = 0.1,
+            backoff_max_s: Delay = 10.0,
+            starts_only: bool = False,
+        ) -> None: ...
+
     def __post_init__(self) -> None:
         if not isinstance(self.starts_only, bool):
             raise TypeError(f"Restart: starts_only={self.starts_only!r} must be True or False")
@@ -91,7 +105,8 @@ class Restart:
         if self.retries < 0:
             raise ValueError(f"Restart: retries={self.retries} must be 0 or more")
         for key in ("within_s", "backoff_s", "backoff_max_s"):
-            seconds = getattr(self, key)
+            seconds = delays.seconds(getattr(self, key))
+            object.__setattr__(self, key, seconds)
             if not isinstance(seconds, int | float) or isinstance(seconds, bool):
                 raise TypeError(f"Restart: {key}={seconds!r} must be a number of seconds")
             least = math.ulp(0.0) if key == "within_s" else 0.0

@@ -8,8 +8,9 @@ import threading
 import weakref
 from collections.abc import Callable, Iterator
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, Unpack, cast, overload
 
+from lease.delays import Delay, seconds
 from node.actors.keywords import by_keyword
 from node.actors.runtime import Runtime
 from node.actors.subscribing import TIMEOUT_S, After, Readable
@@ -27,6 +28,7 @@ from node.errors import ConnectError, DeadActorError, SendTimeoutError
 from node.feeds import topics
 from node.methods.proxies import BlockingProxies, Proxy, declaration_of
 from node.serialization.messages import AskOf
+from node.settings.options import ClientOptions
 from node.singletons.declaration import SingletonType, singleton_name
 
 if TYPE_CHECKING:
@@ -49,7 +51,7 @@ class BlockingClient:
     """
 
     @by_keyword('BlockingClient(seeds=["host:port"])')
-    def __init__(self, **settings: Any) -> None:
+    def __init__(self, **settings: Unpack[ClientOptions]) -> None:
         self.settings = client_settings(settings)
         self._locks: dict[int, threading.RLock] = {}  # reentrant, for signal handlers
         self._worker: Worker | None = None
@@ -57,10 +59,11 @@ class BlockingClient:
 
     @classmethod
     def from_environment(
-        cls, config: str | os.PathLike[str] | None = None, **settings: Any
+        cls, config: str | os.PathLike[str] | None = None, **settings: Unpack[ClientOptions]
     ) -> Self:
         """Create a client from `TENURE_*` variables and a TOML file; see `Client`."""
-        return cls(**configured(config, {}, os.environ) | settings)
+        merged: dict[str, Any] = {**configured(config, {}, os.environ), **settings}
+        return cls(**merged)
 
     def open(self) -> None:
         """Wait for a connection now, instead of at the first call. Raises `ConnectError`."""
@@ -163,26 +166,29 @@ class BlockingRef(Generic[M_contra]):
         self.path = path
         self._worker = worker
 
-    def tell(self, message: M_contra, timeout_s: float = 5.0) -> None:
+    def tell(self, message: M_contra, timeout_s: Delay = 5.0) -> None:
         """Send a message, and wait until a member has it, so that the process may end at once.
 
         After `timeout_s` this logs a warning and returns, and the message stays queued. Until it
         has left, further tells to the same type do the same without waiting. `send` raises instead.
         """
+        timeout_s = seconds(timeout_s)
         worker = self._worker()
         worker.call(
             lambda it: self._ref(it).hand_off(message, timeout_s), timeout_s, SendTimeoutError
         )
 
-    def send(self, message: M_contra, timeout_s: float | None = None) -> None:
+    def send(self, message: M_contra, timeout_s: Delay | None = None) -> None:
         """Send a message with backpressure."""
+        timeout_s = seconds(timeout_s)
         worker = self._worker()
         worker.call(
             lambda it: self._ref(it).send(message, None, timeout_s), timeout_s, SendTimeoutError
         )
 
-    def ask(self, message: AskOf[M_contra, T], timeout_s: float = ASK_TIMEOUT_S) -> T:
+    def ask(self, message: AskOf[M_contra, T], timeout_s: Delay = ASK_TIMEOUT_S) -> T:
         """Send a message and return the reply."""
+        timeout_s = seconds(timeout_s)
         worker = self._worker()
         timeout_s = ask_timeout(timeout_s, worker.client.settings.ask_timeout_s)
         return worker.call(lambda it: self._ref(it).ask(message, timeout_s), timeout_s)
@@ -194,11 +200,11 @@ class BlockingRef(Generic[M_contra]):
         *,
         after: After = ...,
         name: str | None = ...,
-        timeout_s: float = ...,
+        timeout_s: Delay = ...,
     ) -> BlockingSubscription[T]: ...
     @overload
     def subscribe(
-        self, feed: str, *, after: After = ..., name: str | None = ..., timeout_s: float = ...
+        self, feed: str, *, after: After = ..., name: str | None = ..., timeout_s: Delay = ...
     ) -> BlockingSubscription[Any]: ...
     def subscribe(
         self,
@@ -206,9 +212,10 @@ class BlockingRef(Generic[M_contra]):
         *,
         after: After = None,
         name: str | None = None,
-        timeout_s: float = TIMEOUT_S,
+        timeout_s: Delay = TIMEOUT_S,
     ) -> BlockingSubscription[Any]:
         """Return a subscription to a feed. Open it with `with`, and read it with `for`."""
+        timeout_s = seconds(timeout_s)
         return BlockingSubscription(self._worker, self._ref, feed, after, name, timeout_s)
 
     def _id_page(self, after: bytes, timeout_s: float) -> listing.IdPage:
@@ -237,20 +244,21 @@ class BlockingEntities(Generic[M_contra]):
         """Return an entity's ref. Raises `ValueError` for an invalid id."""
         return self._ref(entity_path(self.type_name, entity_id))
 
-    def tell(self, message: M_contra, timeout_s: float = 5.0) -> None:
+    def tell(self, message: M_contra, timeout_s: Delay = 5.0) -> None:
         """Send a message to the entity whose id it contains."""
         self[entity_id_of(message)].tell(message, timeout_s)
 
-    def send(self, message: M_contra, timeout_s: float | None = None) -> None:
+    def send(self, message: M_contra, timeout_s: Delay | None = None) -> None:
         """Send a message as `tell` does, with backpressure."""
         self[entity_id_of(message)].send(message, timeout_s)
 
-    def ask(self, message: AskOf[M_contra, T], timeout_s: float = ASK_TIMEOUT_S) -> T:
+    def ask(self, message: AskOf[M_contra, T], timeout_s: Delay = ASK_TIMEOUT_S) -> T:
         """Ask the entity whose id the message contains."""
         return self[entity_id_of(message)].ask(message, timeout_s)
 
-    def ids(self, *, after: str = "", timeout_s: float = listing.TIMEOUT_S) -> Iterator[str]:
+    def ids(self, *, after: str = "", timeout_s: Delay = listing.TIMEOUT_S) -> Iterator[str]:
         """Yield the ids that have stored state or events; see `Entities.ids`."""
+        timeout_s = seconds(timeout_s)
         region, cursor = self._ref(f"{SHARDED}{self.type_name}/"), listing.first_cursor(after)
         while (page := region._id_page(cursor, timeout_s)).after is not None:
             yield from page.ids

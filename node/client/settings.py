@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from typing import Any
 
+from lease.delays import seconds
 from node.errors import SettingsError
 from node.settings.loader import CLIENT_ONLY, load_values
 from node.settings.model import (
@@ -48,6 +49,8 @@ class ClientSettings:
             object.__setattr__(self, name, getattr(checked, name))
         if self.client_key is not None:
             object.__setattr__(self, "client_key", _path("client_key", self.client_key))
+        for name in ("connect_timeout_s", "ask_timeout_s"):
+            object.__setattr__(self, name, seconds(getattr(self, name)))
         _check_timeout("connect_timeout_s", self.connect_timeout_s)
         if self.ask_timeout_s is not None:
             _check_timeout("ask_timeout_s", self.ask_timeout_s)

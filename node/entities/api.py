@@ -17,6 +17,7 @@ from typing import (
     overload,
 )
 
+from lease.delays import Delay, seconds
 from node.actors.actor import Actor, ActorClass
 from node.actors.keywords import by_keyword
 from node.actors.spawning import is_persistent
@@ -60,13 +61,15 @@ class _DaemonOptions(TypedDict, total=False):
     mailbox_max: int | None
 
 
-class _Options(_DaemonOptions, total=False):
+class EntityOptions(_DaemonOptions, total=False):
+    """The options that `Sharding.start` and `ActorSystem.host` share."""
+
     allocation: str
-    idle_s: float | None
+    idle_s: Delay | None
     activity: Literal["routed", "any"]
     entities_max: int | None
     buffer_size: int
-    hand_off_timeout_s: float
+    hand_off_timeout_s: Delay
     remember: str | EntityStore | None
 
 
@@ -91,7 +94,12 @@ class Sharding:
 
     @overload
     def start(
-        self, declared: EntityType[M], /, *, actor: ActorClass[str], **options: Unpack[_Options]
+        self,
+        declared: EntityType[M],
+        /,
+        *,
+        actor: ActorClass[str],
+        **options: Unpack[EntityOptions],
     ) -> Entities[M]: ...
     @overload
     def start(
@@ -101,7 +109,7 @@ class Sharding:
         *,
         actor: ActorClass[str, *Args],
         args: tuple[*Args],
-        **options: Unpack[_Options],
+        **options: Unpack[EntityOptions],
     ) -> Entities[M]: ...
     @overload
     def start(
@@ -113,7 +121,7 @@ class Sharding:
         args: tuple[object, ...] = (),
         shard_count: int = 256,
         role: str | None = None,
-        **options: Unpack[_Options],
+        **options: Unpack[EntityOptions],
     ) -> Entities[Any]: ...
     @by_keyword('start(TYPE, actor=Class, args=(…)), or type_name="name" in place of TYPE')
     def start(
@@ -128,11 +136,11 @@ class Sharding:
         role: str | None = None,
         lease: str | bool | LeaseBackend | None = None,
         allocation: str = "least-shard",
-        idle_s: float | None = 120.0,
+        idle_s: Delay | None = 120.0,
         activity: Literal["routed", "any"] = "routed",
         entities_max: int | None = None,
         buffer_size: int = 10_000,
-        hand_off_timeout_s: float = 10.0,
+        hand_off_timeout_s: Delay = 10.0,
         supervision: Supervision | None = None,
         remember: str | EntityStore | None = None,
         mailbox_max: int | None = None,
@@ -169,6 +177,8 @@ class Sharding:
             SettingsError: An argument is invalid, or conflicts with an earlier start.
             TypeError: The actor's constructor does not accept these arguments.
         """
+        idle_s = seconds(idle_s)
+        hand_off_timeout_s = seconds(hand_off_timeout_s)
         self._runtime.check_thread()
         type_name, count, role = resolve_entities(declared, type_name, shard_count, role)
         _check_actor(self._runtime, type_name, actor, args, supervision, mailbox_max)

@@ -9,6 +9,7 @@ from typing import (
     TypeVar,
 )
 
+from lease.delays import Delay, seconds
 from node.entities import listing
 from node.entities.entity import entity_id_of
 from node.entities.ref import EntityRef
@@ -47,21 +48,22 @@ class Entities(Generic[M_contra]):
         """
         self[entity_id_of(message)].tell(message)
 
-    async def send(self, message: M_contra, timeout_s: float | None = None) -> None:
+    async def send(self, message: M_contra, timeout_s: Delay | None = None) -> None:
         """Send a message as `tell` does, but with backpressure; see `ActorRef.send`."""
         await self[entity_id_of(message)].send(message, timeout_s=timeout_s)
 
-    async def ask(self, message: AskOf[M_contra, T], timeout_s: float = 5.0) -> T:
+    async def ask(self, message: AskOf[M_contra, T], timeout_s: Delay = 5.0) -> T:
         """Send a message as `tell` does, and return the reply; see `ActorRef.ask`."""
         return await self[entity_id_of(message)].ask(message, timeout_s)
 
-    def ids(self, *, after: str = "", timeout_s: float = listing.TIMEOUT_S) -> AsyncIterator[str]:
+    def ids(self, *, after: str = "", timeout_s: Delay = listing.TIMEOUT_S) -> AsyncIterator[str]:
         """Yield the ids that have stored state, events or feeds, without starting their entities.
 
         They come in the order of their UTF-8 bytes, and include every id that existed at the call
         and has not been erased. Raises `JournalUnavailableError` if a page takes more than
         `timeout_s`, and `JournalError` if the type is not persistent.
         """
+        timeout_s = seconds(timeout_s)
         return listing.stored_ids(self._runtime.ref_at(None, self._region.prefix), after, timeout_s)
 
     def __repr__(self) -> str:

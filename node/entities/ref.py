@@ -5,6 +5,7 @@ from __future__ import annotations
 from threading import get_ident
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from lease.delays import Delay
 from node.actors.calls.execution import EXECUTION, cancel_caller, is_dropped
 from node.actors.ref import ActorRef
 from node.entities.entity import escaped
@@ -87,7 +88,7 @@ class EntityRef(ActorRef[M_contra]):
         self,
         message: M_contra,
         sender: ActorRef[Any] | None = None,
-        timeout_s: float | None = None,
+        timeout_s: Delay | None = None,
     ) -> None:
         """Send a message with backpressure; see `ActorRef.send`."""
         if type(message) not in _REGISTERED:
@@ -105,7 +106,7 @@ class EntityRef(ActorRef[M_contra]):
         """All entities of a type share one budget."""
         return self._region.prefix
 
-    async def ask(self, message: AskOf[M_contra, T], timeout_s: float = 5.0) -> T:
+    async def ask(self, message: AskOf[M_contra, T], timeout_s: Delay = 5.0) -> T:
         """Send a message and return the reply; see `ActorRef.ask`."""
         if type(message) not in _REGISTERED:
             _check_registered(type(message))

@@ -17,6 +17,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from lease.connections.credentials import SecretFile, TlsFiles
+from lease.delays import Delay, seconds
 from lease.etcd_client import REQUEST_TIMEOUT_S, EtcdClient, RefusedError, TooLargeError, encoded
 from node.entity_stores.store import (
     IDS_MAX,
@@ -55,9 +56,10 @@ class EtcdEntityStore(EntityStore):
         user: str | None = None,
         password: str | SecretFile | None = None,
         ssl_context: ssl.SSLContext | TlsFiles | None = None,
-        request_timeout_s: float = REQUEST_TIMEOUT_S,
+        request_timeout_s: Delay = REQUEST_TIMEOUT_S,
         known_as: str | None = None,
     ) -> None:
+        request_timeout_s = seconds(request_timeout_s)
         if not 1 <= len(raw_of(prefix)) <= PREFIX_BYTES_MAX:
             raise ValueError(f"prefix {prefix[:80]!r} must have 1 to {PREFIX_BYTES_MAX} bytes")
         self._client = EtcdClient(

@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 
 from lease.connections.store_thread import StoreThread
+from lease.delays import Delay, seconds
 from lease.sqlite_file import (
     UPSERT_VERSION_MIN,
     SqliteFile,
@@ -84,8 +85,9 @@ class SqliteEntityStore(EntityStore):
     """
 
     def __init__(
-        self, path: str | os.PathLike[str], *, request_timeout_s: float = REQUEST_TIMEOUT_S
+        self, path: str | os.PathLike[str], *, request_timeout_s: Delay = REQUEST_TIMEOUT_S
     ) -> None:
+        request_timeout_s = seconds(request_timeout_s)
         check_sqlite_version(UPSERT_VERSION_MIN, "entity store")
         self.path = checked_place(path, "entity store")
         self._timeout_s = request_timeout_s

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any, Generic, TypeVar
 
+from lease.delays import Delay
 from node.actors.ref import ActorRef
 from node.actors.subscribing import TIMEOUT_S, After, Subscription
 from node.errors import MessageError
@@ -52,11 +53,11 @@ class Topic(Generic[T]):
         """
         self._ref.tell(publication(item))
 
-    async def send(self, item: T, timeout_s: float | None = None) -> None:
+    async def send(self, item: T, timeout_s: Delay | None = None) -> None:
         """Publish, and wait while the topic's host is behind; see `ActorRef.send`."""
         await self._ref.send(publication(item), None, timeout_s)
 
-    def subscribe(self, *, after: After = "end", timeout_s: float = TIMEOUT_S) -> Subscription[T]:
+    def subscribe(self, *, after: After = "end", timeout_s: Delay = TIMEOUT_S) -> Subscription[T]:
         """Return a subscription to the items from now on; see `ActorRef.subscribe`."""
         return self._ref.subscribe(FEED, after=after, timeout_s=timeout_s)
 

@@ -17,6 +17,7 @@ from dataclasses import dataclass, field, replace
 from typing import TypeVar
 
 from lease.connections.fingerprints import fingerprint_of
+from lease.delays import Delay, seconds
 from node.journal import rows
 from node.journal import sqlite_statements as sql
 from node.journal.errors import (
@@ -56,9 +57,9 @@ class Faults:
     """This many further calls take effect and then fail."""
     only: str | None = None
     """Lose only the requests and replies of this method, such as "append"."""
-    delay_s: float = 0.0
+    delay_s: Delay = 0.0
     """The time before a call takes effect."""
-    reply_delay_s: float = 0.0
+    reply_delay_s: Delay = 0.0
     """The time between the effect of a call and its reply."""
     full: bool = False
     """Claims, erases and appends that would write raise `JournalFullError`."""
@@ -219,7 +220,7 @@ class MemoryJournal(SqliteOperations):
         if writes and self._read_only:
             raise read_only_error(self.location)
         self.calls += 1
-        await asyncio.sleep(self.faults.delay_s)
+        await asyncio.sleep(seconds(self.faults.delay_s))
         faults = self.faults
         can_lose = faults.only in (None, method)
         self._check_reachable()
@@ -234,7 +235,7 @@ class MemoryJournal(SqliteOperations):
         is_lost = can_lose and faults.lost_replies > 0
         faults.lost_replies -= is_lost
         if faults.reply_delay_s:
-            await asyncio.sleep(faults.reply_delay_s)
+            await asyncio.sleep(seconds(faults.reply_delay_s))
             self._check_reachable()
         if is_lost:
             raise _unavailable("the reply was lost (injected fault)")

@@ -14,6 +14,7 @@ from typing import TypeVar
 
 from lease.connections.fingerprints import file_fingerprint
 from lease.connections.store_thread import StoreThread
+from lease.delays import Delay, seconds
 from lease.sqlite_file import checked_place
 from node.journal import errors
 from node.journal.sqlite_database import FileDatabase
@@ -36,8 +37,9 @@ class SqliteJournal(SqliteOperations):
         path: str | os.PathLike[str],
         *,
         read_only: bool = False,
-        request_timeout_s: float = REQUEST_TIMEOUT_S,
+        request_timeout_s: Delay = REQUEST_TIMEOUT_S,
     ) -> None:
+        request_timeout_s = seconds(request_timeout_s)
         self.path = Path(path).absolute() if read_only else checked_place(path, "journal")
         self._read_only = read_only
         self._timeout_s = request_timeout_s

@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from lease.connections.redaction import redact_text
+from lease.delays import Delay
 from node.environment.interface import Environment
 from node.errors import SettingsError
 from node.logs import wall_time
@@ -67,7 +68,7 @@ class Leases:
             self._stores[chosen] = found
         return found
 
-    def settings_of(self, name: str, ttl_s: float | None = None) -> LeaseSettings:
+    def settings_of(self, name: str, ttl_s: Delay | None = None) -> LeaseSettings:
         """Return the settings for a lease of this system. Raises `SettingsError`."""
         from lease import LeaseSettings
 
@@ -86,7 +87,7 @@ class Leases:
         self,
         name: str,
         *,
-        ttl_s: float | None = None,
+        ttl_s: Delay | None = None,
         store: str | LeaseStore | None = None,
     ) -> Lease:
         from lease import Lease

@@ -20,8 +20,8 @@ from typing import (
     overload,
 )
 
+from lease.delays import Delay
 from node.actors.actor import Actor
-from node.actors.delays import Delay
 from node.actors.signatures import Async
 from node.methods.calls import AwaitedJob, BoundJob, BoundMethod
 from node.methods.messages import Generated, Options, is_async, parameters_of

@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import AbstractContextManager
 from typing import Any, Protocol, Self, TypedDict, TypeVar, Unpack, overload
 
+from lease.delays import Delay
 from node.actors.subscribing import After, Readable, Subscription
 
 T = TypeVar("T")
@@ -14,7 +15,7 @@ T_co = TypeVar("T_co", covariant=True)
 class _Options(TypedDict, total=False):
     after: After
     name: str | None
-    timeout_s: float
+    timeout_s: Delay
 
 
 class _BlockingItems(Protocol[T_co]):
@@ -22,7 +23,7 @@ class _BlockingItems(Protocol[T_co]):
 
     @property
     def cursor(self) -> str: ...
-    def get(self, timeout_s: float | None = None) -> tuple[int, T_co] | None: ...
+    def get(self, timeout_s: Delay | None = None) -> tuple[int, T_co] | None: ...
     def close(self) -> None: ...
     def __iter__(self) -> Self: ...
     def __next__(self) -> tuple[int, T_co]: ...

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, cast
 
 from gossip.membership import Member, MembershipView, Status
+from lease.delays import Delay, seconds
 from node.actors.keywords import by_keyword
 from node.actors.spawning import is_persistent
 from node.control.core import COORDINATOR_PREFIX
@@ -77,7 +78,7 @@ class Projections:
         reset: Callback | None = None,
         role: str | None = None,
         page_size: int = PAGE_SIZE_MAX,
-        timeout_s: float = 30.0,
+        timeout_s: Delay = 30.0,
         skip_deleted: bool = False,
         maps: bool = False,
     ) -> Projection:
@@ -104,6 +105,7 @@ class Projections:
             SettingsError: An argument is invalid, or conflicts with an earlier start.
             TypeError: `handler` or `reset` does not accept its arguments.
         """
+        timeout_s = seconds(timeout_s)
         from node.persistence.hosting.seals import MAP_EVENTS, MARKS
         from node.projections.handle import Projection
         from node.projections.runner import Plan, Runner

@@ -6,6 +6,7 @@ import asyncio
 import math
 from typing import TYPE_CHECKING, Any
 
+from lease.delays import Delay, seconds
 from node.actors.ref import ActorRef
 from node.errors import AuthorityLostError, DeadActorError
 from node.projections.errors import ProjectionError
@@ -29,15 +30,16 @@ class Projection:
         self._is_nudging = False
         runtime.diagnostics.internal_messages.add(Nudge)
 
-    async def status(self, timeout_s: float = 5.0) -> Status:
+    async def status(self, timeout_s: Delay = 5.0) -> Status:
         """Return the position, lag and error. Raises as `ActorRef.ask`."""
         return await self._ref.ask(GetStatus(), timeout_s)
 
-    async def caught_up(self, timeout_s: float = 30.0) -> None:
+    async def caught_up(self, timeout_s: Delay = 30.0) -> None:
         """Wait until the handler has committed every entry that was durable before this call.
 
         Raises `TimeoutError`, with the projection's error if it has one.
         """
+        timeout_s = seconds(timeout_s)
         clock, why, delay_s = self._runtime.clock, "", CHECK_EVERY_S
         began_at = clock()
         while (left_s := began_at + timeout_s - clock()) > 0:
@@ -57,7 +59,7 @@ class Projection:
             delay_s = min(1.5 * delay_s, CHECK_EVERY_MAX_S)
         raise TimeoutError(f"projection {self.name!r} has not caught up in {timeout_s:g} s: {why}")
 
-    async def rebuild(self, timeout_s: float = 60.0) -> None:
+    async def rebuild(self, timeout_s: Delay = 60.0) -> None:
         """Make the projection call its `reset` and read from the start. `caught_up` waits for that.
 
         Raises `ProjectionError` if the journal no longer has the first events or a store fails,
@@ -66,13 +68,13 @@ class Projection:
         if why := await self._ref.ask(Rebuild(), timeout_s):
             raise ProjectionError(f"cannot rebuild projection {self.name!r}: {why}")
 
-    async def retry(self, timeout_s: float = 60.0) -> None:
+    async def retry(self, timeout_s: Delay = 60.0) -> None:
         """Make a failing or postponed projection try again now. Raises as `rebuild`."""
         if why := await self._ref.ask(Retry(), timeout_s):
             raise ProjectionError(f"cannot retry projection {self.name!r}: {why}")
 
     async def skip(
-        self, entity_id: str, seq: int, *, is_erasure: bool = False, timeout_s: float = 60.0
+        self, entity_id: str, seq: int, *, is_erasure: bool = False, timeout_s: Delay = 60.0
     ) -> None:
         """Pass over the entry at which the projection is stuck, as `status` names it.
 

@@ -10,7 +10,7 @@ import os
 import re
 import types
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import Any, Unpack
 
 from node.errors import SettingsError
 from node.settings.model import (
@@ -22,6 +22,7 @@ from node.settings.model import (
     settings_from,
     unknown_setting,
 )
+from node.settings.options import SettingsOptions
 from node.settings.spellings import from_text, split_list
 
 ENVIRONMENT_PREFIX = "TENURE_"
@@ -80,7 +81,7 @@ def load_values(
 
 
 def settings_from_environment(
-    config: str | os.PathLike[str] | None = None, **values: Any
+    config: str | os.PathLike[str] | None = None, **values: Unpack[SettingsOptions]
 ) -> Settings:
     """Load settings as `tenure` does, with keyword arguments in place of flags.
 
@@ -88,7 +89,7 @@ def settings_from_environment(
     (default: `TENURE_CONFIG`). The port defaults to 25520. Raises `SettingsError`.
     """
     path = os.fspath(config or os.environ.get("TENURE_CONFIG", "")) or None
-    return settings_from(**{"port": DEFAULT_PORT} | load_values({}, os.environ, path) | values)
+    return settings_from(**{"port": DEFAULT_PORT, **load_values({}, os.environ, path), **values})
 
 
 def ignored_variables(settings: Settings, environ: Mapping[str, str]) -> list[str]:

@@ -25,6 +25,7 @@ from downing.view import counted
 from gossip.membership import MembershipView, Status
 from gossip.settings import GossipSettings
 from lease import Lease
+from lease.delays import Delay, seconds
 from node.actors.ref import ActorRef
 from node.errors import TenureError
 from node.exit_codes import DOWNED_BY_OPERATOR, DOWNED_BY_STRATEGY, REMOVED
@@ -238,8 +239,9 @@ class PartitionWorld(ScenarioWorld):
         if self.store_faults is not None:
             self.store_faults.partitioned(*ends)
 
-    def pause(self, where: Where | Iterable[Where], *, s: float) -> None:
+    def pause(self, where: Where | Iterable[Where], *, s: Delay) -> None:
         """Pause processes, which then no longer count as healthy."""
+        s = seconds(s)
         self.liveness.touched(self._names(where), for_s=s)
         super().pause(where, s=s)
 

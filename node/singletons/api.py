@@ -20,6 +20,7 @@ from typing import (
 )
 
 from gossip.membership import NodeId
+from lease.delays import Delay, seconds
 from node.actors.actor import Actor, ActorClass
 from node.actors.flow.limits import bounds_of
 from node.actors.interpreter_check import check_interpreter
@@ -58,12 +59,14 @@ M = TypeVar("M")
 Args = TypeVarTuple("Args")
 
 
-class _Options(TypedDict, total=False):
-    hand_over_timeout_s: float | None
+class SingletonOptions(TypedDict, total=False):
+    """The options that `Singletons.start` and `ActorSystem.host` share."""
+
+    hand_over_timeout_s: Delay | None
     buffer_size: int | None
     restart_on_termination: bool
     lease: str | bool | LeaseBackend | None
-    acquire_retry_interval_s: float | None
+    acquire_retry_interval_s: Delay | None
     on_lease_lost: Literal["stop", "drain"]
     supervision: Supervision | None
     mailbox_max: int | None
@@ -90,7 +93,12 @@ class Singletons:
 
     @overload
     def start(
-        self, declared: SingletonType[M], /, *, actor: ActorClass[()], **options: Unpack[_Options]
+        self,
+        declared: SingletonType[M],
+        /,
+        *,
+        actor: ActorClass[()],
+        **options: Unpack[SingletonOptions],
     ) -> ActorRef[M]: ...
     @overload
     def start(
@@ -100,7 +108,7 @@ class Singletons:
         *,
         actor: ActorClass[*Args],
         args: tuple[*Args],
-        **options: Unpack[_Options],
+        **options: Unpack[SingletonOptions],
     ) -> ActorRef[M]: ...
     @overload
     def start(
@@ -111,7 +119,7 @@ class Singletons:
         actor: type[Actor],
         args: tuple[object, ...] = (),
         role: str | None = None,
-        **options: Unpack[_Options],
+        **options: Unpack[SingletonOptions],
     ) -> ActorRef[Any]: ...
     @by_keyword('start(TYPE, actor=Class, args=(…)), or type_name="name" in place of TYPE')
     def start(
@@ -123,11 +131,11 @@ class Singletons:
         actor: Any,
         args: tuple[object, ...] = (),
         role: str | None = None,
-        hand_over_timeout_s: float | None = None,
+        hand_over_timeout_s: Delay | None = None,
         buffer_size: int | None = None,
         restart_on_termination: bool = True,
         lease: str | bool | LeaseBackend | None = None,
-        acquire_retry_interval_s: float | None = None,
+        acquire_retry_interval_s: Delay | None = None,
         on_lease_lost: Literal["stop", "drain"] = "stop",
         supervision: Supervision | None = None,
         mailbox_max: int | None = None,
@@ -162,6 +170,8 @@ class Singletons:
             SettingsError: An argument is invalid, or conflicts with an earlier start.
             TypeError: The actor's constructor does not accept `args`, or `supervision` is invalid.
         """
+        hand_over_timeout_s = seconds(hand_over_timeout_s)
+        acquire_retry_interval_s = seconds(acquire_retry_interval_s)
         self._runtime.check_thread()
         type_name, role = resolve_singleton(declared, type_name, role)
         _check_actor(type_name, actor, args, supervision, mailbox_max)
@@ -344,7 +354,7 @@ class Singletons:
         return proxy.ref
 
     @by_keyword('move(type_name="name", to="host:port")')
-    async def move(self, *, type_name: str, to: str | None = None, timeout_s: float = 30.0) -> str:
+    async def move(self, *, type_name: str, to: str | None = None, timeout_s: Delay = 30.0) -> str:
         """Move the instance to the member at `host:port`, and return the new host's address.
 
         Without `to`, the oldest other candidate takes it. Any member that knows the singleton may
@@ -355,6 +365,7 @@ class Singletons:
             LookupError: The target is not eligible, or did not take over.
             TimeoutError: The move did not finish within `timeout_s`.
         """
+        timeout_s = seconds(timeout_s)
         self._runtime.check_thread()
         machine = self._core.singletons.get(type_name)
         if machine is None:

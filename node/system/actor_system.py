@@ -10,10 +10,11 @@ from collections import Counter
 from collections.abc import Awaitable, Callable, Mapping
 from functools import partial
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Self, TypeVar, TypeVarTuple, cast, overload
+from typing import TYPE_CHECKING, Any, Self, TypeVar, TypeVarTuple, Unpack, cast, overload
 
 from gossip.events import Exit
 from lease.connections.refused_logins import refused_login
+from lease.delays import Delay
 from node.actors.actor import Actor, ActorClass
 from node.actors.events import EventStream
 from node.actors.interpreter_check import check_interpreter
@@ -23,6 +24,7 @@ from node.actors.runtime import Runtime
 from node.actors.supervision import Supervision
 from node.cluster.api import Cluster
 from node.control.driver import Driver
+from node.entities.api import EntityOptions
 from node.entities.declaration import EntityType
 from node.environment.interface import Environment
 from node.errors import MemberEndedError, SettingsError
@@ -35,6 +37,8 @@ from node.monitoring.sources import Sources
 from node.serialization.messages import report_unsupported
 from node.settings.loader import ignored_variables
 from node.settings.model import Settings, settings_from
+from node.settings.options import MemberOptions
+from node.singletons.api import SingletonOptions
 from node.singletons.declaration import SingletonType
 from node.system import health
 from node.system.assembly import ClusterNode, build_environment, build_runtime
@@ -60,6 +64,18 @@ S = TypeVar("S", bound="AnySingleton")
 T = TypeVar("T")
 
 
+class _SystemOptions(MemberOptions, total=False):
+    journal: str | Journal
+
+
+class _HostedEntity(EntityOptions, total=False):
+    table: str | None
+
+
+class _HostedSingleton(SingletonOptions, total=False):
+    table: str | None
+
+
 class ActorSystem:
     """The actors of this process and, if `port` is set, its membership in a cluster.
 
@@ -82,11 +98,12 @@ class ActorSystem:
         *,
         environment: Environment | None = None,
         report: Report | None = None,
-        **kwargs: Any,
+        **kwargs: Unpack[_SystemOptions],
     ) -> None:
-        is_object = hasattr(kwargs.get("journal"), "append") and hasattr(kwargs["journal"], "claim")
-        self._journal: Journal | None = kwargs.pop("journal") if is_object else None
-        self.settings = settings_from(settings, **kwargs)
+        values: dict[str, Any] = dict(kwargs)
+        is_object = hasattr(values.get("journal"), "append") and hasattr(values["journal"], "claim")
+        self._journal: Journal | None = values.pop("journal") if is_object else None
+        self.settings = settings_from(settings, **values)
         """The system's validated settings."""
         self._persistence: LazyPersistence | None = None
         self._environment = environment
@@ -109,7 +126,7 @@ class ActorSystem:
         environment: Environment | None = None,
         before_join: Hook | None = None,
         before_close: Hook | None = None,
-        **kwargs: Any,
+        **kwargs: Unpack[_SystemOptions],
     ) -> Self:
         """Create a system and `open` it, where `async with` is not convenient."""
         system = cls(settings, environment=environment, **kwargs)
@@ -326,10 +343,12 @@ class ActorSystem:
 
     @overload
     def host(
-        self, cls: Callable[[str, *Args], E], /, *args: *Args, **options: Any
+        self, cls: Callable[[str, *Args], E], /, *args: *Args, **options: Unpack[_HostedEntity]
     ) -> Proxies[E]: ...
     @overload
-    def host(self, cls: Callable[[*Args], S], /, *args: *Args, **options: Any) -> S: ...
+    def host(
+        self, cls: Callable[[*Args], S], /, *args: *Args, **options: Unpack[_HostedSingleton]
+    ) -> S: ...
     # mypy cannot match an unpacked `*args` in an overload that also has `**options`.
     def host(self, cls: Any, /, *args: Any, **options: Any) -> Any:  # type: ignore[misc]
         """Offer to host an `Entity` or a `Singleton`, and return its `Proxies` or its proxy.
@@ -367,7 +386,7 @@ class ActorSystem:
         self,
         name: str,
         *,
-        ttl_s: float | None = None,
+        ttl_s: Delay | None = None,
         store: str | LeaseStore | None = None,
     ) -> Lease:
         """Return a new holder of the lease `name`, owned by this member's address.

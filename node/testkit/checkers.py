@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from gossip.membership import MembershipView, NodeId, Status
+from lease.delays import Delay, seconds
 from node.testkit.stage import Stage
 from node.testkit.timeline import WorldError
 
@@ -244,7 +245,8 @@ class TwoOnlyWhileViewsDiffer:
     a third node, so the network's cuts are checked too.
     """
 
-    def __init__(self, *, grace_s: float = 3.0) -> None:
+    def __init__(self, *, grace_s: Delay = 3.0) -> None:
+        grace_s = seconds(grace_s)
         self.grace_s = grace_s
         self.flaws: list[str] = []
         self._count = 0

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, NoReturn, Protocol, TypeVar, overload
 
+from lease.delays import Delay, seconds
 from node.actors.actor import Actor, on
 from node.actors.events import ActorFailed, DeadLetter
 from node.actors.ref import ActorRef
@@ -95,15 +96,16 @@ class Probe:
         self.messages.append(message)
 
     @overload
-    def expect(self, wanted: type[T], *, within_s: float = ...) -> T: ...
+    def expect(self, wanted: type[T], *, within_s: Delay = ...) -> T: ...
     @overload
-    def expect(self, wanted: T, *, within_s: float = ...) -> T: ...
-    def expect(self, wanted: Any, *, within_s: float = 5.0) -> Any:
+    def expect(self, wanted: T, *, within_s: Delay = ...) -> T: ...
+    def expect(self, wanted: Any, *, within_s: Delay = 5.0) -> Any:
         """Advance time until the next message arrives, and return it.
 
         `wanted` is its class or an equal message. Raises `WorldError` if a different message
         arrives, or none within `within_s` virtual seconds.
         """
+        within_s = seconds(within_s)
         timeline = self._world.timeline
         if not timeline.run(timeline.now + within_s, self._has_next):
             self._fail(f"expected {_shown(wanted)} within {within_s:g} s, but received nothing")
@@ -115,8 +117,9 @@ class Probe:
         self._accepted += 1
         return message
 
-    def expect_none(self, *, within_s: float) -> None:
+    def expect_none(self, *, within_s: Delay) -> None:
         """Advance `within_s` virtual seconds; raise `WorldError` on any unconsumed message."""
+        within_s = seconds(within_s)
         timeline = self._world.timeline
         if timeline.run(timeline.now + within_s, self._has_next):
             got = self._got[self._accepted]

@@ -15,7 +15,7 @@ from typing import Any, Self, TypeVar
 
 from gossip.membership import MembershipView
 from lease import LeaseStore
-from node.actors.delays import Delay, seconds
+from lease.delays import Delay, seconds
 from node.actors.keywords import by_keyword
 from node.environment.interface import ClientEnvironment, Environment
 from node.errors import TenureError, WrongThreadError
@@ -65,10 +65,11 @@ class Stage:
         boot: Boot,
         one_host: bool = False,
         into_cut: IntoCut = "held",
-        start_spread_s: float = 0.02,
+        start_spread_s: Delay = 0.02,
         absent: str = "",
         trace_lines: int = 200,
     ) -> None:
+        start_spread_s = seconds(start_spread_s)
         self.seed = seed
         self.rng = random.Random(f"{seed}/world")
         self.trace = Trace(trace_lines)
@@ -172,8 +173,9 @@ class Stage:
         """Advance time by `s` virtual seconds, or by a `timedelta`."""
         self.timeline.run(self.now + seconds(s))
 
-    def run_until(self, predicate: Callable[[], bool], *, within_s: float = 60.0) -> None:
+    def run_until(self, predicate: Callable[[], bool], *, within_s: Delay = 60.0) -> None:
         """Advance time until `predicate()` holds after a step; `WorldError` after `within_s`."""
+        within_s = seconds(within_s)
         if not self.timeline.run(self.now + within_s, predicate):
             what = getattr(predicate, "__name__", "the condition")
             raise WorldError(self.timeline.report(f"{what} did not hold within {within_s} s"))
@@ -183,12 +185,13 @@ class Stage:
         coroutine: Coroutine[Any, Any, _T],
         *,
         node: Where = 0,
-        within_s: float = WITHIN_S,
+        within_s: Delay = WITHIN_S,
     ) -> _T:
         """Run a coroutine on a node and return its result or raise its exception.
 
         Raises `WorldError` after `within_s` virtual seconds, or if the node is not running.
         """
+        within_s = seconds(within_s)
         loop = self._started(node).loop
         task = loop.create_task(coroutine)
         if not self.timeline.run(self.now + within_s, task.done):
@@ -201,12 +204,14 @@ class Stage:
             error.add_note("in a world, pass node= with the name of the client's or ref's process")
             raise
 
-    def after(self, s: float, action: Callable[..., object], *args: Any) -> None:
+    def after(self, s: Delay, action: Callable[..., object], *args: Any) -> None:
         """Call `action(*args)` in `s` virtual seconds."""
+        s = seconds(s)
         self.timeline.at(self.now + s, action, *args)
 
-    def every(self, s: float, action: Callable[[], object]) -> None:
+    def every(self, s: Delay, action: Callable[[], object]) -> None:
         """Call `action()` every `s` virtual seconds."""
+        s = seconds(s)
 
         def again() -> None:
             self.timeline.at(self.now + s, again)
@@ -326,8 +331,9 @@ class Stage:
             self._note(node, "gone" if silent else "crash")
             self._end(node, silent=silent)
 
-    def restart(self, where: Where | Iterable[Where], *, after_s: float = 0.0) -> None:
+    def restart(self, where: Where | Iterable[Where], *, after_s: Delay = 0.0) -> None:
         """Kill each node's process, if any, and start a new one after `after_s`."""
+        after_s = seconds(after_s)
         for node in self._group(where):
             if node.running:
                 self.crash(node)
@@ -354,11 +360,12 @@ class Stage:
         node.is_due = True
         self.after(s, self.start, node)
 
-    def pause(self, where: Where | Iterable[Where], *, s: float) -> None:
+    def pause(self, where: Where | Iterable[Where], *, s: Delay) -> None:
         """Pause the processes for `s` seconds, like SIGSTOP. Their kernels still accept frames.
 
         On resuming, a process reads those frames before its overdue timers fire.
         """
+        s = seconds(s)
         for node in self._running_group(where):
             self._note(node, "pause", s)
             node.loop.pause(self.now + s)
@@ -458,7 +465,7 @@ class Stage:
         where: Where | Iterable[Where] | None = None,
         *,
         to: Where | Iterable[Where] | None = None,
-        delay_s: tuple[float, float] | None = None,
+        delay_s: tuple[Delay, Delay] | None = None,
         loss: float | None = None,
         duplicate: float | None = None,
         reorder: bool | None = None,
@@ -471,7 +478,8 @@ class Stage:
         """
         for source, target in self._pairs(self.nodes if where is None else where, None, to):
             path = self.network.path(source.name, target.name)
-            path.delay_s = path.delay_s if delay_s is None else delay_s
+            if delay_s is not None:
+                path.delay_s = (seconds(delay_s[0]), seconds(delay_s[1]))
             path.loss = path.loss if loss is None else loss
             path.duplicate = path.duplicate if duplicate is None else duplicate
             path.reorder = path.reorder if reorder is None else reorder
@@ -496,15 +504,17 @@ class Stage:
 
     # -- clocks
 
-    def jump_clock(self, where: Where | Iterable[Where], *, s: float) -> None:
+    def jump_clock(self, where: Where | Iterable[Where], *, s: Delay) -> None:
         """Move the hosts' clocks forward, firing overdue timers. `ValueError` if `s` < 0."""
+        s = seconds(s)
         for node in self._group(where):
             self._note(node, "jump", s)
             node.host.clock.jump(s)
             self._rearm(node.host)
 
-    def jump_wall_clock(self, where: Where | Iterable[Where], *, s: float) -> None:
+    def jump_wall_clock(self, where: Where | Iterable[Where], *, s: Delay) -> None:
         """Move the hosts' wall clocks forward or back. Timers are not affected."""
+        s = seconds(s)
         for node in self._group(where):
             self._note(node, "wall jump", s)
             node.host.wall_offset_s += s

@@ -9,6 +9,7 @@ import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from lease.delays import Delay, seconds
 from node.actors.actor import Actor, on
 from node.actors.supervision import StopReason
 from node.serialization.messages import Ask, message
@@ -67,7 +68,8 @@ async def work_in_tasks(
 class PlainSubject(Actor):
     """A `Subject` without a coroutine, so its member needs no grace period."""
 
-    def __init__(self, log: StepLog, subject: str = "subject", tick_s: float = 1.0) -> None:
+    def __init__(self, log: StepLog, subject: str = "subject", tick_s: Delay = 1.0) -> None:
+        tick_s = seconds(tick_s)
         self._life = log.begin(subject)
         self._tick_s = tick_s
 
@@ -97,7 +99,7 @@ class PlainSubject(Actor):
 class Subject(PlainSubject):
     """Records steps under the name `subject`. With `tick_s=0` it has no timer and no child."""
 
-    def __init__(self, log: StepLog, subject: str = "subject", tick_s: float = 1.0) -> None:
+    def __init__(self, log: StepLog, subject: str = "subject", tick_s: Delay = 1.0) -> None:
         super().__init__(log, subject, tick_s)
         self._toils = 0
 

@@ -12,11 +12,12 @@ import os
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from types import TracebackType
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Unpack
 
 from downing.settings import DowningSettings
 from gossip.membership import MembershipView
 from lease import LeaseStore, MemoryStore, from_url
+from lease.delays import Delay, seconds
 from node.actors.actor import Actor
 from node.actors.events import ActorFailed, DeadLetter
 from node.actors.mailbox import WhenFull
@@ -30,6 +31,7 @@ from node.journal.memory import Faults, MemoryJournal
 from node.leases.store_names import is_postgresql
 from node.monitoring.mistakes import Mistakes
 from node.settings.model import Settings
+from node.settings.options import ClientOptions
 from node.system.actor_system import ActorSystem, Terminated
 from node.system.setup import Application, Lifespan
 from node.system.setup import Setup as Setup
@@ -95,7 +97,7 @@ class World(Stage):
         setup: Application | None = None,
         one_host: bool = False,
         into_cut: IntoCut = "held",
-        start_spread_s: float = 0.02,
+        start_spread_s: Delay = 0.02,
         absent: str = "",
         trace_lines: int = 200,
         supervised: bool = False,
@@ -213,7 +215,7 @@ class World(Stage):
     def _report_violation(self, violation: str) -> None:
         raise CheckFailedError(self.timeline.report(violation))
 
-    def jump_clock(self, where: Where | Iterable[Where], *, s: float) -> None:
+    def jump_clock(self, where: Where | Iterable[Where], *, s: Delay) -> None:
         """Move the hosts' clocks forward, like `Stage.jump_clock`."""
         super().jump_clock(where, s=s)
         if {node.host for node in self.running} - {node.host for node in self._group(where)}:
@@ -236,10 +238,10 @@ class World(Stage):
         """
         from node.testkit.skipping import Skipper
 
-        seconds = s.total_seconds() if isinstance(s, timedelta) else s
-        if type(seconds) not in (int, float) or not 0 <= seconds < math.inf:
+        span_s = seconds(s)
+        if type(span_s) not in (int, float) or not 0 <= span_s < math.inf:
             raise WorldError(f"invalid s={s!r}: expected 0 or more seconds, or such a timedelta")
-        Skipper(self, self._has_store_fault).skip(seconds)
+        Skipper(self, self._has_store_fault).skip(span_s)
 
     def _has_store_fault(self) -> bool:
         stores = self._lease_stores.values()
@@ -264,15 +266,16 @@ class World(Stage):
         """The `host:port` of every node, as seeds for a `Client`."""
         return [node.address for node in self.nodes]
 
-    def client(self, name: str = "client", **settings: Any) -> Client:
+    def client(self, name: str = "client", **settings: Unpack[ClientOptions]) -> Client:
         """Open a `Client` in the process `name`, which is added if it is new.
 
         Use it with `run(…, node=name)`. The settings default to `addresses` and the cluster's name.
         """
         if name not in self._by_name:
             self.add_process(name)
-        seeds = () if "store" in settings else self.addresses
-        client = Client(**{"seeds": seeds, "cluster_name": self.settings.cluster_name} | settings)
+        settings.setdefault("seeds", () if "store" in settings else self.addresses)
+        settings.setdefault("cluster_name", self.settings.cluster_name)
+        client = Client(**settings)
         self.run(client.open(), node=name)
         assert client._runtime is not None
         client._runtime.interrupter = self._interruptions
@@ -428,7 +431,7 @@ class World(Stage):
 
     # -- the cluster
 
-    def until_all_up(self, *, within_s: float = 30.0, agreed: bool = True) -> World:
+    def until_all_up(self, *, within_s: Delay = 30.0, agreed: bool = True) -> World:
         """Advance time until all running or starting nodes see each other as up and reachable.
 
         With downing and `agreed`, also wait up to 5 s until they have agreed on that view, which
@@ -437,6 +440,7 @@ class World(Stage):
         Raises `WorldError`, listing the differences, after `within_s`. Also raises it if a node
         fails to start meanwhile, for example because `setup` passes an invalid option.
         """
+        within_s = seconds(within_s)
         seen: list[MembershipView | None] = []
         starting = [node for node in self.nodes if node.error is None]
 
@@ -501,7 +505,7 @@ class World(Stage):
                     raise WorldError(self.timeline.report(what))
                 self.run_for(s=READY_POLL_S)
 
-    def leave(self, where: Where, *, within_s: float = WITHIN_S) -> Terminated:
+    def leave(self, where: Where, *, within_s: Delay = WITHIN_S) -> Terminated:
         """Make a node leave gracefully, wait until it exits and return its termination."""
         node = self[where]
         system = self.system(node)

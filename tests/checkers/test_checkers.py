@@ -1,4 +1,4 @@
-"""mypy and pyright reject exactly the marked lines of `program.py` and `methods.py`."""
+"""mypy and pyright reject exactly the marked lines of the programs in this folder."""
 
 import json
 import re
@@ -11,7 +11,9 @@ import pytest
 from bench.harness import programs
 from tests.style.sources import ROOT
 
-PROGRAMS = [Path(__file__).with_name(name) for name in ("program.py", "methods.py")]
+PROGRAMS = [
+    Path(__file__).with_name(name) for name in ("program.py", "methods.py", "entry_points.py")
+]
 EXPECTED = {
     f"{program.name}:{number}": line
     for program in PROGRAMS
@@ -33,6 +35,7 @@ def check(rejected, output):
     assert rejected == EXPECTED.keys(), output
 
 
+@pytest.mark.core
 def test_mypy():
     # Any further option would invalidate the cache that all type checks share.
     output = output_of(sys.executable, "-m", "mypy", *PROGRAMS)

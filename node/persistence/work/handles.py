@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import datetime, timedelta, tzinfo
 from typing import Any, Protocol, TypeVar
 
+from lease.delays import seconds
 from node.actors.calls.addressed import check_work
 from node.actors.cell import Cell
-from node.actors.delays import seconds
 from node.actors.ref import ActorRef
 from node.persistence.commits.transaction import Transaction
 from node.persistence.work import outbox, schedules

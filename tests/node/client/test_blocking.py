@@ -7,6 +7,7 @@ import gc
 import json
 import sys
 import threading
+from datetime import timedelta
 
 import pytest
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
@@ -45,6 +46,22 @@ counter.tell(Add(1000))
 
 def client_threads():
     return [each for each in threading.enumerate() if each.name == "tenure-client"]
+
+
+async def test_a_blocking_client_takes_timedeltas(cluster):
+    limit = timedelta(seconds=LONG_S)
+    seeds = [address(await cluster.member())]
+
+    def call():
+        with BlockingClient(seeds=seeds, connect_timeout_s=limit, ask_timeout_s=limit) as client:
+            tills = client.entities("till")
+            tills.tell(Add(1, "a"), limit)
+            tills.send(Add(1, "a"), limit)
+            assert tills.ask(Add(1, "a"), limit) == 3
+            with client.topic("news").subscribe(timeout_s=limit) as news:
+                assert news.get(timedelta(milliseconds=1)) is None
+
+    await asyncio.to_thread(call)
 
 
 async def test_threads_share_a_blocking_client(cluster):
