@@ -28,12 +28,17 @@ async def embed(
     """Run a member for the duration of an `async with` block, and then leave gracefully.
 
     The block starts while the member is joining; `await system.cluster.up()` waits for that. The
-    HTTP API is served if the setting `http` is present.
+    HTTP API is served if the setting `http` is present::
+
+        settings = Settings(port=0, found=True, journal="sqlite:bank.db")
+        async with embed(settings, setup=[Account], on_end=terminate_process) as system:
+            assert await system.entities(Account)["ann"].deposit(500) == 500
 
     Args:
         settings: The default is `settings_from_environment()`.
-        setup: Starts singletons and sharded types before the join. Plain or async. It may yield
-            once: the rest runs after all actors have stopped, and its exception is raised here.
+        setup: What to host: a module, a class, a list of classes, or a plain or async function that
+            gets the system before the join. That may yield once: the rest runs after all actors
+            have stopped, and its exception is raised here.
         on_end: Called if the member ends before the block does, for example because it was downed.
             Plain or async. `terminate_process` ends the whole service.
 

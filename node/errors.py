@@ -9,7 +9,7 @@ if TYPE_CHECKING:
 
 
 class TenureError(Exception):
-    """Base class of tenure's errors."""
+    """The base class of tenure's errors. Each says whether a command may have taken effect."""
 
     def __reduce__(self) -> tuple[object, ...]:
         # By default, pickle calls the constructor with the message, which a subclass may not take.
@@ -33,15 +33,46 @@ class MemberEndedError(TenureError, RuntimeError):
 
 
 class MessageError(TenureError, TypeError):
-    """A message class or field value cannot be serialized."""
+    """An argument, field or class cannot be serialized.
+
+    The command has not taken effect. Fix the value or its annotation.
+    """
 
 
 class AskTimeoutError(TenureError, TimeoutError):
-    """No reply arrived within `timeout_s`."""
+    """No reply arrived in time. The command may have taken effect, or may still do so.
+
+    To repeat it safely, give both calls the same key::
+
+        deposit = client.entities(Account)["ann"].deposit.options(key="form-7")
+        try:
+            await deposit.options(timeout_s=0.001)(500)
+        except AskTimeoutError:
+            await deposit(500)
+        assert await client.entities(Account)["ann"].balance() == 500
+    """
 
 
 class ActorFailedError(TenureError):
-    """The actor raised while handling the ask. `type_name` and `text` describe the exception."""
+    """The method raised an unexpected exception, which `type_name` and `text` describe.
+
+    The command has not taken effect on stored data, but its calls to other entities and services
+    are not undone. The host's log has the traceback::
+
+        class Cake(Entity[None], name="cake"):
+            @command
+            def split(self, parts: int) -> int:
+                return 360 // parts
+
+        try:
+            await client.entities(Cake)["1"].split(0)
+        except ActorFailedError as error:
+            cause = error.type_name
+        assert cause == "ZeroDivisionError"
+
+    If the text says that the reply cannot be sent or read, or the method called `context.fail`, it
+    has run to its end, and may have taken effect.
+    """
 
     def __init__(self, type_name: str, text: str) -> None:
         super().__init__(f"{type_name}: {text}")
@@ -50,17 +81,25 @@ class ActorFailedError(TenureError):
 
 
 class UnhandledMessageError(TenureError):
-    """The actor has no handler for this message type and no `receive`."""
+    """The host has no such method or handler, or a client has called an internal method.
+
+    The command has not taken effect, unless its handler ran and called `context.unhandled()`.
+    """
 
 
 class DeadActorError(TenureError):
-    """The actor has stopped, or none exists at this path."""
+    """The actor has stopped or does not exist, or the client is closed or lost its connection.
+
+    The command may have taken effect, or may still do so. Repeat it only with the same
+    `options(key=…)`.
+    """
 
 
 class HostLostError(DeadActorError):
-    """A member was lost while the ask was in flight on it, so the ask may have taken effect.
+    """A member was lost while it had the call. The command may have taken effect, or may still.
 
-    An ask with an idempotency key raises this only after it has lost two members.
+    A method call, or another ask with a key, raises this only after it has lost two members, so the
+    call itself may be what ends them. Repeat it only with the same `options(key=…)`.
     """
 
     # For internal use: the member, and False if a client has only lost its connection to it.
@@ -85,8 +124,11 @@ MAY_BE_DONE = (
 
 
 class AuthorityLostError(TenureError):
-    """The actor lost authority while handling the message, which may have been partly or fully
-    processed. Retry only if the operation is idempotent or fenced."""
+    """The actor lost its permission to run while it handled the call, as in a network partition.
+
+    The command may have taken effect, in whole or in part, or may still do so. Retry only if the
+    operation is idempotent or fenced.
+    """
 
 
 class AuthorityLost(BaseException):
@@ -104,30 +146,49 @@ class AuthorityTooShortError(TenureError):
 
 
 class MailboxFullError(TenureError):
-    """A bounded mailbox is full. An ask raises it; a tell does so if the mailbox is set to fail."""
+    """A bounded mailbox is full. An ask raises it; a tell does so if the mailbox is set to fail.
+
+    The command has not taken effect. Try again later.
+    """
 
 
 class LinkFullError(TenureError):
-    """Too many bytes or asks are pending for the peer. The message was not sent."""
+    """Too many bytes or asks are pending for the peer. The message was not sent.
+
+    The command has not taken effect. Try again later.
+    """
 
 
 class OverloadedError(AskTimeoutError, LinkFullError):
     """No host has admitted the call, so it was not handled and never will be.
 
     It is raised at the call's timeout, or at once inside `fail_fast`.
+
+    The command has not taken effect, unless an earlier call had the same key. Catch this error
+    before its two base classes.
     """
 
 
 class SendTimeoutError(TenureError, TimeoutError):
-    """`send` found no capacity within `timeout_s`. The message was not sent."""
+    """`send` found no capacity within `timeout_s`. The message was not sent.
+
+    It has not taken effect. In a client whose member did not confirm the send in time, it may have.
+    """
 
 
 class WrongProcessError(TenureError, RuntimeError):
-    """A system was used in a child process that was forked after the system started."""
+    """A system was used in a child process that was forked after the system started.
+
+    The command has not taken effect. Create the system or client after the fork, or use a
+    `BlockingClient`.
+    """
 
 
 class WrongThreadError(TenureError, RuntimeError):
-    """A reference was used outside the thread of its system's event loop."""
+    """A reference was used outside the thread of its system's event loop.
+
+    The command has not taken effect. Call from that loop, or use a `BlockingClient`.
+    """
 
 
 class BootstrapRefusedError(TenureError):
@@ -139,11 +200,17 @@ class NoSeedError(TenureError):
 
 
 class ConnectError(TenureError, ConnectionError):
-    """A client found no member in time, or was refused. The message gives each address's reason."""
+    """A client found no member in time, or was refused. The message gives each address's reason.
+
+    Only connecting raises this, so it is not the outcome of a command.
+    """
 
 
 class UnknownTypeError(TenureError, LookupError):
-    """No member has started the singleton or sharded type that a client called."""
+    """No member has started the singleton or sharded type that a client called.
+
+    The command has not taken effect. Check that a member hosts the class.
+    """
 
 
 class EntityStoreUnavailableError(TenureError):

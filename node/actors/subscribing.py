@@ -21,7 +21,17 @@ class Readable(Protocol[T_co]):
 
 
 class Subscription(Protocol[T_co]):
-    """An async context manager, and inside it an async iterator of `(offset, item)`."""
+    """An async context manager, and inside it an async iterator of `(offset, item)`.
+
+    To continue later, keep its `cursor`. This reads the room of the example in `Feed`::
+
+        room = client.entities(Room)["lobby"]
+        async with room.subscribe(Room.lines, after="end") as lines:
+            cursor = lines.cursor
+        await room.say("missed")
+        async with room.subscribe(Room.lines, after=cursor) as lines:
+            assert await anext(lines) == (1, "missed")
+    """
 
     @property
     def offset(self) -> int:

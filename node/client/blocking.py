@@ -47,7 +47,10 @@ class BlockingClient:
     """A thread-safe client whose calls block. It takes the arguments of `Client`.
 
     It connects at its first call, once per process, so it can be created at import time in a server
-    that forks its workers. It closes itself when the interpreter exits.
+    that forks its workers. It closes itself when the interpreter exits::
+
+        with BlockingClient(seeds=["127.0.0.1:25520"]) as client:
+            assert client.entities(Account)["ann"].deposit(500) == 500
     """
 
     @by_keyword('BlockingClient(seeds=["host:port"])')
@@ -106,7 +109,7 @@ class BlockingClient:
     @overload
     def singleton(self, type_name: type[S]) -> type[S]: ...
     def singleton(self, type_name: SingletonType[Any] | str | type) -> Any:
-        """Return the ref of a singleton, without connecting."""
+        """Return the proxy of a `Singleton` class, without connecting."""
         if isinstance(type_name, type):
             ref = self.singleton(declaration_of(type_name, SINGLETON))
             return Proxy(type_name, ref, self.settings.ask_timeout_s)
@@ -119,7 +122,7 @@ class BlockingClient:
     @overload
     def entities(self, type_name: type[E]) -> BlockingProxies[type[E]]: ...
     def entities(self, type_name: EntityType[Any] | str | type) -> Any:
-        """Return the handle of a sharded type, without connecting."""
+        """Return the entities of a class by id, without connecting. Their calls need no `await`."""
         if isinstance(type_name, type):
             refs = self.entities(declaration_of(type_name, SHARDED))
             return BlockingProxies(type_name, refs, self.settings.ask_timeout_s)

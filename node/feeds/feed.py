@@ -17,11 +17,24 @@ KEEP_MAX = 1_000_000
 
 
 class Feed(Declaration[T]):
-    """A numbered sequence of items that belongs to a singleton or entity.
+    """A numbered sequence of items that an entity or singleton publishes to its subscribers.
 
-    Declare it in the class, as `lines = Feed[Line](keep=200)`. Then `self.lines` is a `Publisher`,
-    and `ref.subscribe(Room.lines)` reads it. The attribute's name identifies the feed, also in the
-    journal. docs/feeds-reference.md has the exact rules.
+    A subscriber gets each item once and in order, also through a failover::
+
+        class Room(Entity[None], name="room"):
+            lines = Feed[str](keep=200)
+
+            @command
+            def say(self, text: str) -> None:
+                self.lines.publish(text)
+
+        room = client.entities(Room)["lobby"]
+        await room.say("hello")
+        async with room.subscribe(Room.lines) as lines:
+            assert await anext(lines) == (1, "hello")  # or: async for offset, line in lines
+
+    The attribute's name identifies the feed, also in the journal. docs/feeds-reference.md has the
+    exact rules.
 
     Args:
         keep: The number of the latest items that a subscriber can get.

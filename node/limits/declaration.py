@@ -15,6 +15,23 @@ if TYPE_CHECKING:
 class Limit:
     """Bounds the steps of `run.limited(limit)` in the whole cluster. Declare it in a module.
 
+    A step waits for a permit before it calls its function::
+
+        PRINTERS = Limit("printers", running=4, per_second=10)
+
+        class Label(Entity[None], name="label"):
+            @command
+            def order(self, text: str) -> None:
+                self.render.start("render", text)
+
+            @job
+            async def render(self, run: Run, text: str) -> str:
+                return await run.limited(PRINTERS).step("print", str.upper, text)
+
+        label = client.entities(Label)["1"]
+        await label.order("fragile")
+        assert await label.render.result("render") == "FRAGILE"
+
     Args:
         name: Identifies it across members and deploys.
         running: How many steps may run at once.

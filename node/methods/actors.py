@@ -56,6 +56,11 @@ class MethodActor(Actor):
 
     if TYPE_CHECKING:  # only a proxy has these
         subscribe = Subscribe()
+        """On a proxy, `subscribe(Class.feed, after=None)` returns a `Subscription`; see `Feed`.
+
+        `after` is the cursor or offset of the last item that the caller has. None starts at the
+        oldest kept item, and "end" at the next one. `timeout_s` limits each wait for a host.
+        """
 
         @property
         def _tenure_ref(self) -> ActorRef[Any]: ...
@@ -169,21 +174,88 @@ def _scope_of(cls: type) -> dict[str, Any]:
 
 
 class Entity(AnyEntity, DurableActor[S]):
-    """A `DurableActor` with one instance per id, whose `@command` and `@query` methods are called
-    through proxies: `class Account(Entity[int], name="account")`.
+    """An object that has an id, handles one command at a time, and survives crashes.
 
-    The class statement also takes the `shard_count` and `role` of `EntityType`. A subclass without
-    a `name` implements the type of its base. docs/methods.md has the guarantees and limits.
+    An entity starts at its first call, on one member of the cluster. What a `@command` changes in
+    `self.state` is stored before the caller gets the reply::
+
+        @dataclass
+        class Funds:
+            cents: int = 0
+
+        class Account(Entity[Funds], name="account"):
+            @command
+            def deposit(self, cents: int) -> int:
+                self.state.cents += cents
+                return self.state.cents
+
+            @query
+            def balance(self) -> int:
+                return self.state.cents
+
+        assert await client.entities(Account)["ann"].deposit(500) == 500
+
+    The state of an `Entity[S]` begins as `S()`, unless a constructor `(self, entity_id, *args)`
+    sets it. It may be a number, string, list, dict, dataclass or pydantic model. Other attributes
+    are not stored. Put slow work and waits in a `@job`, and test with `node.testkit.World`.
+
+    These options belong in the class statement, not in its body:
+
+    - `name` identifies the stored data, so never change it. A subclass without a name implements
+      the type of its base.
+    - `upgrades` lists the functions that migrate older states.
+    - `history` is the `timedelta` for which earlier states are kept.
+    - `role` limits the members that host the type.
+    - `shard_count` (256) is the number of groups in which the entities move between members.
+
+    docs/methods.md has the guarantees and limits.
     """
 
 
 class Singleton(AnySingleton, DurableActor[S]):
-    """Like `Entity`, with one instance in the cluster. It takes `name` and `role`."""
+    """An object of which the cluster runs one, and whose `state` survives crashes.
+
+    It starts as soon as a member hosts it, and moves to another if that member is lost. It has
+    commands, queries and jobs like an `Entity`, but no id::
+
+        class Numbers(Singleton[int], name="invoice-numbers"):
+            @command
+            def draw(self) -> int:
+                self.state += 1
+                return self.state
+
+        assert await client.singleton(Numbers).draw() == 1
+
+    The class statement takes `name`, `role`, `upgrades` and `history`, as for an `Entity`.
+    """
 
 
 class PersistentEntity(AnyEntity, PersistentActor[S]):
-    """Like `Entity`, for a `PersistentActor`, which stores events."""
+    """An entity that stores its events, and rebuilds `state` from them at each start.
+
+    A command calls `persist`, and only `apply` changes the state::
+
+        @message("meter.used")
+        class Used:
+            units: int
+
+        class Meter(PersistentEntity[int], name="meter"):
+            def __init__(self, entity_id: str) -> None:
+                self.state = 0
+
+            def apply(self, event: Used) -> None:
+                self.state += event.units
+
+            @command
+            def use(self, units: int) -> int:
+                self.persist(Used(units))
+                return self.state
+
+        assert await client.entities(Meter)["flat-1"].use(3) == 3
+
+    Prefer `Entity` unless you need the events. docs/persistence.md has the rules.
+    """
 
 
 class PersistentSingleton(AnySingleton, PersistentActor[S]):
-    """Like `Singleton`, for a `PersistentActor`, which stores events."""
+    """A singleton that stores its events, with `persist` and `apply` as in `PersistentEntity`."""

@@ -172,7 +172,20 @@ def command(
 ) -> Any:
     """Declare a method of an `Entity` or `Singleton` that may change its state.
 
-    A call is repeated through a failover, and is committed once. docs/methods.md has the rules.
+    Its changes, jobs, reminders and outbox calls are stored together before the reply. If it
+    raises, none is stored. A call is repeated through a failover, and is committed once::
+
+        class Basket(Entity[list[str]], name="basket"):
+            @command
+            def add(self, item: str) -> int:
+                self.state.append(item)
+                return len(self.state)
+
+        assert await client.entities(Basket)["ann"].add("tea") == 1
+
+    Annotate each parameter and the reply. Raise a `DomainError` to decline. An async command must
+    await first and change the state last. Inside the class, write `self.add.inline(…)` in place
+    of `self.add(…)`. docs/methods.md has the rules.
 
     Args:
         key: The parameter that holds the idempotency key, in place of an automatic key.
@@ -202,6 +215,15 @@ def query(
 ) -> Any:
     """Declare a method of an `Entity` or `Singleton` that only reads. It cannot be async.
 
+    Annotate each parameter and the reply. Callers await it like a command::
+
+        class Shelf(Entity[dict[str, int]], name="shelf"):
+            @query
+            def count(self, item: str) -> int:
+                return self.state.get(item, 0)
+
+        assert await client.entities(Shelf)["a1"].count("tea") == 0
+
     With `from_memory` it makes no request to the journal, and can be stale; see
     docs/state-reference.md. The other options are those of `command`.
     """
@@ -230,19 +252,41 @@ def job(
     former_defaults: Mapping[str, object] | None = None,
     **rules: Unpack[_Rules],
 ) -> Any:
-    """Declare a job: stored work that resumes on the actor's next host.
+    """Declare a job: work that survives crashes, and runs while its entity goes on answering.
 
-    In an `Entity` or `Singleton`, decorate a method `(self, run, …)`, and start it with
-    `self.METHOD.start(key, …)`. It takes `name`, `former` and `former_defaults` like `command`.
-    No client can start a job, and with `internal` none can read its result.
-    With a `@message` class as `request`, decorate a method `(self, request, run)`, and start it
-    with `self.jobs.start(key, request)`.
+    Decorate a method `(self, run, …)`. A command starts it under a key of your choice, and any
+    caller can await its result::
 
-    An `async def` runs beside the mailbox. A plain `def` runs in a thread, and must not touch the
-    actor.
+        class Report(Entity[str], name="report"):
+            @command
+            def request(self, title: str) -> None:
+                self.write.start("draft", title)  # the job's key, and then its arguments
+
+            @job(attempts=5)
+            async def write(self, run: Run, title: str) -> str:
+                text = await run.step("render", str.upper, title)
+                await run.step("save", run.commit, self.save.message(text))
+                return text
+
+            @command(internal=True)
+            def save(self, text: str) -> None:
+                self.state = text
+
+        report = client.entities(Report)["may"]
+        await report.request("sales")
+        assert await report.write.result("draft") == "SALES"
+
+    After an exception or a crash, the job starts again from its first line and skips its stored
+    steps, so put each effect in a step; see `Run`. It may read `self.state`, but changes it only
+    through a command, with `run.commit`. At its end the entity receives `JobEnded`.
+
+    A plain `def` runs in a thread, has no steps, and must not touch the entity. `name`, `former`
+    and `former_defaults` are those of `command`. With `internal`, no client can read the result.
+    Durations are seconds or timedeltas. docs/jobs.md is the guide, and docs/message-classes.md
+    explains `request`.
 
     Args:
-        attempts: The job fails after this many exceptions and crashes of its host without
+        attempts: The job fails after this many (3) exceptions and crashes of its host without
             progress between them, and `jobs.resume` can then continue it. None repeats it until
             it returns or raises a `DomainError`.
         drain_s: How long a leaving member waits for the job before it moves it.

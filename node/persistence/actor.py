@@ -66,10 +66,12 @@ class StoredActor(Actor, Generic[S]):
     """What `DurableActor` and `PersistentActor` share. Derive from one of those."""
 
     state: S
+    """The value that survives crashes. A command, an `@on` handler or `pre_start` may change it.
+    Queries and jobs only read it, and a proxy does not have it."""
     jobs = cast("_Handle[Jobs]", _Handle(lambda its: _handle_class("Jobs")(its)))
-    """This actor's jobs."""
+    """Cancels, resumes and inspects this actor's jobs. `self.JOB.start(key, …)` starts one."""
     outbox = cast("_Handle[Outbox]", _Handle(lambda its: _handle_class("Outbox")(its)))
-    """This actor's outbox."""
+    """Calls other entities once and in order, after the current command is stored."""
     # With `Any`, a class with its own `exists` or `erase` still passes a type checker.
     exists: bool | Any = _Handle(lambda its: its.life.exists)
     """Whether an earlier commit has stored a state, an event, a map entry or a feed item, and no
@@ -111,7 +113,7 @@ class StoredActor(Actor, Generic[S]):
 
     @property
     def reminders(self) -> Reminders:
-        """This actor's durable timers."""
+        """Timers that call this actor's commands, and survive crashes."""
         return cast("Reminders", _handle_class("Reminders")(self._tenure_executor))
 
     @property

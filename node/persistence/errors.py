@@ -11,13 +11,19 @@ ASYNC_QUERY = (
 
 
 class PersistError(TenureError):
-    """A persistent actor broke a rule or exceeded a limit, such as awaiting after `persist`."""
+    """An entity broke a rule or exceeded a limit, such as awaiting after it changed its state.
+
+    Only the host raises this. The caller gets an `ActorFailedError` with this `type_name`, and the
+    command has not taken effect.
+    """
 
 
 class RecoveryError(TenureError):
     """A stream cannot be replayed: a record is damaged, or does not fit this version of the code.
 
     `stream` is the stream's name, and `seq` the event's sequence number if an event is the cause.
+
+    The entity cannot start, so a command that was sent to it has not taken effect.
     """
 
     def __init__(self, stream: object, seq: int | None, why: str) -> None:
@@ -28,12 +34,31 @@ class RecoveryError(TenureError):
 
 
 class IdempotencyKeyError(TenureError):
-    """An idempotency key is invalid, or was already used for a different message."""
+    """An idempotency key is invalid, or was already used for a different call.
+
+    Only the host raises this. The caller gets an `ActorFailedError` with this `type_name`, and the
+    command has not taken effect::
+
+        deposit = client.entities(Account)["ann"].deposit.options(key="form-7")
+        await deposit(500)
+        try:
+            await deposit(600)
+        except ActorFailedError as error:
+            cause = error.type_name
+        assert cause == "IdempotencyKeyError"
+        assert await client.entities(Account)["ann"].balance() == 500
+    """
 
 
 class JobCancelledError(DomainError, name="tenure.job-cancelled"):
-    """The job whose result was awaited has been cancelled or discarded."""
+    """The job whose result was awaited has been cancelled or discarded.
+
+    Its steps may have taken effect, and are not undone.
+    """
 
 
 class JobNotFoundError(DomainError, name="tenure.job-not-found"):
-    """No job of this method has the key, and none has ended under it in the last 24 hours."""
+    """No job of this method has the key, and none has ended under it in the last 24 hours.
+
+    A job that ended before that may have taken effect.
+    """

@@ -31,17 +31,30 @@ _by_name: dict[str, type[DomainError]] = {}
 
 @dataclass_transform(eq_default=False, field_specifiers=(dataclasses.field,))
 class DomainError(TenureError):
-    """Base class of the errors that a handler raises to decline a request.
+    """Raise this or a subclass to decline a call. The command has not taken effect.
 
-    The asker gets an error of the same class, also on another member, and the actor continues with
-    its state. Annotated attributes are fields, as in a dataclass, and take the types of message
-    fields except refs. `name` is the wire name; the default is the module and name of the class.
+    An entity's changes are undone, and the caller gets an error of the same class. In a job, it
+    fails the job without another attempt, and leaves its earlier steps in place::
 
-        class OutOfStock(DomainError, name="shop.out_of_stock"):
-            item: str
+        class SoldOutError(DomainError, name="stock.sold-out"):
             left: int
 
-    An asker that has not imported the class gets its nearest known base class.
+        class Stock(Entity[int], name="stock"):
+            @command
+            def take(self, count: int) -> None:
+                if count > self.state:
+                    raise SoldOutError(left=self.state)
+                self.state -= count
+
+        try:
+            await client.entities(Stock)["tea"].take(3)
+        except SoldOutError as error:
+            left = error.left
+        assert left == 0
+
+    Annotated attributes are fields, as in a dataclass, and cannot hold refs. `name` identifies the
+    class between processes; the default is its module and name. A caller that has not imported the
+    class gets its nearest known base class. An actor that stores nothing keeps its changes.
     """
 
     _wire_name: ClassVar[str] = ""

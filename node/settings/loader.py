@@ -86,7 +86,10 @@ def settings_from_environment(
     """Load settings as `tenure` does, with keyword arguments in place of flags.
 
     Keyword arguments override the `TENURE_*` variables, which override the TOML file `config`
-    (default: `TENURE_CONFIG`). The port defaults to 25520. Raises `SettingsError`.
+    (default: `TENURE_CONFIG`). The port defaults to 25520. Raises `SettingsError`::
+
+        settings = settings_from_environment(seeds=["127.0.0.1:25520"], roles=["web"])
+        assert settings.roles == ("web",)
     """
     path = os.fspath(config or os.environ.get("TENURE_CONFIG", "")) or None
     return settings_from(**{"port": DEFAULT_PORT, **load_values({}, os.environ, path), **values})

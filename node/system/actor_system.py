@@ -77,11 +77,17 @@ class _HostedSingleton(SingletonOptions, total=False):
 
 
 class ActorSystem:
-    """The actors of this process and, if `port` is set, its membership in a cluster.
+    """A member of a cluster, which hosts entities and singletons.
 
-    Pass a `Settings`, or its fields as keyword arguments. Without `port` the system is local and
-    opens no socket. Use it as `async with ActorSystem(…) as system`, or call
-    `await ActorSystem.start(…)` and later `await system.leave()`.
+    `tenure --app`, `embed` and `World` create one, and pass it to your `setup(system)`. To create
+    your own, pass a `Settings`, or its fields as keyword arguments::
+
+        async with ActorSystem(port=0, found=True, journal="sqlite:bank.db") as system:
+            accounts = system.host(Account)
+            assert await accounts["ann"].deposit(500) == 500
+
+    Without `async with`, call `await ActorSystem.start(…)` and later `await system.leave()`.
+    Without `port` the system is local: it opens no socket, and runs only the actors of `spawn`.
 
     Args:
         environment: Replaces the real clock, sockets and stores; the testkit uses it.
@@ -353,9 +359,33 @@ class ActorSystem:
     def host(self, cls: Any, /, *args: Any, **options: Any) -> Any:  # type: ignore[misc]
         """Offer to host an `Entity` or a `Singleton`, and return its `Proxies` or its proxy.
 
-        The constructor gets `args`, in an entity after its id. The options and errors are those of
-        `cluster.sharding.start` or `cluster.singleton.start`. With `table="name"`, the journal's
-        database also has the type's data as JSON; see `Projections.table`.
+        The constructor gets `args`, in an entity after its id. Pass services that way, so that a
+        test can pass fakes::
+
+            class Greeter(Entity[None], name="greeter"):
+                def __init__(self, entity_id: str, greeting: str) -> None:
+                    self.text = f"{greeting}, {entity_id}"
+
+                @query
+                def greet(self) -> str:
+                    return self.text
+
+            def setup(system: ActorSystem) -> None:
+                system.host(Greeter, "Hello", idle_s=timedelta(minutes=10))
+
+            assert await client.entities(Greeter)["ann"].greet() == "Hello, ann"
+
+        Args:
+            table: The journal's database also has the type's data as JSON, in this table.
+            idle_s: An entity leaves memory after this long without a call (120 s). None keeps it.
+            entities_max: Beyond this many on a member, the least recently used ones leave memory.
+            mailbox_max: Calls beyond this many that wait for one instance raise `MailboxFullError`.
+
+        docs/sharding.md and docs/singletons.md have the other options.
+
+        Raises:
+            TypeError: The constructor does not accept `args`, or an option belongs elsewhere.
+            SettingsError: An option is invalid, or the system has no cluster.
         """
         from node.actors.option_places import why_not_hostable
         from node.methods.review import warnings_about

@@ -189,6 +189,7 @@ class Stage:
     ) -> _T:
         """Run a coroutine on a node and return its result or raise its exception.
 
+        For a client's call, `node` is the name of that client's process. Time advances meanwhile.
         Raises `WorldError` after `within_s` virtual seconds, or if the node is not running.
         """
         within_s = seconds(within_s)

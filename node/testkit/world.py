@@ -65,9 +65,24 @@ def build_system(settings: Settings, environment: Environment) -> ActorSystem:
 
 
 class World(Stage):
-    """Actors in virtual time.
+    """A cluster for tests: the real runtime, with a simulated network, journal and clock.
 
-    `World(seed=1)` is one node without a cluster; `nodes=5` or `nodes="a b c"` makes a cluster.
+    A test is a plain `def` that needs no port or database. The same `seed` gives the same run::
+
+        from node.testkit import World
+
+        with World(seed=1, nodes="a b c", setup=[Account]) as world:
+            client = world.until_all_up().client("web")  # in a process named "web"
+            account = client.entities(Account)["ann"]
+            world.run(account.deposit(500), node="web")  # in place of await
+            world.crash("a")
+            world.restart("a")
+            world.until_all_up()
+            world.skip(timedelta(hours=1))
+            assert world.run(account.balance(), node="web") == 500
+            assert world.failures == []
+
+    Entities and singletons need `nodes`, as names or a number: without it there is no cluster.
     Time advances only inside calls such as `run_for`, which also raise the nodes' errors. Actor
     failures go to supervision as usual; `failures` and `dead_letters` collect those events. Under a
     downing strategy, those calls raise `CheckFailedError` if a downed member has contact.
@@ -135,7 +150,9 @@ class World(Stage):
         if wall_time is not None:
             self.wall_start_s = wall_time.timestamp()
         self.dead_letters: list[DeadLetter] = []
+        """The messages that could not be delivered, on all nodes."""
         self.failures: list[ActorFailed] = []
+        """The unexpected exceptions of all actors. A `DomainError` is not one."""
         self._write_offs = WriteOffs(self)
         self.timeline.watchers.append(self._check_write_offs)
         present = [node for node in self.nodes if node.is_due]

@@ -45,10 +45,28 @@ class HasRef(Protocol):
 
 
 class Jobs:
-    """Stored work that runs beside the mailbox, and resumes on the actor's next host.
+    """`self.jobs`, which cancels, resumes and inspects an entity's jobs by their keys.
 
-    Changes are part of the current message's commit. Each job ends once, with a
-    `JobEnded` message. docs/jobs-reference.md has the exact rules.
+    A change is stored with the current command::
+
+        class Trial(Entity[None], name="trial"):
+            @command
+            def begin(self) -> None:
+                self.expire.start("expiry")
+
+            @job
+            async def expire(self, run: Run) -> None:
+                await run.sleep("period", timedelta(days=30))
+
+            @command
+            def buy(self) -> bool:
+                return self.jobs.cancel("expiry")
+
+        trial = client.entities(Trial)["ann"]
+        await trial.begin()
+        assert await trial.buy()
+
+    Each job ends once, with a `JobEnded`. docs/jobs-reference.md has the exact rules.
     """
 
     __slots__ = ("_executor",)
@@ -113,10 +131,22 @@ class Jobs:
 
 
 class Outbox:
-    """Messages that are stored in the sender's commit, and sent until they have been handled.
+    """`self.outbox`: calls that are stored with a command, and sent until they have been handled.
 
-    They arrive in order per sender and recipient. A persistent recipient handles each once, and any
-    other at least once. docs/jobs-reference.md has the exact rules.
+    The sender does not wait, and gets no reply::
+
+        class Payroll(Entity[None], name="payroll"):
+            @command
+            def pay(self, to: str, cents: int) -> None:
+                account = self.context.entities(Account)[to]
+                self.outbox.send(account, account.deposit.message(cents))
+
+        await client.entities(Payroll)["may"].pay("ann", 500)
+        await asyncio.sleep(1)
+        assert await client.entities(Account)["ann"].balance() == 500
+
+    Calls arrive in order per sender and recipient. A recipient that stores its state or events
+    handles each once, and any other at least once. docs/jobs-reference.md has the exact rules.
     """
 
     __slots__ = ("_executor",)
@@ -125,7 +155,7 @@ class Outbox:
         self._executor = executor
 
     def send(self, recipient: ActorRef[M] | HasRef, message: M) -> None:
-        """Send a `@message` to an entity or singleton, once this commit is durable.
+        """Send `recipient.METHOD.message(…)` to an entity or singleton, once this is stored.
 
         If its handler raises a `DomainError`, this actor receives `Undeliverable`.
 
@@ -147,11 +177,21 @@ def _unwrap_proxy(recipient: object) -> Any:
 
 
 class Reminders:
-    """Timers that are stored in the journal, so they survive crashes, moves and passivation.
+    """`self.reminders`: timers that call a command, even after a crash or on an idle entity.
 
-    A change is part of the current message's commit, and has the same rules as `persist`. A
-    reminder is delivered until its handler returns and that commit succeeds, so the handler's
-    external effects may happen more than once.
+    A reminder has a key of your choice, and is stored with the command that sets it::
+
+        class Bonus(Account, name="bonus"):
+            @command
+            def promise(self, cents: int) -> None:
+                self.reminders.once("bonus", timedelta(seconds=5), self.deposit.message(cents))
+
+        account = client.entities(Bonus)["ann"]
+        await account.promise(100)
+        await asyncio.sleep(6)
+        assert await account.balance() == 100
+
+    The call is repeated until it is stored, so its outside effects may happen more than once.
     """
 
     __slots__ = ("_executor",)

@@ -48,7 +48,29 @@ _NUMBER = struct.Struct(">QQ")
 
 @dataclass(frozen=True, slots=True)
 class Undeliverable:
-    """Tells a sender that `recipient` has refused a message of its outbox with `error`.
+    """Tells a sender that `recipient` has declined a call from its outbox with `error`.
+
+    `message` has the call's arguments as attributes. The handler may change the state::
+
+        class Purse(Account, name="purse"):
+            @command
+            def give(self, to: str, cents: int) -> None:
+                self.state.cents -= cents
+                other = self.context.entities(Purse)[to]
+                self.outbox.send(other, other.accept.message(cents))
+
+            @command
+            def accept(self, cents: int) -> None:
+                raise DomainError("no gifts")
+
+            @on(Undeliverable)
+            def returned(self, refused: Undeliverable) -> None:
+                self.state.cents += refused.message.cents
+
+        purse = client.entities(Purse)["ann"]
+        await purse.give("bob", 500)
+        await asyncio.sleep(1)
+        assert await purse.balance() == 0
 
     It is delivered until one delivery commits. Without a handler it becomes a dead letter.
     """

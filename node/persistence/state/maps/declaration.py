@@ -19,11 +19,27 @@ V = TypeVar("V")
 
 
 class DurableMap(Generic[K, V]):
-    """Declares an ordered map beside a `DurableActor`'s state: `lines = DurableMap[int, Line]()`.
+    """An ordered map beside an entity's state, for a collection that keeps growing.
 
-    On an instance the attribute is a `MapEntries`. A commit writes only the entries that its
-    message has assigned or deleted, atomically with the state. An actor has at most one map.
-    docs/maps.md has the guarantees and limits.
+    A command writes only the entries that it has assigned or deleted, together with the state::
+
+        class Diary(Entity[None], name="diary"):
+            pages = DurableMap[int, str]()
+
+            @command
+            def write(self, day: int, text: str) -> None:
+                self.pages[day] = text
+
+            @query
+            def latest(self) -> list[tuple[int, str]]:
+                return self.pages.range(reverse=True, limit=10)
+
+        diary = client.entities(Diary)["ann"]
+        await diary.write(1, "rain")
+        assert await diary.latest() == [(1, "rain")]
+
+    Assign a value again after changing it. A class has at most one map, which is a `MapEntries` on
+    an instance. docs/maps.md has the guarantees and limits.
     """
 
     _name = ""
