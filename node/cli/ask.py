@@ -6,6 +6,7 @@ import argparse
 import asyncio
 import json
 import os
+import re
 import sys
 import uuid
 from collections.abc import Mapping, Sequence
@@ -125,7 +126,8 @@ def _fields(text: str) -> str:
         raise ValueError(f"FIELDS is not valid JSON ({error}): write {example}") from None
     if not isinstance(fields, dict):
         raise ValueError(f"FIELDS must be a JSON object: write {example}")
-    return json.dumps(fields)
+    # `json.dumps(fields)` would round a number that is meant for a `Decimal`.
+    return re.sub(r"[^\x00-\x7f]+", lambda found: json.dumps(found[0])[1:-1], text)
 
 
 def _seconds(text: str) -> float:

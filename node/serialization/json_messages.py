@@ -14,6 +14,7 @@ from node.serialization.building import arguments_of
 from node.serialization.class_fields import is_named_tuple, is_pydantic_dataclass
 from node.serialization.fields import DEPTH_MAX, Field, FieldKind, too_deep, wrong
 from node.serialization.json_form import TYPE_KEY
+from node.serialization.json_numbers import WrittenFloat, with_plain_floats
 from node.serialization.messages import message_class, wire_name
 from node.serialization.model_input import check_keys, model_from_json
 from node.serialization.models import by_alias, is_model, is_root_model
@@ -35,7 +36,7 @@ def message_from_json(name: str, text: str) -> object:
     if cls is None:
         raise MessageError(f"unknown message type {name[:200]!r}; use the name given to @message")
     try:
-        fields = json.loads(text)
+        fields = json.loads(text, parse_float=WrittenFloat)
     except (ValueError, RecursionError) as error:
         raise MessageError(f"{name}: the fields are not valid JSON ({error})") from None
     message = _record(fields, cls, 0)
@@ -46,7 +47,7 @@ def message_from_json(name: str, text: str) -> object:
 def _record(value: Any, record: Any, depth: int) -> object:
     cls = get_origin(record) or record
     if type(value) is not dict and not is_root_model(cls):
-        wrong(cls.__name__, "a JSON object", value)
+        wrong(cls.__name__, "a JSON object", with_plain_floats(value, cls.__name__))
     if is_model(cls):
         kinds = {field.name: kind for field, kind in schema_of(record).fields}
         return model_from_json(
@@ -105,7 +106,7 @@ def _adapted(value: Any, adapted: Adapted, where: str, depth: int) -> object:
         return _convert(value, adapted.native, where, depth)
     if adapted.has_validators or adapted.has_serializers:
         raise MessageError(f"{where}: only its model can read it")
-    check_keys(value, built := adapted.validate(value))
+    check_keys(value, built := adapted.validate(with_plain_floats(value, where)))
     return built
 
 
@@ -131,6 +132,10 @@ def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object
             return float(value)
         case "float", int() if type(value) is int:
             return float(value)
+        case "decimal", WrittenFloat():
+            return kind.types[0](value.text)
+        case "decimal", int() if type(value) is int:
+            return kind.types[0](value)
         case "timedelta", int() | float() if type(value) is not bool:
             return dt.timedelta(seconds=value)
         case form, str() if form in _FROM_TEXT:
@@ -145,8 +150,11 @@ def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object
             return kind.types[0](items)
         case "keys", dict():
             parts = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
-            return {k: inner(v, parts[k]) if k in parts else v for k, v in value.items()}
-    return value
+            return {
+                k: inner(v, parts[k]) if k in parts else with_plain_floats(v, where)
+                for k, v in value.items()
+            }
+    return with_plain_floats(value, where)
 
 
 def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> object:
@@ -158,7 +166,10 @@ def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> obje
         if classes and not any(wire_name(each.types[0]) for each in classes):
             return _only_class(value, classes, where, depth)
         parts = [part for part in parts if part.form != "class"]
-    parts.sort(key=lambda part: type(value) not in part.types)  # a string stays one if it can
+    json_type = float if isinstance(value, float) else type(value)
+    if json_type in (int, float):
+        parts.sort(key=lambda part: part.form == "decimal")  # its own form is a string
+    parts.sort(key=lambda part: json_type not in part.types)  # a string stays one if it can
     errors = []
     for part in parts:
         try:
@@ -170,7 +181,7 @@ def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> obje
     if errors and isinstance(value, list) and type(value) in parts[0].types:
         raise errors[0]
     hint = f", with its wire name in {TYPE_KEY!r}" if isinstance(value, dict) else ""
-    return wrong(where, kind.name + hint, value)
+    return wrong(where, kind.name + hint, with_plain_floats(value, where))
 
 
 def _only_class(value: dict[str, Any], classes: list[FieldKind], where: str, depth: int) -> object:

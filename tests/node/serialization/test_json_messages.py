@@ -110,3 +110,37 @@ def test_every_form_is_read_back():
 def test_invalid_json_names_the_field(fields, text):
     with pytest.raises(MessageError, match=text):
         message_from_json("json.everything", fields)
+
+
+class Fee(pydantic.BaseModel, extra="allow"):
+    amount: Decimal = pydantic.Field(gt=0)
+
+
+@message("json-messages.prices")
+class Prices:
+    one: Decimal | None = None
+    many: tuple[Decimal, ...] = ()
+    fee: Fee | None = None
+    either: Decimal | float = 0.0
+    anything: Any = None
+
+
+@pytest.mark.parametrize("text", ["100", "0.1", "19.90", "1E+400", "12345678901234567890.123456"])
+def test_a_number_for_a_decimal_keeps_its_digits(text):
+    fields = f'{{"one": {text}, "many": [{text}], "fee": {{"amount": {text}}}}}'
+    prices = message_from_json("json-messages.prices", fields)
+    for value in (prices.one, *prices.many, prices.fee.amount):
+        assert repr(value) == f"Decimal('{text}')"
+
+
+@pytest.mark.parametrize("text", ["true", "NaN", "1e9999999", "1" * 2000], ids=lambda t: t[:9])
+def test_a_decimal_refuses_other_values(text):
+    with pytest.raises(MessageError, match=r"Prices\.one"):
+        message_from_json("json-messages.prices", f'{{"one": {text}}}')
+
+
+@pytest.mark.parametrize("text", ["1", "1.50"])
+def test_a_number_is_a_plain_float_wherever_one_fits(text):
+    fields = f'{{"either": {text}, "anything": {{"a": [1.50]}}, "fee": {{"amount": 1, "x": 1.50}}}}'
+    prices = message_from_json("json-messages.prices", fields)
+    assert {*map(type, (prices.either, prices.anything["a"][0], prices.fee.x))} == {float}
