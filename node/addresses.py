@@ -15,6 +15,7 @@ from node.errors import SettingsError
 _LABEL = re.compile(rb"[A-Za-z0-9_-]{1,63}")
 _HOST_NAME_MAX = 253
 _PORT = re.compile(r"[0-9]{1,5}")
+_HTTP_URL = re.compile(r"http://([^/?#@]+)/?(?:#.*)?", re.IGNORECASE)
 
 
 def parse_address(
@@ -42,6 +43,23 @@ def parse_address(
             f"127.0.0.1:{example}, [::1]:{example} or node-1.example:{example}"
         )
     return host, number
+
+
+def http_address(setting: str, text: str) -> str:
+    """Return the `host:port` of a dashboard's URL, and a text that is not a URL as it is.
+
+    Raises a `SettingsError` that does not repeat the URL, which may contain the token.
+    """
+    if "://" not in text:
+        return text
+    url = _HTTP_URL.fullmatch(text.strip())
+    if url is None:
+        raise SettingsError(
+            f"{setting} is not the URL of a member, which serves plain HTTP without a user or a "
+            "path: write http://HOST:PORT or HOST:PORT"
+        )
+    host, port = parse_address(setting, url[1], port=80)
+    return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
 
 
 def is_host(text: str) -> bool:

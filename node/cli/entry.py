@@ -5,6 +5,7 @@ A user error is reported as one line on stderr. A traceback always indicates a b
 
 from __future__ import annotations
 
+import itertools
 import logging
 import os
 import sys
@@ -21,6 +22,7 @@ from node.cli.parser import (
     DEV,
     FAILOVER,
     JOURNAL,
+    OVERVIEW,
     SIMULATE,
     member_parser,
     unknown_command,
@@ -29,6 +31,7 @@ from node.cli.parser import (
 from node.cli.usage import fail
 from node.errors import SettingsError
 from node.exit_codes import (
+    OK,
     USAGE,
 )
 from node.logs import configure_logging
@@ -37,6 +40,8 @@ from node.logs import configure_logging
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the command line and return the exit code. argparse may raise `SystemExit`."""
     arguments = list(sys.argv[1:] if argv is None else argv)
+    if arguments and arguments[0] == "help":
+        return _help(arguments[1:])
     if arguments and arguments[0] in COMMANDS:
         return run_command(arguments[0], arguments[1:], os.environ)
     if arguments and arguments[0] == KEYGEN:
@@ -87,3 +92,13 @@ def main(argv: Sequence[str] | None = None) -> int:
         restarts = not parsed.no_restart
         return supervise_members(arguments, settings, parsed.processes, restarts=restarts)
     return run_process(settings, new_loop, parsed.guard_fd)
+
+
+def _help(arguments: Sequence[str]) -> int:
+    """Print the help of the command that `arguments` name, or else list the commands."""
+    # Flags are dropped: after a `--`, the command would take `--help` for a value, and run.
+    command = list(itertools.takewhile(lambda word: not word.startswith("-"), arguments))
+    if command:
+        return main([*command, "--help"])
+    print(OVERVIEW)
+    return OK

@@ -25,6 +25,8 @@ def from_text(name: str, text: str, kind: type) -> object:
 
     Raises `ValueError` with the expected form as its message.
     """
+    if name == "downing":
+        return strategy_text(text)
     if kind is str:
         return _choice(text) if name in CHOICES else text.rstrip("\r\n")
     word = _unquoted(text).lower()
@@ -68,6 +70,17 @@ def split_list(text: str, *, at_spaces: bool = True) -> tuple[str, ...]:
         return tuple(items)
     parts = text.split(",") if "," in text or not at_spaces else text.split()
     return tuple(_unquoted(part) for part in parts if part.strip())
+
+
+def strategy_text(text: str) -> str:
+    """Put a downing strategy in lower case, except for the values that its user has named."""
+    name, colon, rest = _unquoted(text).partition(":")
+    parameters = []
+    for parameter in rest.split(","):
+        key, equals, value = parameter.partition("=")
+        is_name = key.strip().lower() in ("role", "referee")
+        parameters.append(key.lower() + equals + (value if is_name else value.lower()))
+    return name.lower() + colon + ",".join(parameters)
 
 
 def _choice(text: str) -> str:

@@ -21,7 +21,7 @@ from bench.harness.ports import free_port
 from node.cli import admin
 from node.cli import entry as cli
 from node.cli.application import ApplicationError, load_application, set_up
-from node.cli.parser import HELP
+from node.cli.parser import COMMAND_NAMES, HELP
 from node.cli.signals import InterruptedBySignalError, Signals
 from node.errors import SettingsError
 from node.management.routes import ROUTES
@@ -576,3 +576,40 @@ def test_tenure_http_variable_replaces_the_flag(
     monkeypatch.setenv("TENURE_HTTP", "nowhere")
     assert cli.main(["status"]) == 2
     assert "'nowhere'" in capsys.readouterr().err
+
+
+def help_of(capsys: pytest.CaptureFixture[str], *arguments: str) -> str:
+    with pytest.raises(SystemExit) as ended:
+        sys.exit(cli.main(arguments))
+    assert ended.value.code == 0
+    return capsys.readouterr().out
+
+
+def test_help_starts_with_the_commands_on_one_screen(capsys: pytest.CaptureFixture[str]) -> None:
+    text = help_of(capsys, "help")
+    lines = text.splitlines()
+    assert len(lines) <= 24
+    assert max(map(len, lines)) < 80
+    assert sorted(line.split()[0] for line in lines[1:]) == sorted(COMMAND_NAMES)
+    assert help_of(capsys, "--help").startswith(text)
+    assert help_of(capsys, "help", "help") == help_of(capsys, "help", "--help") == text
+
+
+@pytest.mark.parametrize("words", ["status", "ask", "work list", "journal backup"])
+def test_help_takes_a_command(words: str, capsys: pytest.CaptureFixture[str]) -> None:
+    assert help_of(capsys, "help", *words.split()) == help_of(capsys, *words.split(), "--help")
+
+
+def test_help_corrects_an_unknown_command(capsys: pytest.CaptureFixture[str]) -> None:
+    assert cli.main(["help", "staus"]) == 2
+    assert "did you mean status?" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    "url", ["https://127.0.0.1:1/#token=sesame", "http://me:sesame@127.0.0.1:1", "http://[::1]:1/x"]
+)
+def test_unusable_url_is_refused(url: str, capsys: pytest.CaptureFixture[str]) -> None:
+    assert cli.main(["status", "--http", url]) == 2
+    error = capsys.readouterr().err
+    assert "http://HOST:PORT" in error
+    assert "sesame" not in error

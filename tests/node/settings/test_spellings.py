@@ -20,6 +20,13 @@ def from_environment(name, text):
         ("log_level", "INFO", "info"),
         ("log_level", "Warn\r", "warning"),
         ("protection", '"Downing"', "downing"),
+        ("downing", "NONE", "none"),
+        ("downing", '"Keep-Majority" ', "keep-majority"),
+        ("downing", "KEEP-OLDEST:ROLE=Core", "keep-oldest:role=Core"),
+        ("downing", "keep-oldest:down_if_alone=True", "keep-oldest:down_if_alone=true"),
+        ("http", "http://127.0.0.1:8550", "127.0.0.1:8550"),
+        ("http", "HTTP://[::1]:8550/#token=x", "[::1]:8550"),
+        ("http", "http://localhost/", "localhost:80"),
         ("lease_ttl_s", "15s", 15),
         ("lease_ttl_s", "1m30s", 90),
         ("lease_ttl_s", " 2 minutes", 120),
@@ -97,3 +104,9 @@ def test_only_variables_without_effect_count_as_ignored():
         "TENURE_PROTECTION"
     ]
     assert ignored_variables(Settings(protection="downing", keys="/keys"), environ) == []
+
+
+def test_a_strategy_in_a_file_may_be_in_capitals(tmp_path):
+    path = tmp_path / "tenure.toml"
+    path.write_text(f'downing = "STORE"\nstore = "sqlite://{tmp_path}/store.db"')
+    assert load_settings({}, {}, str(path)).downing == "store"
