@@ -13,7 +13,7 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node.cli.entry import main
 from tests.compat import release
-from tests.processes import buggy_bank, dashboard_app, parcels
+from tests.processes import buggy_bank, dashboard_app, parcels, slow_wallets
 from tests.processes.dashboard_app import MARKUP
 from tests.processes.test_store_strategy import damage_record, store_flags
 from tests.support.browser import chromium
@@ -273,3 +273,36 @@ def test_dashboard_shows_a_hold_and_the_members_without_it(members, tmp_path):
         members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
         page.call("Page.navigate", url=f"http://{server.http}/")
         shop.shows("#notices", "Timers are held for another", "still fire on b.")
+
+
+@pytest.mark.chromium
+def test_dashboard_shows_and_finds_the_names_of_the_application(members, tmp_path):
+    def search(text):
+        page.evaluate(f"document.querySelector('#search input').value = {json.dumps(text)}")
+        page.evaluate("document.querySelector('#search').requestSubmit()")
+
+    flags = ["--journal", f"sqlite://{tmp_path}/journal.db"]
+    with chromium(tmp_path) as page:
+        shop, app = Shop(members, page), f"{slow_wallets.__name__}:setup"
+        server = members.start("a", port=shop.ports[0], app=app, http=True, arguments=flags)
+        members.wait("the member serves", lambda: get(server, "/"), WAIT_S)
+        page.call("Page.navigate", url=f"http://{server.http}/")
+        shop.shows("#blocks tr", "slow-wallet.pay")
+        shop.shows("#blocks tr", "slow-wallet.order")
+        for panel in ("methods", "busiest", "projections", "singletons"):
+            shop.shows(f"#{panel} tr", "table wallets")
+        assert not re.search(r"_tenure|pipe_to|_Advance|table\.", page.texts("#overview")[0])
+        assert b"Purse._tenure_on_pay (pipe_to_self)" in get(server, "/dashboard/state")[1]
+        assert b'method="_Advance"' in get(server, "/metrics")[1]
+
+        for text in ("slow-wallet", " Slow-Wallet/"):
+            search(text)
+            shop.shows("#page", "All entities", "ann")
+        for text in ("table wallets", "projection.table.wallets"):
+            search(text)
+            shop.shows("#page", "table wallets", "Status")
+        search("wallet")
+        shop.shows("#page", "slow-wallet entity type", "table wallets")
+        search("ann")
+        shop.shows("#page", "slow-wallet/ann", "Status")
+        assert page.seen("Runtime.exceptionThrown") == []

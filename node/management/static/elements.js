@@ -3,6 +3,10 @@
 const COLOURS = ["#4c6ef5", "#12a594", "#e8890c", "#ab4aba", "#d6409f", "#5c940d", "#0c8ce0", "#a1703f"];
 const NAME_MAX = 24;
 const LINK_MAX = 44;
+// These begin the names of the runtime's own singletons.
+export const COORDINATOR = "sharding.";
+export const PROJECTION = "projection.";
+const TABLE = `${PROJECTION}table.`;
 // Controls, and the marks that change the direction of text.
 const UNSAFE = /[\0-\x08\x0b-\x1f\x7f-\x9f\p{Bidi_Control}\u200b\u2028\u2029\ufeff]/gu;
 
@@ -97,8 +101,31 @@ export function nameOf(path) {
   return `${type}/${id.replaceAll("%2F", "/").replaceAll("%25", "%")}`;
 }
 
+// The routes name a table or projection by its singleton, and the page names it as the application does.
+export function labelOf(name) {
+  if (name.includes("/") || !name.startsWith(PROJECTION)) return name;
+  return name.startsWith(TABLE) ? `table ${name.slice(TABLE.length)}` : `projection ${name.slice(PROJECTION.length)}`;
+}
+
+// What a projection's singleton does for each of its messages.
+const PROJECTION_WORK = new Map(Object.entries({
+  _Advance: "update", Nudge: "wake-up", GetStatus: "status", Rebuild: "rebuild", Retry: "retry", Skip: "skip",
+}));
+
+// `name` is that of the recipient or of its type.
+export const messageLabel = (name, message) => (labelOf(name) !== name && PROJECTION_WORK.get(message)) || message;
+
+// The routes name a method by its generated handler: `Wallet.add(Wallet.add)`, or for a job
+// `Wallet._tenure_on_pay (pipe_to_self)`. The page has `wallet.add` and `wallet.pay`, as in the table of methods.
+export function handlerLabel(name, handler) {
+  if (labelOf(name) !== name) return labelOf(name);
+  const [type] = name.split("/");
+  const [, method] = /\._tenure_on_(\S+) \(pipe_to_self\)$/.exec(handler) ?? /\([^.()]+\.([^()]+)\)$/.exec(handler) ?? [];
+  return type && method ? `${type}.${method}` : handler;
+}
+
 // Links to an actor's page. Members may use the same path, so one that is not a name needs `address`.
-export function actor(path, address, text = nameOf(path)) {
+export function actor(path, address, text = labelOf(nameOf(path))) {
   const name = nameOf(path);
   const view = name.startsWith("/") && address ? { inspect: name, member: address } : { inspect: name };
   return titled(link(view, code(shortened(text, LINK_MAX))), text);

@@ -1,7 +1,8 @@
 // The pages of an entity, a type and a search, which the URL's fragment selects, and the token.
 
 import {
-  actor, age, badge, bold, byId, code, count, element, empty, link, member, muted, notice, plural, show, table, typeLink,
+  COORDINATOR, actor, age, badge, bold, byId, code, count, element, empty, handlerLabel, labelOf, link, member, messageLabel,
+  muted, notice, plural, show, table, typeLink,
 } from "./elements";
 import { awaits, workTable } from "./work";
 
@@ -61,9 +62,9 @@ const hidden = (found) => empty(`Hidden: ${found.restricted}.`);
 const gaps = ({ incomplete }) => incomplete.map((each) => notice("warn", ["Incomplete: ", member(each.member), `: ${each.why}.`]));
 const message = (row) => [bold(row.message), "data" in row && [" ", code(JSON.stringify(row.data))]];
 
-function failureLine(failure) {
+function failureLine(name, failure) {
   if (!failure) return muted("–");
-  return [bold(failure.error), " in ", code(failure.during), muted(`, ${age(failure.ago_s)} ago, ${plural(failure.repeats, "time")}`)];
+  return [bold(failure.error), " in ", code(messageLabel(name, failure.during)), muted(`, ${age(failure.ago_s)} ago, ${plural(failure.repeats, "time")}`)];
 }
 
 function progress(row) {
@@ -155,16 +156,16 @@ async function entityPage(name) {
     Member: found.member && member(found.member),
     Shard: found.shard == null ? null : [`${found.shard}`, found.home && [" on ", member(found.home)]],
     Class: found.actor && code(found.actor),
-    Handling: found.handling && code(found.handling),
-    Mailbox: found.mailbox == null ? null : [count(found.mailbox), found.next && [muted(", next: "), code(found.next.join(", "))]],
+    Handling: found.handling && code(handlerLabel(found.name, found.handling)),
+    Mailbox: found.mailbox == null ? null : [count(found.mailbox), found.next && [muted(", next: "), code(found.next.map((each) => messageLabel(found.name, each)).join(", "))]],
   }).filter(([, value]) => value != null);
   const content = [
-    title(type ? [typeLink(type), "/", bold(id)] : bold(found.name)),
+    title(type ? [typeLink(type), "/", bold(id)] : bold(labelOf(found.name))),
     gaps(found),
     found.problem && notice("bad", found.problem),
     element("section", "", element("dl", "", facts.map(([key, value]) => [element("dt", "", key), element("dd", "", value)]))),
     failure && section("Last failure",
-      element("p", "", failureLine(failure), " on ", member(failure.member), " ", badge(failure.outcome, "warn")),
+      element("p", "", failureLine(found.name, failure), " on ", member(failure.member), " ", badge(failure.outcome, "warn")),
       failure.traceback ? element("pre", "", failure.traceback) : hidden(found)),
     element("div", "pair", section("State", stateOf(found)), lists(found)),
     await historyOf(found),
@@ -180,7 +181,7 @@ async function typePage(type) {
     ["Status", "", status],
     ["Member", "", (row) => member(row.member)],
     ["Mailbox", "number", (row) => count(row.mailbox)],
-    ["Last failure", "wrap wide", (row) => failureLine(row.failure)],
+    ["Last failure", "wrap wide", (row) => failureLine(type, row.failure)],
   ];
   const links = element("nav", "", link({ type }, "All entities"), link({ type, failing: 1 }, "Failing entities"),
     found.next != null && link({ type, failing, after: found.next }, "Next page ›"));
@@ -188,17 +189,35 @@ async function typePage(type) {
   return { content: [title(bold(type), failing === "1" && muted(" failing")), gaps(found), element("section", "", links, rows)] };
 }
 
-// The text may be an id, a singleton's name, TYPE/ID or a path. An id may contain a slash too.
+const actorMatch = (name) => ({ name, target: { inspect: name }, content: actor(name) });
+const typeMatch = (name) => ({ name, target: { type: name }, content: [typeLink(name), muted(" entity type")] });
+
+// The entity types, singletons, tables and projections that have `text` in their name, in any case.
+async function findTypes(text) {
+  const { sharded, singletons } = await get("dashboard/state", {});
+  const wanted = text.trim().replace(/(.)\/$/, "$1").toLowerCase();
+  const own = singletons.filter((row) => !row.name.startsWith(COORDINATOR));
+  const all = [...sharded.map((row) => typeMatch(row.name)), ...own.map((row) => actorMatch(row.name))];
+  const spellings = ({ name }) => [name.toLowerCase(), labelOf(name).toLowerCase()];
+  return {
+    exact: all.filter((match) => spellings(match).includes(wanted)),
+    partial: all.filter((match) => spellings(match).some((each) => each.includes(wanted))),
+  };
+}
+
+// The text may be an id, a type's name, TYPE/ID or a path. An id may contain a slash too.
 async function searchPage(text) {
   const hasSlash = text.includes("/");
   const found = hasSlash && [...text].length > 256 ? { names: [], incomplete: [] } : await get("entities/find", { id: text });
   const named = hasSlash && (await get("entities/inspect", { name: text }).catch(() => null));
   const names = named && (named.status !== "stopped" || named.failure) ? [named.name, ...found.names] : found.names;
-  const matches = names.map((name) => element("p", "", actor(name)));
-  const none = empty("No running, stored or failed entity has this id.");
-  const content = [title("Search for ", bold(text)), gaps(found), element("section", "", names.length ? matches : none)];
+  const types = await findTypes(text);
+  const exact = [...types.exact.filter((match) => !names.includes(match.target.inspect)), ...names.map(actorMatch)];
+  const matches = (exact.length ? exact : types.partial).map((match) => element("p", "", match.content));
+  const none = !exact.length && empty(`No running, stored or failed entity has this id. ${matches.length ? "These names contain it:" : "No type has this name."}`);
+  const content = [title("Search for ", bold(text)), gaps(found), element("section", "", none, matches)];
   const isFinal = !found.incomplete.length;
-  return { content, isFinal, only: isFinal && names.length === 1 ? names[0] : null };
+  return { content, isFinal, only: isFinal && exact.length === 1 ? exact[0].target : null };
 }
 
 async function workPage(status) {
@@ -241,7 +260,7 @@ async function refresh(own) {
   const failed = (error) => ({ content: [title(bold(view.get(name))), notice("bad", `${error.message}.`)] });
   const page = document.hidden ? {} : await PAGES[name](view.get(name)).catch(failed);
   if (own !== visit) return;
-  if (page.only) return location.replace(link({ inspect: page.only }).href);
+  if (page.only) return location.replace(link(page.only).href);
   if (page.content) {
     show("page", page.content);
     offerToken(page.found ?? {}, byId("page"));
