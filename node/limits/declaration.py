@@ -6,6 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from node.limits.bounds import DECLARED, NUMBER_MAX, Bounds, check_integer, check_text
+from node.persistence.work.job.runs import refuse_block
 
 if TYPE_CHECKING:
     from node.actors.cell import Cell
@@ -63,6 +64,9 @@ class Limit:
                 f"the limit {name!r} is already declared with {earlier.given()}, and cannot also "
                 f"have {self._bounds.given()}: declare it once and import it, or use another name"
             )
+
+    if not TYPE_CHECKING:  # a type checker must go on refusing these uses
+        __enter__ = __exit__ = __aenter__ = __aexit__ = refuse_block
 
     def _issuer(self, cell: Cell, tenant: str, priority: int, key: str) -> Issuer:
         from node.limits.requests import Request  # a client that declares jobs must not load it

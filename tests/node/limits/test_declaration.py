@@ -48,6 +48,33 @@ def test_invalid_use_fails_the_job(use, text):
             scene.world.run(scene.tasks["x"].work.result("work"), node="web")
 
 
+async def enter_run(scene, run, _):
+    async with run.limited(scene.limit):
+        pass
+
+
+async def enter_run_blocking(scene, run, _):
+    with run.limited(scene.limit):
+        pass
+
+
+async def enter_limit(scene, run, _):
+    async with scene.limit:
+        pass
+
+
+async def await_run(scene, run, _):
+    await run.limited(scene.limit)
+
+
+@pytest.mark.parametrize("work", [enter_run, enter_run_blocking, enter_limit, await_run])
+def test_use_as_a_semaphore_shows_the_right_form(work):
+    with Scene(work, running=1) as scene:
+        scene.send("begin", "x")
+        with pytest.raises(ActorFailedError, match=r"await run\.limited\(LIMIT\)\.step"):
+            scene.world.run(scene.tasks["x"].work.result("work"), node="web")
+
+
 def test_spawned_actor_cannot_use_a_limit():
     with Scene(running=1) as scene:
         ref = scene.world.spawn(Task, "x", scene, persistence_id="spawned")
