@@ -25,6 +25,7 @@ from lease.terminal import note
 from node.errors import SettingsError
 from node.exit_codes import FAILED, OK, USAGE
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
+from node.settings.spellings import strategy_text
 from node.simulation import feeds, operations, persistence, sharded, stand_ins
 from node.simulation.outcome import Run
 from node.simulation.partition import run_partition
@@ -78,10 +79,15 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--nodes", type=_nodes, metavar="N", help="3 to 24 members (3 to 12)")
     parser.add_argument(
-        "--downing", default="keep-majority", metavar="STRATEGY", help="strategy (keep-majority)"
+        "--downing",
+        type=strategy_text,
+        default="keep-majority",
+        metavar="STRATEGY",
+        help="strategy (keep-majority)",
     )
     parser.add_argument(
         "--protection",
+        type=str.lower,
         choices=LEVELS,
         help="protection level (downing, or what --sabotage needs); downing+lease adds lease "
         "store faults; none needs --subject persistence, feeds or sharding (it only counts "
@@ -89,11 +95,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument(
         "--discovery",
+        type=str.lower,
         choices=("seeds", "lease"),
         help="how members find each other (seeds, or what --sabotage needs); with lease, "
         "partitions include the stores, and settings vary between restarts",
     )
-    parser.add_argument("--preset", default="lan", help="timing preset (lan)")
+    parser.add_argument("--preset", type=str.lower, default="lan", help="timing preset (lan)")
     parser.add_argument("--seeds", type=_count, default=100, metavar="K", help="run count (100)")
     parser.add_argument("--first", type=int, default=0, metavar="SEED", help="the first seed (0)")
     parser.add_argument(

@@ -18,7 +18,7 @@ from zlib import crc32
 import pytest
 
 from bench.harness.ports import free_port
-from node.cli import admin
+from node.cli import admin, ask
 from node.cli import entry as cli
 from node.cli.application import ApplicationError, load_application, set_up
 from node.cli.parser import COMMAND_NAMES, HELP
@@ -613,3 +613,15 @@ def test_unusable_url_is_refused(url: str, capsys: pytest.CaptureFixture[str]) -
     error = capsys.readouterr().err
     assert "http://HOST:PORT" in error
     assert "sesame" not in error
+
+
+async def test_a_command_takes_the_url_of_the_dashboard(
+    served: Served, capsys: pytest.CaptureFixture[str]
+) -> None:
+    served.address = f"http://{served.address}/#token=sesame"
+    assert await served.run("members") == 0
+    assert "127.0.0.1:25521" in capsys.readouterr().out
+
+
+def test_ask_sends_numbers_as_they_were_typed() -> None:
+    assert ask._fields('{"é": 19.90, "b": "😀"}') == r'{"\u00e9": 19.90, "b": "\ud83d\ude00"}'
