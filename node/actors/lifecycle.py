@@ -34,6 +34,7 @@ from typing import Any
 
 from node.actors.actor import Actor, Context, Terminated, Timers
 from node.actors.call import Call
+from node.actors.calls.ask import buffered
 from node.actors.cell import Cell
 from node.actors.context_vars import run_in
 from node.actors.driving import CANCELS_MAX, Driven
@@ -125,7 +126,7 @@ class Lifecycle:
         doing = "waiting to restart" if state is State.BACKOFF else state.value
         if self._failures is not None and self._failures.count:
             doing += f"; {times_failed(self._failures.count, self._failures.last)}"
-        return f"buffered here; the actor is {doing}"
+        return buffered(f"the actor is {doing}")
 
     def _pending(self) -> _Ending:
         if self._ending is _NO_ENDING:

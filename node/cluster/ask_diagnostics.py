@@ -25,15 +25,17 @@ class AskDiagnostics:
         return self._cluster.why_not_acting
 
     def why_hostless(self, region: Region) -> str:
-        """Describe why a shard has no known host."""
+        """Describe why a shard has no known host: first the causes, then the region's state."""
         type_name = region.type_name
         machine = self._core.regions.get(type_name)
         if machine is None:
             return "the type was started here a moment ago"
-        words = [machine.explain(), *region.lifecycle.troubles()]
+        if machine.refused_why:
+            return machine.explain()
+        words = [*region.lifecycle.troubles()]
         coordinator = self._core.coordinators.get(type_name)
         if machine.coordinator is None:
             words.append(self._cluster.explain_singleton(COORDINATOR_PREFIX + type_name)[1])
         elif machine.coordinator == self._runtime.here and coordinator is not None:
             words.append(f"coordinator: {coordinator.explain(self._runtime.gate.clock())}")
-        return ": ".join(words)
+        return "; ".join([*words, machine.explain()])

@@ -15,7 +15,7 @@ from collections.abc import Callable
 from gossip.membership import NodeId
 from lease.backoff import doubled_s
 from node.actors.authority import Authority
-from node.actors.calls.ask import RemoteAsk
+from node.actors.calls.ask import RemoteAsk, buffered
 from node.actors.cell import Cell
 from node.actors.events import Why
 from node.actors.flow.sweeps import is_expired
@@ -488,12 +488,12 @@ class EntityLifecycle:
         """Describe why an entity of an open shard has not replied."""
         entity = shard.entities.get(entity_id)
         if entity is None:
-            return "buffered here; the entity is about to start"
+            return buffered("the entity is about to start")
         if entity.cell is not None:
             return entity.cell.silence
         ended = self._ended_why.get(entity)
         why = "; ".join(self.troubles()) if ended is None else f"it last stopped with: {ended}"
-        return f"buffered here; the entity is waiting to start{why and f'; {why}'}"
+        return buffered(f"the entity is waiting to start{why and f'; {why}'}")
 
     def close(self) -> list[Held]:
         """Cancel all timers, and take the buffered messages away from the entities."""

@@ -14,6 +14,7 @@ import logging
 from collections.abc import Callable, Iterable, Mapping
 
 from gossip.membership import NodeId
+from node.actors.calls.ask import buffered
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.runtime import Runtime
@@ -339,10 +340,10 @@ class Region:
         if shard is not None:
             return self.lifecycle.why_waiting(shard, entity_id)
         if self.lifecycle.is_closing(number):
-            return "buffered here; its shard is leaving this node"
+            return buffered("its shard is leaving this node")
         if (former := self._awaited(number)) is not None:
-            return f"buffered here; earlier messages are still arriving from {former.address}"
-        return "" if home is None else f"buffered here; its host {home.address} is unreachable"
+            return buffered(f"earlier messages are still arriving from {former.address}")
+        return "" if home is None else buffered(f"its host {home.address} is unreachable")
 
     def close(self) -> None:
         """Cancel all timers, and turn the buffered messages into dead letters."""

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection
 from typing import Any, Protocol
 
 from gossip.membership import NodeId
-from node.actors.calls.ask import LocalAsk
+from node.actors.calls.ask import LocalAsk, buffered
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
@@ -167,9 +167,9 @@ class Regions(PathRouter):
 
     def _why_waiting(self, region: Region, entity_id: str) -> str:
         if region.here[region.shard_of(entity_id)] and (why := self.diagnostics.why_suspended()):
-            return f"buffered here; entities are suspended on this member: {why}"
+            return buffered(f"entities are suspended on this member: {why}")
         why = region.why_waiting(entity_id)
-        return why or f"buffered here; {self.diagnostics.why_hostless(region)}"
+        return why or buffered(self.diagnostics.why_hostless(region))
 
     def perform(self, effect: Effect) -> None:
         """Perform an effect of a region's state machine."""

@@ -22,7 +22,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from gossip.membership import NodeId
-from node.actors.calls.ask import LocalAsk, RemoteAsk
+from node.actors.calls.ask import LocalAsk, RemoteAsk, buffered
 from node.actors.events import Why
 from node.actors.flow.credits import KEPT
 from node.actors.mailbox import Delivery
@@ -125,7 +125,7 @@ class SingletonProxies(PathRouter):
             return whom, "" if proxy.host else words
         cell, why = self._runtime.cell_at(path, 0), proxy.why_held
         if why or cell is None or state != State.RUNNING.value:
-            return whom, ask.why_sent or f"buffered here; {why or words}"
+            return whom, ask.why_sent or buffered(why or words)
         return whom, ask.why_sent or cell.silence
 
     def route(self, effect: RouteSingleton) -> None:

@@ -126,6 +126,11 @@ class LocalAsk:
         return AskTimeoutError(f"{text}: {why}" if why else text)
 
 
+def buffered(cause: str) -> str:
+    """Explain the timeout of a buffered ask. The cause comes first, because it says what to fix."""
+    return f"{cause}; the message is buffered here"
+
+
 @dataclass(slots=True, eq=False, repr=False)
 class RemoteAsk:
     """An ask from `node`, whose reply is sent back with the correlation id `corr`."""

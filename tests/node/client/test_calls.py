@@ -147,7 +147,7 @@ async def test_a_timeout_reports_what_the_member_waits_for(cluster):
     member = await cluster.member(lambda s: s.cluster.singleton.start_proxy(type_name="counter"))
     counter = (await cluster.client(member)).singleton("counter")
     texts = []
-    while not any("reports: buffered here" in text for text in texts):
+    while not any("reports: no reachable member hosts this type" in text for text in texts):
         assert len(texts) < 6, texts
         with pytest.raises(node.AskTimeoutError) as timeout:
             await counter.ask(Where(), 0.5 * 2 ** len(texts))

@@ -7,13 +7,26 @@ from typing import Any
 
 import pytest
 
-from node import Actor, ActorRef, ActorSystem, Ask, Restart, Settings, message, on
-from node.errors import AskTimeoutError
+from node import (
+    Actor,
+    ActorRef,
+    ActorSystem,
+    Ask,
+    Entity,
+    Restart,
+    Settings,
+    Singleton,
+    command,
+    message,
+    on,
+)
+from node.errors import AskTimeoutError, SendTimeoutError
 from node.testkit import World
 from sharding.settings import shard_of
 
 TIMEOUT_S = 3.0
 COUNT = 8
+BUFFERED = "; the message is buffered here"
 
 
 @message("silence.hello")
@@ -90,8 +103,8 @@ def test_singleton_without_a_host_reports_the_missing_role() -> None:
         world.until_all_up()
         text = timeout_text(world, "a", proxy(world, "a", role="zz"))
         assert text == (
-            "no answer from singleton one within 3 s: buffered here; no reachable member with role "
-            "'zz' hosts this type"
+            "no answer from singleton one within 3 s: no reachable member with role 'zz' hosts "
+            "this type; the message is buffered here"
         )
 
 
@@ -112,8 +125,8 @@ def test_local_singleton_that_cannot_start_reports_its_last_failure() -> None:
     with World(5, "a", seeds="a") as world:
         world.until_all_up()
         text = timeout_text(world, "a", singleton(world, "a", fails=True))
-        assert text.startswith("no answer from singleton one within 3 s: buffered here; ")
-        assert "it failed 5 times, last: ValueError: no till here" in text
+        assert text.startswith("no answer from singleton one within 3 s: ")
+        assert text.endswith(f"it failed 5 times, last: ValueError: no till here{BUFFERED}")
         assert own_address(world, "a") not in text
 
 
@@ -144,8 +157,9 @@ def test_entity_without_a_coordinator_reports_the_missing_role() -> None:
     with World(5, "a b", seeds="a") as world:
         world.until_all_up()
         text = timeout_text(world, "a", accounts(world, "a", hosts=False, role="zz")["e/1"])
-        assert text.startswith("no answer from entity acc/e%2F1 within 3 s: buffered here; no ")
-        assert text.endswith("no reachable member with role 'zz' hosts this type")
+        assert text.startswith("no answer from entity acc/e%2F1 within 3 s: no reachable member ")
+        assert "with role 'zz' hosts this type; no coordinator" in text
+        assert text.endswith(BUFFERED)
 
 
 def test_entity_that_cannot_start_reports_its_last_failure() -> None:
@@ -153,8 +167,8 @@ def test_entity_that_cannot_start_reports_its_last_failure() -> None:
         world.until_all_up()
         text = timeout_text(world, "a", accounts(world, "a", actor=Account)["broken"])
         assert text == (
-            "no answer from entity acc/broken within 3 s: buffered here; the actor is waiting to "
-            "restart; it failed 5 times, last: ValueError: no till here"
+            "no answer from entity acc/broken within 3 s: the actor is waiting to "
+            f"restart; it failed 5 times, last: ValueError: no till here{BUFFERED}"
         )
 
 
@@ -174,10 +188,8 @@ def test_repeatedly_failing_daemon_reports_its_last_failure() -> None:
         )
         world.run_for(s=10.0)
         text = timeout_text(world, "a", found[0]["1"])
-        assert text.startswith(
-            "no answer from entity acc/1 within 3 s: buffered here; the entity is waiting"
-        )
-        assert text.endswith("ValueError: no till here")
+        assert text.startswith("no answer from entity acc/1 within 3 s: the entity is waiting")
+        assert text.endswith(f"ValueError: no till here{BUFFERED}")
 
 
 def test_busy_entity_is_reported_as_remote_or_local() -> None:
@@ -209,7 +221,8 @@ def test_entity_without_contact_is_reported_as_suspended() -> None:
         world.crash("c")
         world.run_for(s=2.5)
         text = timeout_text(world, "a", refs["a"][by_shard[here[0]]])
-        assert "buffered here; entities are suspended on this member: " in text
+        assert "3 s: entities are suspended on this member: " in text
+        assert text.endswith(BUFFERED)
 
 
 def test_ask_still_times_out_if_the_diagnostic_raises() -> None:
@@ -230,3 +243,42 @@ async def test_plain_actor_is_reported_by_its_path() -> None:
         ref = system.spawn(Till, name="till")
         with pytest.raises(AskTimeoutError, match=r"^no answer from \S+/user/till within 0.05 s$"):
             await ref.ask(Hang(), timeout_s=0.05)
+
+
+class Locks(Entity[list[asyncio.Lock]], name="silence.locks"):
+    @command
+    def touch(self) -> None: ...
+
+
+class Events(Singleton[list[asyncio.Event]], name="silence.events"):
+    @command
+    def touch(self) -> None: ...
+
+
+@pytest.mark.parametrize("caller", ["a", "web"])
+def test_each_unstorable_state_is_named_first(caller: str) -> None:
+    with World(5, "a", setup=[Locks, Events]) as world:
+        world.until_all_up()
+        system = world.system("a") if caller == "a" else world.client("web")
+        actors = {"Locks": system.entities(Locks)["x"], "Events": system.singleton(Events)}
+        for name, actor in actors.items():
+            first = rf"3 s: (\S+ reports: )?this member does not host \S+ because {name}\.state"
+            with pytest.raises(AskTimeoutError, match=first):
+                world.run(actor.touch.options(timeout_s=TIMEOUT_S)(), node=caller)
+
+
+def test_the_flaw_of_another_type_is_not_named_first() -> None:
+    with World(5, "a", setup=[Locks]) as world:
+        text = timeout_text(world.until_all_up(), "a", proxy(world, "a", role="zz"))
+        assert "3 s: no reachable member with role 'zz'" in text
+
+
+def test_send_names_an_unstorable_state() -> None:
+    async def flood(ref: ActorRef[Any]) -> None:
+        for _ in range(2_000):
+            await ref.send(Hello(), timeout_s=TIMEOUT_S)
+
+    with World(5, "a", setup=[Events]) as world:
+        ref = world.until_all_up().system("a").singleton(Events)._tenure_ref
+        with pytest.raises(SendTimeoutError, match="no host is known: this member does not host"):
+            world.run(flood(ref), node="a")
