@@ -134,9 +134,11 @@ class Repair:
 
     def _find_first_run(self) -> None:
         """Learn where this repair first ran, or store that it does so now."""
-        first = self._ask("began")["position"]
+        began = self._ask("began")
+        first = began["position"]
         if first is None and not self._arguments.dry_run:
-            self._ask("began", position=self._read_changes(0, set()))
+            recent = began.get("recent", 0)  # a member of release 0.7 names none
+            self._ask("began", position=self._read_changes(recent, set()))
         elif not self._arguments.include_changed:
             self._position = first
 

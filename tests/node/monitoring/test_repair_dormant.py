@@ -99,3 +99,17 @@ def test_continuing_from_any_report_misses_no_gathered_entity(depot, monkeypatch
     assert {done for done, _ in reports} == {"0", "1", "2"}
     for done, flag in sorted(reports):
         assert f": {2 - int(done)} would be" in undo(depot, *order, flag).rpartition("migrated")[2]
+
+
+def test_a_first_repair_without_a_period_does_not_read_the_whole_type_first(depot):
+    journal = depot.world.system("a")._runtime.persistence().client.journal
+
+    def requests(label):
+        before = journal.calls
+        depot.repair("add", "--after=zzz", "--label", label)
+        return journal.calls - before
+
+    few = requests("small")
+    ids = [f"{number:04}" for number in range(8500)]
+    depot.world.run(copy_entity(depot.world.journal, depot.name("ann"), ids))
+    assert requests("large") - few < 4
