@@ -11,7 +11,7 @@ import asyncio
 import contextlib
 import hashlib
 from collections import Counter
-from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, field
 
 import msgpack
@@ -125,7 +125,7 @@ class Copier:
         left = sorted(name for name in header.tables - STORED if not _is_internal(name))
         identity = copy_identity(header.identity, keeps_positions=not self._renumbers)
         report = Report(identity, not self._renumbers, left)
-        before = await _digests(source, _CHANGED_BY_USE)
+        before = await self._digests_of_use()
 
         if (complete := await self._check_target(header)) is None:
             digests = await self._fill()
@@ -139,7 +139,7 @@ class Copier:
         await source.end()
         await _wait_until_unused(source)
         now = await source.begin_reading()
-        if now.identity != header.identity or await _digests(source, _CHANGED_BY_USE) != before:
+        if now.identity != header.identity or await self._digests_of_use() != before:
             raise JournalError(
                 f"the journal {source.location} was written during the copy: stop all members, "
                 "and keep them from restarting"
@@ -157,10 +157,21 @@ class Copier:
         if header.format != FORMAT:
             raise format_error(source.location, header.format)
         _check_tables(source, header)
-        self._counts = {table: await source.count(table) for table in COLUMNS}
+        for table in COLUMNS:
+            count = self._counts[table] = await source.count(table)
+            if count:
+                self._progress("counting", table, count, count)
         if not self._counts["entities"]:
             del self._counts["entities"]  # so the target may keep those that it has
         return header
+
+    async def _digests_of_use(self) -> dict[str, Digest]:
+        digests = {table: Digest() for table in _CHANGED_BY_USE}
+        for table, digest in digests.items():
+            async for chunk in self._source.rows(table):
+                digest.add(chunk)
+                self._progress("checking", table, digest.count, self._counts.get(table, 0))
+        return digests
 
     async def _check_target(self, source: Header) -> tuple[str, dict[str, Digest]] | None:
         """Refuse a target with other data. Returns its id and digests if it is already the copy."""
@@ -286,14 +297,6 @@ async def _wait_until_unused(store: RowStore) -> None:
             f"the journal {store.location} is in use ({users}): stop all members and other "
             "programs that have it open"
         )
-
-
-async def _digests(store: RowStore, tables: Iterable[str]) -> dict[str, Digest]:
-    digests = {table: Digest() for table in tables}
-    for table, digest in digests.items():
-        async for chunk in store.rows(table):
-            digest.add(chunk)
-    return digests
 
 
 async def _all_rows(store: RowStore, table: str) -> list[Row]:

@@ -53,7 +53,7 @@ def test_command_shows_progress_and_leaves_the_source_as_it_was(
     before = (tmp_path / "source.db").read_bytes()
     code, result, error = run_copy(capsys, source, target, "--keep-source")
     assert (code, result["location"], result["not_copied"]) == (0, target, ["balances"])
-    for step in ("copying", "verifying"):
+    for step in ("counting", "copying", "verifying"):
         assert f"{step} events: 1,111 of 1,111 rows" in error
     assert (tmp_path / "source.db").read_bytes() == before
     assert sorted(each.name for each in tmp_path.iterdir()) == ["source.db", "target.db"]
