@@ -1,8 +1,8 @@
 """Decide when the next message of a persistent actor may start.
 
-It waits in the mailbox for a begun command, for the replay of resting jobs, for backpressure, for
-its receipt, or because an async handler must not act on events that are not durable yet. A fenced
-instance is replaced at its next message.
+`Admission.admit` asks the questions in order, and the package's overview lists them. A message that
+must wait stays at the head of the mailbox, and the writer is *paused*. Whatever ends the wait
+resumes the writer, and all questions are then asked again.
 
 Stored work, and the calls that it makes, wait in the background of the run queue, unless a caller
 waits behind them.
@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import functools
 import inspect
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import chain
 from typing import TYPE_CHECKING, Any
@@ -30,6 +30,7 @@ from node.actors.mailbox import (
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, StopReason
 from node.actors.turns import BackgroundKey
+from node.persistence.commits.client import Claim
 from node.persistence.commits.transaction import StoredMessage
 from node.persistence.instance.queries import OvertakingQueries
 from node.persistence.receipts.keys import Receipts, valid_key_of
@@ -40,7 +41,7 @@ from node.persistence.work.job.progress import Progress
 from node.persistence.work.job.queues import Promotion
 from node.persistence.work.job.resting_row import replay_jobs
 from node.persistence.work.job.state_watch import WatchedPipe
-from node.persistence.work.pending import MessageEntry
+from node.persistence.work.pending import MessageEntry, PendingWork
 from node.persistence.work.reminders import ReminderEntry
 from node.serialization.messages import KEYED, READ_ONLY
 
@@ -48,29 +49,37 @@ if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
 
 _URGENT = frozenset({StopMark, ChildFailed, SiblingFailed})
+_ENVELOPES = frozenset({Delivery, TimerTick})
 _FENCED_STAND_IN = StopReason(StopCause.HANDED_OVER, "it was a stand-in, and was fenced")
 
 
 @dataclass(slots=True, eq=False, repr=False)
 class Admission:
-    """Holds what it has looked up for the waiting messages."""
+    """Guards one actor's mailbox, and holds what it has looked up for the waiting messages."""
 
     _executor: PersistentExecutor
-    receipts: Receipts | None = None  # of this instance, from its first keyed message
-    begun: BegunEntry | None = None  # while the actor has that row
-    background_key: BackgroundKey = None  # of the item that was last considered
-    is_awaited: bool = False  # a caller has found the actor busy, and it has been since
+    # The instance's receipts are created for its first keyed message.
+    receipts: Receipts | None = None
+    # This is the row of the actor's begun command, while it has one.
+    begun: BegunEntry | None = None
+    # The item that was last considered has this key in the run queue, if it is background work.
+    background_key: BackgroundKey = None
+    # A caller has found the actor busy, and the mailbox has not been empty since.
+    is_awaited: bool = False
+    # The actor has asked for a turn in the background, which has yet to come.
     _has_background_turn: bool = False
+    # This exists from the first query that has to wait until the mailbox is empty.
     _queries: OvertakingQueries | None = None
+    # The delay of `pause_for` has not passed yet.
     _is_held: bool = False
 
     def admit(self, item: Any) -> bool:
         """Return whether the next item may start. If not, the cell gets another turn later."""
         executor = self._executor
-        writer, client, kind = executor.writer, executor.persistence.client, type(item)
+        writer = executor.writer
         claim = writer.claim
         assert claim is not None
-        if kind in _URGENT:
+        if type(item) in _URGENT:
             return True
         if claim.is_fenced:
             self.end_instance("it was fenced", writer.reclaim_delay_s)
@@ -82,55 +91,157 @@ class Admission:
             if not self._choose(self.begun):
                 return False
             item = executor.cell.ensure_mailbox()[0]
-            kind = type(item)
         if executor.reads is not None and executor.reads.serves(item):
             return True
-        message = item.message if kind is Delivery or kind is TimerTick else item
-        if kind is not Delivery:
-            is_background = kind is Progress or isinstance(item, MessageEntry)
-        else:
-            is_background = item.asker is not None and item.asker.is_background
-        self.background_key = (executor.cell.cls, type(message)) if is_background else None
-        if is_background and self._yields():
+        message = item.message if type(item) in _ENVELOPES else item
+        if self._waits_in_background(item, message):
             writer.pause()
             return False
-        is_waiting = self._is_held
-        if (work := executor.loaded_work) is not None and work.must_replay and not is_waiting:
-            is_waiting = _may_change(item, message) and not replay_jobs(work)
-        if not is_waiting and (claim.waiting or claim.sent):
-            has_effects = claim.size > 0 or writer.holds_messages
-            is_waiting = claim.is_full or (has_effects and self._may_await(type(message)))
-        if not is_waiting and client.queue.is_full:
-            is_waiting = True
-            client.when_space(writer.resume)
-        mailbox: Iterable[object] = executor.cell.mailbox or ()
-        if not is_waiting and (type(message) is Post or kind is Progress):
-            if kind is Delivery:
-                inbox = executor.work.inbox = executor.work.inbox or Inbox(
-                    client, writer, claim.head
-                )
-                is_waiting = not inbox.prepare(message, mailbox)
-                item = message = keyed_content(message)
-            else:
-                message = item.message
-                item = Delivery(message, None, item.asker, executor.cell.path)
-            mailbox = chain([item], mailbox)
-        elif not is_waiting and (kind is ReminderEntry or kind is TimerTick):
-            call = item.method_call() if kind is ReminderEntry else message
-            item = message = call if isinstance(call, Addressed) and valid_key_of(call) else None
-            mailbox = chain([item], mailbox)
-        if not is_waiting and type(message) in KEYED:
-            receipts = self.receipts or self.ensure_receipts()
-            is_waiting = not receipts.prepare(item, mailbox, writer.resume)
-        if is_waiting:
+        if self._must_wait(item, message, claim) or not self._knows_if_repeated(item, message):
             writer.pause()
             self.wake_queries()
-        return not is_waiting
+            return False
+        return True
 
-    def _yields(self) -> bool:
-        """Return whether the next item must wait for a turn in the background, and ask for one."""
+    # Backpressure, and what must precede a message
+
+    def _must_wait(self, item: object, message: object, claim: Claim) -> bool:
+        """Return whether a pause, a replay of jobs or unconfirmed commits delay the message."""
+        if self._is_held:
+            return True
+        executor = self._executor
+        work = executor.loaded_work
+        if work is not None and _waits_for_replay(work, item, message):
+            return True
+        if (claim.waiting or claim.sent) and self._waits_for_own_commits(message, claim):
+            return True
+        client = executor.persistence.client
+        if client.queue.is_full:
+            client.when_space(executor.writer.resume)
+            return True
+        return False
+
+    def _waits_for_own_commits(self, message: object, claim: Claim) -> bool:
+        """Return whether the actor's unconfirmed commits delay the message."""
+        if claim.is_full:
+            return True
+        # An async handler acts before it commits. It could reveal changes that are not durable
+        # yet, or overtake the messages that are held for them.
+        has_effects = claim.size > 0 or self._executor.writer.holds_messages
+        return has_effects and self._may_await(type(message))
+
+    def _may_await(self, kind: type) -> bool:
+        """Return whether the handler of this kind of message is async, or could be."""
+        executor = self._executor
+        if kind is Pipe or kind is WatchedPipe or kind is ReminderEntry:
+            return True
+        if kind is Post:
+            # If its handler turns out to be async, `Running._after_commits` delays that.
+            return False
+        if executor.cell.behaviour is not None:
+            # A behaviour may refer to the instance, which the cache would keep alive.
+            return inspect.iscoroutinefunction(executor.cell.behaviour)
+        return _is_async(executor.cell.handler_for(kind))
+
+    def _choose(self, begun: BegunEntry) -> bool:
+        """Let only a begun command or a query start, and bring it to the head of the mailbox."""
+        lifecycle = self._executor.lifecycle
+        reason = lifecycle.stop_reason
+        # Only an actor without a successor drains, and the stop timeout must be able to end that.
+        if reason is not None and (lifecycle.hand_over is not None or begun.was_interrupted):
+            begun.withdraw()
+            lifecycle.begin_stop(reason)
+            return False
+        if begun.choose():
+            return True
+        # Each step of the begun command's row is a commit, which ends this pause.
+        self._executor.writer.pause()
+        return False
+
+    def pause_for(self, delay_s: float) -> None:
+        """Admit no message for a while. Only a test's interruption of a handler asks for this."""
+        writer = self._executor.writer
+
+        def release() -> None:
+            self._is_held = False
+            writer.resume()
+
+        self._is_held = True
+        writer.cell.runtime.loop.call_later(delay_s, release)
+
+    # Repeats
+
+    def _knows_if_repeated(self, item: Any, message: Any) -> bool:
+        """Return whether the records that would reveal a repeat are loaded. If not, load them."""
+        kind = type(item)
+        if kind is Delivery:
+            if type(message) is Post:
+                return self._knows_post(message)
+        elif kind is Progress:
+            delivery = Delivery(item.message, None, item.asker, self._executor.cell.path)
+            return self._knows_content(delivery, item.message)
+        elif kind is ReminderEntry:
+            return self._knows_scheduled_call(item.method_call())
+        elif kind is TimerTick:
+            return self._knows_scheduled_call(message)
+        if type(message) not in KEYED:
+            return True
+        executor = self._executor
+        receipts = self.receipts or self.ensure_receipts()
+        return receipts.prepare(item, executor.cell.mailbox or (), executor.writer.resume)
+
+    def _knows_post(self, post: Post) -> bool:
+        """A message from an outbox can be a repeat by its number, or by its content's key."""
+        if not self._ensure_inbox().prepare(post, self._executor.cell.mailbox or ()):
+            return False
+        content = keyed_content(post)
+        return self._knows_content(content, content)
+
+    def _knows_scheduled_call(self, call: object) -> bool:
+        """A reminder or a timer has a key only in the call of a method."""
+        if not (isinstance(call, Addressed) and valid_key_of(call)):
+            return True
+        return self._knows_content(call, call)
+
+    def _knows_content(self, content: object, message: object) -> bool:
+        """Look up the key of an item's content, which a search of the mailbox would not find."""
+        if type(message) not in KEYED:
+            return True
+        executor = self._executor
+        waiting = chain([content], executor.cell.mailbox or ())
+        return self.ensure_receipts().prepare(content, waiting, executor.writer.resume)
+
+    def ensure_receipts(self) -> Receipts:
+        """Return `receipts`. The instance must have its claim."""
+        if self.receipts is None:
+            claim = self._executor.writer.claim
+            assert claim is not None
+            self.receipts = Receipts(self._executor.persistence.client, claim)
+        return self.receipts
+
+    def _ensure_inbox(self) -> Inbox:
+        executor = self._executor
+        work = executor.work
+        if work.inbox is None:
+            claim = executor.writer.claim
+            assert claim is not None
+            work.inbox = Inbox(executor.persistence.client, executor.writer, claim.head)
+        return work.inbox
+
+    # The background
+
+    def _waits_in_background(self, item: object, message: object) -> bool:
+        """Return whether the item must wait for a turn in the background, and ask for one."""
+        if type(item) is Delivery:
+            is_background = item.asker is not None and item.asker.is_background
+        else:
+            is_background = type(item) is Progress or isinstance(item, MessageEntry)
+        if not is_background:
+            self.background_key = None
+            return False
         cell = self._executor.cell
         runtime = cell.runtime
+        self.background_key = (cell.cls, type(message))
         if self.is_awaited or runtime.is_in_background or not runtime.turns:
             return False
         if not self._has_background_turn:
@@ -149,75 +260,20 @@ class Admission:
         if self.background_key is not None:
             self._executor.cell.runtime.resumptions.hurry(self._executor.cell, self.background_key)
 
-    def _choose(self, begun: BegunEntry) -> bool:
-        """Let only a begun command or a query start, and bring it to the head of the mailbox."""
-        lifecycle, reason = self._executor.lifecycle, self._executor.lifecycle.stop_reason
-        # Only an actor without a successor drains, and the stop timeout must be able to end that.
-        if reason is not None and (lifecycle.hand_over is not None or begun.was_interrupted):
-            begun.withdraw()
-            lifecycle.begin_stop(reason)
-            return False
-        if not (may_start := begun.choose()):
-            self._executor.writer.pause()  # each step of its row is a commit, which ends the pause
-        return may_start
-
-    def pause_for(self, delay_s: float) -> None:
-        """Admit no message for a while."""
-        writer = self._executor.writer
-
-        def release() -> None:
-            self._is_held = False
-            writer.resume()
-
-        self._is_held = True
-        writer.cell.runtime.loop.call_later(delay_s, release)
-
-    def ensure_receipts(self) -> Receipts:
-        """Return `receipts`. The instance must have its claim."""
-        if self.receipts is None:
-            claim = self._executor.writer.claim
-            assert claim is not None
-            self.receipts = Receipts(self._executor.persistence.client, claim)
-        return self.receipts
-
-    def end_instance(self, why: str, delay_s: Callable[[], float]) -> None:
-        """Leave the mailbox to another instance, here or elsewhere."""
-        lifecycle = self._executor.lifecycle
-        if lifecycle.stop_reason is not None and lifecycle.hand_over is not None:
-            lifecycle.begin_stop(lifecycle.stop_reason)  # its successor handles the rest
-        elif self._executor.writer.absence is not None:
-            lifecycle.begin_stop(_FENCED_STAND_IN)
-        else:
-            lifecycle.replace(why, delay_s())
-
-    def _may_await(self, kind: type) -> bool:
-        executor = self._executor
-        if kind is Pipe or kind is WatchedPipe or kind is ReminderEntry:
-            return True
-        if kind is Post:
-            return False  # if its handler is async, `_after_commits` delays that
-        if executor.cell.behaviour is not None:  # not cached, because it may refer to the instance
-            return inspect.iscoroutinefunction(executor.cell.behaviour)
-        return _is_async(executor.cell.handler_for(kind))
+    # Callers that wait
 
     def ask_waits(self, delivery: Delivery) -> None:
         """Serve a caller first, and let its query overtake a message that waits."""
-        if not (self.is_awaited or delivery.asker is None or delivery.asker.is_background):
+        is_foreground = delivery.asker is not None and not delivery.asker.is_background
+        if is_foreground and not self.is_awaited:
             self.hurry()
-        if type(delivery.message) in READ_ONLY:
-            queries = self._queries = self._queries or OvertakingQueries(self._executor)
-            queries.add(type(delivery.message))
-            if self.begun is not None:
-                self._executor.writer.resume()
-
-    def rest(self) -> None:
-        """Free the receipts that were looked up."""
+        if type(delivery.message) not in READ_ONLY:
+            return
+        if self._queries is None:
+            self._queries = OvertakingQueries(self._executor)
+        self._queries.add(type(delivery.message))
         if self.begun is not None:
-            self.begun.end_if_passed()
-        self.is_awaited = False
-        self._queries = self._executor.writer.returned = None
-        if self.receipts is not None:
-            self.receipts.trim()
+            self._executor.writer.resume()
 
     def wake_queries(self) -> None:
         """Let the queries in the mailbox overtake, if they may."""
@@ -229,6 +285,29 @@ class Admission:
         """Whether a query runs while a handler is suspended."""
         return self._queries is not None and self._queries.is_overtaking
 
+    # The end of a busy period, or of an instance
+
+    def rest(self) -> None:
+        """Free what was kept for waiting messages, because the mailbox is empty."""
+        if self.begun is not None:
+            self.begun.end_if_passed()
+        self.is_awaited = False
+        self._queries = None
+        self._executor.writer.returned = None
+        if self.receipts is not None:
+            self.receipts.trim()
+
+    def end_instance(self, why: str, delay_s: Callable[[], float]) -> None:
+        """Leave the mailbox to another instance, here or elsewhere."""
+        lifecycle = self._executor.lifecycle
+        if lifecycle.stop_reason is not None and lifecycle.hand_over is not None:
+            # The actor is moving anyway, and its successor handles the rest.
+            lifecycle.begin_stop(lifecycle.stop_reason)
+        elif self._executor.writer.absence is not None:
+            lifecycle.begin_stop(_FENCED_STAND_IN)
+        else:
+            lifecycle.replace(why, delay_s())
+
     def instance_ends(self) -> None:
         """Withdraw the lookups of an instance."""
         self.begun = None
@@ -237,8 +316,15 @@ class Admission:
             self.receipts = None
 
 
+def _waits_for_replay(work: PendingWork, item: object, message: object) -> bool:
+    """Replay the resting jobs before a command, and return whether one is not at its wait yet."""
+    if not (work.must_replay and _may_change(item, message)):
+        return False
+    return not replay_jobs(work)
+
+
 def _may_change(item: object, message: object) -> bool:
-    """Whether it runs a command. A job that merely starts need not replay the others."""
+    """Return whether the item runs a command. A job that only starts need not replay the others."""
     if isinstance(item, JobEntry | Promotion):
         return False
     is_handled = not isinstance(item, Signal) or isinstance(item, StoredMessage | TimerTick)

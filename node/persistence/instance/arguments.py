@@ -14,13 +14,15 @@ if TYPE_CHECKING:
     from node.actors.diagnostics import Diagnostics
     from node.actors.mailbox import Delivery
 
-WARNINGS_MAX = 16  # per method, because callers choose the names in them
+# The warnings of each method are limited, because callers choose the names in them.
+WARNINGS_MAX = 16
 _REMEDY = "deploy the caller's version, or declare the removal in former= or __former_fields__"
 
 
 def turns_away(cell: Cell, delivery: Delivery, diagnostics: Diagnostics) -> bool:
     """Refuse a call that would lose an argument, and return whether it did."""
-    cls, runtime = type(delivery.message), cell.runtime
+    cls = type(delivery.message)
+    runtime = cell.runtime
     if delivery.original is None or cls not in CALLS:
         return False
     unknown = unknown_argument(cls, *delivery.original)
@@ -34,7 +36,8 @@ def turns_away(cell: Cell, delivery: Delivery, diagnostics: Diagnostics) -> bool
     _warn(diagnostics, cls.__name__, text)
     if delivery.asker is None:
         runtime.dead_letter(delivery, cell.path, Why.UNREADABLE)
-    else:  # callers of every release send the call again after this error
+    else:
+        # Callers of every release send the call again after this error.
         delivery.asker.fail(AuthorityLostError(f"{cls.__name__} on {runtime.here.address} {text}"))
     return True
 

@@ -24,7 +24,7 @@ from node.actors.parts import State
 from node.actors.pipe import Pipe
 from node.actors.supervision import PASSIVATION
 from node.journal.errors import JournalUnsupportedError
-from node.journal.store import KEPT_PREFIX, KEY_BYTES_MAX
+from node.journal.store import KEPT_PREFIX, KEY_BYTES_MAX, Head
 from node.persistence.commits.transaction import Transaction
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.errors import PersistError
@@ -54,33 +54,52 @@ _ERASED_VALUES = (
 
 @dataclass(slots=True, eq=False, repr=False)
 class Life:
-    """One part of an executor. While it is over, its `admit` replaces that of `Admission`."""
+    """Knows whether an actor exists. While it is over, `admit` replaces that of `Admission`."""
 
     _executor: PersistentExecutor
-    _is_over: bool = False  # the instance has erased its stream, or is dormant
-    has_erased: bool = False  # this instance or an earlier one
-    has_cut: bool = False  # its durable feeds have found one
-    _erased_seq: int | None = None  # as the instance has recovered it
-    _start: Callable[[], None] | None = None  # runs the `pre_start` of a dormant instance
+    # The instance has erased its stream, or is dormant.
+    _is_over: bool = False
+    # This instance or an earlier one has erased the stream.
+    has_erased: bool = False
+    # The actor's durable feeds have found a cut, which ends their earlier subscriptions.
+    has_cut: bool = False
+    # The stream was erased up to this event when the instance recovered. It is None before that.
+    _erased_seq: int | None = None
+    # A dormant instance has this callback, which runs its `pre_start`.
+    _start: Callable[[], None] | None = None
 
     @property
     def exists(self) -> bool:
         """See `StoredActor`."""
-        executor, transaction = self._executor, self._executor.transaction
-        if self._erased_seq is None or (self._is_over and not self.is_dormant):
+        if self._erased_seq is None or self._is_erasing():
             return False
-        seq = executor.visible_sequence_number
-        if transaction is not None:
-            if transaction.extras is not None and transaction.extras.erases:
-                return False
-            seq -= len(transaction.events)
+        executor = self._executor
         cell = executor.cell
+        seq = executor.visible_sequence_number
+        if executor.transaction is not None:
+            seq -= len(executor.transaction.events)
         if seq > self._erased_seq or cell.runtime.publishing.has_items(cell):
             return True
-        is_command = transaction and transaction is cell.runtime.output and not transaction.is_query
-        if transaction and is_command and isinstance(executor.policy, DurableState):
-            watch_state(cell.actor, transaction.size)  # returning now must not create the entity
+        self._prevent_creation()
         return False
+
+    def _is_erasing(self) -> bool:
+        """Return whether this instance has erased its stream, or its handler has asked for that."""
+        if self._is_over and not self.is_dormant:
+            return True
+        transaction = self._executor.transaction
+        if transaction is None or transaction.extras is None:
+            return False
+        return transaction.extras.erases
+
+    def _prevent_creation(self) -> None:
+        """A command that finds no entity, and then just returns, must not create it."""
+        executor = self._executor
+        transaction = executor.transaction
+        if transaction is None or transaction is not executor.cell.runtime.output:
+            return
+        if not transaction.is_query and isinstance(executor.policy, DurableState):
+            watch_state(executor.cell.actor, transaction.size)
 
     @property
     def is_erased(self) -> bool:
@@ -100,13 +119,15 @@ class Life:
             executor.journal.require("self.erase()", 3)
         except JournalUnsupportedError as error:
             raise PersistError(str(error)) from None
-        transaction.extend(1).erases = True
+        extras = transaction.extend(1)
+        extras.erases = True
         check = functools.partial(self._warn_if_written, transaction, self._written(transaction))
         transaction.deferred = [*(transaction.deferred or ()), check]
 
     def _written(self, transaction: Transaction) -> object:
         """Describe what a handler has written so far. That must not count as a use of the state."""
-        policy, attributes = transaction.policy, vars(self._executor.cell.actor)
+        policy = transaction.policy
+        attributes = vars(self._executor.cell.actor)
         if not isinstance(policy, DurableState):
             return len(transaction.events)
         data = policy.form.dump(attributes["state"]) if "state" in attributes else policy.data
@@ -132,21 +153,25 @@ class Life:
             self._warn_if_new(transaction, entry)
         keys = [*changes, *(entry.key for entry in executor.loaded_work or ())]
         deleted = {key: None for key in keys if not key.startswith(_KEPT_ROWS)}
-        transaction.work_changes = changes | deleted or None
+        transaction.work_changes = (changes | deleted) or None
         self.has_erased = True
         self._set_over(True)
         executor.cell.runtime.count("journal: erasures")
-        executor.cell.ensure_mailbox().appendleft(Signal())  # so that `admit` comes next
+        # This signal makes the cell call `admit` next, which ends the instance.
+        executor.cell.ensure_mailbox().appendleft(Signal())
 
     def _end_subscriptions(self, transaction: Transaction) -> None:
-        cell, claim = self._executor.cell, self._executor.writer.claim
-        feeds, values = cell.runtime.publishing, transaction.ensure_extras().values
+        cell = self._executor.cell
+        claim = self._executor.writer.claim
+        feeds = cell.runtime.publishing
+        values = transaction.ensure_extras().values
         has_items = feeds.has_items(cell) or any(key.startswith(KEPT_PREFIX) for key in values)
         # A cut would keep the stream of an id that never existed from being removed.
         if claim and feeds.first_ranges(cell.cls) and (self._executor.sequence_number or has_items):
             values |= cut_values(claim.head)
         close = functools.partial(feeds.close_feeds, self._executor.name, is_local=True)
-        transaction.emit(close, close)  # a commit that was given up may be durable
+        # The feeds close in either case, because a commit that was given up may be durable.
+        transaction.emit(close, close)
 
     def _warn_if_new(self, transaction: Transaction, entry: WorkItem | None) -> None:
         """Report work that the erasing handler itself has added."""
@@ -155,7 +180,8 @@ class Life:
         old = self._executor.work.get(entry.key, None)
         if isinstance(entry, QueueEntry):
             is_new = entry.count > (old.count if isinstance(old, QueueEntry) else 0)
-        elif isinstance(entry, ReminderEntry):  # the next run of the current one is the runtime's
+        elif isinstance(entry, ReminderEntry):
+            # The next run of the current reminder is set by the runtime, and not by the handler.
             is_new = old is None or old is not transaction.stored
         else:
             is_new = old is None
@@ -178,32 +204,41 @@ class Life:
     def begin(self, start: Callable[[], None]) -> Callable[[], None]:
         """Prepare for a new instance. Return what follows its recovery in place of `start`."""
         self._set_over(False)
-        self._erased_seq = self._start = None
+        self._erased_seq = None
+        self._start = None
         return functools.partial(self._recovered, start)
 
     def _recovered(self, start: Callable[[], None]) -> None:
-        executor, cell = self._executor, self._executor.cell
-        assert executor.writer.claim is not None
-        head = executor.writer.claim.head
-        self._erased_seq = head.erased
-        starter = executor.persistence.poller.sources[executor.name.type_name].start
-        if (
-            head.version
-            and starter is not None
-            and cell.cls.pre_start is not Actor.pre_start
-            # Without events an erasure leaves no mark. A remembered entity runs without messages.
-            and (head.erased or self.has_erased or not starter.remembers)
-            and not self.exists
-            and cell.runtime.entity_of(cell.path) is not None
-            and all(entry.key.startswith(_KEPT_ROWS) for entry in executor.loaded_work or ())
-        ):
+        claim = self._executor.writer.claim
+        assert claim is not None
+        self._erased_seq = claim.head.erased
+        if self._may_be_erased_entity(claim.head) and self._must_skip_hooks():
             self._set_over(True)
             self._start = start
         start()
 
+    def _may_be_erased_entity(self, head: Head) -> bool:
+        executor = self._executor
+        starter = executor.persistence.poller.sources[executor.name.type_name].start
+        if not head.version or starter is None:
+            return False
+        # Without events an erasure leaves no mark. A remembered entity runs without messages.
+        return bool(head.erased) or self.has_erased or not starter.remembers
+
+    def _must_skip_hooks(self) -> bool:
+        """Return whether `pre_start` could revive an entity that has only what an erasure keeps."""
+        executor = self._executor
+        cell = executor.cell
+        if cell.cls.pre_start is Actor.pre_start or self.exists:
+            return False
+        if cell.runtime.entity_of(cell.path) is None:
+            return False
+        return all(entry.key.startswith(_KEPT_ROWS) for entry in executor.loaded_work or ())
+
     def admit(self, item: object) -> bool:
         """End an instance that has erased its stream, and wake a dormant one for a new message."""
-        executor, cell = self._executor, self._executor.cell
+        executor = self._executor
+        cell = self._executor.cell
         if self._start is None:
             executor.admission.end_instance("it has erased itself", lambda: 0.0)
             return False
@@ -211,7 +246,8 @@ class Life:
             return False
         if not self._needs_handler(item):
             return True
-        start, self._start = self._start, None
+        start = self._start
+        self._start = None
         self._set_over(False)
         cell.current = None
         cell.state = State.STARTING
@@ -219,21 +255,33 @@ class Life:
         return False
 
     def _needs_handler(self, item: object) -> bool:
-        executor, cell = self._executor, self._executor.cell
+        """Return whether an item would run the actor's code, which `pre_start` must precede."""
+        cell = self._executor.cell
         if isinstance(item, TimerTick):
-            return cell.timers is not None  # or else an earlier instance has set it
+            # If this instance has no timers, the tick comes from an earlier one.
+            return cell.timers is not None
         if isinstance(item, Pipe):
             return cell.dependents is not None and item in cell.dependents.pipes
         if isinstance(item, RefusedEntry):
             return item.is_current and cell.handler_for(Undeliverable) is not None
         if isinstance(item, Signal):
             return False
-        if type(message := message_of(item)) is Terminated:
+        return self._message_needs_handler(item)
+
+    def _message_needs_handler(self, item: object) -> bool:
+        cell = self._executor.cell
+        message = message_of(item)
+        if type(message) is Terminated:
             return message.ref in (cell.watching or ())
         if type(message) in (Watch, Ended, NeedsPermit):
             return False
         if type(message) in cell.runtime.publishing.handlers:
             return not self.is_erased
+        return self._is_new(item, message)
+
+    def _is_new(self, item: object, message: object) -> bool:
+        """Return whether neither the inbox nor a receipt answers the message as a repeat."""
+        executor = self._executor
         if type(message) is Post:
             if executor.work.inbox is not None and executor.work.inbox.has_handled(message):
                 return False
@@ -249,14 +297,22 @@ class UnwantedError(Exception):
 def check_wanted(writer: StreamWriter) -> None:
     """Raise `UnwantedError` if it applies. The actor has just recovered, and has no stored work."""
     assert writer.claim is not None
-    head, cell = writer.claim.head, writer.cell
+    head = writer.claim.head
+    cell = writer.cell
     was_fenced = writer.was_fenced or cast("PersistentExecutor", cell.executor).life.has_erased
-    # Erasing a stream that never had an event leaves no mark, except that its writer is fenced.
-    has_mark = head.erased > 0 or (was_fenced and head.version > 0)
-    if not has_mark or head.seq > head.erased or cell.runtime.entity_of(cell.path) is None:
+    if not _is_empty_after_erasure(head, was_fenced=was_fenced):
         return
-    if all(was_fenced and _is_left_over(item) for item in cell.mailbox or ()):
+    if cell.runtime.entity_of(cell.path) is None:
+        return
+    if not cell.mailbox or (was_fenced and all(map(_is_left_over, cell.mailbox))):
         raise UnwantedError
+
+
+def _is_empty_after_erasure(head: Head, *, was_fenced: bool) -> bool:
+    if head.seq > head.erased:
+        return False
+    # Erasing a stream that never had an event leaves no mark, except that its writer is fenced.
+    return head.erased > 0 or (was_fenced and head.version > 0)
 
 
 def _is_left_over(item: object) -> bool:
@@ -268,7 +324,8 @@ def passivate_unstarted(lifecycle: Lifecycle) -> None:
     """Passivate an entity that has recovered, without running its hooks."""
     cell = lifecycle.cell
     if cell.scope is not None:
-        cell.scope.find_tasks()  # of its constructor
+        # The constructor may have started tasks, which must end with the actor.
+        cell.scope.find_tasks()
     cell.actor = None
     cell.stop(PASSIVATION)
     lifecycle.begin_stop(lifecycle.stop_reason or PASSIVATION)

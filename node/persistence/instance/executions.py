@@ -49,7 +49,7 @@ T = TypeVar("T")
 
 
 class Repeatable(Execution):
-    """Code of a persistent actor whose calls have derived keys. Without `origin`, it is random."""
+    """Code of a persistent actor whose calls have derived keys."""
 
     __slots__ = (
         "_erased",
@@ -65,13 +65,19 @@ class Repeatable(Execution):
     def __init__(self, executor: PersistentExecutor, name: str, origin: bytes) -> None:
         Execution.__init__(self, executor.persistence.client.runtime.diagnostics, name)
         claim = executor.writer.claim
+        # All runs of this code share the origin. If it is empty, the key is random.
         self.origin = origin
         self.has_ended = False
         self._executor = executor
+        # The last erased event is part of the key, so an entity's next life has other keys.
         self._erased = 0 if claim is None else claim.head.erased
+        # This is empty until `key` is first used.
         self._key = ""
-        self._is_in_doubt = False  # it has stopped waiting for a command, and sent none since
-        self.called: tuple[str, ...] = ()  # the methods that it has called with derived keys
+        # The code has stopped waiting for a command, and has sent none since.
+        self._is_in_doubt = False
+        # The code has called these methods with derived keys.
+        self.called: tuple[str, ...] = ()
+        # The lookup of the round begins with the first of those calls.
         self._round: asyncio.Future[list[Found]] | None = None
 
     @property
@@ -95,33 +101,46 @@ class Repeatable(Execution):
         return is_awaited and bool(self.origin) and not self.has_ended
 
     def automatic_key(self, path: str, message: object) -> str | None:
-        if self.has_ended:  # a task has outlived it, and may make any number of calls
+        if self.has_ended:
+            # A task has outlived the execution, and may make any number of calls.
             return None
         number = self.number(call_digest(path, message), type(message))
         return f"{self.key}{DERIVED}{number.hex()}"
 
     async def ask(self, path: str, message: Any, send: Send) -> Any:
-        kind, request = type(message), b""
+        kind = type(message)
         field = KEYED.get(kind, "")
         is_command = bool(field) and self.may_change(kind)
         key = getattr(message, field, None)
-        is_derived = bool(self._key) and type(key) is str and key.startswith(self._key + DERIVED)
+        is_derived = self._has_derived(key)
         if is_command:
-            self._is_in_doubt = False  # this call may undo something
+            # This call may undo the one whose outcome is unknown.
+            self._is_in_doubt = False
             preparation = self._prepare(path, kind, is_derived=is_derived)
-            await (self.in_line if self._is_on_loop() else self._on_loop)(preparation)
+            if self._is_on_loop():
+                await self.in_line(preparation)
+            else:
+                await self._on_loop(preparation)
         elif self._is_on_loop():
             await self.in_line(self._follow_earlier_calls())
+        request = b""
         if is_derived:
             key = f"{key}{self._suffix()}"
             message = dataclasses.replace(message, **{field: key})
             request = self._request_for(key)
-        return await (self._insist(message, request, send) if is_command else send(message, b""))
+        if is_command:
+            return await self._insist(message, request, send)
+        return await send(message, b"")
+
+    def _has_derived(self, key: object) -> bool:
+        """Return whether a call's key comes from this execution's `automatic_key`."""
+        return bool(self._key) and type(key) is str and key.startswith(self._key + DERIVED)
 
     async def _insist(self, message: object, request: bytes, send: Send) -> Any:
         """Send a command again after an outage, in which the handler could not end either."""
         runtime = self._executor.persistence.client.runtime
-        request = request or self._request_for(self._nonce().hex())  # its copies share a refusal
+        # All copies of the call need one request id, so that they share a refusal.
+        request = request or self._request_for(self._nonce().hex())
         try:
             while True:
                 sent_at = runtime.clock()
@@ -139,7 +158,8 @@ class Repeatable(Execution):
         executor = self._executor
         if self.has_ended or self.is_superseded:
             return False
-        has_claim = await asyncio.shield(executor.writer.confirm(Transaction(executor.cell)))
+        confirmation = executor.writer.confirm(Transaction(executor.cell))
+        has_claim = await asyncio.shield(confirmation)
         has_failed = executor.persistence.client.commit_failed_at >= since
         return has_failed and has_claim and not (self.has_ended or self.is_superseded)
 
@@ -162,7 +182,8 @@ class Repeatable(Execution):
     async def _on_loop(self, coroutine: Coroutine[Any, Any, T]) -> T:
         if self._is_on_loop():
             return await coroutine
-        loop = self._executor.persistence.client.runtime.loop  # a `BlockingClient` has another
+        # The call comes from a `BlockingClient`, which has a loop of its own.
+        loop = self._executor.persistence.client.runtime.loop
         return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(coroutine, loop))
 
     async def _prepare(self, path: str, kind: type, *, is_derived: bool) -> None:
@@ -180,6 +201,7 @@ class Repeatable(Execution):
             await asyncio.shield(self._round)
 
     def _suffix(self) -> str:
+        """Return what the round adds to each derived key. The first round adds nothing."""
         if self._round is None or not self._round.done():
             return ""
         (found,) = self._round.result()
@@ -197,7 +219,9 @@ class Repeatable(Execution):
             receipts = executor.admission.ensure_receipts()
             receipts.add(transaction, _ROUND + self.key.encode(), Receipt(b"", self._nonce()))
             executor.writer.submit(transaction)
-        for method in self.called if is_retried else ():
+        if not is_retried:
+            return
+        for method in self.called:
             self.warn(
                 f"did not finish after it had called {method}, and each retry makes that call "
                 f"again; unless it is undone, pass it a key, as in "
@@ -211,7 +235,7 @@ def _origin_prefix(kind: type) -> bytes:
 
 
 class HandlerExecution(Repeatable):
-    """One run of a handler. `item` is what returns to the mailbox if it `must_repeat`."""
+    """One run of a handler."""
 
     __slots__ = (
         "_background_key",
@@ -230,59 +254,77 @@ class HandlerExecution(Repeatable):
     def __init__(
         self, executor: PersistentExecutor, transaction: Transaction, kind: type, item: object
     ) -> None:
-        if transaction.key is not None:  # two commands can share a key that one has used weakly
+        if transaction.key is not None:
+            # The class is included, because two commands can share a key that one has used weakly.
             origin = _origin_prefix(kind) + transaction.key[0]
         else:
             origin = b"" if transaction.stored is None else transaction.stored.origin
         Repeatable.__init__(self, executor, kind.__name__, origin)
+        # This returns to the mailbox if the handler must run again.
         self.item = item
+        # These are the keyed commands that the handler has run with `inline`.
         self.inline: InlineCalls | None = None
+        # This run is undone instead of committed, and the handler runs again.
         self.must_repeat = False
+        # This is None once the handler has ended.
         self._transaction: Transaction | None = transaction
+        # A failover could run the handler again, so a test may do so too.
         self._may_repeat = bool(origin) or transaction.to_repeat is not None
         self._is_interrupted = False
         self._began_at = transaction.runtime.looked_at
-        self._message: object = None  # what runs it again, until it is stored as begun
-        self._is_stored: asyncio.Future[bool] | None = None  # the last commit of that row
+        # This message would run the handler again. It is kept until it is stored as begun.
+        self._message: object = None
+        # This says whether the last commit of the begun command's row is durable.
+        self._is_stored: asyncio.Future[bool] | None = None
         self._background_key = executor.admission.background_key
-        self._paths: set[str] | None = None  # that it has called
+        # The handler has called the actors at these paths.
+        self._paths: set[str] | None = None
 
     @property
     def background_key(self) -> BackgroundKey:
         """It leaves the background when its actor does."""
-        return (
-            None if self.has_ended or self._executor.admission.is_awaited else self._background_key
-        )
+        if self.has_ended or self._executor.admission.is_awaited:
+            return None
+        return self._background_key
 
     def is_first_call(self, path: str) -> bool:
-        paths = self._paths = self._paths or set()
-        if self.has_ended or path in paths:
+        if self._paths is None:
+            self._paths = set()
+        if self.has_ended or path in self._paths:
             return False
-        paths.add(path)
+        self._paths.add(path)
         return True
 
     def keep(self, message: object) -> None:
         """Keep the message of an async handler as it is before the handler can change it."""
         assert self._transaction is not None
-        stored, key = self._transaction.stored, self._transaction.key
+        stored = self._transaction.stored
+        key = self._transaction.key
         if isinstance(stored, WorkItem):
             self._message = stored
         elif isinstance(stored, Arrival):
             self._message = message_of(self.item)
-        elif key is not None:  # the receipt of a second run answers a job's commit too
-            is_method = isinstance(message, Addressed)  # which gets copies of its arguments
+        elif key is not None:
+            # This includes a job's commit, which the receipt of a second run answers too.
+            # A method gets copies of its arguments, so it cannot change its message.
+            is_method = isinstance(message, Addressed)
             self._message = message if is_method else frozen(message)
 
     async def _prepare(self, path: str, kind: type, *, is_derived: bool) -> None:
-        """Store it as begun. The round is read meanwhile."""
-        if not self.has_ended and (entry := self._begun()) is not None:
-            self._is_stored = entry.note_call(f"{kind.__name__} on {path}") or self._is_stored
+        """Store the handler as begun. The round is read meanwhile."""
+        entry = None if self.has_ended else self._begun()
+        if entry is not None:
+            commit = entry.note_call(f"{kind.__name__} on {path}")
+            self._is_stored = commit or self._is_stored
         await super()._prepare(path, kind, is_derived=is_derived)
 
     def _begun(self) -> BegunEntry | None:
-        executor, transaction = self._executor, self._transaction
+        """Return the handler's row, which its first call creates. None if it cannot have one."""
+        executor = self._executor
+        transaction = self._transaction
         assert transaction is not None
-        message, self._message = self._message, None
+        message = self._message
+        self._message = None
         if executor.admission.begun is not None:
             return executor.admission.begun
         try:
@@ -300,7 +342,8 @@ class HandlerExecution(Repeatable):
 
     async def _follow_earlier_calls(self) -> None:
         if self._is_stored is not None and not await asyncio.shield(self._is_stored):
-            if not self.has_ended:  # the stream is fenced, so the next instance runs it
+            if not self.has_ended:
+                # The stream is fenced, so the next instance runs the handler.
                 self.must_repeat = True
                 self._executor.cell.runtime.loop.call_soon(self._cancel)
             await cancel_caller()
@@ -309,19 +352,22 @@ class HandlerExecution(Repeatable):
     def follow(self, returned: list[tuple[object, Any]], message: object) -> None:
         """Continue the execution that this message had before it returned to the mailbox."""
         for at, (its_message, earlier) in enumerate(returned):
-            if its_message is message or (
-                earlier and self.origin and earlier.origin == self.origin
-            ):
-                del returned[at]
-                if earlier is not None:
-                    self._key = earlier._key
-                    self.inline = earlier.inline and InlineCalls(earlier.inline.found)
-                return
+            has_same_origin = earlier and self.origin and earlier.origin == self.origin
+            if its_message is not message and not has_same_origin:
+                continue
+            del returned[at]
+            if earlier is not None:
+                self._key = earlier._key
+                self.inline = earlier.inline and InlineCalls(earlier.inline.found)
+            return
 
     @property
     def is_superseded(self) -> bool:
-        if self.must_repeat or not self.origin:  # without an origin, its clean-up is the only one
-            return self.must_repeat
+        if self.must_repeat:
+            return True
+        if not self.origin:
+            # Nothing runs the handler again, so its own clean-up is the only one.
+            return False
         transaction = self._transaction
         if transaction is None:
             return self._is_interrupted
@@ -350,8 +396,14 @@ class HandlerExecution(Repeatable):
 
     def end(self, *, is_interrupted: bool) -> None:
         """Note the end of its handler. Only the first call counts."""
-        if not self.has_ended:
-            self.has_ended = True
-            self._is_interrupted = is_interrupted
-            self._transaction = self.item = self._message = None
-            self._equal_calls = self._callers = self._paths = None
+        if self.has_ended:
+            return
+        self.has_ended = True
+        self._is_interrupted = is_interrupted
+        # A task's context may keep the execution alive, so it lets go of what it refers to.
+        self._transaction = None
+        self.item = None
+        self._message = None
+        self._equal_calls = None
+        self._callers = None
+        self._paths = None

@@ -16,9 +16,7 @@ from typing import TYPE_CHECKING
 from node.actors.cell import Cell
 from node.actors.driving import Driven, Owner
 from node.actors.lifecycle import Lifecycle
-from node.actors.mailbox import (
-    Delivery,
-)
+from node.actors.mailbox import Delivery
 from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.supervision import StopMode, StopReason
 from node.actors.turns import BackgroundKey
@@ -59,24 +57,33 @@ class PersistentExecutor:
     lifecycle: Lifecycle
     persistence: Persistence
     name: Name
-    type_label: str  # in the figures per method
-    cell: Cell = field(init=False)  # a weak proxy once it has stopped
+    # The figures per method show the actor under this label.
+    type_label: str
+    # The cell becomes a weak proxy once the actor has stopped.
+    cell: Cell = field(init=False)
     writer: StreamWriter = field(init=False)
-    # Of the running handler or hook, until it is submitted or rolled back. While there is one, it
-    # is also the cell's `reply_to`.
+    # This belongs to the running handler or hook, until it is submitted or rolled back. While there
+    # is one, it is also the cell's `reply_to`.
     transaction: Transaction | None = None
-    sequence_number: int = 0  # of the last applied event, which may not be durable yet
-    is_unreliable: bool = True  # the instance's state may differ from the journal's
-    has_rows: bool = False  # `work` is complete. The claim begins earlier and ends later.
+    # This is the number of the last applied event, which may not be durable yet.
+    sequence_number: int = 0
+    # The instance's state may differ from the journal's: it is unrecovered, dirty or fenced.
+    is_unreliable: bool = True
+    # All stored work has been loaded into `work`. The claim begins earlier and ends later.
+    has_rows: bool = False
+    # The policy detects, stores and undoes the changes of the instance's kind of state.
     policy: StatePolicy = UNRECOVERED
+    # This is None until `work` is first used, because many actors have none.
     loaded_work: PendingWork | None = None
-    reads: MemoryReads | None = None  # of this instance, if its class has reads from memory
-    history: Recorder | None = None  # of this instance, if its class has `history=`
+    # The instance has this part if its class has reads from memory.
+    reads: MemoryReads | None = None
+    # The instance has this part if its class has `history=`.
+    history: Recorder | None = None
     start: Start = field(init=False)
     admission: Admission = field(init=False)
     running: Running = field(init=False)
     life: Life = field(init=False)
-    # Of the phases. Each message needs them, so no method forwards them.
+    # These are bound methods of the phases. Each message needs them, so nothing forwards them.
     admit: Callable[..., bool] = field(init=False)
     run: Callable[..., Driven | None] = field(init=False)
     rest: Callable[[], None] = field(init=False)
@@ -97,10 +104,13 @@ class PersistentExecutor:
 
     @property
     def is_settled(self) -> bool:
+        if not self.writer.is_settled:
+            return False
         work = self.loaded_work
-        if work is None or not self.writer.is_settled:
-            return self.writer.is_settled
-        return not (work.queues and work.queues.sending) and not work.is_starting
+        if work is None:
+            return True
+        is_sending = work.queues and work.queues.sending
+        return not (is_sending or work.is_starting)
 
     @property
     def is_reliable(self) -> bool:
@@ -119,7 +129,7 @@ class PersistentExecutor:
 
     @property
     def visible_sequence_number(self) -> int:
-        """That of the state that the actor's code sees now."""
+        """The sequence number of the state that the actor's code sees now."""
         transaction = self.transaction
         if self.reads is not None and transaction is not None and transaction.is_from_memory:
             return self.reads.sequence_number
@@ -132,17 +142,23 @@ class PersistentExecutor:
 
     @property
     def silence(self) -> str:
-        cell, location = self.cell, self.persistence.client.journal.location
-        if (begun := self.admission.begun) is not None and self.writer.is_settled:
+        cell = self.cell
+        location = self.persistence.client.journal.location
+        begun = self.admission.begun
+        if begun is not None and self.writer.is_settled:
             return f"it has begun {begun.label}, which must end before any other command"
         if self.admission.background_key is not None and cell.runtime.resumptions.has(cell):
             return "it is background work, and its member is busy"
         if self.writer.is_blocked:
             return f"it is waiting for the journal {location}"
-        if cell.state is State.STARTING and self.writer.claim is None and cell.actor is not None:
+        if self._is_recovering():
             return f"it is recovering from the journal {location}"
         waiters = self.loaded_work and self.loaded_work.waiters
         return waiters.silence if waiters else ""
+
+    def _is_recovering(self) -> bool:
+        cell = self.cell
+        return cell.state is State.STARTING and self.writer.claim is None and cell.actor is not None
 
     # The API of `PersistentActor`
 
@@ -176,6 +192,7 @@ class PersistentExecutor:
     def persist(self, actor: EventSourced, events: Sequence[object]) -> None:
         """Add events to the transaction and apply them."""
         transaction = self.transaction
+        # This is a quick form of the checks in `writable`, which says what is wrong.
         if (
             transaction is None
             or transaction is not self.cell.runtime.output
@@ -187,10 +204,18 @@ class PersistentExecutor:
         try:
             self.policy.check(actor)
         except PersistError as error:
-            transaction.error = error  # even if the handler catches it
+            # The message fails even if its handler catches the error.
+            transaction.error = error
             raise
+        copies = self._add_events(transaction, events)
+        self._apply_events(transaction, actor, copies)
+
+    def _add_events(self, transaction: Transaction, events: Sequence[object]) -> list[object]:
+        """Add all events or none. Return copies, which are exactly what a replay would apply."""
         cls: type = self.cell.cls
-        encoded, copies, size = [], [], 0
+        encoded = []
+        copies = []
+        size = 0
         for event in events:
             stored, copy = encode_event(event)
             encoded.append(stored)
@@ -200,10 +225,16 @@ class PersistentExecutor:
                 raise PersistError(not_accepted(cls, type(event)))
         transaction.reserve(size)
         transaction.events += encoded
+        return copies
+
+    def _apply_events(
+        self, transaction: Transaction, actor: EventSourced, events: list[object]
+    ) -> None:
+        """Apply events that share no object with the state."""
         transaction.is_applying = True
         apply: Callable[[object], object] = actor.apply
         try:
-            for event in copies:  # exactly what a replay applies, sharing nothing with the state
+            for event in events:
                 self.sequence_number += 1
                 result = apply(event)
                 if result is not None and result is not getattr(actor, "state", None):
@@ -211,7 +242,8 @@ class PersistentExecutor:
                         "apply() returned a value; it must update self.state instead"
                     )
         except BaseException as error:
-            transaction.error = error  # the state may be half updated, even if this is caught
+            # The state may be half updated, even if the handler catches the error.
+            transaction.error = error
             raise
         finally:
             transaction.is_applying = False
@@ -239,8 +271,9 @@ class PersistentExecutor:
 
     def is_state_changed(self, *, is_thorough: bool) -> bool:
         """Compare the state with its copy. Only a thorough check reads all of a large state."""
-        state, actor = self.policy, self.cell.actor
-        return state.is_changed(actor) if is_thorough else state.seems_changed(actor)
+        if is_thorough:
+            return self.policy.is_changed(self.cell.actor)
+        return self.policy.seems_changed(self.cell.actor)
 
     @property
     def work(self) -> PendingWork:
@@ -253,15 +286,11 @@ class PersistentExecutor:
 
     def wake(self) -> None:
         """React to the journal listing a due reminder, which another writer may have set."""
-        claim, is_known = (
-            self.writer.claim,
-            self.loaded_work and self.loaded_work.has_due(within_s=1.0),
-        )
-        if (
-            self.cell.state is State.RUNNING
-            and claim is not None
-            and (claim.is_fenced or not is_known)
-        ):
+        claim = self.writer.claim
+        if self.cell.state is not State.RUNNING or claim is None:
+            return
+        is_known = self.loaded_work and self.loaded_work.has_due(within_s=1.0)
+        if claim.is_fenced or not is_known:
             self.writer.check_claim(_nothing)
 
     def waiting_jobs(self) -> set[RowKind]:
@@ -274,7 +303,8 @@ class PersistentExecutor:
         return self.start.hold_start(start)
 
     def recover(self, then: Callable[[], None]) -> None:
-        self.start.recover(self.life.begin(then))
+        after_recovery = self.life.begin(then)
+        self.start.recover(after_recovery)
 
     def wrap(self, hook: Hook, then: AfterHook) -> tuple[Hook, AfterHook]:
         return self.start.wrap(_nothing if self.life.is_dormant else hook, then)
@@ -315,19 +345,17 @@ class PersistentExecutor:
 
     def _stop_without_journal(self, reason: StopReason, mode: StopMode) -> None:
         """Nothing can commit on an unfit member, so a drain would only delay the successor."""
-        if self.persistence.executors.get(self.name) is self:
-            if mode < StopMode.CANCEL:
-                self.cell.stop(reason, StopMode.CANCEL)
-            self.writer.give_up()
+        if self.persistence.executors.get(self.name) is not self:
+            return
+        if mode < StopMode.CANCEL:
+            self.cell.stop(reason, StopMode.CANCEL)
+        self.writer.give_up()
 
     def settle(self, then: Callable[[], None]) -> None:
         """Wait for the instance's commits, so that its output precedes that of `post_stop`."""
 
         def settled() -> None:
-            claim, self.writer.claim = self.writer.claim, None
-            self.is_unreliable |= claim is not None and claim.is_fenced
-            if claim is not None and not claim.version and self.cell.closed:
-                self.persistence.empty_streams.add(claim.head)
+            self._drop_claim()
             if self.writer.repeats is not None:
                 self.writer.repeats.instance_ended(self.cell)
             then()
@@ -344,12 +372,23 @@ class PersistentExecutor:
             self.writer.limit_waits(_nothing)
         self.writer.when_settled(settled)
 
+    def _drop_claim(self) -> None:
+        claim = self.writer.claim
+        if claim is None:
+            return
+        self.writer.claim = None
+        if claim.is_fenced:
+            self.is_unreliable = True
+        if not claim.version and self.cell.closed:
+            self.persistence.empty_streams.add(claim.head)
+
     def close(self) -> None:
         self.writer.close()
         self.cell = self.writer.cell
         self.policy = UNRECOVERED
         self.loaded_work = None
-        self._create_phases(weakref.proxy(self))  # so that reference counting frees all of them
+        # Without a cycle, reference counting frees the executor and its phases.
+        self._create_phases(weakref.proxy(self))
         self.reads = None
         self.persistence.unregister(self.name)
 

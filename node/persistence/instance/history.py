@@ -17,6 +17,9 @@ from node.persistence.work.outbox import RefusedEntry
 from node.persistence.work.pending import WorkItem
 from node.persistence.work.reminders import ReminderEntry
 
+# A change of a map has the entry's key, its old value and its new value.
+_EntryChange = tuple[bytes, bytes | None, bytes | None]
+
 CALL_BYTES_MAX = 64 << 10
 _CAUSES: dict[type, str] = {
     ReminderEntry: "reminder",
@@ -31,36 +34,67 @@ def call_of(message: object) -> Event | None:
     """Return the stored form of a message, unless only its name can be kept."""
     try:
         call = records.encode_message(message)
-    except (MessageError, RecursionError):  # it need not be registered, and may hold a ref
+    except (MessageError, RecursionError):
+        # A local message need not be registered, and may hold a ref.
         return None
     return call if len(call[1]) <= CALL_BYTES_MAX else None
 
 
 def record(recorder: Recorder, transaction: Transaction, message: object) -> None:
-    """For a transaction that is certain to be submitted, which this must not fail."""
-    policy, extras = transaction.policy, transaction.extras
-    changes_map = extras is not None and SUMMARY in extras.values
-    if not (transaction.events or changes_map) or (extras is not None and extras.erases):
+    """Add the record to a transaction that is certain to be submitted. This must not fail."""
+    if transaction.extras is not None and transaction.extras.erases:
         return
-    call, name = transaction.call, ""
-    if call is None:
-        name = "pre_start" if message is None else type(message).__name__
-    entries, more_entries, room = [], 0, COMMIT_BYTES_MAX
-    for key, old, new in policy.changed_entries() if changes_map else ():
+    if not (transaction.events or _changes_map(transaction)):
+        return
+    entries, more_entries = _changed_entries(transaction)
+    state = (transaction.policy.form.kind, transaction.policy.data)
+    origin = (
+        _cause_of(transaction, message),
+        _label_of(transaction),
+        _name_of(transaction, message),
+    )
+    events = len(transaction.events)
+    extras = transaction.ensure_extras()
+    size = recorder.add(extras, events, origin, transaction.call, state, entries, more_entries)
+    # The record does not count towards the message's limit.
+    transaction.limit += size
+    transaction.size += size
+
+
+def _changes_map(transaction: Transaction) -> bool:
+    return transaction.extras is not None and SUMMARY in transaction.extras.values
+
+
+def _changed_entries(transaction: Transaction) -> tuple[list[_EntryChange], int]:
+    """Return the changes of the map that fit into a record, and the number of the others."""
+    if not _changes_map(transaction):
+        return [], 0
+    entries = []
+    more_entries = 0
+    free_bytes = COMMIT_BYTES_MAX
+    for key, old, new in transaction.policy.changed_entries():
         if old == new:
             continue
-        room -= len(key) + len(old or b"") + len(new or b"")
-        if room >= 0:
+        free_bytes -= len(key) + len(old or b"") + len(new or b"")
+        if free_bytes >= 0:
             entries.append((key, old, new))
         else:
             more_entries += 1
-    stored, state = transaction.stored, (policy.form.kind, policy.data)
-    detail = stored.label.encode(errors="replace").decode() if isinstance(stored, WorkItem) else ""
-    origin, events = (_cause_of(transaction, message), detail, name), len(transaction.events)
-    extras = transaction.ensure_extras()
-    size = recorder.add(extras, events, origin, call, state, entries, more_entries)
-    transaction.limit += size
-    transaction.size += size
+    return entries, more_entries
+
+
+def _name_of(transaction: Transaction, message: object) -> str:
+    """Return the name that takes the place of a call which is not stored."""
+    if transaction.call is not None:
+        return ""
+    return "pre_start" if message is None else type(message).__name__
+
+
+def _label_of(transaction: Transaction) -> str:
+    """Return the label of the stored work that has sent the message, as valid Unicode."""
+    if not isinstance(transaction.stored, WorkItem):
+        return ""
+    return transaction.stored.label.encode(errors="replace").decode()
 
 
 def _cause_of(transaction: Transaction, message: object) -> str:

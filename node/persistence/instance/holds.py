@@ -15,21 +15,27 @@ from node.journal.store import Name
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
 
-HOLD_S = 3.0  # after which the actor goes on, even if the operator's command has died
-END_S, POLL_S = 1.0, 0.01  # of the wait for a running instance to end
+# The actor goes on after this time, even if the operator's command has died.
+HOLD_S = 3.0
+# `take` waits this long for a running instance to end, and checks this often.
+END_S = 1.0
+POLL_S = 0.01
 
 
 class Holds:
-    """Those of one member."""
+    """The holds on the actors of one member."""
 
     def __init__(self, executors: Mapping[Name, PersistentExecutor]) -> None:
         self._executors = executors
+        # Each hold has an event that is set at its end, and the timer that limits it.
         self._held: dict[Name, tuple[asyncio.Event, asyncio.TimerHandle]] = {}
+        # A new instance of each of these actors waits for its hold to end.
         self._waiting: set[Name] = set()
 
     async def take(self, name: Name) -> bool:
         """End the running instance after its current message. False if that takes too long."""
-        if name not in self._held:  # it is never prolonged
+        # A hold is never prolonged.
+        if name not in self._held:
             timer = asyncio.get_running_loop().call_later(HOLD_S, self.release, name)
             self._held[name] = asyncio.Event(), timer
         for _ in range(int(END_S / POLL_S)):
@@ -45,13 +51,17 @@ class Holds:
 
     def release(self, name: Name) -> None:
         """Let the actor start, if it is held."""
-        if held := self._held.pop(name, None):
-            self._waiting.discard(name)
-            held[0].set()
-            held[1].cancel()
+        if name not in self._held:
+            return
+        released, timer = self._held.pop(name)
+        self._waiting.discard(name)
+        released.set()
+        timer.cancel()
 
     async def wait(self, name: Name) -> None:
         """Return once a new instance may claim its stream."""
-        if held := self._held.get(name):
-            self._waiting.add(name)
-            await held[0].wait()
+        if name not in self._held:
+            return
+        released, _ = self._held[name]
+        self._waiting.add(name)
+        await released.wait()

@@ -37,15 +37,19 @@ def has_memory_reads(cls: type) -> bool:
 
 
 class MemoryReads:
-    """For one recovered instance. Unless `is_ready`, its reads run as ordinary queries."""
+    """Answers the reads from memory of one recovered instance."""
 
     __slots__ = ("_checked", "_copy", "_executor", "is_ready", "sequence_number")
 
     def __init__(self, executor: PersistentExecutor, policy: StatePolicy) -> None:
+        # While this is false, the reads run as ordinary queries.
         self.is_ready = False
         self._executor = executor
+        # This is the number of the last confirmed event.
         self.sequence_number = executor.sequence_number
+        # The claim was last checked in this period of `CHECK_EVERY_S`.
         self._checked = executor.cell.runtime.clock() // CHECK_EVERY_S
+        # This copy of the state follows the confirmed commits. It is None once that has failed.
         self._copy: Confirmed | None = None
         try:
             self._copy = confirmed_copy(executor.cell, policy, executor)
@@ -62,7 +66,8 @@ class MemoryReads:
         if transaction.events:
             seq = self._executor.sequence_number
             transaction.emit(functools.partial(self._advance, transaction.events, seq))
-        if is_start:  # no handler expects the state from before `pre_start`
+        if is_start:
+            # No handler expects the state from before `pre_start`.
             self.is_ready = False
             transaction.emit(self._begin)
 
@@ -99,19 +104,27 @@ class MemoryReads:
         if not self.serves(item):
             return False
         executor = self._executor
-        # All actors share the periods, so that their checks share batches.
-        period = executor.cell.runtime.looked_at // CHECK_EVERY_S
-        if period > self._checked:
-            self._checked = period
-            if executor.writer.is_settled:  # or else it would never learn that it was fenced
-                executor.writer.submit(Transaction(executor.cell))
+        self._check_claim_if_due()
         if executor.sequence_number != self.sequence_number:
             return self._answers_from_copy(item)
         executor.running.handle(item, executor.policy, item, is_from_memory=True)
         return True
 
+    def _check_claim_if_due(self) -> None:
+        """An instance that only serves these reads would never learn that it was fenced."""
+        executor = self._executor
+        # All actors share the periods, so that their checks share batches.
+        period = executor.cell.runtime.looked_at // CHECK_EVERY_S
+        if period <= self._checked:
+            return
+        self._checked = period
+        if executor.writer.is_settled:
+            executor.writer.submit(Transaction(executor.cell))
+
     def _answers_from_copy(self, item: object) -> bool:
-        actor, confirmed = self._executor.cell.actor, self._copy
+        """Lend the actor the confirmed state for one read, because its own is ahead."""
+        actor = self._executor.cell.actor
+        confirmed = self._copy
         assert confirmed is not None
         try:
             policy = confirmed.policy()
@@ -123,6 +136,7 @@ class MemoryReads:
         try:
             self._executor.running.handle(item, policy, item, is_from_memory=True)
         finally:
-            confirmed.holder.state = getattr(actor, "state", None)  # an undo replaces the object
+            # If the read was undone, the state is another object now.
+            confirmed.holder.state = getattr(actor, "state", None)
             actor.state = live_state
         return True

@@ -21,7 +21,8 @@ from node.serialization.messages import FROM_MEMORY, READ_ONLY
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
 
-FULL_S = 0.01  # the pause while too many commits are unconfirmed
+# Queries try again after this pause while too many commits are unconfirmed.
+FULL_S = 0.01
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -30,11 +31,17 @@ class OvertakingQueries:
 
     _executor: PersistentExecutor
     _cell: Cell = field(init=False)
-    path: str = field(init=False)  # the pump logs it if a turn raises
-    is_overtaking: bool = False  # a query runs while a handler is suspended
-    _count: int = 0  # at least the number of queries in the mailbox
-    _memory_count: int = 0  # the same for the reads from memory among them
+    # The run queue logs this path if a turn raises.
+    path: str = field(init=False)
+    # A query is running while a handler is suspended.
+    is_overtaking: bool = False
+    # The mailbox has at most this many queries.
+    _count: int = 0
+    # At most this many of them are reads from memory.
+    _memory_count: int = 0
+    # A call of `_turn` is in the run queue, or waits for the actor's authority.
     _is_scheduled: bool = False
+    # The timer of `_retry` is set.
     _is_retrying: bool = False
 
     def __post_init__(self) -> None:
@@ -59,51 +66,75 @@ class OvertakingQueries:
             return self._count > 0
         return self._memory_count > 0 and self._executor.writer.is_paused
 
-    def _turn(self) -> None:
-        cell, executor = self._cell, self._executor
-        outer, claim = executor.transaction, executor.writer.claim
-        self._is_scheduled = False
-        if cell.state is not State.RUNNING or claim is None or claim.is_fenced:
-            return
+    def _may_overtake(self) -> bool:
+        """Return whether queries are held up, and the instance's state is fit for them."""
+        executor = self._executor
+        claim = executor.writer.claim
+        if self._cell.state is not State.RUNNING or claim is None or claim.is_fenced:
+            return False
         if not self._is_held_up():
-            return
-        if outer is not None and (outer.error is not None or not executor.may_be_overtaken(outer)):
+            return False
+        outer = executor.transaction
+        if outer is None:
+            return True
+        return outer.error is None and executor.may_be_overtaken(outer)
+
+    def _turn(self) -> None:
+        cell = self._cell
+        outer = self._executor.transaction
+        self._is_scheduled = False
+        if not self._may_overtake():
             return
         if cell.gate is not None and not cell.gate.authority.is_open:
             self._is_scheduled = True
             cell.gate.authority.hold(self._turn)
             return
-        # A handler that has not begun waits for all commits, which more queries would put off.
-        is_suspended = outer is not None and outer.coroutine.cr_suspended
-        if is_suspended and not claim.is_full:
-            queries, self._count = self._take(READ_ONLY, self._count)
-        elif self._memory_count and executor.reads_from_memory:
-            queries, self._memory_count = self._take(FROM_MEMORY, self._memory_count)
-        else:
-            if is_suspended and not self._is_retrying:
-                self._is_retrying = True
-                cell.runtime.loop.call_later(FULL_S, self._retry)
+        queries = self._next_batch(outer)
+        if queries is None:
             return
         self._overtake(outer, queries)
         if cell.limits is not None and cell.limits.blocked:
             cell.limits.admit()
         self.wake()
 
+    def _next_batch(self, outer: Transaction | None) -> list[Delivery] | None:
+        """Take the queries that may run now out of the mailbox. None means that all must wait."""
+        claim = self._executor.writer.claim
+        assert claim is not None
+        # A handler that has not begun waits for all commits, which more queries would put off.
+        is_suspended = outer is not None and outer.coroutine.cr_suspended
+        if is_suspended and not claim.is_full:
+            queries, self._count = self._take(READ_ONLY, self._count)
+            return queries
+        if self._memory_count and self._executor.reads_from_memory:
+            queries, self._memory_count = self._take(FROM_MEMORY, self._memory_count)
+            return queries
+        if is_suspended and not self._is_retrying:
+            self._is_retrying = True
+            self._cell.runtime.loop.call_later(FULL_S, self._retry)
+        return None
+
     def _retry(self) -> None:
         self._is_retrying = False
         self.wake()
 
     def _overtake(self, outer: Transaction | None, queries: list[Delivery]) -> None:
-        cell, executor = self._cell, self._executor
-        current, reply_to, state = cell.current, cell.reply_to, getattr(cell.actor, "state", None)
+        """Set aside `outer`, the transaction of the suspended handler, and run the queries."""
+        cell = self._cell
+        executor = self._executor
+        current = cell.current
+        reply_to = cell.reply_to
+        state = getattr(cell.actor, "state", None)
         self.is_overtaking = outer is not None
         executor.transaction = None
         try:
             while queries and cell.state is State.RUNNING:
-                cell.variables.copy().run(executor.run, queries.pop())
+                query = queries.pop()
+                cell.variables.copy().run(executor.run, query)
                 is_same = getattr(cell.actor, "state", None) is state and executor.is_reliable
                 if outer is not None and not is_same:
-                    outer.error = PersistError(CHANGED_ELSEWHERE)  # it may hold the old object
+                    # The suspended handler may hold the old state object.
+                    outer.error = PersistError(CHANGED_ELSEWHERE)
                     break
                 if cell.look():
                     break

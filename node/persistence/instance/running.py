@@ -1,4 +1,8 @@
-"""Run a message of a persistent actor as a `Transaction`, and commit it or roll it back."""
+"""Run a message of a persistent actor as a `Transaction`, and commit it or roll it back.
+
+`run` unwraps a mailbox item, and `handle` calls its handler. `drive` awaits an async one. Both end
+in `commit`. If that returns an error, the actor's `Lifecycle` passes it to `fail`.
+"""
 
 from __future__ import annotations
 
@@ -7,10 +11,11 @@ import contextvars
 from collections.abc import Callable
 from dataclasses import dataclass
 from types import CoroutineType
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from node.actors.call import CHILDREN, Call
 from node.actors.calls.addressed import Addressed
+from node.actors.calls.ask import Asker
 from node.actors.calls.execution import EXECUTION
 from node.actors.calls.job_requests import is_from_job
 from node.actors.calls.outcomes import Repeat
@@ -18,31 +23,19 @@ from node.actors.calls.posts import Post
 from node.actors.driving import Abandoned, Driven, Failed, Owner, drive
 from node.actors.events import Terminated
 from node.actors.figures import INTERRUPTED, OK, outcome_of
-from node.actors.mailbox import (
-    Delivery,
-    SiblingFailed,
-    Signal,
-    TimerTick,
-    message_of,
-)
+from node.actors.mailbox import Delivery, SiblingFailed, Signal, TimerTick, message_of
 from node.actors.parts import State
 from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
 from node.errors import TenureError
 from node.persistence.commits.repeats import keep_message
-from node.persistence.commits.transaction import (
-    StoredMessage,
-    Transaction,
-)
+from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.errors import ASYNC_QUERY, PersistError
 from node.persistence.instance import history
 from node.persistence.instance.arguments import turns_away
 from node.persistence.instance.executions import HandlerExecution
 from node.persistence.receipts.inline_calls import InlineCalls
 from node.persistence.receipts.keys import valid_key_of, warn_of_key
-from node.persistence.state.policies import (
-    EventState,
-    StatePolicy,
-)
+from node.persistence.state.policies import EventState, StatePolicy
 from node.persistence.state.savepoints import Savepoints
 from node.persistence.work.job.keys import is_about_jobs, serve
 from node.persistence.work.job.progress import Progress
@@ -61,30 +54,49 @@ _RUNNING = State.RUNNING
 
 @dataclass(slots=True, eq=False, repr=False)
 class Running:
-    """`node.actors.parts.Executor` documents what the cell calls."""
+    """Runs one actor's handlers. `node.actors.parts.Executor` documents what the cell calls."""
 
     _executor: PersistentExecutor
+    # These copies of the state undo events without a recovery, which would interrupt running jobs.
+    # They exist from the first failure that needed one.
     _savepoints: Savepoints | None = None
+
+    # From the mailbox to the handler
 
     def run(self, item: object) -> Driven | None:
         """Handle a dequeued item, or return the coroutine of its async handler."""
-        executor, stored = self._executor, None
-        if type(item) is not Delivery:
-            stored = item if isinstance(item, StoredMessage) else None
-        elif type(item.message) in READ_ONLY and item.asker is not None:
-            if executor.reads is not None and executor.reads.answers(item):
-                return None
-            if is_about_jobs(item.message):
-                serve(executor.work, item.message, item.asker)
-                return None
-        elif type(item.message) is Post and item.asker is not None:
-            assert executor.work.inbox is not None
-            if (stored := executor.work.inbox.accept(item.message, item.asker)) is None:
-                return None
-        if stored is None:
-            return self.handle(item, executor.policy, item)
+        if type(item) is Delivery and item.asker is not None:
+            if type(item.message) in READ_ONLY:
+                return self._run_query(item, item.asker)
+            if type(item.message) is Post:
+                return self._run_post(item, item.message, item.asker)
+        elif isinstance(item, StoredMessage):
+            return self._run_stored(item, item)
+        return self.handle(item, self._executor.policy, item)
+
+    def _run_query(self, delivery: Delivery, asker: Asker) -> Driven | None:
+        executor = self._executor
+        if executor.reads is not None and executor.reads.answers(delivery):
+            return None
+        if is_about_jobs(delivery.message):
+            serve(executor.work, delivery.message, asker)
+            return None
+        return self.handle(delivery, executor.policy, delivery)
+
+    def _run_post(self, delivery: Delivery, post: Post, asker: Asker) -> Driven | None:
+        """Run a message from an outbox, unless the inbox answers it, as it does a repeat."""
+        inbox = self._executor.work.inbox
+        assert inbox is not None
+        arrival = inbox.accept(post, asker)
+        if arrival is None:
+            return None
+        return self._run_stored(arrival, delivery)
+
+    def _run_stored(self, stored: StoredMessage, queued: object) -> Driven | None:
         content = stored.open()
-        return None if content is None else self.handle(content, executor.policy, item, stored)
+        if content is None:
+            return None
+        return self.handle(content, self._executor.policy, queued, stored)
 
     def handle(
         self,
@@ -96,10 +108,10 @@ class Running:
     ) -> Driven | None:
         """Run `item`, the content of `queued`. `policy` is that of the actor's current state."""
         executor = self._executor
-        cell, asker, result = executor.cell, None, None
-        runtime = cell.runtime
+        cell = executor.cell
+        asker = None
         if type(item) is Delivery:
-            if item.original and turns_away(cell, item, runtime.diagnostics):
+            if item.original and turns_away(cell, item, cell.runtime.diagnostics):
                 return None
             asker = item.asker
         message, handler = cell.open(item)
@@ -107,113 +119,171 @@ class Running:
             if stored is not None:
                 stored.put_back(None, "the actor has no handler for it")
             return None
-        runtime.meters.handled += 1
-        is_query = type(message) in READ_ONLY
-        is_trusted = is_query and policy.trusts(cell.actor, type(message))
-        if not is_trusted and policy.restore(cell.actor):
-            executor.report_stray_change()
+        cell.runtime.meters.handled += 1
+
         transaction = Transaction(cell, item, asker, True, policy)
-        if is_query:
-            transaction.is_query = True
-            transaction.is_from_memory = is_from_memory
-        elif self._savepoints is not None:
-            self._save(self._savepoints, transaction, type(message))
+        if type(message) in READ_ONLY:
+            self._prepare_query(transaction, message, is_from_memory=is_from_memory)
+        else:
+            self._prepare_command(transaction, message)
         if executor.writer.has_stand_ins and stored is None:
             keep_message(transaction, message)
-        if executor.history is not None and not is_query:
-            transaction.call = history.call_of(message)
         cell.current = item
-        cell.reply_to = executor.transaction = transaction
+        cell.reply_to = transaction
+        executor.transaction = transaction
+
+        result = self._call_handler(transaction, message, handler, queued, stored)
+        if type(result) is CoroutineType:
+            if not transaction.is_query:
+                return self._begin_async(transaction, message, result)
+            result.close()
+            transaction.error = PersistError(f"{result.__qualname__} {ASYNC_QUERY}")
+        return self._finish_plain(transaction, message, result)
+
+    def _prepare_query(
+        self, transaction: Transaction, message: object, *, is_from_memory: bool
+    ) -> None:
+        """Undo any change that no handler has made, unless the policy spares the query that."""
+        actor = transaction.cell.actor
+        policy = transaction.policy
+        if not policy.trusts(actor, type(message)) and policy.restore(actor):
+            self._executor.report_stray_change()
+        transaction.is_query = True
+        transaction.is_from_memory = is_from_memory
+
+    def _prepare_command(self, transaction: Transaction, message: object) -> None:
+        """Undo any change that no handler has made, and copy what the handler could change."""
+        if transaction.policy.restore(transaction.cell.actor):
+            self._executor.report_stray_change()
+        if self._savepoints is not None:
+            self._renew_savepoint(self._savepoints, transaction, type(message))
+        if self._executor.history is not None:
+            transaction.call = history.call_of(message)
+
+    def _renew_savepoint(
+        self, savepoints: Savepoints, transaction: Transaction, kind: type
+    ) -> None:
+        executor = self._executor
+        savepoints.drop()
+        if kind in savepoints.failed and has_running_job(executor.loaded_work):
+            savepoints.take(executor.cell.actor, transaction, executor.sequence_number)
+
+    def _call_handler(
+        self,
+        transaction: Transaction,
+        message: object,
+        handler: Callable[[Any, Any], object],
+        queued: object,
+        stored: StoredMessage | None,
+    ) -> object:
+        """Return the handler's result. The transaction gets its output, and any exception."""
+        runtime = transaction.runtime
         thread = runtime.hold_output(transaction)
         try:
             if stored is not None:
                 transaction.stored = stored
                 stored.begin(transaction)
-            if is_query or self._begin_command(transaction, message, handler, queued):
-                transaction.began_at = runtime.clock()
-                result = handler(cell.actor, message)
+            if not transaction.is_query:
+                if self._skips_repeat(transaction, message, handler):
+                    return None
+                self._begin_execution(transaction, message, queued)
+            transaction.began_at = runtime.clock()
+            return handler(transaction.cell.actor, message)
         except BaseException as error:  # noqa: BLE001 - user code; supervision decides
             transaction.error = error
+            return None
         finally:
             runtime.release_output(thread)
             if transaction.execution is not None:
                 EXECUTION.set(None)
-        if type(result) is CoroutineType:
-            if not is_query:
-                transaction.coroutine = result
-                if transaction.execution is not None:
-                    transaction.execution.keep(message)
-                claim = executor.writer.claim
-                is_early = executor.writer.holds_messages or (claim is not None and claim.size > 0)
-                return self._after_commits(result) if is_early else result
-            result.close()
-            transaction.error = PersistError(f"{result.__qualname__} {ASYNC_QUERY}")
+
+    def _skips_repeat(self, transaction: Transaction, message: object, handler: object) -> bool:
+        """Return whether a receipt has dealt with the command, so that its handler must not run."""
+        if type(message) not in KEYED or type(handler) is Repeat:
+            return False
+        if transaction.asker is None and _is_from_itself(transaction):
+            return self._skips_own_repeat(transaction, message)
+        receipts = self._executor.admission.receipts
+        return receipts is not None and receipts.replay(transaction, message, transaction.item)
+
+    def _skips_own_repeat(self, transaction: Transaction, message: object) -> bool:
+        """Skip a repeated key. A reminder or a timer has one only in the call of a method."""
+        if not isinstance(message, Addressed) or valid_key_of(message) is None:
+            return False
+        receipts = self._executor.admission.receipts
+        is_piped = transaction.stored is None and type(transaction.item) is not TimerTick
+        if receipts is None or is_piped:
+            warn_of_key(transaction, message, "it came from pipe_to_self; use a job and run.commit")
+            return False
+        if not receipts.replay(transaction, message, transaction.item, True):
+            return False
+        transaction.runtime.diagnostics.warn(
+            type(message).__name__,
+            "was due from a reminder or timer, and was skipped because its key= had been used; "
+            "if it must run each time, schedule a command without a key",
+        )
+        return True
+
+    def _begin_execution(self, transaction: Transaction, message: object, queued: object) -> None:
+        """Give a command the execution from which its own calls get their keys."""
+        executor = self._executor
+        kind = type(message)
+        if (type(queued) is Delivery and kind is not Terminated) or transaction.stored is not None:
+            execution = HandlerExecution(executor, transaction, kind, queued)
+        else:
+            # A timer tick, a pipe or a `Terminated` has been unwrapped, which must not happen
+            # twice. So a second run gets the bare message.
+            execution = HandlerExecution(executor, transaction, kind, message)
+        if executor.writer.returned:
+            execution.follow(executor.writer.returned, message)
+        transaction.execution = execution
+        EXECUTION.set(execution)
+
+    def _finish_plain(
+        self, transaction: Transaction, message: object, result: object
+    ) -> Driven | None:
+        """Commit a handler that is not async, or return a coroutine so that `drive` does."""
         execution = transaction.execution
         if execution is not None and execution.inline and _has_doubts(transaction):
-            # `drive` awaits the lookup.
-            returning = transaction.coroutine = _returning(result)
+            # The keys of its inline calls must be looked up first, which only `drive` can await.
+            returning = _returning(result)
+            transaction.coroutine = returning
             return returning
         failure = self.commit(transaction, message, result)
-        if failure is not None or transaction.failure or (execution and execution.must_repeat):
-            self._count_run(transaction, failure)
-        elif transaction.began_at is not None:  # the same, inlined to save two calls
-            now = runtime.clock()
-            took_s = now - transaction.began_at
-            runtime.figures.handled(executor.type_label, type(message), OK, cell.path, took_s, now)
         if failure is not None:
-            executor.lifecycle.fail(failure, message)
+            self._count_run(transaction, failure)
+            self._executor.lifecycle.fail(failure, message)
+        elif transaction.failure or (execution and execution.must_repeat):
+            self._count_run(transaction, None)
+        elif transaction.began_at is not None:
+            # This is `_count_run` for a success, written out to spare each write three calls.
+            runtime = transaction.runtime
+            now = runtime.clock()
+            runtime.figures.handled(
+                self._executor.type_label,
+                type(message),
+                OK,
+                transaction.cell.path,
+                now - transaction.began_at,
+                now,
+            )
         return None
 
     def _count_run(self, transaction: Transaction, failure: BaseException | None) -> None:
         """Add a handler that has ended to the figures. Hooks and repeated keys have none."""
         if transaction.began_at is None:
             return
-        executor, runtime, execution = self._executor, transaction.runtime, transaction.execution
+        executor = self._executor
+        runtime = transaction.runtime
+        execution = transaction.execution
         outcome = outcome_of(failure or transaction.failure)
         if execution and execution.must_repeat:
             outcome = INTERRUPTED
-        label, kind = executor.type_label, type(message_of(transaction.item))
-        path, now = executor.cell.path, runtime.clock()
+        label = executor.type_label
+        kind = type(message_of(transaction.item))
+        path = executor.cell.path
+        now = runtime.clock()
         runtime.figures.handled(label, kind, outcome, path, now - transaction.began_at, now)
-
-    def _is_own_repeat(self, transaction: Transaction, message: object) -> bool:
-        """Skip a repeated key. A reminder or a timer has one only in the call of a method."""
-        item, receipts = transaction.item, self._executor.admission.receipts
-        if not isinstance(message, Addressed) or valid_key_of(message) is None:
-            return False
-        if receipts is None or (transaction.stored is None and type(item) is not TimerTick):
-            warn_of_key(transaction, message, "it came from pipe_to_self; use a job and run.commit")
-            return False
-        is_repeat = receipts.replay(transaction, message, item, True)
-        if is_repeat:
-            transaction.runtime.diagnostics.warn(
-                type(message).__name__,
-                "was due from a reminder or timer, and was skipped because its key= had been used; "
-                "if it must run each time, schedule a command without a key",
-            )
-        return is_repeat
-
-    def _begin_command(
-        self, transaction: Transaction, message: object, handler: object, queued: object
-    ) -> bool:
-        """Give a command its execution, or return False if its receipt has dealt with it."""
-        executor, kind, item = self._executor, type(message), transaction.item
-        is_stored = transaction.stored is not None
-        if kind in KEYED and type(handler) is not Repeat:
-            receipts = executor.admission.receipts
-            if transaction.asker is None and (is_stored or isinstance(item, Signal)):
-                if self._is_own_repeat(transaction, message):
-                    return False
-            elif receipts is not None and receipts.replay(transaction, message, item):
-                return False
-        # A timer tick, a pipe or a `Terminated` has been unwrapped, which must not happen twice.
-        is_intact = is_stored or (type(queued) is Delivery and kind is not Terminated)
-        execution = HandlerExecution(executor, transaction, kind, queued if is_intact else message)
-        if executor.writer.returned:
-            execution.follow(executor.writer.returned, message)
-        transaction.execution = execution
-        EXECUTION.set(execution)
-        return True
 
     def inline(self, message: object, body: Callable[[], object]) -> object:
         """Run a keyed command as part of the current handler, unless its key was used."""
@@ -224,14 +294,23 @@ class Running:
             why = "inline was used outside a command; send its message through the outbox"
             warn_of_key(Call(executor.cell), message, why)
             return body()
-        calls = transaction.execution.inline = transaction.execution.inline or InlineCalls({})
+        if transaction.execution.inline is None:
+            transaction.execution.inline = InlineCalls({})
+        calls = transaction.execution.inline
         return calls.call(executor.admission.ensure_receipts(), transaction, message, body)
 
-    def _save(self, savepoints: Savepoints, transaction: Transaction, kind: type) -> None:
-        executor = self._executor
-        savepoints.drop()
-        if kind in savepoints.failed and has_running_job(executor.loaded_work):
-            savepoints.take(executor.cell.actor, transaction, executor.sequence_number)
+    # Async handlers
+
+    def _begin_async(self, transaction: Transaction, message: object, coroutine: Driven) -> Driven:
+        """Return what the cell must drive for an async command, none of which has run yet."""
+        transaction.coroutine = coroutine
+        if transaction.execution is not None:
+            transaction.execution.keep(message)
+        writer = self._executor.writer
+        has_unconfirmed_changes = writer.claim is not None and writer.claim.size > 0
+        if has_unconfirmed_changes or writer.holds_messages:
+            return self._after_commits(coroutine)
+        return coroutine
 
     async def _after_commits(self, coroutine: Driven) -> object:
         """Delay the coroutine of a handler that admission took for a plain function."""
@@ -241,7 +320,9 @@ class Running:
             if executor.transaction is not None:
                 executor.transaction.began_at = executor.cell.runtime.clock()
             claim = executor.writer.claim
-            return None if claim is None or claim.is_fenced else await coroutine
+            if claim is None or claim.is_fenced:
+                return None
+            return await coroutine
         finally:
             coroutine.close()
 
@@ -255,7 +336,9 @@ class Running:
     ) -> object:
         """Hold the output of an async handler or hook while it runs, and commit a handler."""
         executor = self._executor
-        cell, runtime, transaction = executor.cell, executor.cell.runtime, executor.transaction
+        cell = executor.cell
+        runtime = executor.cell.runtime
+        transaction = executor.transaction
         if transaction is None:
             return await drive(owner, coroutine, begin, end, variables)
         thread = runtime.hold_output(transaction)
@@ -269,84 +352,77 @@ class Running:
         def on_yield() -> None:
             runtime.release_output(thread)
             end()
-            if transaction.coroutine.cr_frame is None:
-                return
-            if why := executor.why_cannot_await(transaction):
-                executor.policy.restore(cell.actor)  # before any other task can read it
-                if transaction.error is None:
-                    transaction.error = PersistError(why)
-                    executor.lifecycle.runner.cancel_now()
-                return
-            if transaction.actions:
-                transaction.run_now(CHILDREN)  # the handler may be waiting for one
-            executor.admission.wake_queries()
+            if transaction.coroutine.cr_frame is not None:
+                self._suspended(transaction)
 
         if variables is not None:
             variables.run(EXECUTION.set, transaction.execution)
         result = await drive(owner, coroutine, on_resume, on_yield, variables)
+        # `Start.wrap` ends a hook's transaction, and an interruption has already ended its own.
         is_open = cell.state is _RUNNING and executor.transaction is transaction
-        is_cancelled = type(result) is Failed and not isinstance(result.error, Exception)
-        if is_open and not is_cancelled and _has_doubts(transaction):
+        if is_open and not _is_cancellation(result) and _has_doubts(transaction):
             await self._verify_inline_keys(transaction)
             if owner.driven is not coroutine:
                 raise Abandoned
             begin()
+        return self._finish_async(transaction, result, is_open=is_open)
+
+    def _suspended(self, transaction: Transaction) -> None:
+        """Fail a handler that awaits after a change. Let queries overtake any other."""
+        executor = self._executor
+        why = executor.why_cannot_await(transaction)
+        if why:
+            # The state is restored before any other task can read it.
+            executor.policy.restore(transaction.cell.actor)
+            if transaction.error is None:
+                transaction.error = PersistError(why)
+                executor.lifecycle.runner.cancel_now()
+            return
+        if transaction.actions:
+            # The handler may be waiting for a child that it has spawned.
+            transaction.run_now(CHILDREN)
+        executor.admission.wake_queries()
+
+    def _finish_async(self, transaction: Transaction, result: object, *, is_open: bool) -> object:
+        """Commit a handler's open transaction, and return the outcome of `drive`."""
         if type(result) is Failed:
             transaction.error = transaction.error or result.error
-        message = message_of(transaction.item)
-        failure = self.commit(transaction, message, result) if is_open else transaction.error
+        if is_open:
+            failure = self.commit(transaction, message_of(transaction.item), result)
+        else:
+            failure = transaction.error
         self._count_run(transaction, failure)
         if failure is not None:
             return Failed(failure)
         return None if is_open else result
 
     async def _verify_inline_keys(self, transaction: Transaction) -> None:
-        execution, receipts = transaction.execution, self._executor.admission.ensure_receipts()
+        """Have the handler run again if one of its inline calls was a repeat after all."""
+        execution = transaction.execution
+        receipts = self._executor.admission.ensure_receipts()
         try:
             execution.must_repeat |= not await execution.inline.verify(receipts, transaction)
-        except asyncio.CancelledError as cancellation:  # it ends the handler, not this task
+        except asyncio.CancelledError as cancellation:
+            # The cancellation ends the handler, and not this task.
             transaction.error = cancellation
 
-    # The end of a transaction
-
-    def _repeat(self, transaction: Transaction) -> None:
-        executor, execution = self._executor, transaction.execution
-        executor.cell.ensure_mailbox().appendleft(execution.item)
-        executor.writer.note_return(message_of(transaction.item), execution)
-        transaction.stored = None  # it has not failed
-        interrupter = executor.persistence.client.runtime.interrupter
-        pause_s = 0.0 if interrupter is None else interrupter.pause_s(execution.key)
-        # A test gets a new instance, as in a failover, unless that could keep a job from ending.
-        if self.roll_back(transaction) or (pause_s and not has_running_job(executor.loaded_work)):
-            executor.lifecycle.replace("its handler runs again", pause_s)
-        elif pause_s:
-            executor.admission.pause_for(pause_s)
-
-    def _end_execution(self, transaction: Transaction) -> None:
-        """For a handler that has returned. A message that it has stashed or refused comes again."""
-        execution = transaction.execution
-        if (begun := self._executor.admission.begun) is not None:
-            begun.delete(transaction)
-        if execution.called and _is_declined(transaction):
-            execution.end_round(is_retried=False)
-        if execution.inline is not None:
-            execution.inline.record(self._executor.admission.ensure_receipts(), transaction)
-        execution.end(is_interrupted=False)
+    # Committing
 
     def commit(
         self, transaction: Transaction, message: object, result: object
     ) -> BaseException | None:
         """Submit the transaction of a handler that has ended, or have it run again.
 
-        Returns why it has failed. Stages 1 to 3 may refuse the transaction, so `roll_back` must
-        be able to undo what they do. Stages 4 to 9 must not fail. The stages are written inline,
-        because every message passes through them.
+        Returns why it has failed, and leaves the undoing to `fail`. Stages 1 to 3 may refuse the
+        transaction, so `roll_back` must be able to undo what they do. Stages 4 to 9 must not fail.
+        This does not wait for the journal.
         """
-        executor, execution = self._executor, transaction.execution
+        executor = self._executor
+        execution = transaction.execution
 
         # 1. Verdict. A run that is repeated or has raised must add nothing to the transaction.
         if execution is not None:
-            if executor.persistence.client.runtime.interrupter and _may_interrupt(transaction):
+            if transaction.runtime.interrupter and _may_interrupt(transaction):
                 execution.is_stopped_by_test(is_end=True)
             if execution.must_repeat:
                 self._repeat(transaction)
@@ -354,28 +430,52 @@ class Running:
         if transaction.error is not None:
             return transaction.error
 
-        actor, state = executor.cell.actor, transaction.policy
         try:
             # 2. Changes. They precede the receipt, which depends on whether anything has changed.
-            for decide in transaction.deferred or ():
-                decide()
-            state.change(actor, transaction, executor.sequence_number)
+            if transaction.deferred:
+                for decide in transaction.deferred:
+                    decide()
+            transaction.policy.change(executor.cell.actor, transaction, executor.sequence_number)
 
             # 3. Reply and receipt. Encoding the reply is the last thing that can fail.
-            if transaction.asker is not None or transaction.key is not None:
-                transaction.answer(result)
-            if executor.admission.receipts is not None and transaction.key is not None:
-                executor.admission.receipts.record(transaction, type(message))
-            elif transaction.has_reply and transaction.failure is None:
-                schema = ANSWERS[type(message)]
-                if not schema.takes_any or (transaction.asker and transaction.asker.is_remote):
-                    transaction.value = schema.accept(transaction.value)
+            self._add_reply(transaction, message, result)
         except (TenureError, RecursionError) as error:
             return error
 
+        self._apply(transaction, message)
+
+        # 9. Submission. It may release the output at once, so the transaction is closed first.
+        executor.cell.reply_to = None
+        executor.transaction = None
+        if transaction.size or _needs_claim_check(transaction):
+            executor.writer.submit(transaction)
+        return None
+
+    def _add_reply(self, transaction: Transaction, message: object, result: object) -> None:
+        """Hold the reply, and check its type. For a keyed command, its receipt does the check."""
+        asker = transaction.asker
+        if asker is not None or transaction.key is not None:
+            transaction.answer(result)
+        receipts = self._executor.admission.receipts
+        if receipts is not None and transaction.key is not None:
+            receipts.record(transaction, type(message))
+            return
+        if not transaction.has_reply or transaction.failure is not None:
+            return
+        schema = ANSWERS[type(message)]
+        if not schema.takes_any or (asker and asker.is_remote):
+            transaction.value = schema.accept(transaction.value)
+
+    def _apply(self, transaction: Transaction, message: object) -> None:
+        """Run stages 4 to 8 of `commit`, which let the next message see this one's changes.
+
+        Nothing undoes them. If the journal refuses the commit, the whole instance is replaced.
+        """
+        executor = self._executor
+
         # 4. The message is used up. This writes rows, so it precedes an erasure and stage 6.
         if transaction.execution is not None:
-            self._end_execution(transaction)
+            self._end_execution(transaction, transaction.execution)
         if transaction.stored is not None:
             transaction.stored.end(transaction, has_returned=True)
 
@@ -391,22 +491,49 @@ class Running:
         # The history needs the state that is replaced.
         if executor.history is not None:
             history.record(executor.history, transaction, message)
-        executor.sequence_number = state.committed(actor, transaction, executor.sequence_number)
-        if executor.reads is not None and transaction.size:
+        executor.sequence_number = transaction.policy.committed(
+            executor.cell.actor, transaction, executor.sequence_number
+        )
+        if not transaction.size:
+            return
+        if executor.reads is not None:
             executor.reads.follow(transaction, is_start=executor.cell.state is State.STARTING)
 
         # 8. Waiting jobs. Their conditions run on the committed state, which shows any change that
         # they make. What they have found is stored with its cause.
-        if transaction.size and (work := executor.loaded_work) is not None and work.with_waits:
-            wake_jobs(work, transaction)
+        if executor.loaded_work is not None and executor.loaded_work.with_waits:
+            wake_jobs(executor.loaded_work, transaction)
 
-        # 9. Submission. It may release the output at once, so the transaction is closed first.
-        executor.cell.reply_to = executor.transaction = None
-        if transaction.size or transaction.has_reply or transaction.actions:
-            executor.writer.submit(transaction)
-        elif transaction.to_repeat is not None:
-            executor.writer.submit(transaction)  # a stale state may be why it has changed nothing
-        return None
+    def _end_execution(self, transaction: Transaction, execution: HandlerExecution) -> None:
+        """End the execution of a handler that has returned."""
+        begun = self._executor.admission.begun
+        if begun is not None:
+            begun.delete(transaction)
+        if execution.called and _is_declined(transaction):
+            # A message that was stashed or refused comes again, and its calls must then be new.
+            execution.end_round(is_retried=False)
+        if execution.inline is not None:
+            execution.inline.record(self._executor.admission.ensure_receipts(), transaction)
+        execution.end(is_interrupted=False)
+
+    def _repeat(self, transaction: Transaction) -> None:
+        """Undo a run, and return its message to the head of the mailbox. Its caller waits on."""
+        executor = self._executor
+        execution = transaction.execution
+        executor.cell.ensure_mailbox().appendleft(execution.item)
+        executor.writer.note_return(message_of(transaction.item), execution)
+        # The stored message has not failed, so the roll-back must not make it back off.
+        transaction.stored = None
+        interrupter = transaction.runtime.interrupter
+        pause_s = 0.0 if interrupter is None else interrupter.pause_s(execution.key)
+        is_dirty = self.roll_back(transaction)
+        # A test gets a new instance, as in a failover, unless that could keep a job from ending.
+        if is_dirty or (pause_s and not has_running_job(executor.loaded_work)):
+            executor.lifecycle.replace("its handler runs again", pause_s)
+        elif pause_s:
+            executor.admission.pause_for(pause_s)
+
+    # Failing
 
     def fail(self, error: BaseException, message: object, during: str) -> bool:
         """Roll back, and send the failure behind the earlier commits. See `Executor`."""
@@ -415,58 +542,97 @@ class Running:
         if transaction is None:
             return False
         stored = transaction.stored
-        execution, transaction.execution = transaction.execution, None
-        if execution is not None:
-            is_refusal = isinstance(error, DomainError) and transaction.asker is not None
-            is_work = stored is not None or is_from_job(transaction.asker)
-            # The row goes first: with a new round, its command would make all its calls again.
-            if (begun := executor.admission.begun) is not None:
-                begun.delete(None)
-            if not execution.is_left_in_doubt(error):
-                execution.end_round(is_retried=is_work and not is_refusal)
-            execution.end(is_interrupted=False)
+        self._end_failed_execution(transaction, error)
         if transaction.asker is None:
             transaction.put_back(describe(error))
         transaction.stored = None
         is_dirty = self.roll_back(transaction)
+
         has_jobs = executor.cell.state is _RUNNING and has_running_job(executor.loaded_work)
         if is_dirty and has_jobs:
-            self._savepoints = self._savepoints or Savepoints()
-            self._savepoints.failed.add(type(message))
-            if isinstance(stored, WorkItem):
-                executor.work.yield_to_jobs(stored)
+            self._protect_jobs_from(message, stored)
         spares_jobs = has_jobs and not is_dirty and executor.lifecycle.restarts_alone
-        if transaction.asker is not None:
-            transaction.owes_reply = True  # a held reply or forward has been rolled back too
-            transaction.fail(failure_for_asker(error))
-            if executor.admission.receipts is not None and transaction.key is not None:
-                executor.admission.receipts.record(transaction, type(message))
-            if stored is not None:
-                stored.end(transaction, has_returned=False)
-            executor.writer.submit(transaction)
-        elif transaction.to_repeat is not None:
-            executor.writer.submit(transaction)  # a stale state may be why it has failed
-        if transaction.asker is not None and isinstance(error, DomainError):
-            executor.cell.runtime.count("domain errors")
-        elif transaction.is_query or (spares_jobs and not isinstance(error, DomainError)):
-            # A restart would let a reader, or one message that keeps failing, interrupt its work.
-            executor.cell.runtime.actor_failed(
-                executor.cell, error, type(message).__name__, "resume"
-            )
-        else:
-            executor.lifecycle.fail(error, message, during)
-        is_overtaking = executor.admission.is_overtaking
-        if is_dirty and executor.cell.state is _RUNNING and not is_overtaking:
+        self._submit_failure(transaction, error, message, stored)
+        self._supervise(transaction, error, message, during, spares_jobs=spares_jobs)
+        if is_dirty and executor.cell.state is _RUNNING and not executor.admission.is_overtaking:
             executor.lifecycle.replace("its handler failed after persist()")
         return True
+
+    def _end_failed_execution(self, transaction: Transaction, error: BaseException) -> None:
+        execution = transaction.execution
+        if execution is None:
+            return
+        transaction.execution = None
+        is_work = transaction.stored is not None or is_from_job(transaction.asker)
+        is_retried = is_work and not _is_refusal(transaction, error)
+        # The row goes first: with a new round, its command would make all its calls again.
+        begun = self._executor.admission.begun
+        if begun is not None:
+            begun.delete(None)
+        if not execution.is_left_in_doubt(error):
+            execution.end_round(is_retried=is_retried)
+        execution.end(is_interrupted=False)
+
+    def _protect_jobs_from(self, message: object, stored: StoredMessage | None) -> None:
+        """Keep the next failure of such a message from interrupting the running jobs again."""
+        if self._savepoints is None:
+            self._savepoints = Savepoints()
+        self._savepoints.failed.add(type(message))
+        if isinstance(stored, WorkItem):
+            self._executor.work.yield_to_jobs(stored)
+
+    def _submit_failure(
+        self,
+        transaction: Transaction,
+        error: BaseException,
+        message: object,
+        stored: StoredMessage | None,
+    ) -> None:
+        """Reuse an emptied transaction for its failure, which may reveal unconfirmed state."""
+        executor = self._executor
+        if transaction.asker is None:
+            if transaction.to_repeat is not None:
+                # A stale state may be why it has failed, so the claim is checked.
+                executor.writer.submit(transaction)
+            return
+        # A held reply or forward has been rolled back too.
+        transaction.owes_reply = True
+        transaction.fail(failure_for_asker(error))
+        if executor.admission.receipts is not None and transaction.key is not None:
+            executor.admission.receipts.record(transaction, type(message))
+        if stored is not None:
+            stored.end(transaction, has_returned=False)
+        executor.writer.submit(transaction)
+
+    def _supervise(
+        self,
+        transaction: Transaction,
+        error: BaseException,
+        message: object,
+        during: str,
+        *,
+        spares_jobs: bool,
+    ) -> None:
+        """Decide whether a failure is only counted, only reported, or left to supervision."""
+        cell = self._executor.cell
+        if _is_refusal(transaction, error):
+            cell.runtime.count("domain errors")
+        elif transaction.is_query or (spares_jobs and not isinstance(error, DomainError)):
+            # A restart would let a reader, or one message that keeps failing, interrupt its work.
+            cell.runtime.actor_failed(cell, error, type(message).__name__, "resume")
+        else:
+            # The lifecycle calls `fail` again, finds no open transaction, and goes on by itself.
+            self._executor.lifecycle.fail(error, message, during)
 
     def discard(self) -> None:
         """Undo the transaction of an interrupted handler."""
         executor = self._executor
-        cell, transaction = executor.cell, executor.transaction
+        cell = executor.cell
+        transaction = executor.transaction
         if transaction is None:
             return
-        if self.roll_back(transaction):
+        is_dirty = self.roll_back(transaction)
+        if is_dirty:
             # The caller may go on to stop the actor, so the restart is only queued.
             error = PersistError("its handler was interrupted after persist()")
             reason = StopReason(StopCause.RESTARTED, str(error))
@@ -474,42 +640,81 @@ class Running:
         cell.reply_to = transaction.asker
 
     def roll_back(self, transaction: Transaction) -> bool:
-        """Discard a transaction, and return whether it has left the state changed."""
+        """Discard a transaction that was not submitted, and return whether the state is *dirty*.
+
+        A dirty state still has some of the changes, so the caller must have the instance replaced.
+        """
         executor = self._executor
-        is_dirty = not transaction.policy.roll_back(executor.cell.actor, transaction)
-        if is_dirty and self._savepoints is not None:
-            seq = self._savepoints.restore(executor.cell.actor, transaction)
-            if seq is not None:
-                executor.policy.applied(executor.cell.actor)
-                executor.sequence_number = seq
-                is_dirty = False
-        executor.cell.reply_to = executor.transaction = None
+        is_dirty = not self._restore_state(transaction)
+        executor.cell.reply_to = None
+        executor.transaction = None
         executor.is_unreliable |= is_dirty
         if transaction.execution is not None:
             transaction.execution.end(is_interrupted=True)
-            if (begun := executor.admission.begun) is not None:
-                begun.interrupted()
+            if executor.admission.begun is not None:
+                executor.admission.begun.interrupted()
         transaction.put_back("its handler was interrupted")
         transaction.roll_back()
         return is_dirty
 
+    def _restore_state(self, transaction: Transaction) -> bool:
+        """Return to the state from before a transaction. False if only a recovery can do that."""
+        executor = self._executor
+        actor = executor.cell.actor
+        if transaction.policy.roll_back(actor, transaction):
+            return True
+        if self._savepoints is None:
+            return False
+        sequence_number = self._savepoints.restore(actor, transaction)
+        if sequence_number is None:
+            return False
+        executor.policy.applied(actor)
+        executor.sequence_number = sequence_number
+        return True
+
+
+def _is_from_itself(transaction: Transaction) -> bool:
+    """Return whether a message without a caller comes from stored work, a timer or a pipe."""
+    return transaction.stored is not None or isinstance(transaction.item, Signal)
+
+
+def _needs_claim_check(transaction: Transaction) -> bool:
+    """Return whether a transaction that writes nothing must still prove that its state is current.
+
+    Its output could reveal a stale state. A stale state may also be why a message has changed
+    nothing, which matters if a fence makes it run again.
+    """
+    return transaction.has_reply or bool(transaction.actions) or transaction.to_repeat is not None
+
+
+def _is_refusal(transaction: Transaction, error: BaseException) -> bool:
+    """Return whether the error is a reply to a caller, and no fault of the actor."""
+    return transaction.asker is not None and isinstance(error, DomainError)
+
+
+def _is_cancellation(result: object) -> bool:
+    return type(result) is Failed and not isinstance(result.error, Exception)
+
 
 def _may_interrupt(transaction: Transaction) -> bool:
-    """Undoing events can restart the actor, and so the job that would send them again."""
-    has_job_events = type(transaction.stored) is Progress and isinstance(
-        transaction.policy, EventState
-    )
-    return isinstance(transaction.error, DomainError | None) and not has_job_events
+    """Return whether a test may have this handler run again."""
+    if type(transaction.stored) is Progress and isinstance(transaction.policy, EventState):
+        # Undoing events can restart the actor, and so the job that would send them again.
+        return False
+    return isinstance(transaction.error, DomainError | None)
 
 
 def _is_declined(transaction: Transaction) -> bool:
-    """Return whether it has stashed or refused its message. A forwarded one has succeeded, although
-    it may lack a receipt and so come again."""
+    """Return whether the handler has stashed or refused its message.
+
+    A forwarded message has succeeded, although it may lack a receipt and so come again.
+    """
     is_stashed = transaction.key is None and transaction.stored is None
     return is_stashed or transaction.failure is not None
 
 
 def _has_doubts(transaction: Transaction) -> bool:
+    """Return whether an inline call has run before its key could be looked up."""
     inline = transaction.execution and transaction.execution.inline
     return inline is not None and inline.has_doubts
 

@@ -8,15 +8,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from node.actors.actor import Actor
-from node.actors.mailbox import (
-    Delivery,
-)
+from node.actors.mailbox import Delivery
 from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
 from node.errors import TenureError
-from node.persistence.commits.transaction import (
-    Transaction,
-)
+from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.formats.state_forms import DURABLE_CLASSES
 from node.persistence.instance import erasure
@@ -25,7 +21,7 @@ from node.persistence.receipts.keys import first_keys
 from node.persistence.state.history import Recorder, kept_for
 from node.persistence.state.ownership import own_state
 from node.persistence.state.policies import UNRECOVERED
-from node.persistence.state.recovery import StreamErasedError, recover
+from node.persistence.state.recovery import Recovered, StreamErasedError, recover
 from node.persistence.work.commands import apply_at_start
 from node.persistence.work.due.start_guard import StartGuard, record_due_attempts
 from node.persistence.work.orphans import review_schedules
@@ -38,10 +34,11 @@ if TYPE_CHECKING:
 
 @dataclass(slots=True, eq=False, repr=False)
 class Start:
-    """`node.actors.parts.Executor` documents what the cell calls."""
+    """Starts one actor's instances. `node.actors.parts.Executor` documents what the cell calls."""
 
     _executor: PersistentExecutor
-    _guard: StartGuard | None = None  # until an instance has started
+    # The guard postpones a start that keeps ending members. It lasts until an instance has started.
+    _guard: StartGuard | None = None
 
     def guard_start(self) -> None:
         """Count the members that are lost before an instance has started."""
@@ -58,7 +55,9 @@ class Start:
 
     def hold_start(self, start: Callable[[], None]) -> Cancellable | None:
         """Let the guard postpone a start that has ended its members."""
-        return self._guard if self._guard is not None and self._guard.holds(start) else None
+        if self._guard is not None and self._guard.holds(start):
+            return self._guard
+        return None
 
     def _own_state(self, actor: object, *, keeps_aliases: bool) -> None:
         """Copy what the actor's state shares, and warn where that gives wrong results."""
@@ -69,7 +68,8 @@ class Start:
     def _end_guard(self, then: Callable[[], None]) -> None:
         """Let the first message wait for this, or a crash in its handler would blame the start."""
         executor = self._executor
-        guard, self._guard = self._guard, None
+        guard = self._guard
+        self._guard = None
         executor.persistence.poller.suspects.discard(executor.name)
         if guard is not None and guard.end(has_started=True):
             executor.writer.when_settled(then)
@@ -79,7 +79,8 @@ class Start:
     def recover(self, then: Callable[[], None]) -> None:
         """Claim the stream, and replay it into the new instance."""
         executor = self._executor
-        cell, lifecycle = executor.cell, executor.lifecycle
+        cell = executor.cell
+        lifecycle = executor.lifecycle
 
         def recovered(error: BaseException | None) -> None:
             if error is None:
@@ -102,24 +103,38 @@ class Start:
         lifecycle.run(functools.partial(self._replay, cell.actor), recovered)
 
     async def _replay(self, actor: Any) -> None:
+        """Recover an instance. Raises `UnwantedError` if it has no reason to run its hooks."""
         executor = self._executor
-        if not executor.persistence.start_checks.has_passed:
-            await executor.persistence.start_checks.admit(executor.name)
-        await executor.persistence.holds.wait(executor.name)
-        async with executor.persistence.recoveries:
+        found = await self._claim_and_load(actor)
+        if kept_for(type(actor)):
+            executor.history = await Recorder.open(executor.persistence.client, found.head)
+        self._adopt(actor, found)
+        executor.cell.runtime.count("journal: recoveries")
+        await self._apply_operator_commands()
+        await self._check_wanted(actor, has_rows=bool(found.reminders))
+
+    async def _claim_and_load(self, actor: Any) -> Recovered:
+        executor = self._executor
+        persistence = executor.persistence
+        if not persistence.start_checks.has_passed:
+            await persistence.start_checks.admit(executor.name)
+        await persistence.holds.wait(executor.name)
+        async with persistence.recoveries:
             if type(actor) not in DURABLE_CLASSES:
                 self._own_state(actor, keeps_aliases=True)
-            found = await recover(
-                executor.persistence.client,
+            return await recover(
+                persistence.client,
                 executor.name,
                 actor,
                 executor,
-                is_simulated=executor.persistence.is_simulated,
+                is_simulated=persistence.is_simulated,
                 claimed=None if self._guard is None else self._guard.head,
                 keys=first_keys(executor.cell.mailbox or ()),
             )
-        if kept_for(type(actor)):
-            executor.history = await Recorder.open(executor.persistence.client, found.head)
+
+    def _adopt(self, actor: Any, found: Recovered) -> None:
+        """Give the executor the claim, receipts, work and state that a recovery has found."""
+        executor = self._executor
         executor.writer.open(found.head)
         if found.receipts:
             executor.admission.ensure_receipts().adopt(found.receipts)
@@ -128,34 +143,49 @@ class Start:
         executor.has_rows = True
         executor.is_unreliable = False
         executor.policy = found.state
-        if (begun := executor.admission.begun) is not None and begun.initial is not None:
+        begun = executor.admission.begun
+        if begun is not None and begun.initial is not None:
             executor.policy = found.state.beginning_with(actor, begun.initial)
         executor.sequence_number = found.head.seq
         cls: type = executor.cell.cls
         if has_memory_reads(cls):
             executor.reads = MemoryReads(executor, executor.policy)
-        executor.cell.runtime.count("journal: recoveries")
+
+    async def _apply_operator_commands(self) -> None:
+        """Change the stored work as operators have asked, before `pre_start` can fail."""
+        executor = self._executor
         commands = executor.persistence.commands.get(executor.name)
-        for command in commands or ():
+        if not commands:
+            return
+        for command in commands:
             command.ends_wait = self._guard is not None and self._guard.has_waited
-        if commands and await apply_at_start(commands, executor.work):
+        if await apply_at_start(commands, executor.work):
             raise erasure.UnwantedError
-        # Only an entity is started by its work, and can be passivated.
+
+    async def _check_wanted(self, actor: Any, *, has_rows: bool) -> None:
+        """Raise `UnwantedError` for an idle entity that is erased, or whose work is postponed."""
+        executor = self._executor
+        # Only an entity has a starter: it is started by its work, and can be passivated.
         starter = executor.persistence.poller.sources[executor.name.type_name].start
-        if not found.reminders:
+        if not has_rows:
             if starter is not None:
                 erasure.check_wanted(executor.writer)
-        elif type(actor).pre_start is not Actor.pre_start:
-            await find_postponed(executor.work)
-            if starter is not None and not (starter.remembers or executor.cell.mailbox):
-                has_work = await record_due_attempts(executor.work)
-                if not (has_work or executor.cell.mailbox):
-                    raise erasure.UnwantedError
+            return
+        if type(actor).pre_start is Actor.pre_start:
+            return
+        await find_postponed(executor.work)
+        if starter is None or starter.remembers or executor.cell.mailbox:
+            return
+        has_work = await record_due_attempts(executor.work)
+        # A message may have arrived meanwhile.
+        if not (has_work or executor.cell.mailbox):
+            raise erasure.UnwantedError
 
     def _stop_unrecoverable(self, error: TenureError) -> None:
         """Stop without supervision: another instance would meet the same record."""
         executor = self._executor
-        cell, lifecycle = executor.cell, executor.lifecycle
+        cell = executor.cell
+        lifecycle = executor.lifecycle
         cell.runtime.count("journal: failed recoveries")
         cell.runtime.actor_failed(cell, error, "recovery", "stop")
         for item in cell.mailbox or ():
@@ -164,65 +194,86 @@ class Start:
         lifecycle.begin_stop(lifecycle.stop_reason or StopReason(StopCause.FAILED, describe(error)))
 
     def wrap(self, hook: Hook, then: AfterHook) -> tuple[Hook, AfterHook]:
-        """Give `pre_start` a commit. Hold the output of the others if it could show unconfirmed
-        state."""
+        """Return what to run in place of a hook, and after it.
+
+        `pre_start` gets a commit. The output of the others is held if it could show unconfirmed
+        state.
+        """
         executor = self._executor
-        cell, runtime = executor.cell, executor.cell.runtime
+        cell = executor.cell
         is_start = cell.state is State.STARTING
         if executor.transaction is None:
             executor.undo_stray_change()
-        if not is_start and executor.writer.claim is None and not executor.is_unreliable:
-
-            def checked(error: BaseException | None) -> None:
-                executor.undo_stray_change()
-                then(error)
-
-            return hook, checked
-        transaction = cell.reply_to = executor.transaction = Transaction(
-            cell, cell.current, policy=executor.policy
-        )
+        is_confirmed = executor.writer.claim is None and executor.is_reliable
+        if is_confirmed and not is_start:
+            return hook, functools.partial(self._after_unheld_hook, then)
+        transaction = Transaction(cell, cell.current, policy=executor.policy)
         transaction.is_ending = not is_start
+        cell.reply_to = transaction
+        executor.transaction = transaction
 
         def gated() -> object:
-            thread = runtime.hold_output(transaction)
+            thread = cell.runtime.hold_output(transaction)
             try:
                 transaction.coroutine = hook()
             finally:
-                runtime.release_output(thread)
+                cell.runtime.release_output(thread)
             return transaction.coroutine
 
-        def started(error: BaseException | None) -> None:
-            if error is None and executor.transaction is transaction:
-                if cell.cls.pre_start is not Actor.pre_start and executor.policy.is_changed(
-                    cell.actor
-                ):
-                    self._own_state(cell.actor, keeps_aliases=False)
-                if transaction.size:
-                    transaction.emit(lambda: None)  # so that a fenced start is repeated
-                error = executor.running.commit(transaction, None, None)
-                if error is None and executor.loaded_work is not None:
-                    review_schedules(executor.loaded_work)
-            if error is None:
-                self._end_guard(running)
-            else:
-                then(error)
+        after = self._after_pre_start if is_start else self._after_ending_hook
+        return gated, functools.partial(after, transaction, then)
+
+    def _after_unheld_hook(self, then: AfterHook, error: BaseException | None) -> None:
+        self._executor.undo_stray_change()
+        then(error)
+
+    def _after_pre_start(
+        self, transaction: Transaction, then: AfterHook, error: BaseException | None
+    ) -> None:
+        executor = self._executor
+        if error is None and executor.transaction is transaction:
+            error = self._commit_pre_start(transaction)
+        if error is not None:
+            then(error)
+            return
 
         def running() -> None:
             then(None)
             executor.writer.check_if_doubted()
 
-        def ended(error: BaseException | None) -> None:
-            cell.reply_to = executor.transaction = None
-            executor.undo_stray_change()
-            if transaction.actions and executor.is_unreliable:
-                text = "dropped the messages of a hook, whose instance's state is not durable"
-                runtime.log(text, cell.path, messages=len(transaction.actions))
-                transaction.roll_back()
-            elif transaction.actions:
-                executor.writer.submit(transaction)
-            then(error)
+        self._end_guard(running)
 
-        return gated, started if is_start else ended
+    def _commit_pre_start(self, transaction: Transaction) -> BaseException | None:
+        """Submit what `pre_start` has done, or return why that has failed."""
+        executor = self._executor
+        cell = transaction.cell
+        has_hook = cell.cls.pre_start is not Actor.pre_start
+        if has_hook and executor.policy.is_changed(cell.actor):
+            self._own_state(cell.actor, keeps_aliases=False)
+        if transaction.size:
+            # A fenced commit wakes the actor only if it has an effect. The start is then repeated.
+            transaction.emit(lambda: None)
+        error = executor.running.commit(transaction, None, None)
+        if error is None and executor.loaded_work is not None:
+            review_schedules(executor.loaded_work)
+        return error
+
+    def _after_ending_hook(
+        self, transaction: Transaction, then: AfterHook, error: BaseException | None
+    ) -> None:
+        """Send the messages of `pre_restart` or `post_stop` behind the commits, or drop them."""
+        executor = self._executor
+        cell = transaction.cell
+        cell.reply_to = None
+        executor.transaction = None
+        executor.undo_stray_change()
+        if transaction.actions and executor.is_unreliable:
+            text = "dropped the messages of a hook, whose instance's state is not durable"
+            cell.runtime.log(text, cell.path, messages=len(transaction.actions))
+            transaction.roll_back()
+        elif transaction.actions:
+            executor.writer.submit(transaction)
+        then(error)
 
     def instance_ends(self) -> None:
         """Record that this member has survived a start that did not finish."""
