@@ -170,9 +170,10 @@ class OverloadedError(AskTimeoutError, LinkFullError):
 
 
 class SendTimeoutError(TenureError, TimeoutError):
-    """`send` found no capacity within `timeout_s`. The message was not sent.
+    """`send` found no capacity within `timeout_s`.
 
-    It has not taken effect. In a client whose member did not confirm the send in time, it may have.
+    On a member, the message was not sent, and has not taken effect. In a client, it may have taken
+    effect if the member's confirmation was late.
     """
 
 

@@ -3,11 +3,13 @@
 import re
 from typing import Any
 
+from sphinx.ext.napoleon.docstring import GoogleDocstring
+
 from lease.version import VERSION
 
 project = "tenure"
 release = VERSION
-extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon"]
+extensions = ["myst_parser", "sphinx.ext.autodoc"]
 
 myst_heading_anchors = 6  # the anchors that Git hosts give to headings
 smartquotes = False  # it would turn the two hyphens of a flag into a dash
@@ -39,6 +41,18 @@ def convert_code_spans(
     lines[:] = re.sub(r"(``[^`]+``)(\w?)", _separate_suffix, text).split("\n")
 
 
+def link_pages(app: Any, kind: str, name: str, value: Any, _: Any, lines: list[str]) -> None:
+    """Turn a path such as docs/state.md into a link."""
+    lines[:] = [re.sub(r"\b(docs/[\w/-]+)\.md(#[\w-]+)?", r":doc:`/\1`", line) for line in lines]
+
+
+def parse_sections(app: Any, kind: str, name: str, value: Any, _: Any, lines: list[str]) -> None:
+    """Format `Args:` and `Raises:`. As an extension, Napoleon would also take the words before a
+    colon in an attribute's description for its type."""
+    if kind not in ("attribute", "property"):
+        lines[:] = GoogleDocstring(lines, what=kind).lines()
+
+
 def _separate_suffix(span: re.Match[str]) -> str:
     return f"{span[1]}\\ {span[2]}" if span[2] else span[1]
 
@@ -46,3 +60,5 @@ def _separate_suffix(span: re.Match[str]) -> str:
 def setup(app: Any) -> None:
     """Convert each docstring before its sections are parsed."""
     app.connect("autodoc-process-docstring", convert_code_spans, priority=100)
+    app.connect("autodoc-process-docstring", link_pages, priority=110)
+    app.connect("autodoc-process-docstring", parse_sections, priority=120)

@@ -1,102 +1,115 @@
-"""Make a page of docstrings for each table of docs/api.md, and link the table's names to it."""
+"""Make a page of docstrings for each table of docs/api.md, and link the table's names to it.
+
+That page lists the names of each part of the API, and `members.toml` the members of its classes.
+"""
 
 from __future__ import annotations
 
 import dataclasses
 import enum
-import importlib
 import inspect
+import pkgutil
 import re
+import tomllib
+from pathlib import Path
 
 # The classes that have a table of members, but that a program only receives from the system.
 NOT_EXPORTED = {
+    "BoundJob": "node.methods.calls",
+    "BoundMethod": "node.methods.calls",
     "Cluster": "node.cluster.api",
     "Sharding": "node.entities.api",
     "Singletons": "node.singletons.api",
 }
-# Internal members whose names the manual uses for something else.
-INTERNAL = {
-    "Authority": {"watch", "unwatch"},
-    "BlockingClient": {"runtime"},
-    "Client": {"runtime"},
-    "Feed": {"schema", "stored", "decode"},
-    "Settings": {"gossip", "strategy", "singleton", "agreement"},
-}
+SHOWN = tomllib.loads(Path(__file__).with_name("members.toml").read_text())
 ROW = re.compile(r"\| (?P<names>`[^|]+`) \|")
-NAME = re.compile(r"(?P<code>`(?:await )?(?P<name>\w+)[^`]*`)")
+NAME = re.compile(r"`(?:await )?(?P<name>[\w.]+)[^`]*`")
 
 
-def expand(index: str, manual: str) -> tuple[str, dict[str, str]]:
-    """Return `index` with its names linked, and the pages that they link to, by file name."""
-    groups: dict[str, list[str]] = {}
-    members: dict[str, list[str]] = {}
-    module = owner = title = ""
+@dataclasses.dataclass
+class Table:
+    """A table of names, or of the members of the class `owner`. Each path is fully qualified."""
+
+    part: str
+    title: str
+    owner: str
+    paths: list[str] = dataclasses.field(default_factory=list)
+
+
+def read(index: str) -> tuple[str, list[Table]]:
+    """Return `index` with its names linked, and its tables of names."""
+    tables: list[Table] = []
     lines = []
+    part = heading = ""
+
+    def link(found: re.Match[str]) -> str:
+        scope = tables[-1].owner or heading.strip("`") or "node"
+        path = found["name"] if "." in found["name"] else f"{scope}.{found['name']}"
+        tables[-1].paths.append(path)
+        return f"[{found[0]}](#{path})"
+
     for line in index.splitlines():
         if line.startswith("## "):
-            module, owner = line[3:].strip("`"), ""
+            part = line[3:]
+            heading = ""
         elif line.startswith("### "):
-            owner = f"{NOT_EXPORTED.get(line[4:], module)}.{line[4:]}"
-            groups[line[4:]], members[owner] = [owner], []
+            heading = line[4:]
         elif row := ROW.match(line):
-            names = [found["name"] for found in NAME.finditer(row["names"])]
-            if owner:
-                members[owner] += names
-            else:
-                groups.setdefault(title, []).extend(f"{module}.{name}" for name in names)
-            links = NAME.sub(rf"[\g<code>](#{owner or module}.\g<name>)", row["names"])
-            line = f"| {links} |{line[row.end() :]}"
-        elif line.startswith("| ") and "---" not in line:
+            line = f"| {NAME.sub(link, row['names'])} |{line[row.end() :]}"
+        elif part and line.startswith("| ") and "---" not in line:
             header = re.sub(r"\[|\]\(.*?\)", "", line.split("|")[1]).strip()
-            title = module if header == "Name" else header
+            owner = f"{NOT_EXPORTED.get(heading, 'node')}.{heading}" if header == "Member" else ""
+            tables.append(Table(part, heading.strip("`") or header, owner))
         lines.append(line)
+    return "\n".join(lines) + "\n", tables
 
-    code = " ".join(re.findall(r"(?s)```.*?```|`[^`]+`", manual))
-    listed = {_resolve(path) for paths in groups.values() for path in paths}
+
+def table_pages(tables: list[Table]) -> dict[str, str]:
+    """Return the page of each table, by file name."""
+    owners = {table.owner for table in tables}
     pages = {}
-    for title, paths in groups.items():
-        here = [path for path in paths if path not in members or len(paths) == 1]
-        entries = [_entry(path, members.get(path), listed, code) for path in here]
-        name = re.sub(r"\W+", "-", title.lower())
-        pages[f"{name}.rst"] = "\n".join([title, "=" * len(title), "", *entries])
-    return "\n".join(lines) + "\n", pages
+    for table in tables:
+        if table.owner:
+            entries = [_entry(table.owner, [path.rpartition(".")[2] for path in table.paths])]
+        else:
+            entries = [_entry(path) for path in table.paths if path not in owners]
+        pages[_file(table.title)] = _page(table.title, ".. highlight:: python\n", *entries)
+    return pages
 
 
-def _resolve(path: str) -> object:
-    module, _, name = path.rpartition(".")
-    return getattr(importlib.import_module(module), name)
+def part_pages(tables: list[Table]) -> dict[str, str]:
+    """Return the page of each part, which lists those of its tables, by file name."""
+    pages = {}
+    for part in dict.fromkeys(table.part for table in tables):
+        entries = [f"   {_file(table.title)}" for table in tables if table.part == part]
+        pages[_file(part)] = _page(part, ".. toctree::\n   :maxdepth: 2\n", *entries)
+    return pages
 
 
-def _entry(path: str, members: list[str] | None, listed: set[object], code: str) -> str:
-    value = _resolve(path)
+def _file(title: str) -> str:
+    return re.sub(r"\W+", "-", title.lower()) + ".rst"
+
+
+def _page(title: str, *lines: str) -> str:
+    return "\n".join([title, "=" * len(title), "", *lines, ""])
+
+
+def _entry(path: str, members: list[str] | None = None) -> str:
+    value = pkgutil.resolve_name(path)
     if not inspect.isclass(value):
         return f".. autofunction:: {path}\n"
     # An empty signature hides a constructor that only the system calls.
-    is_called = _fields(value) or re.search(rf"\b{value.__name__}(\[\w+\])?\(", code)
+    is_called = value.__name__ in SHOWN["constructed"] or (_fields(value) and not members)
     lines = [f".. autoclass:: {path}{'' if is_called else '()'}"]
-    if shown := members or _documented_members(value, listed, code):
+    always = value.__members__ if issubclass(value, enum.Enum) else _fields(value)
+    if shown := members or [*always, *SHOWN["members"].get(value.__name__, ())]:
         lines += [f":members: {', '.join(shown)}", ":undoc-members:"]
-    if issubclass(value, BaseException) or listed.issuperset(value.__bases__):
+    if issubclass(value, BaseException) or value.__name__ in SHOWN["derived"]:
         lines.append(":show-inheritance:")
     return "\n   ".join(lines) + "\n"
 
 
 def _fields(cls: type) -> list[str]:
     if dataclasses.is_dataclass(cls):
-        return [field.name for field in dataclasses.fields(cls)]
+        return [field.name for field in dataclasses.fields(cls) if field.name[0] != "_"]
     return list(getattr(cls, "_fields", ()))
-
-
-def _documented_members(cls: type, listed: set[object], code: str) -> list[str]:
-    """The fields, and the members that the manual uses, which are those that a release promises.
-
-    Members of a base class that has its own entry are left to that entry.
-    """
-    package = cls.__module__.partition(".")[0]
-    bases = [base for base in cls.__mro__ if base.__module__.partition(".")[0] == package]
-    names = {base: {*inspect.get_annotations(base), *vars(base)} for base in bases}
-    inherited = {name for base in bases[1:] if base in listed for name in names[base]}
-    own = set().union(*names.values()) - inherited - INTERNAL.get(cls.__name__, set())
-    always = cls.__members__ if issubclass(cls, enum.Enum) else _fields(cls)
-    used = {name for name in own if name in always or re.search(rf"[.`]{name}\b", code)}
-    return sorted(name for name in used if not name.startswith("_"))

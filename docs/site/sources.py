@@ -117,11 +117,12 @@ def collect(root: Path) -> dict[Path, str | bytes]:
     """Return every source file of the site."""
     sources = Sources(root)
     sources.add_navigation()
-    manual = "".join(path.read_text() for path in sorted(root.glob("docs/*.md")))
-    sources.files[API], pages = reference.expand(str(sources.files[API]), manual)
-    placed = {API.with_suffix("") / name: text for name, text in pages.items()}
-    sources.append(API, f"## Docstrings\n\n{_toctree(list(placed))}")
-    return sources.files | placed
+    sources.files[API], tables = reference.read(str(sources.files[API]))
+    folder = API.with_suffix("")
+    parts = reference.part_pages(tables)
+    sources.append(API, f"## Docstrings\n\n{_toctree([folder / name for name in parts])}")
+    pages = parts | reference.table_pages(tables)
+    return sources.files | {folder / name: text for name, text in pages.items()}
 
 
 def main(directory: Path) -> None:

@@ -49,8 +49,8 @@ class BlockingClient:
     It connects at its first call, once per process, so it can be created at import time in a server
     that forks its workers. It closes itself when the interpreter exits::
 
-        with BlockingClient(seeds=["127.0.0.1:25520"]) as client:
-            assert client.entities(Account)["ann"].deposit(500) == 500
+        with BlockingClient(seeds=["127.0.0.1:25520"]) as blocking:
+            assert blocking.entities(Account)["ann"].deposit(500) == 500
     """
 
     @by_keyword('BlockingClient(seeds=["host:port"])')

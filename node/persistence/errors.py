@@ -23,7 +23,8 @@ class RecoveryError(TenureError):
 
     `stream` is the stream's name, and `seq` the event's sequence number if an event is the cause.
 
-    The entity cannot start, so a command that was sent to it has not taken effect.
+    The entity cannot start. Its caller gets an `ActorFailedError` with this `type_name`, and the
+    command has not taken effect, unless an earlier host has handled a copy of it.
     """
 
     def __init__(self, stream: object, seq: int | None, why: str) -> None:

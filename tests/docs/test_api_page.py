@@ -9,11 +9,13 @@ import re
 
 import pytest
 
+from docs.site import reference
 from node import Actor, ActorRef, ActorSystem, Context, Entities
 from node.cluster.api import Cluster
 from node.entities.api import Sharding
+from node.methods.calls import BoundMethod
 from node.singletons.api import Singletons
-from tests.docs.pages import section
+from tests.docs.pages import page, section
 
 # The members that have no leading underscore only because other packages of tenure use them.
 INTERNAL = {
@@ -31,6 +33,7 @@ INTERNAL = {
         "target",
     },
     ActorSystem: {"daemon", "monitor", "reporter", "runtime"},
+    BoundMethod: set(),
     Cluster: {"ended", "singleton_kind", "view_changed"},
     Context: set(),
     Entities: set(),
@@ -47,12 +50,16 @@ def listed(heading: str) -> list[str]:
 
 @pytest.mark.parametrize("module", ["node", "node.web", "node.testkit", "lease", "gossip"])
 def test_the_exported_names_are_listed(module: str) -> None:
-    assert listed(f"`{module}`") == sorted(importlib.import_module(module).__all__)
+    _, tables = reference.read(page("docs/api.md"))
+    paths = [path.rpartition(".") for table in tables for path in table.paths]
+    names = [name for home, _, name in paths if home == module]
+    assert sorted(names) == sorted(importlib.import_module(module).__all__)
 
 
 @pytest.mark.parametrize("cls", INTERNAL, ids=lambda cls: cls.__name__)
 def test_the_public_members_are_listed(cls: type) -> None:
-    attributes = re.findall(r"self\.(\w+)(?:: [^=\n]+)? = ", inspect.getsource(cls))
+    code = re.sub(r'(?s)""".*?"""', "", inspect.getsource(cls))  # without the examples
+    attributes = re.findall(r"self\.(\w+)(?:: [^=\n]+)? = ", code)
     attributes += inspect.get_annotations(cls) if dataclasses.is_dataclass(cls) else ()
     public = {name for name in (*vars(cls), *attributes) if not name.startswith("_")}
     assert listed(cls.__name__) == sorted(public - INTERNAL[cls])

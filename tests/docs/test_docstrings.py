@@ -22,7 +22,7 @@ import pytest
 import node
 from node.serialization import definitions
 from node.testkit import World
-from tests.docs.pages import _take_over, page
+from tests.docs.pages import _take_over, page, type_check
 
 MAIN_PAGES = ("getting-started", "state", "jobs", "feeds", "testing", "production", "stored-data")
 IN_A_WORLD = [
@@ -72,16 +72,19 @@ def split(source):
     return [compile(part, "<example>", "exec", flags, dont_inherit=True) for part in parts]
 
 
+def needed_by(name):
+    return [example(home) for cls, home in SHARED.items() if cls in example(name) and home != name]
+
+
 def declare(name):
     """Return a module with the classes of an example, and the code that uses them."""
     source = example(name)
     assert "assert " in source
     module = types.ModuleType(f"docstring_{name.replace('.', '_')}")
     sys.modules[module.__name__] = module
-    needed = [example(home) for cls, home in SHARED.items() if cls in source and home != name]
     exec(IMPORTS, vars(module))
     with mock.patch.object(definitions, "register", _take_over):
-        for each in (*needed, source):
+        for each in (*needed_by(name), source):
             exec(split(each)[0], vars(module))
     return module, split(source)[1]
 
@@ -131,6 +134,16 @@ async def test_example_of_blocking_client_runs(tmp_path):
         )
         await asyncio.to_thread(exec, source, vars(module))
         assert await account.balance() == 500
+
+
+@pytest.mark.dev_extra
+def test_examples_pass_a_type_checker(tmp_path):
+    bodies = ["".join([*needed_by(name), example(name)]) for name in EXPLAINED]
+    programs = [
+        f"{IMPORTS}async def main(client: Client) -> None:\n{textwrap.indent(body, '    ')}"
+        for body in bodies
+    ]
+    type_check(tmp_path, *programs)
 
 
 def test_each_name_that_a_main_page_imports_has_an_example():

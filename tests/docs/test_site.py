@@ -47,12 +47,33 @@ def test_a_link_to_a_missing_file_stops_the_build(tmp_path: Path) -> None:
         sources_of(tmp_path, {"docs/a.md": "[gone](../gone.py)"})
 
 
-def test_the_reference_shows_listed_and_documented_members_only() -> None:
-    index, pages = reference.expand(page("docs/api.md"), "`feed.publish(item)`, `ref.route`")
+def test_the_reference_shows_listed_members_only() -> None:
+    index, tables = reference.read(page("docs/api.md"))
+    pages = reference.table_pages(tables)
+    assert len(pages) == len(tables)
     assert "| [`ActorRef`](#node.ActorRef) |" in index
     assert "| [`Entity`](#node.Entity), [`Singleton`](#node.Singleton) |" in index
     assert "node.Singleton" in pages["method-calls.rst"]
     assert "tell" in pages["actorref.rst"]
     assert "route" not in pages["actorref.rst"]
-    assert ":members: publish\n" in pages["feeds-and-topics.rst"]
+    assert ":members: cursor, offset, publish, subscribers\n" in pages["feeds-and-topics.rst"]
     assert "publish_encoded" not in pages["feeds-and-topics.rst"]
+    assert ":members: options, message, matches, inline\n" in pages["boundmethod.rst"]
+    assert ":members: start, enqueue, result, matches\n" in pages["boundjob.rst"]
+
+
+def test_the_reference_has_three_parts() -> None:
+    _, tables = reference.read(page("docs/api.md"))
+    part_of = {path: table.part for table in tables for path in table.paths}
+    assert part_of["node.Entity"] == part_of["node.testkit.World"] == "Application API"
+    assert part_of["node.Actor"] == part_of["lease.Lease"] == "Low-level API"
+    assert part_of["lease.LeaseKeeper"] == "Kept for compatibility"
+    application, low_level, _ = reference.part_pages(tables).values()
+    assert "boundjob.rst" in application
+    assert "boundjob.rst" not in low_level
+
+
+def test_the_list_of_members_names_only_classes_of_the_reference() -> None:
+    _, tables = reference.read(page("docs/api.md"))
+    names = {path.rpartition(".")[2] for table in tables for path in table.paths}
+    assert set().union(*reference.SHOWN.values()) <= names
