@@ -74,9 +74,10 @@ class Site:
         return text
 
     def run(self, command, code=0):
+        """Return the output of a `tenure` command. `code=None` accepts any exit code."""
         found = main(shlex.split(command)[1:])
         output = self._capsys.readouterr()
-        assert found == code, f"{command}\n{output.out}{output.err}"
+        assert code in (None, found), f"{command}\n{output.out}{output.err}"
         return output.out
 
     def save_password(self, password=PASSWORD):

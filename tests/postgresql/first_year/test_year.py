@@ -161,13 +161,16 @@ class Year:
             self.books.send("refund", name, night)
 
     def maintain_the_database(self):
+        _, check = self.site.verifications()
         pids = self.site.member_pids()
         self.server.restart()
         self.books.go_on()
         self.server.ask("ALTER ROLE app PASSWORD :'password'", password=NEW_PASSWORD)
-        assert "password" in self.site.run(self.site.verifications()[1], code=1)
+        assert "password" in self.site.run(check, code=1)
         self.site.save_password(NEW_PASSWORD)
         self.server.restart()  # no connection with the old password remains
+        # A member reports the outage until each of its leases has tried again, after a backoff.
+        poll(lambda: " 0 failed" in self.site.run(check, code=None), "the members have recovered")
         self.verify()
         assert self.site.member_pids() == pids
         self.pooling.enter_context(self.pooler)
