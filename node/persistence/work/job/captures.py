@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import dataclasses
+from collections.abc import Iterator
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum
 from functools import partial
-from types import BuiltinMethodType, CellType, FunctionType, MethodType, NoneType
+from types import BuiltinMethodType, CellType, CodeType, FunctionType, MethodType, NoneType
 from typing import Any
 from uuid import UUID
 
 from node.interpreter import parts_of
+from node.serialization.class_fields import is_record
 from node.serialization.models import is_model
 
 _SCALARS = (int, float, str, bytes, date, timedelta, Decimal, UUID, Enum)
@@ -26,6 +28,10 @@ class Held:
 
     # These are the ids of the containers and records that a command could change in place.
     mutable: set[int] = dataclasses.field(default_factory=set)
+    # These are the records that a command can only replace, by their ids.
+    frozen: dict[int, object] = dataclasses.field(default_factory=dict)
+    # These are the attributes and globals that its functions name.
+    names: set[str] = dataclasses.field(default_factory=set)
     has_scalars: bool = False
     # Any object that is not data may lead to the actor.
     has_others: bool = False
@@ -34,6 +40,15 @@ class Held:
     def is_only_data(self) -> bool:
         """Whether it holds something, but nothing through which it could read the actor."""
         return bool(self.mutable or self.has_scalars) and not self.has_others
+
+    def watched(self) -> set[int]:
+        """Return the ids of the values that a function may expect to change.
+
+        A frozen record counts only if one of its attributes is named. Otherwise it may be a key,
+        or an earlier value to compare the state with.
+        """
+        read = {key for key, record in self.frozen.items() if self.names.intersection(dir(record))}
+        return self.mutable | read
 
 
 def held_by(root: object, actor: object) -> Held:
@@ -54,6 +69,10 @@ def held_by(root: object, actor: object) -> Held:
             pending += parts
             if _is_mutable(value):
                 held.mutable.add(id(value))
+            elif isinstance(value, FunctionType):
+                held.names.update(_names_in(value.__code__))
+            elif is_record(type(value)):
+                held.frozen[id(value)] = value
     return held
 
 
@@ -62,6 +81,13 @@ def code_of(function: object) -> object:
     while isinstance(function, partial):
         function = function.func
     return getattr(function, "__code__", type(function))
+
+
+def _names_in(code: CodeType) -> Iterator[str]:
+    yield from code.co_names
+    for inner in code.co_consts:
+        if isinstance(inner, CodeType):
+            yield from _names_in(inner)
 
 
 def _parts(value: Any) -> list[object] | None:

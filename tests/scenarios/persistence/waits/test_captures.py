@@ -71,6 +71,10 @@ HOLDING = {
     "view": lambda self, part: partial(lambda of: self and "q" in of, self.state.payouts.keys()),
     "built-in": lambda self, part: lambda get=self.state.payouts.get: get("q") or self.state.cents,
     "frozen": lambda self, part: lambda terms=self.state.terms: terms.days > 1,
+    "frozen with self": lambda self, part: lambda of=self.state.terms: self and of.days > 1,
+    "frozen in a generator": lambda self, part: (
+        lambda of=(self.state.terms,): self and any(each.days > 1 for each in of)
+    ),
     "scalar": lambda self, part: lambda is_approved=part.is_approved: is_approved,
 }
 
