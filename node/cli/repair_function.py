@@ -27,8 +27,9 @@ Json = dict[str, Any]
 _FORMS = (
     ("without --at or --since", ""),
     ("with --at", ", earlier: State"),
-    ("with --since", ", before: State, after: State, call"),
+    ("with --since", ", before: State | None, after: State, call"),
 )
+_OF_CALL = ("call", "method", "later")
 # Values of these types are stored as they are.
 _PLAIN = ("none", "bool", "int", "float", "str")
 
@@ -50,13 +51,13 @@ class RepairFunction:
         # The states may have any names, so `call` counts only in addition to all of them.
         self.takes_call = others == 2 and len(self._names) > 3 and "call" in self._names
         if self.takes_call:
-            self._names = [each for each in self._names if each not in ("call", "method")]
+            self._names = [each for each in self._names if each not in _OF_CALL]
         self._optional = [each for each in names if each not in self._names]
         given = [hints.get(each) for each in self._names]
         if len(given) != 1 + others or None in given or inspect.iscoroutinefunction(self._function):
             case, more = _FORMS[others]
             raise SettingsError(
-                f"{spec} has the wrong signature: {case}, write "
+                f"{spec} has the wrong signature: {case}, annotate the states, and write "
                 f"def {name}(state: State{more}) -> State"
             )
         self._takes_none = others and type(None) in typing.get_args(given[1])
@@ -81,19 +82,22 @@ class RepairFunction:
         new = form.load(stored)
         before = form.dump(new)  # the function may change it in place
         series = row.get("series") or [[row.get("earlier")] * (len(self._names) - 1)]
+        later: list[tuple[str, object]] = []
         for index, others in enumerate(series):
             if None in others and not self._takes_none:
                 if "series" in row:
                     raise MessageError("one of these calls has created it; let `before` admit None")
                 return None
             states = (each and form.load((kind, b64decode(each))) for each in others)
-            offered: Json = {"entity_id": entity_id}
+            offered: Json = {"entity_id": entity_id, "later": later}
             if self.takes_call:
                 place, arguments = row["calls"][index]
                 name, shape = row["call_kinds"][place]
                 offered["call"] = _read_call(name, b64decode(shape), b64decode(arguments))
                 offered["method"] = name.rpartition(".")[2]
             new = self._call(offered, new, *states)
+            if self.takes_call:
+                later.append((offered["method"], offered["call"]))
             if new is None and form.dump(new) != before:
                 raise MessageError("the function returned None; it must return the state")
         data = form.dump(new)

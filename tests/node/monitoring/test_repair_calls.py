@@ -7,6 +7,7 @@ import pytest
 
 from node.cli.state_repair import Repair
 from node.testkit import World
+from tests.docs.pages import block
 from tests.node.monitoring.parcels import Depot
 from tests.node.monitoring.test_repair_period import undo
 
@@ -33,6 +34,10 @@ class T(Entity[int], name="migrated", shard_count=6, history=timedelta(days=7)):
     def basket(self, euros: list[Decimal]) -> None:
         while euros:
             self.state += int(100 * euros.pop()) * self.factor
+
+    @command
+    def price(self, cents: int) -> None:
+        self.state = cents * self.factor
 
     @query
     def show(self) -> int:
@@ -89,6 +94,18 @@ def test_right_and_wrong_calls_of_a_rolling_deploy_are_recomputed_once(depot):
         assert ALL_WRONG not in text
         assert {name: depot.call(name, "show") for name in right} == right
     assert len(depot.changes("spared")) == 1
+
+
+def test_only_the_last_call_that_overwrites_a_value_counts(depot, tmp_path):
+    (tmp_path / "undo.py").write_text(block("docs/history.md", "overwrite"))
+    since = depot.now()
+    for name, cents in (("ann", 5), ("ann", 50), ("bob", 5), ("cy", 5)):
+        depot.call(name, "price", cents)
+    depot.deploy(WALLETS)
+    for cents in (7, 50):
+        depot.call("bob", "price", cents)
+    undo(depot, since, depot.now(), "price", "undo:reprice")
+    assert [depot.call(name, "show") for name in ("ann", "bob", "cy")] == [50, 50, 5]
 
 
 def test_the_other_forms_say_that_they_treat_every_call_as_wrong(depot):

@@ -385,7 +385,8 @@ def test_incomplete_arguments_change_nothing(depot):
     assert "--method NAME" in undo(depot, since, until, "", code=2)
     assert "after --until" in undo(depot, until, since, "add", code=2)
     assert "--method NAME" in undo(depot, since, until, "add", "--at", since, code=2)
-    assert "before: State, after: State" in undo(depot, since, until, "add", "undo:undo", code=2)
+    text = undo(depot, since, until, "add", "undo:undo", code=2)
+    assert "before: State | None, after: State" in text
     assert "with a function" in undo(depot, since, until, "add", "--include-changed", code=2)
     assert "future" in undo(depot, since, "2999-01-01T00:00:00Z", "add", code=2)
 
