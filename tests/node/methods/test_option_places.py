@@ -3,6 +3,7 @@
 import inspect
 import re
 import types
+from dataclasses import dataclass
 from datetime import timedelta
 
 import pytest
@@ -114,3 +115,26 @@ def test_the_table_has_exactly_the_options_that_host_passes_on(api, kind):
     own = {"self", "declared", "type_name", "actor", "args", "role", "shard_count"}
     listed = {n for n, e in OPTIONS.items() if e.place == "host" and e.only_for in ("", kind)}
     assert listed - {"table"} == inspect.signature(api.start).parameters.keys() - own
+
+
+@dataclass
+class Balance:
+    cents: int = 0
+    upgrades = (to_cents,)
+
+
+@dataclass
+class Ticket:
+    upgrades: tuple[str, ...] = ("seat",)
+
+
+def test_upgrades_in_the_body_of_a_class_of_the_state_are_warned_of():
+    class Wallet(Entity[dict[str, tuple[Balance, Ticket]]], name="places-state"):
+        pass
+
+    class Purse(Entity[Ticket], name="places-field"):
+        pass
+
+    (text,) = warnings_of([Wallet, Purse])
+    assert "Balance.upgrades" in text
+    assert STATEMENT in text
