@@ -20,6 +20,12 @@ class Wallet(Entity[bool], name="compat-scheduled", shard_count=4):
     @command
     def tick(self) -> None:
         self.reminders.every("tick", 0.3, self.bill.message())
+        self.reminders.cron("chime", "* * * * * *", self.chime.message(), zone="Europe/Berlin")
+
+    @command(internal=True)
+    def chime(self) -> None:
+        with Path(os.environ["BILLED"]).with_name("chimes").open("a") as chimes:
+            print(self.reminders.due_at.isoformat(), file=chimes)
 
     @command(internal=True)
     def bill(self) -> None:

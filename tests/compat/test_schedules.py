@@ -61,8 +61,15 @@ def check_schedules(journal, directory, capsys):
         stop(second)
 
         billed.unlink(missing_ok=True)
+        chimes = directory / "chimes"
+        chimes.write_text("")
         rolled_back = start("rollback", old, ports[2])
         members.wait("the release runs a marked schedule", billed.exists, PATIENCE_S)
+        members.wait(
+            "the release continues a marked cron schedule",
+            lambda: len(set(chimes.read_text().split())) > 1,
+            PATIENCE_S,
+        )
         stop(rolled_back)
         assert "parked" not in rolled_back.log()
 

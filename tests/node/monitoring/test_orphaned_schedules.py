@@ -136,6 +136,15 @@ def test_a_schedule_that_a_command_has_set_is_neither_reported_nor_cancelled(ope
     assert (listed(operator), "no longer sets" in caplog.text) == ([], False)
 
 
+def test_a_schedule_that_a_command_sets_after_the_listing_is_not_cancelled(operator):
+    call(operator, "1")
+    app.start = lambda actor: None
+    (row,) = operator.items("orphan-wallet", "--schedule", "nightly")
+    call(operator, "1", "nightly")
+    assert "a handler has set" in operator.act("cancel", row, "--force", code=1)
+    assert runs_in_an_hour(operator) == {"nightly": 1}
+
+
 def test_a_schedule_that_pre_start_reads_or_cancels_is_not_reported(operator, caplog):
     call(operator, "1")
     app.start = lambda actor: actor.reminders.is_active("nightly")
