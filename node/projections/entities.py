@@ -24,7 +24,6 @@ from node.persistence.state.maps.change_log import NO_LOG, Place
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.form import ReadRecord
 from node.persistence.state.stored_states import StoredStates
-from node.projections.code_digest import code_digest
 from node.projections.marks import SKIPPED, Mark, Marks
 from node.projections.messages import MapChange, Page
 from node.projections.source import Batch, Damaged, Item, identify
@@ -81,6 +80,7 @@ class EntityReader:
         source: Name,
         actor: type,
         marks: Callable[[Sequence[bytes]], Awaitable[dict[bytes, Mark]]],
+        uid: int,
     ) -> None:
         self.actor = actor
         self.state_form = form_of(actor)
@@ -91,10 +91,20 @@ class EntityReader:
         self._marks = marks
         shapes = self.state_form.kind.shape + (self.map_form.tag if self.map_form else b"")
         self._form = hashlib.sha256(shapes).hexdigest()[:16]
+        self.migrated_form = f"{self._form}/{self._digest_of_migrations() or uid}"
+
+    def _digest_of_migrations(self) -> str:
+        """A migration's results count only for the same old classes and the same source text.
+
+        The digest is empty if one has no source, and its results then count only in this process.
+        """
+        forms = [self.state_form, *([self.map_form.values] if self.map_form else [])]
+        shapes = [each.kind.shape for form in forms for each in form.versions()]
         upgrades = self.state_form.upgrades
-        code = code_digest(step.function for step in (*upgrades.steps, *upgrades.value_steps))
-        # The shapes do not show a corrected migration, so its results count only for this code.
-        self.migrated_form = f"{self._form}/{code}"
+        sources = [step.source for step in (*upgrades.steps, *upgrades.value_steps)]
+        if None in sources:
+            return ""
+        return hashlib.sha256(ascii([shapes, sources]).encode()).hexdigest()[:16]
 
     async def outdated(self, heads: list[Head], position: int) -> tuple[list[Item], Name]:
         """Return the last events of the first entities whose marks are behind, as items at

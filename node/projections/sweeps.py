@@ -74,7 +74,9 @@ class Sweeps:
             )
         if self._reader is None or self._reader.actor is not actor:
             source = self._stream(b"")
-            self._reader = EntityReader(self._journal, source, actor, self._positions.marks)
+            self._reader = EntityReader(
+                self._journal, source, actor, self._positions.marks, persistence.uid
+            )
         return self._reader
 
     async def prepare(self, progress: Progress, writers: Writers) -> bool:

@@ -83,6 +83,10 @@ class StateForm:
         self.upgrades.steps_from(version)
         return self._earlier.get(version, self)
 
+    def versions(self) -> list[StateForm]:
+        """Return the form of each version that this one reads, oldest first."""
+        return [*self._earlier.values(), self]
+
     def reads_all(self, kind: Kind) -> bool:
         """Return whether one readable value of a kind shows that all are, before any migration."""
         holder = self.at(version_of(kind)).holder

@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 from node.actors.supervision import describe
 from node.errors import MessageError
 from node.serialization.signatures import signature_of
+from node.serialization.source_text import source_text
 
 
 @dataclass(frozen=True)
@@ -35,6 +36,7 @@ class Migration(NamedTuple):
     function: Callable[[Any], Any]
     old: Any
     adds_entries: bool
+    source: str | None
 
     def apply(self, old: object) -> tuple[Any, Mapping[Any, Any]]:
         """Return the new value, and the entries that it adds to the map. Raises `MessageError`."""
@@ -140,7 +142,7 @@ def _step(version: int, function: Any, wanted: Any, *, may_add: bool) -> Migrati
             f"{version + 1} is {inspect.formatannotation(wanted)}: list upgrades= oldest first, "
             f"and pass a function for the map's values to DurableMap.upgrade"
         )
-    return Migration(version, function, hints[parameters[0]], adds)
+    return Migration(version, function, hints[parameters[0]], adds, source_text(function))
 
 
 def _fits(given: Any, wanted: Any) -> bool:

@@ -26,6 +26,14 @@ class Scaled(Order, upgrades=[scaled]):
     pass
 
 
+def corrected(old: int) -> int:
+    return 10 * FACTOR * old
+
+
+class Corrected(Order, upgrades=[corrected]):
+    pass
+
+
 class Shop(World):
     def __init__(self, setup, nodes="a", note="new"):
         super().__init__(1, nodes, setup=setup, one_host=True)
@@ -79,7 +87,7 @@ def test_a_map_without_entries_is_searched_once(reads, monkeypatch):
             assert len(reads) == expected
 
 
-def test_a_migration_is_followed_once_and_again_when_it_is_corrected(reads, monkeypatch):
+def test_a_migration_is_followed_once_and_again_when_it_is_corrected(reads):
     with Shop(hosting()) as world:
         world.deploy(hosting(Scaled))
         assert set(world.column()) == {"10"}
@@ -87,9 +95,31 @@ def test_a_migration_is_followed_once_and_again_when_it_is_corrected(reads, monk
         world.deploy(hosting(Scaled))
         assert set(world.column()) == {"10"}
         assert len(reads) <= SAMPLES
+        world.deploy(hosting(Corrected))
+        assert set(world.column()) == {"100"}
+
+
+def test_a_rebuild_follows_a_corrected_constant_of_a_migration(monkeypatch):
+    with Shop(hosting()) as world:
+        world.deploy(hosting(Scaled))
+        assert set(world.column()) == {"10"}
         monkeypatch.setitem(globals(), "FACTOR", 100)
         world.deploy(hosting(Scaled))
-        assert set(world.column()) == {"100"}
+        world.run(world.system().cluster.projections.get("table.orders").rebuild())
+        assert world.column() == ["100"] * len(IDS)
+
+
+@pytest.mark.parametrize("has_file", [False, True])
+def test_a_migration_is_followed_if_only_its_body_changes(has_file, tmp_path):
+    file = tmp_path / "migrations.py"
+    with Shop(hosting()) as world:
+        for factor in ("7", "70"):
+            text = f"def scale(old: int) -> int:\n    return {factor} * old\n"
+            if has_file:
+                file.write_text(text)
+            exec(compile(text, file, "exec"), scope := {"__name__": "migrations"})
+            world.deploy(hosting(type("Release", (Order,), {}, upgrades=[scope["scale"]])))
+            assert set(world.column()) == {factor}
 
 
 @pytest.mark.parametrize("setup", [hosting(Order, None), hosting(Plain)], ids=["history", "table"])

@@ -275,11 +275,17 @@ def test_an_existing_projection_gets_the_maps_and_can_skip_one_for_good():
 
 
 def test_it_follows_a_corrected_migration(monkeypatch):
+    def to_length(old: str) -> int:
+        return 2 * len(old)
+
+    class Corrected(Migrated, upgrades=[to_cents, DurableMap.upgrade(to_length)]):
+        invoices = DurableMap[str, int]()
+
     with Billing() as world:
         world.do("a", FILL % 1)
         world.deploy(migrated)
         assert world.maps() == {"a": {"0": 4}}
-        monkeypatch.setattr(to_length, "__code__", (lambda old: 2 * len(old)).__code__)
+        monkeypatch.setitem(globals(), "Migrated", Corrected)
         world.deploy(migrated)
         assert world.maps() == {"a": {"0": 8}}
 

@@ -1,0 +1,14 @@
+"""The text of a user's function, by which a later process notices that it was changed."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable
+
+
+def source_text(function: Callable[..., object]) -> str | None:
+    """Return None if it has none. Call it at startup, because a deploy may replace the file."""
+    try:
+        return inspect.getsource(function)
+    except Exception:  # noqa: BLE001 - a loader or a replaced file can cause any error
+        return None
