@@ -110,6 +110,12 @@ def has_own_serializers(schema: object) -> bool:
     return False
 
 
+def own_validators(schema: object) -> list[Any]:
+    """Return the application's functions that validate for a core schema, or choose a member."""
+    found = (node.get(key) for node in _nodes(schema) for key in ("function", "discriminator"))
+    return list(filter(_is_custom, found))
+
+
 def _is_custom(function: Any) -> bool:
     function = getattr(function, "func", function)  # of a `partial`
     module = getattr(function, "__module__", None) or ""

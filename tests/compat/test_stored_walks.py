@@ -15,6 +15,7 @@ from tests.compat import release
 from tests.compat.test_tables import schema, url
 from tests.node.projections.test_tables import fetch, member
 from tests.scenarios.persistence.orders import TYPE, change, count_reads, hosting, ids
+from tests.scenarios.persistence.test_readable_data import Buy, in_state, plan
 from tests.support.waiting import PATIENCE_S, until
 
 __all__ = ["schema", "url"]
@@ -45,6 +46,18 @@ async def migrate():
         await system.cluster.projections.get("table.orders").caught_up()
 
 asyncio.run(globals()[sys.argv[2]]())
+"""
+BUY_GOLD = """
+import asyncio, sys
+from node import ActorSystem
+from tests.scenarios.persistence.test_readable_data import Buy, in_state, plan
+
+async def main():
+    async with ActorSystem(port=0, found=True, journal=sys.argv[1]) as system:
+        accounts = system.cluster.sharding.start(type_name="account", actor=in_state(plan("GOLD")))
+        await accounts["1"].ask(Buy("GOLD"), 60)
+
+asyncio.run(main())
 """
 
 
@@ -98,3 +111,26 @@ async def test_only_the_first_start_after_the_latest_release_walks(url, tmp_path
     assert await asyncio.to_thread(main, ["journal", "copy", url, copy]) == 0
     async with settled(copy):
         assert await states(copy) == [1] * 18 + [2]
+
+
+async def test_a_stored_search_does_not_hide_what_the_latest_release_writes(url, tmp_path):
+    def host(system, *tiers):
+        return system.cluster.sharding.start(type_name="account", actor=in_state(plan(*tiers)))
+
+    async def stored(system, key):
+        async with asyncio.timeout(PATIENCE_S):
+            while not getattr(await journal_of(system).head(Name("tenure", "", key)), "seq", 0):
+                await asyncio.sleep(0.02)
+
+    async with member(url) as system:
+        await host(system, "GOLD")["0"].ask(Buy(), PATIENCE_S)
+        await stored(system, b"entities/account")
+    async with member(url) as system:
+        host(system)
+        await stored(system, b"searches/entities/account")
+    old = os.environ | release.environment(release.extract(tmp_path, release.LATEST))
+    command = [sys.executable, "-c", BUY_GOLD, url]
+    await asyncio.to_thread(subprocess.run, command, env=old, check=True, timeout=PATIENCE_S)
+    async with member(url) as system:
+        host(system)
+        await until(lambda: "no member 'GOLD'" in system.ready()[1])

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Collection, Iterator, Sequence
+from collections.abc import AsyncIterator, Collection, Iterable, Iterator, Sequence
 from typing import Any
 
 import msgpack
@@ -17,6 +17,7 @@ from node.persistence.formats import records
 from node.persistence.hosting.event_samples import Source
 from node.serialization.json_form import json_form
 from node.serialization.messages import message_class
+from node.serialization.schema import ValueSchema
 from node.serialization.shape_coverage import hides_classes, reads_all
 from node.serialization.shapes import Shape
 
@@ -40,10 +41,15 @@ class StoredItems:
     def __init__(self, journal: Journal, feed: Declaration[Any]) -> None:
         self.name = feed.name
         self.key_prefix = f"feed/{feed.name}/"
+        self.options = f"keep={feed.keep}"
         self._journal = journal
         self._feed = feed
         self._stored = stored_feed(feed.name)
         self._kinds: dict[bytes, Kind] = {}  # by the start of a body, which saves parsing it
+
+    def classes(self, names: Iterable[str]) -> list[type | ValueSchema]:
+        """Return the feed's type, and the message classes of these items."""
+        return [each for each in (self._feed.schema, *map(message_class, names)) if each]
 
     def written(self, commit: Commit) -> Iterator[tuple[int, Kind]]:
         """Yield the items of a commit."""

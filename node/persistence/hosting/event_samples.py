@@ -8,6 +8,7 @@ lacks, the member also searches for one. So a refusal always names a stored and 
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import functools
 import hashlib
@@ -20,6 +21,9 @@ from node.errors import MessageError
 from node.journal.store import Commit, Event, Head, Kind, Name
 from node.persistence.commits.client import JournalClient
 from node.persistence.hosting.catalog import Catalog, Record
+from node.serialization.reading_rules import reading_rules
+from node.serialization.schema import ValueSchema
+from node.serialization.shape_coverage import hides_classes
 
 logger = logging.getLogger(__name__)
 
@@ -28,6 +32,8 @@ SEARCH_PAGES_MAX = 100
 DOUBT_PAGES_MAX = 2_000
 DOUBT_VALUES_MAX = 200_000
 """Bound what the search for an unreadable value reads, and what it decodes."""
+VALUES_PER_TURN = 50
+"""A member may search while it serves calls, so it yields after this many values."""
 
 Place = list[Any]  # the entity id in hex, and the source's number of the value
 Sample = tuple[Place, Event]
@@ -44,6 +50,11 @@ class Source(Protocol):
     """One sort of a type's stored values, such as its events or the items of one feed."""
 
     key_prefix: str  # of its record in the catalog
+    # This is what decides, apart from its classes, which values it reads.
+    options: str
+
+    def classes(self, names: Iterable[str]) -> list[type | ValueSchema]:
+        """Return the types that it declares, and those that read the kinds with these names."""
 
     def written(self, commit: Commit) -> Iterable[tuple[int, Kind]]:
         """Return the number and kind of each value that a commit stores."""
@@ -81,28 +92,48 @@ class Samples:
         *,
         is_sharded: bool,
     ) -> None:
-        self.has_seals = False
+        self.seals: set[str] = set()
+        # This says whether a check has met a kind that the catalog lacked.
+        self.has_unlisted = False
+        self._doubtful: set[Kind] = set()
         self._client = client
         self._catalog = catalog
         self._source = source
         self._type_name = type_name
         self._is_sharded = is_sharded
-        self._key = source.key_prefix + record_key(type_name, is_sharded=is_sharded)
+        self.key = source.key_prefix + record_key(type_name, is_sharded=is_sharded)
         self._sampled: set[Kind] | None = None  # None before the first check
         self._found: dict[str, Place] = {}  # to add to the catalog, by digest of the kind
         self._gone: dict[str, Place] = {}  # to remove from it
         self._refused: Place | None = None  # what a search has found, so that it is not repeated
         self._is_saving = False
 
-    async def check(self, *, searches: bool = True) -> str:
-        """Describe a stored value that this code cannot read; empty if there is none."""
+    async def check(self) -> str:
+        """Describe a sample that this code cannot read; empty if there is none."""
         samples = await self._samples()
         self._sampled = set(samples)
         rest = await self._load(self._refused) if self._refused else []
         if why := self._first_unreadable([*samples.values(), *rest]):
             return why
-        doubtful = {kind for kind in samples if not self._source.reads_all(kind)}
-        return await self._search_unreadable(doubtful) if doubtful and searches else ""
+        self._doubtful = {kind for kind in samples if not self._source.reads_all(kind)}
+        return ""
+
+    async def search(self) -> str:
+        """Like `check`, which must come first, for the values that its samples leave in doubt."""
+        return await self._search_unreadable(self._doubtful) if self._doubtful else ""
+
+    @property
+    def may_need_search(self) -> bool:
+        """Whether some values are in doubt, or those that this code writes will be."""
+        try:
+            return bool(self._doubtful) or any(map(hides_classes, self._source.classes(())))
+        except MessageError:  # its type is invalid, which each write reports
+            return False
+
+    def reading_rules(self) -> list[object]:
+        """Describe what decides the result of a search. Raises `MessageError` if it cannot."""
+        classes = self._source.classes(sorted({kind.name for kind in self._sampled or ()}))
+        return [self.key, self._source.options, *map(reading_rules, classes)]
 
     def wrote(self, entity_id: bytes, commit: Commit) -> None:
         """Note the values of a durable commit."""
@@ -116,8 +147,8 @@ class Samples:
 
     async def _samples(self) -> dict[Kind, Sample]:
         """Load the samples, and replace those that have disappeared."""
-        record = await self._catalog.read(self._key)
-        self.has_seals = any(key.startswith(SEAL) for key in record)
+        record = await self._catalog.read(self.key)
+        self.seals = {key for key in record if key.startswith(SEAL)}
         places = _places(record)
         samples = {each[1][0]: each for at in places.values() for each in await self._load(at)}
         kept = {_digest(kind) for kind in samples}
@@ -136,6 +167,7 @@ class Samples:
             self._gone |= gone
             if pages > 1 and not samples:
                 self._found[SEARCHED] = NOWHERE
+        self.has_unlisted |= any(_digest(kind) not in places for kind in samples)
         self._save_soon()
         return samples
 
@@ -145,12 +177,14 @@ class Samples:
             if page is None or decoded >= DOUBT_VALUES_MAX:
                 logger.warning(
                     "too much stored data to check that this code can read all of it",
-                    extra={"record": self._key, "checked": decoded},
+                    extra={"record": self.key, "checked": decoded},
                 )
                 break
             doubtful = [sample for sample in page if sample[1][0] in kinds]
             decoded += len(doubtful)
-            for sample in doubtful:
+            for count, sample in enumerate(doubtful, 1):
+                if not count % VALUES_PER_TURN:
+                    await asyncio.sleep(0)
                 # A reader still gets the events that a snapshot has released.
                 if (why := self._first_unreadable([sample])) and await self._load(sample[0]):
                     self._refused = sample[0]
@@ -201,8 +235,8 @@ class Samples:
             change = functools.partial(_merged, self._found, self._gone)
             self._found = {}
             self._gone = {}
-            update = functools.partial(self._catalog.update, self._key, change)
-            await self._client.insist(self._key, update)
+            update = functools.partial(self._catalog.update, self.key, change)
+            await self._client.insist(self.key, update)
         self._is_saving = False
 
 

@@ -12,6 +12,7 @@ disappeared (`event_samples.py`), and they remove those when they start.
 
 from __future__ import annotations
 
+import functools
 import hashlib
 from collections.abc import Callable, Container
 from dataclasses import dataclass, field
@@ -29,6 +30,8 @@ MAP_EVENTS = "maps"
 """Each change of a map has an event."""
 MARKS = "marks"
 """A projection keeps its marks and its notes."""
+CLASSES = "classes-"
+"""With a digest: these classes write each value."""
 DUTIES_PROTOCOL = 9  # that of release 0.8
 
 
@@ -80,11 +83,16 @@ class Seals:
 
         def change(record: Record) -> Record:
             if not self.is_done_by_all(type_name, duty):
-                return {key: place for key, place in record.items() if _duty_of(key) != duty}
+                return _without(duty, record)
             return record if duty in map(_duty_of, record) else record | {new: NOWHERE}
 
         records = [await self._catalog.update(key, change) for key in await self._keys(type_name)]
         return " ".join(key for record in records for key in record if _duty_of(key) == duty)
+
+    async def remove(self, type_name: str, duty: str) -> list[Record]:
+        """Remove a seal, and return the new records. Raises what the journal raises."""
+        change = functools.partial(_without, duty)
+        return [await self._catalog.update(key, change) for key in await self._keys(type_name)]
 
     async def remove_others(self, type_name: str, *, is_sharded: bool) -> None:
         """Remove the seals of the duties that this member lacks, however long that takes."""
@@ -111,6 +119,10 @@ class Seals:
 
 def _label(type_name: str, duty: str) -> str:
     return f"duty:{duty}={hashlib.sha256(type_name.encode()).hexdigest()[:12]}"
+
+
+def _without(duty: str, record: Record) -> Record:
+    return {key: place for key, place in record.items() if not key.startswith(f"{SEAL}{duty}:")}
 
 
 def _duty_of(key: str) -> str:

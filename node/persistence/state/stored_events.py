@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import itertools
-from collections.abc import AsyncIterator, Collection, Iterator
+from collections.abc import AsyncIterator, Collection, Iterable, Iterator
 
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
@@ -20,6 +20,7 @@ from node.persistence.state import retention
 from node.persistence.state.recovery import reader_for
 from node.serialization.json_form import json_form
 from node.serialization.messages import message_class
+from node.serialization.schema import ValueSchema
 from node.serialization.shape_coverage import reads_all
 from node.serialization.shapes import Shape, strict_shape
 
@@ -35,10 +36,20 @@ class StoredEvents:
     """Implements `Source`. A number is a sequence number, or 0 for a retained snapshot."""
 
     key_prefix = ""
+    options = ""
 
     def __init__(self, journal: Journal, actor: type) -> None:
         self._journal = journal
         self._actor = actor
+
+    def classes(self, names: Iterable[str]) -> list[type | ValueSchema]:
+        """Return each version of a stored state, and the classes of these events."""
+        names = list(names)
+        form = known_form(self._actor) if self._actor in DURABLE_CLASSES else None
+        if retention.SNAPSHOT in names:
+            form = known_form(self._actor) or form_of(self._actor)
+        states = [each.holder for each in form.versions()] if form else []
+        return [*states, *filter(None, map(message_class, names))]
 
     def written(self, commit: Commit) -> Iterator[tuple[int, Kind]]:
         """Yield the events and the retained snapshot of a commit."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Collection, Iterator, Sequence
+from collections.abc import AsyncIterator, Collection, Iterable, Iterator, Sequence
 
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
@@ -11,6 +11,7 @@ from node.persistence.errors import PersistError
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.form import MapForm
 from node.persistence.state.maps.stored import ENTRIES, TAG_BYTES, Format, Scan
+from node.serialization.schema import ValueSchema
 
 SCANS_PER_READ = 16
 ROWS_PER_SCAN = 250  # all rows of one read are decoded without a pause
@@ -36,9 +37,14 @@ class StoredEntries:
     key_prefix = "map/"
 
     def __init__(self, journal: Journal, form: MapForm) -> None:
+        self.options = form.tag.hex()
         self._journal = journal
         self._form = form
         self._kind = _kind_of(form.format)
+
+    def classes(self, names: Iterable[str]) -> list[type | ValueSchema]:
+        """Return each version of the values."""
+        return [each.holder for each in self._form.values.versions()]
 
     def written(self, commit: Commit) -> Iterator[tuple[int, Kind]]:
         """Yield this code's format if the commit stores an entry."""
