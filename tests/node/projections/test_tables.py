@@ -14,7 +14,9 @@ import pytest
 
 from node import ActorSystem, DurableMap, Entity, command
 from node.cli import journal
+from node.cli.entry import main
 from node.projections.positions import open_database
+from tests.scenarios.persistence import orders
 from tests.scenarios.persistence.customers import Customer, Office
 from tests.scenarios.persistence.tenants import Tenant, maps_in, with_table
 from tests.support.waiting import PATIENCE_S, until
@@ -153,3 +155,15 @@ async def test_values_that_are_exchanged_are_no_conflict(url):
             await tenants[entity_id].run(move.format(*values))
         assert await maps(system) == {"a": {"x": "3", "y": "4"}, "b": {"x": "2", "y": "1"}}
         assert await rows(system, "SELECT count(error) FROM tenants") == [(0,)]
+
+
+@pytest.mark.core
+async def test_an_operator_rebuilds_a_table_with_the_command_of_the_manual(url):
+    async with member(url) as system:
+        orders.hosting(orders.Plain, "tenants")(system)
+        await orders.change(system, ["a"])
+        await rows(system, "UPDATE tenants SET state = '7'")
+        ask = ["ask", "projection.table.tenants", "tenure.projection.rebuild"]
+        flags = ["--seed", system.cluster.self_id.address, "--timeout-s", str(PATIENCE_S)]
+        assert await asyncio.to_thread(main, [*ask, *flags]) == 0
+        assert await rows(system, "SELECT state FROM tenants") == [("1",)]

@@ -103,3 +103,29 @@ def test_a_member_keeps_nothing_of_finished_work():
     grown = censuses[-1] - censuses[1]
     # One object for every second order of the last two periods would reach the bound.
     assert max(grown.values()) < DAYS * ORDERS_PER_DAY, grown.most_common(10)
+
+
+class Ticket(Entity[int], name="member-age.ticket", shard_count=2):
+    @command
+    def sell(self) -> None:
+        self.deliver.start("delivery")
+
+    @job
+    async def deliver(self, run: Run) -> None:
+        await run.sleep("printing", 1)
+
+
+@pytest.mark.slow
+@pytest.mark.core
+def test_a_member_keeps_nothing_of_a_stopped_entity():
+    with World(seed=1, nodes="a", setup=[Ticket]) as world:
+        system = world.until_all_up().system()
+        censuses = []
+        for period in range(2):
+            for number in range(ORDERS_PER_DAY):
+                world.run(system.entities(Ticket)[f"{period}-{number}"].sell())
+            world.skip(s=timedelta(hours=1))
+            assert system.journal_state()["actors"] == 0
+            censuses.append(census(system))
+    grown = censuses[1] - censuses[0]
+    assert max(grown.values(), default=0) < ORDERS_PER_DAY / 2, grown.most_common(10)
