@@ -23,7 +23,7 @@ from node.journal.conformance import (
     replay,
     write,
 )
-from node.journal.store import DATA_BYTES_MAX, Snapshot, Span
+from node.journal.store import DATA_BYTES_MAX, Snapshot, Span, WorkScan
 from tests.docs.pages import block
 from tests.node.journal.support import fill_and_recover, run_documented, small_disk
 from tests.postgresql.requests import PATIENCE_S, eventually, until
@@ -311,6 +311,7 @@ async def use_every_procedure(journal, heads):
     await journal.expire_receipts()
     await journal.due(*NAME[:2], [0, 1], shard_count=2, limit=5)
     await journal._due_kinds(await journal.due(*NAME[:2], limit=5))
+    assert (await journal._scan_work(WorkScan(*NAME[:2], limit=5))).heads
     await journal.streams(after=NAME, limit=5)
     assert await journal.erase(heads[0]) is DONE
 
