@@ -11,8 +11,10 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from node.entities.region import Region
 
-RUN_MAX = 5_000  # ids that are sorted between two awaits
-REUSE_PER_ID_S = 30e-6  # so that sorting takes a small share of the time, however often one asks
+# At most this many ids are sorted between two awaits.
+RUN_MAX = 5_000
+# Runs are reused so that sorting takes a small share of the time, however often a user asks.
+REUSE_PER_ID_S = 30e-6
 
 
 class Census:

@@ -22,9 +22,11 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
-FIRST_POLL_S = 0.005  # most entities start within this, and a bulk command waits for each
+# Most entities start within this time, and a bulk command waits for each of them.
+FIRST_POLL_S = 0.005
 POLL_S = 0.1
-MOVED, NOT_APPLIED = "moved", "not applied"
+MOVED = "moved"
+NOT_APPLIED = "not applied"
 
 Json = dict[str, Any]
 
@@ -88,7 +90,8 @@ class Order:
 
     async def _deliver(self, command: Command) -> bool:
         """Have the current or the next instance apply a command. False if it is not local."""
-        persistence, stream = self._persistence, self._stream
+        persistence = self._persistence
+        stream = self._stream
         waiting = persistence.commands.setdefault(stream, [])
         waiting.append(command)
         pause_s = FIRST_POLL_S
@@ -108,7 +111,8 @@ class Order:
                 del persistence.commands[stream]
 
     def _wake(self, command: Command) -> bool:
-        region, entity_id = self._region, self._stream.entity_id.decode()
+        region = self._region
+        entity_id = self._stream.entity_id.decode()
         shard = None if region is None else region.here[region.shard_of(entity_id)]
         if region is None or shard is None:
             return False

@@ -12,7 +12,8 @@ from node.monitoring.inspection.preview import CUT, DEPTH_MAX, preview, shown_fi
 from node.serialization.fields import ABSENT
 
 SHOWN_MAX = 20
-VALUE_BYTES, KEY_BYTES = 600, 100
+VALUE_BYTES = 600
+KEY_BYTES = 100
 
 Json = dict[str, Any]
 

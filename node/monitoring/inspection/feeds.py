@@ -38,7 +38,8 @@ async def stored_feeds(
     journal: Journal, head: Head, actor: type | None, *, is_private: bool
 ) -> Json:
     """Return the offsets and the last item of each durable feed, by name."""
-    found, declared = {}, _declared(actor)
+    found = {}
+    declared = _declared(actor)
     for row in await inspection.stored_feeds(journal, head, FEEDS_MAX):
         del row["names"]  # they may have left since
         found[row["name"]] = row

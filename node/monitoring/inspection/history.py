@@ -48,14 +48,17 @@ class Listing:
     async def page(self, current: Row, before_us: int | None, limit: int) -> Json:
         """A change's result is what the next one has replaced, so a page starts at the `next` of
         the previous one."""
-        history, room = self._history, self._bytes_max
+        history = self._history
+        room = self._bytes_max
         changes: list[Json] = []
-        position, state = await history.position(), self._state(current)
+        position = await history.position()
+        state = self._state(current)
         start = RECORDS if before_us is None else key_at(before_us)
         at_us = None
         async for at_us, record in history.records(start, page=limit + 2):
             if at_us == before_us:
-                position, state = record.before, await self._replaced(record)
+                position = record.before
+                state = await self._replaced(record)
             if at_us == before_us or record.next_seq > position[0]:
                 continue  # it was listed, or committed after `current` was read
             if not record.leads_to(position):
@@ -102,7 +105,9 @@ class Listing:
     def _entry(
         self, formats: dict[bytes, Any], key: bytes, old: bytes | None, new: bytes | None
     ) -> Iterator[Json]:
-        form, values, path = map_form(self._states.actor), [], "map"
+        form = map_form(self._states.actor)
+        values = []
+        path = "map"
         for record in (old, new):
             value = ABSENT if record is None else NOT_READABLE
             if record and form and (data := formats[record[: stored.TAG_BYTES]]):

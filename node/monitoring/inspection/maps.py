@@ -23,7 +23,8 @@ async def stored_map(
     """Return the `map` or a `problem`, if there is one. Keys are the application's data too."""
     if journal.revision < 2:
         return {}
-    end, scan = Scan(head, start=SUMMARY), Scan(head)
+    end = Scan(head, start=SUMMARY)
+    scan = Scan(head)
     limit = min(rows_max, ENTRIES_MAX) if is_private else 0
     entries: Rows = []
     try:

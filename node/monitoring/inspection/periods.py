@@ -18,8 +18,10 @@ from node.persistence.formats import records
 from node.persistence.formats.history import Entry, Record, key_at
 from node.persistence.state.history import PAGE_RECORDS, GapError, History, time_text
 
-BYTES_MAX = 4 * COMMIT_BYTES_MAX  # of the states and entries that are kept for one entity
-SERIES_BYTES = 16  # besides its states
+# This limits the states and entries that are kept in memory for one entity.
+BYTES_MAX = 4 * COMMIT_BYTES_MAX
+# A series counts as this many bytes, besides its states.
+SERIES_BYTES = 16
 
 
 class ConflictError(MessageError):
@@ -31,7 +33,8 @@ class Period(NamedTuple):
 
     since_us: int
     until_us: int
-    methods: list[str]  # wire names, class names, their last parts, or "*"
+    # Each is a wire name, a class name, the last part of either, or "*".
+    methods: list[str]
 
     async def matches(self, history: History, at_us: int, record: Record) -> set[str]:
         """Return those of `methods` that select a commit."""
@@ -47,10 +50,13 @@ class Series:
 
     at_us: int
     after: Event
-    before: Event | None = None  # None if they have created the entity
-    entries: list[Entry] = field(default_factory=list)  # latest first
+    # This is None if the commits have created the entity.
+    before: Event | None = None
+    # The entries of the map that the commits have changed, latest first.
+    entries: list[Entry] = field(default_factory=list)
     more_entries: int = 0
-    seq: int = 0  # of `before`
+    # The sequence number of the state `before`.
+    seq: int = 0
     # A series has a call only if it was found `by_call`, and so is a single commit.
     call: Event | None = None
 
@@ -60,9 +66,12 @@ class BadCommits:
     """Those of one entity. The methods raise what `History` raises."""
 
     period: Period
-    done: list[Period]  # by earlier runs
-    series: list[Series] = field(default_factory=list)  # latest first
-    met: set[str] = field(default_factory=set)  # the methods with a commit, even a repaired one
+    # Earlier runs of the same repair have covered these periods.
+    done: list[Period]
+    # The commits that are still to be repaired, latest first.
+    series: list[Series] = field(default_factory=list)
+    # These methods have a commit in the period, even if it is already repaired.
+    met: set[str] = field(default_factory=set)
 
     @classmethod
     async def open(cls, history: History, period: Period, key: bytes) -> BadCommits:
@@ -89,7 +98,8 @@ class BadCommits:
 
         With `by_call`, adjacent commits are not merged.
         """
-        period, room = self.period, BYTES_MAX
+        period = self.period
+        room = BYTES_MAX
         series: Series | None = None
         later: Record | None = None
         if (state := await history.state_at(period.until_us, current)) is None:

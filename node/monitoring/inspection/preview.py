@@ -23,7 +23,8 @@ from node.actors.ref import ActorRef
 from node.serialization.instances import attributes
 from node.serialization.models import is_model
 
-ITEMS_MAX = 100  # of one collection
+# At most this many items of one collection are shown.
+ITEMS_MAX = 100
 TEXT_MAX = 500
 DEPTH_MAX = 12
 CUT = "…"
@@ -34,7 +35,8 @@ _ADDRESSES = (
     ipaddress.IPv4Network,
     ipaddress.IPv6Network,
 )
-_ITEM_BYTES = 8  # an upper bound for the punctuation around an item
+# The punctuation around an item takes at most this many bytes.
+_ITEM_BYTES = 8
 
 
 def preview(value: object, bytes_max: int, *, is_part: bool = False) -> object:

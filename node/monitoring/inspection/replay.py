@@ -22,7 +22,8 @@ from node.persistence.state.snapshots import snapshots_of
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
 
-PAGE_EVENTS = 100  # between two awaits
+# At most this many events are applied between two awaits.
+PAGE_EVENTS = 100
 LIMIT_S = 20.0
 
 
@@ -72,8 +73,10 @@ async def replay(
     args: tuple[object, ...],
 ) -> object:
     """Return the state after `head.seq`. Raises what the journal or the application raises."""
-    actor, until = object.__new__(cls), runtime.clock() + LIMIT_S
-    cursor = actor.context = _Detached(target)
+    actor = object.__new__(cls)
+    until = runtime.clock() + LIMIT_S
+    cursor = _Detached(target)
+    actor.context = cursor
     _construct(runtime, actor, args)
     own_state(actor, keeps_aliases=True)
     snapshots = snapshots_of(actor)

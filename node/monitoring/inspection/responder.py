@@ -46,11 +46,15 @@ CONCURRENT_MAX = 16
 JOURNAL_TIMEOUT_S = 4.0
 REPLY_BYTES_MAX = 512 << 10
 STATE_BYTES_MAX = 64 << 10
-TRACEBACK_MAX = 6_000  # characters, from the end
-ROWS_MAX, EVENTS_MAX = 50, 10
-ROW_BYTES = 10_000  # for one row of each list
+# This many characters are kept from the end of a traceback.
+TRACEBACK_MAX = 6_000
+ROWS_MAX = 50
+EVENTS_MAX = 10
+# One row of each of an actor's lists is expected to take this many bytes in all.
+ROW_BYTES = 10_000
 STALE_PAUSE_S = 0.01
-NEXT_MAX = 10  # messages at the head of a mailbox
+# This many messages at the head of a mailbox are named.
+NEXT_MAX = 10
 
 Json = dict[str, Any]
 
@@ -94,7 +98,8 @@ class Responder:
     # Running actors
 
     async def _on_list(self, type_name: str, after: str, limit: int, is_failing: bool) -> Json:
-        prefix, region = f"{PREFIX}{type_name}/", self._sources.regions.by_type.get(type_name)
+        prefix = f"{PREFIX}{type_name}/"
+        region = self._sources.regions.by_type.get(type_name)
         parts = (path.removeprefix(prefix) for path in self._failures if path.startswith(prefix))
         ids = {unescaped(part) for part in parts if "/" not in part}
         if region is not None and not is_failing:
@@ -124,7 +129,8 @@ class Responder:
         found = self._summary(target) | self._knowledge(target.type_name, bool(target.entity_id))
         region = self._sources.regions.by_type.get(target.type_name)
         if target.entity_id and region is not None:
-            found["shard"] = shard = region.shard_of(target.entity_id)
+            shard = region.shard_of(target.entity_id)
+            found["shard"] = shard
             found["is_home"] = region.here[shard] is not None
         if is_private and (failure := self._failures.get(target.path)):
             found["failure"]["text"] = failure.event.text
@@ -159,7 +165,8 @@ class Responder:
         return _state_of(actor)
 
     def _cell(self, target: Target) -> Cell | None:
-        cell, persistence = self._runtime.cell_at(target.path, 0), self._sources.persistence()
+        cell = self._runtime.cell_at(target.path, 0)
+        persistence = self._sources.persistence()
         if cell is None and persistence is not None and target.type_name:
             executor = persistence.executors.get(self._stream(target))  # by `persistence_id`
             return None if executor is None else executor.cell
@@ -230,7 +237,8 @@ class Responder:
 
         A `cursor` has the name of a list, and the place after which its next page begins.
         """
-        wanted, persistence = Query(*query), self._sources.persistence()
+        wanted = Query(*query)
+        persistence = self._sources.persistence()
         types = {} if rest else self._persistent_types(wanted.type_name)
         names = (*self._sources.regions.by_type, *self._sources.core.singletons)
         found: Json = {"types": types, "is_known": wanted.type_name in names}
@@ -267,8 +275,10 @@ class Responder:
         return {name: each for name, each in found.items() if only in ("", name)}
 
     async def _on_command(self, name: str, is_private: bool, **order: Any) -> Json:
-        target, persistence = parse_target(name), self._sources.persistence()
-        cell, stream = self._cell(target), self._stream(target)
+        target = parse_target(name)
+        persistence = self._sources.persistence()
+        cell = self._cell(target)
+        stream = self._stream(target)
         if cell is not None and isinstance(cell.executor, PersistentExecutor):
             stream = cell.executor.name
         elif cell is not None or persistence is None:
@@ -321,7 +331,8 @@ class Responder:
         target = parse_target(name)
         actor = self._class_of(target)
         async with asyncio.timeout(JOURNAL_TIMEOUT_S):
-            journal, found = await self._journal(), None
+            journal = await self._journal()
+            found = None
             while found is None:
                 head = await journal.head(self._stream(target))
                 if head is None or not is_stored(head):
@@ -335,7 +346,8 @@ class Responder:
             found |= await stored_map(journal, head, actor, self._rows_max, is_private=is_private)
             found |= await stored_steps(journal, head, self._rows_max, is_private=is_private)
             if not has_work:
-                rows_max, time_s = self._rows_max, self._runtime.wall_clock()
+                rows_max = self._rows_max
+                time_s = self._runtime.wall_clock()
                 found |= await stored_work(journal, head, rows_max, time_s, is_private=is_private)
         if is_private and replays and "state" not in found:
             found |= await self._replay(journal, head, target)

@@ -20,7 +20,8 @@ from node.persistence.work.job.step_log import Logged, range_of, read_value
 if TYPE_CHECKING:
     from node.persistence.work.pending import PendingWork
 
-RESULT_BYTES_MAX = 16 << 10  # a larger one is not decoded
+# A larger result is not decoded.
+RESULT_BYTES_MAX = 16 << 10
 _JOBS = JOB_PREFIX, JOB_PREFIX + b"\xff" * (RUN_ID_BYTES + 1)
 
 
@@ -28,7 +29,8 @@ async def stored_steps(journal: Journal, head: Head, rows_max: int, *, is_privat
     """Return the `steps` of the first jobs or a `problem`. Names are the application's data too."""
     if journal.revision < 2:
         return {}
-    count, rows = 0, list[Json]()
+    count = 0
+    rows = list[Json]()
     try:
         ((_, jobs),) = await journal.first_reminders(head, [_JOBS], rows_max)
         for key, job in jobs.items():
@@ -55,7 +57,8 @@ def _row(job: str, step: Logged) -> Json | None:
         return row | {"status": "failed", "data": preview(name, MESSAGE_BYTES)}
     if type(step.label) is not str:
         return None
-    value, error = f"<{len(step.outcome)} bytes>", None
+    value = f"<{len(step.outcome)} bytes>"
+    error = None
     with contextlib.suppress(MessageError):  # only the step's function may know the type
         if len(step.outcome) <= RESULT_BYTES_MAX:
             value, error = results.decode(step.outcome, None)

@@ -16,7 +16,8 @@ from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 
 MESSAGE_BYTES = 1_000
-DECODED_BYTES_MAX = 64 << 10  # of an event; larger ones would take too long
+# A larger event is not decoded, because that would take too long.
+DECODED_BYTES_MAX = 64 << 10
 
 Json = dict[str, Any]
 

@@ -26,7 +26,8 @@ from node.persistence.work.job.ended import QUEUE_PREFIX
 from node.persistence.work.rows import describe_row
 from node.serialization.messages import message_class
 
-Problems = dict[bytes, str]  # the first of each entity, by its id
+# The first problem of each entity, by its id.
+Problems = dict[bytes, str]
 
 
 async def problems_of(journal: Journal, actor: type, heads: Sequence[Head]) -> Problems:
@@ -99,7 +100,8 @@ def _read_queued(actor: type, value: bytes) -> str:
 
 def _read_step(actor: type, value: bytes) -> str:
     """Only running a job shows the annotation of a step's function."""
-    label, outcome, _, _ = logged = step_log.read_value(value)
+    logged = step_log.read_value(value)
+    label, outcome, _, _ = logged
     try:
         match None if logged.is_mark else records.unpack(outcome):
             case [0 | 3, bytes(shape), packed]:

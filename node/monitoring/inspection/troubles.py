@@ -42,11 +42,16 @@ if TYPE_CHECKING:
     from node.persistence.service import Persistence
     from node.persistence.work.pending import PendingWork, WorkItem
 
-STREAMS_MAX = 2_000  # that are read from a journal which has to be walked
-SEARCH_S = 8.0  # for all requests to the journal
-PAGE_S = 3.0  # after which a page begins no further request
-READERS = 8  # streams that are read at a time
-SLICE = 500  # items that are judged between two awaits
+# A search reads at most this many streams from a journal that has to be walked.
+STREAMS_MAX = 2_000
+# All requests of one search to the journal must end within this time.
+SEARCH_S = 8.0
+# After this time, the search for a page begins no further request.
+PAGE_S = 3.0
+# This many streams are read at a time.
+READERS = 8
+# About this many items are judged between two awaits.
+SLICE = 500
 _PREFIXES = [p for group in LISTS.values() for p in group if p != OutboxEntry.PREFIX]
 _PREFIXES.append(BegunEntry.PREFIX)
 
@@ -62,7 +67,8 @@ class Query(NamedTuple):
     status: str
     long_s: float
     limit: int
-    job: str = ""  # its wire name, or the last part of that
+    # A job is selected by its wire name, or by the last part of that.
+    job: str = ""
     # With a key, it selects the schedules under that key that no handler has set, however healthy.
     schedule: str = ""
 
@@ -117,10 +123,13 @@ class Search:
         self._query = query
         self._is_private = is_private
         self._rows: list[Json] = []
-        self._count = self._judged = 0
+        self._count = 0
+        self._judged = 0
         self._gaps: dict[str, None] = {}
-        self._seen: set[Name] = set()  # in memory
-        self._read: set[Name] = set()  # from the journal
+        # These actors have been searched in memory.
+        self._seen: set[Name] = set()
+        # These actors have been taken from the journal's candidates.
+        self._read: set[Name] = set()
         self._is_cut = False
         # A search for a page has the place after which that page begins.
         self._after: str | None = None
@@ -195,7 +204,8 @@ class Search:
         if (work := loaded_work(self._persistence, stream)) is None:
             return False
         self._seen.add(stream)
-        outbox, items = queues_of(work), leading_items(work)
+        outbox = queues_of(work)
+        items = leading_items(work)
         queued = {path: len(q.entries) for path, q in outbox.by_path.items()} if outbox else {}
         behind = _waiting_jobs(items)
         for item in items:
@@ -259,7 +269,8 @@ class Search:
         return not all(each.is_known for each in reminders)
 
     async def _in_journal(self, head: Head) -> None:
-        journal, stream = self._persistence.client.journal, head.name
+        journal = self._persistence.client.journal
+        stream = head.name
         # A running actor reads the record of a reminder only when that is due.
         end = REMINDERS_END if stream in self._seen else END
         try:
@@ -302,25 +313,32 @@ class Search:
 
     def _judge(self, stream: Name, item: WorkItem, pending: int, work: PendingWork | None) -> None:
         """Add an item if it is in trouble and wanted. Without `work` it is from the journal."""
-        query, status, now = self._query, item.status, self._runtime.loop.time()
+        query = self._query
+        status = item.status
+        now = self._runtime.loop.time()
         position = step_of(item, now, self._runtime.wall_clock(), is_private=self._is_private)
         is_waiting = "status" in position
         if query.schedule or is_waiting != (query.status == "waiting"):  # which is no trouble
             return
         if not (status.error or is_waiting) and item.due > now:
             return
-        kind, names = kind_of(item.key), (item.kind.name, item.kind.name.rpartition(".")[2])
+        kind = kind_of(item.key)
+        names = (item.kind.name, item.kind.name.rpartition(".")[2])
         if query.job and not (kind == "job" and query.job in names):
             return
         path = _path_of(stream) if work is None else work.cell.path
         is_started = work is not None and work.cell.state is State.RUNNING
         error = status.error or ("" if is_started else self._start_error(path))
         running = self._running(item, work)
-        word, for_s = "overdue", now - item.due
+        word = "overdue"
+        for_s = now - item.due
         if is_waiting:
-            word, for_s, running = "waiting", position["step"]["for_s"], None
+            word = "waiting"
+            for_s = position["step"]["for_s"]
+            running = None
         elif running is not None and (not error or running[0] >= query.long_s):
-            word, for_s = "running", running[0]
+            word = "running"
+            for_s = running[0]
         elif status.error:
             word = "postponed" if status.is_postponed else "failing"
             word = "parked" if status.phase is Phase.PARKED else word

@@ -34,21 +34,26 @@ from node.serialization.models import is_model
 Path = tuple[Any, ...]
 """One of the roots below, and then a map's row key, or the keys of nested `_parts`."""
 
-_STATE, _MAP = "state", "an entry of its map"
+_STATE = "state"
+_MAP = "an entry of its map"
 
 
 class Undo:
     """Every method raises `ConflictError`. `name` is the one in this repair's own records."""
 
     def __init__(self, states: StoredStates, bad: BadCommits, name: str) -> None:
-        self.diff: list[dict[str, Any]] = []  # of the latest result
+        # The differences between the current state and the latest result.
+        self.diff: list[dict[str, Any]] = []
         self._states = states
         self._bad = bad
         self._name = name
         self._pairs: list[tuple[Any, Any]] = []
-        self._entries: dict[bytes, tuple[bytes | None, bytes | None]] = {}  # before and after
-        self._wrong_us: dict[Path, int] = {}  # since when a value is wrong
-        self._partly_wrong_us: dict[Path, int] = {}  # since when a part of it is
+        # Each changed entry of the map, as it was before and after the bad commits.
+        self._entries: dict[bytes, tuple[bytes | None, bytes | None]] = {}
+        # The time since which the value at each path has been wrong.
+        self._wrong_us: dict[Path, int] = {}
+        # The time since which some part of the value at each path has been wrong.
+        self._partly_wrong_us: dict[Path, int] = {}
         self._checked_us = bad.series[-1].at_us
         for each in bad.series:
             if each.before is None:
@@ -66,7 +71,8 @@ class Undo:
     async def state(self, history: History, row: Event) -> Event:
         """Return the repaired form of the current state. A repeat reads only the new records."""
         form = self._states.form
-        state = current = form.load(row)
+        state = form.load(row)
+        current = state
         for before, after in self._pairs:
             state = _undone(state, before, after, (_STATE,))
         await self._check_later(history, current)
@@ -82,7 +88,8 @@ class Undo:
         return rewrite
 
     async def _check_later(self, history: History, after: object) -> None:
-        bad, checked_us = self._bad, self._checked_us
+        bad = self._bad
+        checked_us = self._checked_us
         async for at_us, record in history.latest(PAGE_RECORDS):
             if at_us <= self._checked_us:
                 break
@@ -102,7 +109,8 @@ class Undo:
         self._checked_us = checked_us
 
     async def _add_entries(self, rewrite: Rewrite, history: History, head: Head) -> None:
-        form, rows = map_form(self._states.actor), rewrite.extras.values
+        form = map_form(self._states.actor)
+        rows = rewrite.extras.values
         keys = [stored.SUMMARY, *self._entries]
         now = await history.values(keys) | rows  # the rewrite may have converted entries
         if form is None or (summary := now.get(stored.SUMMARY)) is None:
@@ -168,7 +176,8 @@ def _is_same(old: Any, new: Any) -> bool:
 
 
 def _changed(old: object, new: object, path: Path) -> Iterator[Path]:
-    first, last = _parts(old), _parts(new)
+    first = _parts(old)
+    last = _parts(new)
     if type(old) is type(new) and first is not None and last is not None:
         for key in first | last:
             yield from _changed(first.get(key, ABSENT), last.get(key, ABSENT), (*path, key))
@@ -186,7 +195,9 @@ def _undone(now: Any, before: Any, after: Any, path: Path) -> Any:
         return now
     if _is_same(now, after):
         return before
-    current, old, new = _parts(now), _parts(before) or {}, _parts(after) or {}
+    current = _parts(now)
+    old = _parts(before) or {}
+    new = _parts(after) or {}
     if current is None or not type(now) is type(before) is type(after):
         raise _conflict(path)
     now = copy.copy(now)
@@ -200,7 +211,8 @@ def _undone(now: Any, before: Any, after: Any, path: Path) -> Any:
 
 def _put(target: Any, key: Any, value: object, before: Any) -> None:
     """Set one of `_parts`, even of a frozen class, and without running a validator."""
-    name, items = key if isinstance(key, str) else key[0], target
+    name = key if isinstance(key, str) else key[0]
+    items = target
     if is_model(type(target)):
         items = target.model_extra
         target.model_fields_set.discard(name)

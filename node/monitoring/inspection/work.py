@@ -25,7 +25,8 @@ from node.persistence.work.rows import describe_row, read_row
 if TYPE_CHECKING:
     from node.persistence.work.pending import PendingWork
 
-DECODED_BYTES_MAX = 1 << 20  # a list ends with the row that brings it to this size
+# A list ends with the row that brings it to this size.
+DECODED_BYTES_MAX = 1 << 20
 PLACES_MAX = 6
 _RUNTIME = ("node.actors.", "node.persistence.")
 LISTS = {
@@ -37,7 +38,8 @@ LISTS = {
 
 def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
     """Return the first rows of each list. Those that are failing come first."""
-    found, now = {}, book.now()
+    found = {}
+    now = book.now()
     for name, prefixes in LISTS.items():
         tables = [book.rows(prefix) for prefix in prefixes]
         keys = [key for key in islice(book.failing, 1000) if prefix_of(key) in prefixes]
@@ -67,7 +69,8 @@ async def stored_work(
         pages = await journal.first_reminders(head, ranges, rows_max)
     except JournalDamagedError as error:
         return {"problem": str(error)}
-    found, by_prefix = {}, dict(zip(prefixes, pages, strict=True))
+    found = {}
+    by_prefix = dict(zip(prefixes, pages, strict=True))
     for name, group in LISTS.items():
         stored = {key: row for prefix in group for key, row in by_prefix[prefix][1].items()}
         keys = sorted(stored)
@@ -92,10 +95,15 @@ def step_of(item: WorkItem, now: float, time_s: float, *, is_private: bool) -> J
         return {}
     if (wait := item.rest.current_wait(now)) is not None:
         found: Json = {"status": "waiting", "awaits": []}
-        name, since, until = wait.step, wait.since, wait.until
+        name = wait.step
+        since = wait.since
+        until = wait.until
     elif item.attempt is not None and item.attempt.running:
         step = next(reversed(item.attempt.running.values()))
-        found, name, since, until = {}, step.label, step.since, None
+        found = {}
+        name = step.label
+        since = step.since
+        until = None
     else:
         return {}
     times = {"for_s": round(time_s - since, 3), "left_s": until and round(until - time_s, 3)}

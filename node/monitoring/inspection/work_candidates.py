@@ -23,9 +23,11 @@ if TYPE_CHECKING:
     from node.persistence.service import Persistence
 
 PAGE = 1000
-SLACK_S = 3600.0  # the store's clock may have been set back since a row was written
+# The store's clock may have been set back by this much since a row was written.
+SLACK_S = 3600.0
 ROSTERS_MAX = 16
-ROSTER_KEPT_S = 60.0  # after its last use
+# A roster is kept for this long after its last use.
+ROSTER_KEPT_S = 60.0
 _JOBS_END = b"\xffK"
 
 Scopes = Mapping[str, tuple[list[int], int] | None]
@@ -66,7 +68,8 @@ class Candidates:
     async def _due(self, first: Name) -> AsyncIterator[list[Name]]:
         if self._is_for_healthy_work or self._query.status in ("failed", "orphaned"):
             return
-        scope, after = self._scopes[first.type_name], None
+        scope = self._scopes[first.type_name]
+        after = None
         assert scope is not None
         while page := await self._journal.due(
             first.cluster, first.type_name, scope[0], shard_count=scope[1], after=after, limit=PAGE
