@@ -59,7 +59,8 @@ def expanded(
 
     if isinstance(annotation, Deferred):
         return expand(annotation.compute())
-    origin, args = get_origin(annotation) or annotation, get_args(annotation)
+    origin = get_origin(annotation) or annotation
+    args = get_args(annotation)
     if origin in within or isinstance(annotation, typing.ForwardRef) or annotation is Final:
         return Any
     if isinstance(annotation, TypeVar):
@@ -103,7 +104,8 @@ def expanded(
 def bare(annotation: Any) -> Any:
     """Return the type behind aliases, `Annotated` and `NewType`, with its parts as they are."""
     for _ in range(DEPTH_MAX):
-        origin, args = get_origin(annotation) or annotation, get_args(annotation)
+        origin = get_origin(annotation) or annotation
+        args = get_args(annotation)
         if type(origin).__name__ == "TypeAliasType":
             given = dict(zip(origin.__type_params__, args, strict=False))
             annotation = _value_of(origin)

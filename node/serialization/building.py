@@ -41,11 +41,9 @@ logger = logging.getLogger(__name__)
 
 Hook = Callable[[Any, Values], object]
 
-_FIELDS_SET, _EXTRA, _PRIVATE = (
-    "__pydantic_fields_set__",
-    "__pydantic_extra__",
-    "__pydantic_private__",
-)
+_FIELDS_SET = "__pydantic_fields_set__"
+_EXTRA = "__pydantic_extra__"
+_PRIVATE = "__pydantic_private__"
 
 
 class Builder:
@@ -56,7 +54,8 @@ class Builder:
 
     def __init__(self, cls: Any, kinds: list[tuple[Field, FieldKind]], kinds_of: KindsOf) -> None:
         self._cls = cls
-        self._fields = fields = [field for field, _ in kinds]
+        fields = [field for field, _ in kinds]
+        self._fields = fields
         self._kinds = {_EXTRA if f.name == EXTRA else f.name: kind for f, kind in kinds}
         self._kinds_of = kinds_of
         self._names = [field.name for field in fields]
@@ -213,7 +212,8 @@ class Builder:
 
 def _to_model_state(cls: Any, values: Values, absent: list[Field]) -> None:
     """Replace the two fields that hold a model's other state with the attributes that store it."""
-    were_set, extra = values.pop(FIELDS_SET), values.pop(EXTRA, None)
+    were_set = values.pop(FIELDS_SET)
+    extra = values.pop(EXTRA, None)
     known = values.keys() - {each.name for each in absent} | (extra or {}).keys()
     if were_set is not None:
         renamed = getattr(cls, "__former_fields__", {})
@@ -309,7 +309,8 @@ def _read_fields(record: object, names: Values) -> Values:
 
 # Running a hook whose assignments to the sent fields have no effect
 
-_pinned: dict[int, Values] = {}  # by the id of the instance whose hook is running
+# The sent values of each instance whose hook is running, by the id of that instance.
+_pinned: dict[int, Values] = {}
 
 
 class _Pinned:

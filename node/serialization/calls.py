@@ -15,7 +15,8 @@ from node.serialization.shape_notes import split_note
 from node.serialization.shape_reader import UnknownFieldError
 from node.serialization.shapes import READER
 
-KEY_FIELD = "idempotency_key"  # of a command without `key=`; it is not an argument
+# This field holds the key of a command without `key=`. It is not an argument of the method.
+KEY_FIELD = "idempotency_key"
 
 
 class UnknownArgument(NamedTuple):

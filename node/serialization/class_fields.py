@@ -73,7 +73,8 @@ def _declared(cls: Any, depth: int) -> list[Field]:
 
 
 def _from_dataclass(cls: Any, declared: dataclasses.Field[Any], depth: int) -> Field:
-    name, by_keyword = declared.name, declared.kw_only is True
+    name = declared.name
+    by_keyword = declared.kw_only is True
     default = ABSENT if declared.default is dataclasses.MISSING else declared.default
     factory = None if declared.default_factory is dataclasses.MISSING else declared.default_factory
     if name in getattr(cls, "__pydantic_fields__", ()):  # `default` may be a `pydantic.Field`
@@ -127,7 +128,8 @@ def _is_pure(factory: Any, depth: int) -> bool:
     if depth >= DEPTH_MAX:
         return False
     if type(factory) is types.FunctionType:  # such as `lambda: [Decimal(0)]`
-        code, scope = factory.__code__, vars(builtins) | factory.__globals__
+        code = factory.__code__
+        scope = vars(builtins) | factory.__globals__
         used = [scope[name] for name in code.co_names if name in scope]
         members = {name for each in used for name in getattr(each, "_member_names_", ())}
         return (

@@ -68,7 +68,8 @@ class Schema(Generic[T]):
 
 def generate(cls: type[T], fields: list[tuple[Field, FieldKind]], kinds_of: KindsOf) -> Schema[T]:
     """Generate and compile the functions of a class. `d` is the nesting depth of the object."""
-    name, build = cls.__name__, Builder(cls, fields, kinds_of)
+    name = cls.__name__
+    build = Builder(cls, fields, kinds_of)
     namespace: dict[str, Any] = {
         "cls": cls,
         "wrong_class": lambda value: wrong(name, name, value),

@@ -26,7 +26,8 @@ def _unchanged(value: Any, _depth: int) -> Any:
 
 def _check_all(item: FieldKind) -> Callable[[Collection[Any], int], None]:
     """Return a function that checks a collection, without a call per item for atoms."""
-    check_item, exact = item.check, item.exact
+    check_item = item.check
+    exact = item.exact
 
     def one_by_one(values: Collection[Any], depth: int) -> None:
         for each in values:
@@ -110,7 +111,8 @@ def deque_kind(item: FieldKind, where: str) -> FieldKind:
 
 
 def _items_kind(cls: type[Any], name: str, item: FieldKind, where: str) -> FieldKind:
-    check_items, unpack_items = _check_all(item), _unpack_all(item)
+    check_items = _check_all(item)
+    unpack_items = _unpack_all(item)
 
     def check(value: Any, depth: int) -> None:
         if not isinstance(value, cls):
@@ -200,11 +202,14 @@ def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
     """The kind of `dict[K, V]`: a map for str, int or bytes keys, otherwise a list of pairs."""
     name = f"dict[{key.name}, {item.name}]"
     plain = key.types in ((str,), (int,), (bytes,)) and key.pack is None
-    check_keys, check_items = _check_all(key), _check_all(item)
-    unpack_key, unpack_item = key.unpack, item.unpack
+    check_keys = _check_all(key)
+    check_items = _check_all(item)
+    unpack_key = key.unpack
+    unpack_item = item.unpack
     pack_key = key.pack or _unchanged
     has_atoms = key.exact is not None and item.exact is not None
-    key_types, item_types = {key.exact}, {item.exact}
+    key_types = {key.exact}
+    item_types = {item.exact}
 
     def check(value: object, depth: int) -> None:
         if not isinstance(value, dict):

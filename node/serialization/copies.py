@@ -10,8 +10,10 @@ from node.errors import MessageError
 from node.serialization.fields import ALWAYS_VALID, FieldKind
 
 _IMMUTABLE_FORMS = frozenset({"enum", "uuid", "decimal", "date", "timedelta"})
-_REF_CODE = 1  # as on the data lane, so no scalar has it
-_SURROGATES = "surrogatepass"  # like the size limits, valid Unicode is not required in a process
+# The data lane has the same extension code for an actor ref, so no scalar uses it.
+_REF_CODE = 1
+# Within one process, text need not be valid Unicode, just as no size limit applies.
+_SURROGATES = "surrogatepass"
 
 
 def unchanged_types(kind: FieldKind) -> frozenset[type]:

@@ -19,10 +19,14 @@ from node.errors import MessageError
 
 _SCRIPTS = ("__main__", "__mp_main__")
 
-_running: set[str] = set()  # the modules of the actor classes that were started
-_copies: dict[str, list[tuple[dict[str, Any], str, type]]] = {}  # by module
-_replaced: dict[str, list[tuple[dict[str, Any], str, type | None]]] = {}  # by the replacing module
-_releases: set[str] = set()  # the modules that have ever been in `_replaced`
+# These modules define an actor class that has been started.
+_running: set[str] = set()
+# The classes of each module that exists twice, each with its registry and its name there.
+_copies: dict[str, list[tuple[dict[str, Any], str, type]]] = {}
+# The registry entries that each module has replaced, so that they can be restored.
+_replaced: dict[str, list[tuple[dict[str, Any], str, type | None]]] = {}
+# These modules are in `_replaced`, or once were.
+_releases: set[str] = set()
 
 
 def qualified(cls: type) -> str:

@@ -26,7 +26,8 @@ LARGE_BYTES_MIN = 32 * 1024
 INT_MIN = -(2**63)
 INT_MAX = 2**64 - 1
 ANY_NAME = "any plain value"
-TYPE_KEY = "$type"  # names a class in JSON; not an identifier, so no field has this name
+# This key names a class in JSON. It is not an identifier, so no field has this name.
+TYPE_KEY = "$type"
 TUPLE_MARK = msgpack.ExtType(21, b"")
 """In an untyped value, a tuple is packed as a list that starts with this."""
 

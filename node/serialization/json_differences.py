@@ -29,7 +29,8 @@ def differences(stored: Any, again: Any, read: Any, key: str = "") -> Iterator[D
         yield from (Difference(name, is_gain=True) for name in again if name not in stored)
     elif type(stored) is list and type(again) is list and len(stored) == len(again):
         if isinstance(read, abc.Set):
-            stored, again = sorted(stored, key=repr), sorted(again, key=repr)
+            stored = sorted(stored, key=repr)
+            again = sorted(again, key=repr)
         is_parallel = isinstance(read, abc.Sequence) and len(read) == len(stored)
         for each in zip(stored, again, read if is_parallel else [None] * len(stored), strict=True):
             yield from differences(*each, key)

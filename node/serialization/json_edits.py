@@ -103,7 +103,9 @@ def check_times(value: object, given: bytes, stored: bytes) -> None:
 
 def _model_field(value: Any, written: Untyped, where: str, old: Any) -> Any:
     """Pack an edit of a field that pydantic may serialize; in the exact form, if possible."""
-    had, inner, shape = ABSENT, written.inner if written.is_plain else None, None
+    had = ABSENT
+    inner = written.inner if written.is_plain else None
+    shape = None
     if type(old) is bytes and unfolded(old, written, where):
         had, inner, shape = written.open_exact(old)
     elif old is not ABSENT and (found := unfolded(old, written, where)):
@@ -149,7 +151,8 @@ def _packed(value: Any, written: Any, where: str, old: Any) -> Any:
             )
         case ("datetime" | "date" | "uuid" | "decimal", str()) | ("timedelta", int() | float()):
             kind_at, parse = _EXTENSIONS[form]
-            kind, parsed = kind_at(where), parse(value)
+            kind = kind_at(where)
+            parsed = parse(value)
             kind.check(parsed, 0)
             return packed_as(kind, parsed)
         case "class", dict():
@@ -181,13 +184,15 @@ def _expected(written: Any) -> str:
 def _alternative(value: Any, written: Any, where: str, old: Any) -> Any:
     """Prefer the member that the old value had, and then the one that JSON itself suggests."""
     inner, had = (ABSENT, None) if old is ABSENT else concrete(old, written, where)[:2]
-    members, is_tagged = list(written.choices.items()), written.form == "tagged"
+    members = list(written.choices.items())
+    is_tagged = written.form == "tagged"
     members += [(list, ANY_TUPLE)] if had is ANY_TUPLE else []
     if is_tagged and isinstance(value, dict):
         tag = value.get(TYPE_KEY)
         members = [(key, of) for key, of in members if (key if of.form == "class" else None) == tag]
     if written.form == "union" and old is not ABSENT:  # its member may be a union again
-        inner, had = old, written.choices[wire_of(old)]
+        inner = old
+        had = written.choices[wire_of(old)]
     members.sort(key=lambda m: (m[1] is not had, SCALAR_WIRES.get(m[1].form) is not type(value)))
     errors = []
     for key, member in members:

@@ -120,7 +120,8 @@ def message(
         entry = Registration(name, {**scope, result.__name__: result} if local else None, entity_id)
         REGISTRATIONS[result] = entry
         if idempotency_key is not None:
-            KEYED[result] = REPEATED[result] = idempotency_key
+            KEYED[result] = idempotency_key
+            REPEATED[result] = idempotency_key
         elif read_only:
             READ_ONLY.add(result)
             REPEATED[result] = None
@@ -162,7 +163,8 @@ def _as_record(cls: Any) -> tuple[Any, Collection[str]]:
         inherited = getattr(cls, "__dataclass_params__", None)  # a subclass cannot differ
         members = [each for base in cls.__mro__ for each in vars(base).values()]
         caches = any(isinstance(each, functools.cached_property) for each in members)  # in __dict__
-        written, is_frozen = cls, inherited is None or inherited.frozen
+        written = cls
+        is_frozen = inherited is None or inherited.frozen
         cls = dataclasses.dataclass(frozen=is_frozen, slots=not caches)(cls)
         _repair_super(written, cls)
     return cls, cls.__dataclass_fields__

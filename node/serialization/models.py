@@ -12,9 +12,11 @@ from typing import Any
 
 from node.serialization.fields import FieldKind
 
-FIELDS_SET, EXTRA = "model_fields_set", "model_extra"
+FIELDS_SET = "model_fields_set"
+EXTRA = "model_extra"
 
-_INFO = ("no-info", "with-info")  # the types of a validator's function in a core schema
+# In pydantic's core schema, the function of a validator has one of these types.
+_INFO = ("no-info", "with-info")
 _USUAL_JSON = {
     "ser_json_bytes": "utf8",
     "ser_json_timedelta": "iso8601",
@@ -67,7 +69,8 @@ def dumped_names(cls: Any, former: Iterable[str] = ()) -> dict[str, str]:
 def by_alias(cls: Any, values: dict[str, Any]) -> dict[str, Any]:
     """Return the input that gives a model or a pydantic dataclass these field values."""
     arguments: dict[str, Any] = {}
-    config, infos = config_of(cls), infos_of(cls)
+    config = config_of(cls)
+    infos = infos_of(cls)
     for name, value in values.items():
         info = infos[name]
         alias = (
@@ -123,7 +126,8 @@ def _is_custom(function: Any) -> bool:
 
 
 def _nodes(schema: object) -> Iterator[dict[str, Any]]:
-    pending, seen = [schema], set()
+    pending = [schema]
+    seen = set()
     while pending:
         node = pending.pop()
         if isinstance(node, dict | list | tuple) and id(node) not in seen:

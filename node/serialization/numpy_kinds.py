@@ -14,7 +14,8 @@ import msgpack
 from node.errors import MessageError
 from node.serialization.fields import INT_MAX, INT_MIN, LARGE_BYTES_MIN, FieldKind, Large, wrong
 
-_ARRAY_KINDS = "biufcmMSU"  # the others hold pointers or nested fields
+# Only these kinds of dtype can be sent as bytes. The others hold pointers or nested fields.
+_ARRAY_KINDS = "biufcmMSU"
 _HEADER_BYTES_MAX = 1_024
 _NUMBERS: dict[str, type] = {"b": bool, "i": int, "u": int, "f": float}
 

@@ -12,7 +12,9 @@ from node.serialization.fields import DEPTH_MAX, too_deep
 from node.serialization.instances import attributes, set_attribute, set_field, shallow_copy
 from node.serialization.models import is_model
 
-_EXACT_KINDS = "biufSU"  # `item()` of a datetime64 can be a bare number of nanoseconds
+# `item()` keeps the meaning of these kinds of dtype. For a datetime64, it can return a bare number
+# of nanoseconds.
+_EXACT_KINDS = "biufSU"
 
 
 def is_equal(one: object, other: object) -> bool:
@@ -46,7 +48,8 @@ def try_without_numpy(value: Any) -> Any:
 
 def without_numpy(value: Any, depth: int = 0) -> Any:
     """Return a copy with plain scalars. Parts that have no numpy scalar are shared."""
-    numpy, cls = sys.modules.get("numpy"), type(value)
+    numpy = sys.modules.get("numpy")
+    cls = type(value)
     if numpy is None:
         return value
     if isinstance(value, numpy.generic):
@@ -55,7 +58,8 @@ def without_numpy(value: Any, depth: int = 0) -> Any:
     if depth > DEPTH_MAX:
         too_deep(cls.__name__)
     if isinstance(value, dict):
-        keys, items = _each(list(value), depth), _each(list(value.values()), depth)
+        keys = _each(list(value), depth)
+        items = _each(list(value.values()), depth)
         if keys is None and items is None:
             return value
         result = copy.copy(value)  # it may be of a subclass

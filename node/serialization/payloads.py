@@ -32,7 +32,8 @@ def require_wire_name(cls: type) -> str:
 
 def message_parts(message: object, *, large: bool = False) -> tuple[str, list[Any]]:
     """Return the wire name and packed fields. `large` marks large bytes for separate transfer."""
-    name, schema = require_wire_name(type(message)), schema_of(type(message))
+    name = require_wire_name(type(message))
+    schema = schema_of(type(message))
     return name, schema.pack_with_large(message) if large else schema.pack(message)
 
 

@@ -19,7 +19,8 @@ _TEXTS = ("str", "bytes", "datetime", "date", "timedelta", "uuid", "decimal")
 
 def kinds_within(roots: Iterable[FieldKind], schema_of: SchemaOf) -> Iterator[FieldKind]:
     """Yield some kinds and all that they consist of, with each class only once."""
-    pending, seen = list(roots), {None}
+    pending = list(roots)
+    seen = {None}
     for kind in pending:  # which grows meanwhile
         yield kind
         pending += kind.parts

@@ -32,11 +32,13 @@ class Registration:
     """The wire name and options of a message class."""
 
     name: str
-    scope: Mapping[str, object] | None  # the locals of the function that defined the class
+    # The locals of the function that defined the class, which its annotations may name.
+    scope: Mapping[str, object] | None
     entity_id: str | None = None
 
 
-REGISTRATIONS: dict[type, Registration] = {}  # only `@message` writes it
+# Only `@message` writes to this table.
+REGISTRATIONS: dict[type, Registration] = {}
 CALLS: set[type] = set()
 """The message classes that were generated for methods."""
 

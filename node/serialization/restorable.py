@@ -30,7 +30,8 @@ logger = logging.getLogger(__name__)
 
 _SCALARS = frozenset({type(None), bool, int, float, str, bytes})
 _flatten = chain.from_iterable
-_logged_as_shared: set[str] = set()  # names of classes
+# The names of the classes for which a shared instance has been logged.
+_logged_as_shared: set[str] = set()
 
 
 class DefaultDictError(MessageError):
@@ -235,7 +236,9 @@ def _cached_by_model(cls: Any) -> list[str]:
 
 def _dataclass_parts(cls: Any) -> _Parts:
     names = [field.name for field in dataclasses.fields(cls)]
-    known, has_dict, slots = frozenset(names), bool(cls.__dictoffset__), slots_of(cls).keys()
+    known = frozenset(names)
+    has_dict = bool(cls.__dictoffset__)
+    slots = slots_of(cls).keys()
     is_plain = has_dict and not slots and not managed_fields(cls)
     has_room = has_dict or slots != known
 

@@ -53,13 +53,16 @@ def enum_kind(cls: type[enum.Enum], where: str) -> FieldKind:
     by_wire: dict[Any, enum.Enum]
     wire: type
     if all(type(value) is str for value in values):
-        wire, source = str, "_value_"
+        wire = str
+        source = "_value_"
         by_wire = {member._value_: member for member in cls}
     elif all(type(value) is int and INT_MIN <= value <= INT_MAX for value in values):
-        wire, source = int, "_value_"
+        wire = int
+        source = "_value_"
         by_wire = {member._value_: member for member in cls}
     else:
-        wire, source = str, "_name_"
+        wire = str
+        source = "_name_"
         by_wire = dict(cls.__members__)
 
     def check(value: object, _depth: int) -> None:

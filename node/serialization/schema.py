@@ -76,11 +76,13 @@ logger = logging.getLogger(__name__)
 # Large bytes are the exception: they are packed as `Large`.
 _SAME_ON_THE_WIRE = ((int,), (str,), (bytes,), (bool,), (type(None),))
 
-_VERSIONS_NESTED_MAX = 8  # of one generic class, as in Page[Page[int]]
+# One generic class can be nested in itself this often, as in `Page[Page[int]]`.
+_VERSIONS_NESTED_MAX = 8
 
 _ATOMS = fields.ALWAYS_VALID | {int}
 
-_compiled: dict[Any, Schema[Any]] = {}  # by class, with its type arguments if it has any
+# The key is a class, with its type arguments if it has any.
+_compiled: dict[Any, Schema[Any]] = {}
 
 
 def schema_of(cls: type[T]) -> Schema[T]:
@@ -130,7 +132,8 @@ class _Answers(dict[type, ValueSchema]):
 
 def _copying(schema: ValueSchema) -> Callable[[Any], Any]:
     """Return `accept_locally` for a method, whose caller gets the same reply wherever it runs."""
-    accept, unchanged = schema.accept_locally or schema.accept, unchanged_types(schema.kind)
+    accept = schema.accept_locally or schema.accept
+    unchanged = unchanged_types(schema.kind)
 
     def copy(value: object) -> object:
         value = accept(value)
@@ -154,7 +157,8 @@ def value_schema(
 
 
 def _value_schema(kind: FieldKind, where: str) -> ValueSchema:
-    pack, accept = _at_top(kind.pack), _accepting(kind)
+    pack = _at_top(kind.pack)
+    accept = _accepting(kind)
     is_flat = kind.inline is not None and kind.pack is None
     takes_any = kind.name == ANY_NAME
     return ValueSchema(
@@ -269,7 +273,8 @@ class _Compiler:
         known = _compiled.get(cls)
         if known is not None:
             return known
-        result = _compiled[cls] = generate(get_origin(cls) or cls, self.field_kinds(cls), _kinds_of)
+        result = generate(get_origin(cls) or cls, self.field_kinds(cls), _kinds_of)
+        _compiled[cls] = result
         return result
 
     def field_kinds(self, record: Any) -> list[tuple[Field, FieldKind]]:
@@ -302,10 +307,8 @@ class _Compiler:
 
     def _bindings(self, record: Any) -> Mapping[str, Bindings]:
         """Return, for each field, the type arguments of the class that declares it."""
-        by_class, found = (
-            bindings_by_class(record, self._argument),
-            defaultdict[str, Bindings](dict),
-        )
+        by_class = bindings_by_class(record, self._argument)
+        found = defaultdict[str, Bindings](dict)
         for cls, bindings in by_class.items():  # bases first
             is_flat = is_typed_dict(cls)  # it repeats the annotations of its bases
             for name in own_annotations(cls) if any(by_class.values()) else ():
@@ -352,7 +355,8 @@ class _Compiler:
     def _has_init_false(self, annotation: Any, seen: set[type]) -> bool:
         """Release 0.2 stored such a dataclass in a model in its JSON form, so that form stays."""
         annotation = _underlying(annotation)
-        cls, parts = get_origin(annotation) or annotation, [*get_args(annotation)]
+        cls = get_origin(annotation) or annotation
+        parts = [*get_args(annotation)]
         if isinstance(cls, type) and cls not in seen and not is_model(cls):
             seen.add(cls)
             if is_record(cls) and not all(field.is_argument for field in fields_of(cls)):
@@ -365,7 +369,8 @@ class _Compiler:
         return self.kind(self._expand(self._resolve(annotation, module, where), {}), where)
 
     def answer_kind(self, cls: type) -> FieldKind:
-        where, declared = f"answer to {cls.__name__}", answer_annotation(cls)
+        where = f"answer to {cls.__name__}"
+        declared = answer_annotation(cls)
         if declared is None:
             return fields.any_kind(where)
         by_class = bindings_by_class(cls, self._argument)
@@ -449,12 +454,14 @@ class _Compiler:
         return self._typed_dict(record, where) if is_typed_dict(cls) else None
 
     def _typed_dict(self, record: Any, where: str) -> FieldKind:
-        cls, outer = get_origin(record) or record, reversed(self._in_progress)
+        cls = get_origin(record) or record
+        outer = reversed(self._in_progress)
         if record in takewhile(lambda each: is_typed_dict(get_origin(each) or each), outer):
             raise MessageError(f"{where}: {cls.__name__} contains itself; make it a dataclass")
         self._enter(record)
         try:
-            hints, bindings = _hints(cls, self._scope), self._bindings(record)
+            hints = _hints(cls, self._scope)
+            bindings = self._bindings(record)
             keys = {key: unqualified(cls, key, hint) for key, hint in hints.items()}
             kinds = {
                 key: self.kind(self._expand(of, bindings[key]), f"{cls.__name__}.{key}")
@@ -533,7 +540,8 @@ class _ExactCompiler(_Compiler):
         self._model = model
 
     def kind(self, annotation: Any, where: str) -> FieldKind:
-        origin, args = get_origin(annotation), get_args(annotation)
+        origin = get_origin(annotation)
+        args = get_args(annotation)
         if origin in (Sequence, MutableSequence, Mapping, MutableMapping):
             annotation = types.GenericAlias(list if len(args) == 1 else dict, args)
         try:

@@ -26,7 +26,8 @@ Values = dict[str, Any]
 KindsOf = Callable[[Any], list[FieldKind]]
 """Returns the kinds of the fields of a nested record class."""
 
-_Saved = list[tuple[Any, Any]]  # mutable objects, each with a shallow copy of its content
+# Each mutable object is paired with a shallow copy of its content.
+_Saved = list[tuple[Any, Any]]
 
 ATOMS = ALWAYS_VALID | {int}
 _MODEL_STATE = ("__pydantic_fields_set__", "__pydantic_extra__")
@@ -70,7 +71,8 @@ class SentValues:
             if found.get(name, ABSENT) is not value
             or (name in self._saved and any(map(_is_modified, self._saved[name])))
         ]
-        kept, was_modified = changed, False
+        kept = changed
+        was_modified = False
         while refused := [
             name for name in kept if not self._is_same(name, found.get(name, ABSENT))
         ]:
@@ -89,7 +91,8 @@ class SentValues:
     def _forms_of(self, name: str) -> list[bytes]:
         """Return the serialized forms that count as the value that arrived."""
         if name not in self._forms:
-            forms = self._forms[name] = []
+            forms = []
+            self._forms[name] = forms
             with contextlib.suppress(Exception):  # then no other value is kept
                 if name in self._packed:
                     forms.append(_dumps(self._packed[name]))
@@ -114,7 +117,9 @@ class SentValues:
 
     def _with_sorted_sets(self, packed: Any, kind: FieldKind) -> Any:
         """Equal sets can be packed in different orders."""
-        form, parts, inner = kind.form, kind.parts, self._with_sorted_sets
+        form = kind.form
+        parts = kind.parts
+        inner = self._with_sorted_sets
         if type(packed) not in (list, dict) or form in ("any", "adapted"):
             return packed
         if form == "union":
@@ -152,7 +157,8 @@ def _save(root: object) -> _Saved:
     pending = [root]
     while pending:
         value = pending.pop()
-        content = parts = _content(value)
+        content = _content(value)
+        parts = content
         if content is not None:
             saved.append((value, content))
         if type(content) is dict:
@@ -190,7 +196,8 @@ def _is_modified(entry: tuple[Any, Any]) -> bool:
         return bool(layouts[0] != layouts[1] or value.tobytes() != before.tobytes())
     now = _content(value)
     if type(before) is dict:
-        now, before = now.values(), before.values()
+        now = now.values()
+        before = before.values()
     return len(now) != len(before) or any(map(operator.is_not, now, before))
 
 

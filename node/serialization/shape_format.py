@@ -49,7 +49,9 @@ SchemaOf = Callable[[type], Schema[Any]]
 FORMAT = 1
 SHAPE_BYTES_MAX = 1024 * 1024
 _TYPE_DEPTH_MAX = 4 * DEPTH_MAX
-_JSON_FIELDS, _ROOT = ":json", ":root"  # no identifiers
+# These two names are not identifiers, so no class or field has them.
+_JSON_FIELDS = ":json"
+_ROOT = ":root"
 
 # How each form appears after msgpack has read it; an int is the code of an extension.
 SCALAR_WIRES: dict[str, type | int] = {
@@ -80,9 +82,11 @@ class ShapeCache(dict[type | ValueSchema, bytes]):
     def __missing__(self, target: type | ValueSchema) -> bytes:
         describer = Describer(self._schema_of)
         if isinstance(target, ValueSchema):
-            name, root = target.name, describer.type_of(target.kind)
+            name = target.name
+            root = describer.type_of(target.kind)
         else:
-            name, root = target.__name__, describer.index_of(target)
+            name = target.__name__
+            root = describer.index_of(target)
         try:
             data: bytes = msgpack.packb([FORMAT, root, describer.definitions])
         except (TypeError, ValueError, OverflowError) as error:
@@ -131,7 +135,8 @@ class Describer:
         if record in self.indexes:
             return self.indexes[record]
         cls = get_origin(record) or record
-        index = self.indexes[record] = len(self.definitions)
+        index = len(self.definitions)
+        self.indexes[record] = index
         definition: list[Any] = []
         self.definitions.append(definition)  # before its fields, which may refer to it
         if issubclass(cls, enum.Enum):
@@ -207,7 +212,9 @@ class WrittenType:
     form: str
     wires: tuple[type | int, ...]
     parts: tuple[WrittenType, ...] = ()
-    choices: dict[Any, Any] | None = None  # by msgpack type, tag or packed value
+    # The alternatives of a union by msgpack type or tag, and those of a literal or enum by packed
+    # value. A `TypedDict` has the type of each key here.
+    choices: dict[Any, Any] | None = None
 
 
 @dataclass(slots=True, eq=False)
@@ -219,10 +226,14 @@ class Definition(WrittenType):
     is_strict: bool = False
     field_names: tuple[str, ...] = ()
     former: dict[str, str | None] = field(default_factory=dict)
-    defaults: dict[str, object] = field(default_factory=dict)  # packed; only if `is_strict`
-    optional: tuple[str, ...] = ()  # the fields that even a strict reader may drop
-    is_root: bool = False  # a `RootModel`
-    classes: Sequence[Definition] = ()  # all of its shape
+    # The writer's packed defaults, by field. They are parsed only if `is_strict`.
+    defaults: dict[str, object] = field(default_factory=dict)
+    # Even a strict reader may drop these fields.
+    optional: tuple[str, ...] = ()
+    # Whether the class is a pydantic `RootModel`.
+    is_root: bool = False
+    # All classes of the shape that contains this definition.
+    classes: Sequence[Definition] = ()
     plans: dict[type, tuple[list[int | None], list[int]]] = field(default_factory=dict)
 
 
@@ -231,12 +242,16 @@ class Untyped(WrittenType):
     """The type "any" in a parsed shape, which may stand for a field that pydantic serializes."""
 
     is_strict: bool = False
-    classes: Sequence[Definition] = ()  # all of its shape
+    # All classes of the shape that contains this type.
+    classes: Sequence[Definition] = ()
     is_of_model: bool = False
-    inner: WrittenType | None = None  # see `Describer.json_type_of`
+    # The type of what the model's field holds, as `Describer.json_type_of` wrote it.
+    inner: WrittenType | None = None
     is_plain: bool = False
-    is_unchanged: dict[object, bool] = field(default_factory=dict)  # a cache, by local field
-    _exact: tuple[bytes, WrittenType] | None = None  # the last that was parsed
+    # This caches, for each local field, whether it still has the writer's type.
+    is_unchanged: dict[object, bool] = field(default_factory=dict)
+    # The last shape that `open_exact` has parsed, and the result.
+    _exact: tuple[bytes, WrittenType] | None = None
 
     def undescribed(self) -> Untyped:
         """Return the type of a part of its value."""
@@ -255,13 +270,15 @@ class Untyped(WrittenType):
             return packed, self.inner, None
         exact = self._exact
         if exact is None or exact[0] != shape:
-            exact = self._exact = shape, parse_shape(shape, self.is_strict, self.classes)
+            exact = shape, parse_shape(shape, self.is_strict, self.classes)
+            self._exact = exact
         return packed, exact[1], shape
 
 
 ANY = WrittenType("any", ())
 NAMED = {"any": ANY, **{form: WrittenType(form, (wire,)) for form, wire in SCALAR_WIRES.items()}}
-NAMED["float"].wires = (float, int)  # a float field packs an int as it is
+# A float field packs an int as it is.
+NAMED["float"].wires = (float, int)
 ANY_TUPLE = WrittenType("tuple", (list,), (ANY,))
 ANY.choices = {
     **{wire: NAMED[form] for form, wire in SCALAR_WIRES.items() if isinstance(wire, type)},
@@ -313,7 +330,8 @@ def _attach_json_fields(definitions: list[Definition], untyped: Untyped) -> None
         model.is_root = _ROOT in json.former
         parts = dict(zip(model.field_names, model.parts, strict=True))
         for name in [name for name, part in parts.items() if part is untyped]:
-            part = parts[name] = untyped.undescribed()
+            part = untyped.undescribed()
+            parts[name] = part
             part.is_of_model = True
             part.inner = inner.get(name)
             part.is_plain = name in inner and name not in json.former
@@ -397,7 +415,8 @@ def adds_only_descriptions(old: bytes, new: bytes) -> bool:
 def outline(root: WrittenType, *, with_inner: bool = True) -> list[object]:
     """Return something that is equal for two types if they have the same names and structure."""
     found: list[object] = []
-    pending, seen = [root], set()
+    pending = [root]
+    seen = set()
     for each in pending:  # which grows meanwhile
         choices = {} if each.form == "any" else each.choices or {}
         found.append((each.form, len(each.parts), [*choices], getattr(each, "name", "")))

@@ -10,7 +10,8 @@ import functools
 
 import msgpack
 
-_pack = msgpack.Packer().pack  # it calls no Python code, so threads can share it
+# This packer calls no Python code, so threads can share it.
+_pack = msgpack.Packer().pack
 
 
 @functools.lru_cache(maxsize=256)  # the calls of a method with automatic keys have the same note

@@ -120,7 +120,8 @@ class ShapeReader:
         found = same or [member for member in found if member.form == form] or found
         if len(found) != 1:
             raise _retyped(where, written, kind)
-        local, count = found[0], len(value)
+        local = found[0]
+        count = len(value)
         sources = written.parts if written.form == "fixed" else written.parts * count
         targets = local.parts if local.form == "fixed" else (local.parts or (local,)) * count
         if len(sources) != count:
@@ -179,9 +180,11 @@ class ShapeReader:
         if len(values) != len(written.parts):
             corrupt(cls.__name__)
         schema: Any = self.schema_of(cls)
-        name, plan = cls.__name__, written.plans.get(cls)
+        name = cls.__name__
+        plan = written.plans.get(cls)
         if plan is None:
-            plan = written.plans[cls] = self.match_fields(written, cls)
+            plan = self.match_fields(written, cls)
+            written.plans[cls] = plan
         positions, unknown = plan
         for position in unknown:
             stored = written.field_names[position]
@@ -262,7 +265,8 @@ def concrete(value: Any, written: WrittenType, where: str) -> tuple[Any, Any, bo
         if written.form == "tagged":
             if type(value) is not list or len(value) != 2 or type(value[0]) is not str:
                 corrupt(where)
-            (key, value), is_tagged = value, True
+            (key, value) = value
+            is_tagged = True
         elif written.form == "literal":
             key = (key, value) if type(value) in _LITERALS else None
         assert written.choices is not None

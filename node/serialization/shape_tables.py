@@ -12,7 +12,8 @@ from node.serialization.shapes import Shape
 
 SHAPES_MAX = 4096
 TABLE_BYTES_MAX = 2 * 1024 * 1024
-CHUNK_BYTES_MAX = 32 * 1024  # fits the smallest frame that a member can be configured with
+# A chunk fits the smallest frame that a member can be configured with.
+CHUNK_BYTES_MAX = 32 * 1024
 
 
 class SentShapes:
@@ -33,7 +34,8 @@ class SentShapes:
         if len(self.numbers) >= SHAPES_MAX or self._bytes + size > TABLE_BYTES_MAX:
             return []
         self._bytes += size
-        number = self.numbers[shape] = len(self.numbers)
+        number = len(self.numbers)
+        self.numbers[shape] = number
         return [
             (number, shape[start : start + CHUNK_BYTES_MAX], start + CHUNK_BYTES_MAX >= size)
             for start in range(0, size, CHUNK_BYTES_MAX)

@@ -57,7 +57,9 @@ SHAPES: dict[type | ValueSchema, bytes] = ShapeCache(schema_of)
 
 def describe_stored(cls: type, *, always_noted: bool = False) -> bytes:
     """Return the shape with its defaults, so that a reader can tell which fields were not used."""
-    shape, describer, defaults = SHAPES[cls], Describer(schema_of), []
+    shape = SHAPES[cls]
+    describer = Describer(schema_of)
+    defaults = []
     describer.index_of(cls)
     for each, index in describer.indexes.items():
         for local, kind in () if isinstance(each, enum.EnumType) else schema_of(each).fields:

@@ -92,7 +92,8 @@ class UndescribedReader:
                 e for e in members if e.form in ("class", "adapted") and e.name not in others
             ]
             members = tuple(named or renamed)
-        found, errors = [], []
+        found = []
+        errors = []
         own = type(value)  # like pydantic, keep a list a list
         for each in sorted(
             members, key=lambda m: (m.form != "class", m.exact is not own, own not in m.types)
@@ -151,7 +152,8 @@ class UndescribedReader:
         return [each for each in self.written.classes if is_object and _keys(each) >= {*value}]  # type: ignore[misc]
 
     def _record(self, value: Any, kind: FieldKind, where: str, depth: int) -> Any:
-        cls, schema = kind.types[0], self.reader.schema_of(kind.record)
+        cls = kind.types[0]
+        schema = self.reader.schema_of(kind.record)
         whole = self.field.of_class(kind.record)
         namesakes = [each for each in self.written.classes if each.name == kind.name]
         known = next((e for e in self._writers(value) if e in namesakes), None)
@@ -198,10 +200,8 @@ class UndescribedReader:
         self, value: dict[str, Any], kind: FieldKind, known: Definition | None
     ) -> dict[str, Any]:
         """Apply the rules for changed classes, and return the JSON under the local names."""
-        keys, types = (
-            [*value],
-            dict(zip(known.field_names, known.parts, strict=True)) if known else {},
-        )
+        keys = [*value]
+        types = dict(zip(known.field_names, known.parts, strict=True)) if known else {}
         written = Definition("class", (), field_names=(*keys,), is_strict=self.written.is_strict)
         if known:  # a field that it excludes is not missing
             written.former = dict.fromkeys(types.keys() - keys) | known.former
@@ -227,7 +227,8 @@ class UndescribedReader:
 
         The result must serialize to what was stored.
         """
-        schema, whole = self.reader.schema_of(kind.record), self.field.of_class(kind.record)
+        schema = self.reader.schema_of(kind.record)
+        whole = self.field.of_class(kind.record)
         dumped = {name: key for key, name in dumped_names(kind.types[0]).items()}
         nested = {f.name for f, part in schema.fields if self.field.has_records(part)} & read.keys()
         raw = {dumped.get(k, k): item for k, item in stored.items() if k not in {*nested, EXTRA}}

@@ -33,12 +33,14 @@ def path_to(part: object, state: object) -> str:
 
 def path_of_mismatch(state: object, kind: FieldKind) -> str:
     """Return the place of the innermost value that fails the check of its type."""
-    path, value = ROOT, state
+    path = ROOT
+    value = state
     for _ in range(DEPTH_MAX):
         for step, item, part in _typed_parts(value, kind):
             if not _passes(item, part):
                 path += step
-                value, kind = item, part
+                value = item
+                kind = part
                 break
         else:
             break
