@@ -64,10 +64,7 @@ def expanded(
     if origin in within or isinstance(annotation, typing.ForwardRef) or annotation is Final:
         return Any
     if isinstance(annotation, TypeVar):
-        if annotation in bindings:
-            return bindings[annotation]
-        allowed = _union(annotation.__constraints__ or (annotation.__bound__ or Any,))
-        return expanded(resolve(allowed, annotation.__module__), {}, resolve, (*within, annotation))
+        return _expanded_variable(annotation, bindings, resolve, within)
     if type(origin).__name__ == "TypeAliasType":  # of `typing` or `typing_extensions`
         given = dict(zip(origin.__type_params__, map(expand, args), strict=False))
         if len(within) >= DEPTH_MAX:
@@ -86,13 +83,33 @@ def expanded(
     if annotation is LiteralString:
         return str
     if isinstance(origin, type) and origin in _COLLECTIONS:
-        item = expand(args[0]) if args else Any
-        return _union(
-            tuple(
-                types.GenericAlias(cls, (item, ...) if cls is tuple else item)
-                for cls in _COLLECTIONS[origin]
-            )
-        )
+        return _concrete_collections(origin, expand(args[0]) if args else Any)
+    return _with_expanded_arguments(annotation, expand)
+
+
+def _expanded_variable(
+    variable: Any, bindings: Bindings, resolve: Callable[[Any, str], Any], within: tuple[Any, ...]
+) -> Any:
+    """A type variable without a value stands for all that its constraints or its bound allow."""
+    if variable in bindings:
+        return bindings[variable]
+    allowed = _union(variable.__constraints__ or (variable.__bound__ or Any,))
+    return expanded(resolve(allowed, variable.__module__), {}, resolve, (*within, variable))
+
+
+def _concrete_collections(abstract: type, item: Any) -> Any:
+    """Turn `Sequence` and `int` into `list[int] | tuple[int, ...]`, for example."""
+    members = (
+        types.GenericAlias(cls, (item, ...) if cls is tuple else item)
+        for cls in _COLLECTIONS[abstract]
+    )
+    return _union(tuple(members))
+
+
+def _with_expanded_arguments(annotation: Any, expand: Callable[[Any], Any]) -> Any:
+    origin = get_origin(annotation) or annotation
+    args = get_args(annotation)
+    # The arguments of a literal are values, and those of an actor ref are not serialized.
     is_opaque = origin is Literal or (isinstance(origin, type) and issubclass(origin, Extension))
     parts = args if is_opaque else tuple(map(expand, args))
     if all(new is old for new, old in zip(parts, args, strict=True)):

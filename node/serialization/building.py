@@ -63,6 +63,7 @@ class Builder:
         self._is_tuple = is_named_tuple(cls)
         self._init_vars = _init_vars(cls)
         self._hook = _hook_of(cls, fields, self._init_vars)
+        # Whether an instance can hold attributes besides its fields.
         self._has_room = bool(cls.__dictoffset__ or slots_of(cls).keys() - self._names)
         self._has_warned = False
         self._draft = _draft_of(cls, fields, self._init_vars)
@@ -151,34 +152,30 @@ class Builder:
         were_set = set(values[_FIELDS_SET]) if self._is_model else None
         record = blank(self._cls) if self._runs_constructor else self._filled(values)
         sent.save()
-        doubt = self._run_hook(record, values)
+        failure = self._run_hook(record, values)
         was_reassigned, was_modified = sent.settle(_read_fields(record, sent.values))
         unsent = values.keys() - sent.values.keys() - {_FIELDS_SET}
         if not unsent and not self._has_room:
-            doubt = ""  # it has nothing to derive
+            failure = ""  # The hook has nothing to derive, so its failure loses nothing.
         derives = bool(unsent) or (self._has_room and _has_derived(record, values))
-        if was_reassigned and (derives or doubt):
+        if was_reassigned and (derives or failure):
             # What it derived came from values that it had converted a second time.
             values |= sent.values
             record = self._filled(values)
             sent.save()
-            doubt = self._run_pinned(record, values, sent.values)
+            failure = self._run_pinned(record, values, sent.values)
             _, was_modified = sent.settle(sent.values)
         if was_reassigned:
-            for name, value in _read_fields(record, sent.values).items():
-                if value is not sent.values[name]:
-                    set_field(record, name, sent.values[name])
+            _restore_fields(record, sent.values)
         if self._is_model:
             set_field(record, _FIELDS_SET, were_set)
-        if doubt:
-            for name, value in values.items():
-                if name in unsent and value is not ABSENT and not hasattr(record, name):
-                    set_field(record, name, value)
+        if failure:
+            _fill_unset(record, values, unsent)
+            self._warn(failure)
         elif derives and was_modified:
-            doubt = "its hook modifies a field in place"
+            self._warn("its hook modifies a field in place")
         elif derives and self._init_vars:
-            doubt = f"its InitVar {next(iter(self._init_vars))} is not sent"
-        self._warn(doubt)
+            self._warn(f"its InitVar {next(iter(self._init_vars))} is not sent")
         return record
 
     def _run_pinned(self, record: object, values: Values, sent: Values) -> str:
@@ -286,6 +283,20 @@ def arguments_of(cls: Any, fields: list[Field]) -> tuple[list[str], list[str]]:
     if has_generated_init(cls) or named >= {each.name for each in fields}:
         return [], [each.name for each in fields if each.name in named]
     return [f.name for f in fields if not f.by_keyword], [f.name for f in fields if f.by_keyword]
+
+
+def _restore_fields(record: object, sent: Values) -> None:
+    """Undo a hook's assignments to the fields that were sent."""
+    for name, value in _read_fields(record, sent).items():
+        if value is not sent[name]:
+            set_field(record, name, sent[name])
+
+
+def _fill_unset(record: object, values: Values, unsent: set[str]) -> None:
+    """Give their defaults to the unsent fields that a failed hook has not reached."""
+    for name, value in values.items():
+        if name in unsent and value is not ABSENT and not hasattr(record, name):
+            set_field(record, name, value)
 
 
 def _has_derived(record: object, values: Values) -> bool:

@@ -128,16 +128,7 @@ def _is_pure(factory: Any, depth: int) -> bool:
     if depth >= DEPTH_MAX:
         return False
     if type(factory) is types.FunctionType:  # such as `lambda: [Decimal(0)]`
-        code = factory.__code__
-        scope = vars(builtins) | factory.__globals__
-        used = [scope[name] for name in code.co_names if name in scope]
-        members = {name for each in used for name in getattr(each, "_member_names_", ())}
-        return (
-            not (code.co_argcount or code.co_freevars)
-            and not any(type(each) is types.CodeType for each in code.co_consts)
-            and all(name in scope or name in members for name in code.co_names)
-            and all(isinstance(each, type) and _is_pure(each, depth + 1) for each in used)
-        )
+        return _is_pure_function(factory, depth)
     if not isinstance(factory, type):
         return False
     if is_record(factory):
@@ -146,3 +137,18 @@ def _is_pure(factory: Any, depth: int) -> bool:
         )
     is_standard = factory.__module__ in ("builtins", "decimal", "datetime")
     return issubclass(factory, enum.Enum) or (is_standard and factory.__name__ in _PURE)
+
+
+def _is_pure_function(function: types.FunctionType, depth: int) -> bool:
+    """Return whether a function names nothing but pure classes and the members of enums."""
+    code = function.__code__
+    scope = vars(builtins) | function.__globals__
+    used = [scope[name] for name in code.co_names if name in scope]
+    enum_members = {name for each in used for name in getattr(each, "_member_names_", ())}
+    if code.co_argcount or code.co_freevars:
+        return False
+    if any(type(each) is types.CodeType for each in code.co_consts):
+        return False  # Nested code has names of its own.
+    if not all(name in scope or name in enum_members for name in code.co_names):
+        return False
+    return all(isinstance(each, type) and _is_pure(each, depth + 1) for each in used)

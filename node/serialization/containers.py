@@ -13,6 +13,7 @@ from node.serialization.fields import (
     DEPTH_MAX,
     INT_MAX,
     INT_MIN,
+    Check,
     Convert,
     FieldKind,
     too_deep,
@@ -201,15 +202,8 @@ def _wrong_length(where: str, name: str, value: object) -> NoReturn:
 def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
     """The kind of `dict[K, V]`: a map for str, int or bytes keys, otherwise a list of pairs."""
     name = f"dict[{key.name}, {item.name}]"
-    plain = key.types in ((str,), (int,), (bytes,)) and key.pack is None
     check_keys = _check_all(key)
     check_items = _check_all(item)
-    unpack_key = key.unpack
-    unpack_item = item.unpack
-    pack_key = key.pack or _unchanged
-    has_atoms = key.exact is not None and item.exact is not None
-    key_types = {key.exact}
-    item_types = {item.exact}
 
     def check(value: object, depth: int) -> None:
         if not isinstance(value, dict):
@@ -219,15 +213,23 @@ def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
         check_keys(value.keys(), depth + 1)
         check_items(value.values(), depth + 1)
 
-    def packing(*, large: bool) -> Convert:
-        pack_item = item.packing(large=large) or _unchanged
-        if plain:
-            return lambda value, depth: {k: pack_item(v, depth + 1) for k, v in value.items()}
-        return lambda value, depth: [
-            [pack_key(k, depth + 1), pack_item(v, depth + 1)] for k, v in value.items()
-        ]
+    if key.types in ((str,), (int,), (bytes,)) and key.pack is None:
+        return _map_kind(name, key, item, check, where)
+    return _pairs_kind(name, key, item, check, where)
 
-    def unpack_map(value: object, depth: int) -> dict[Any, Any]:
+
+def _map_kind(name: str, key: FieldKind, item: FieldKind, check: Check, where: str) -> FieldKind:
+    """The kind of a dict whose keys msgpack takes as they are."""
+    unpack_key = key.unpack
+    unpack_item = item.unpack
+    has_atoms = key.exact is not None and item.exact is not None
+    key_types = {key.exact}
+    item_types = {item.exact}
+
+    def packing(pack_item: Convert) -> Convert:
+        return lambda value, depth: {k: pack_item(v, depth + 1) for k, v in value.items()}
+
+    def unpack(value: object, depth: int) -> dict[Any, Any]:
         if type(value) is not dict:
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
@@ -240,7 +242,32 @@ def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
             return value
         return {unpack_key(k, depth + 1): unpack_item(v, depth + 1) for k, v in value.items()}
 
-    def unpack_pairs(value: object, depth: int) -> dict[Any, Any]:
+    return FieldKind(
+        name,
+        (dict,),
+        (dict,),
+        check,
+        unpack,
+        None if item.pack is None else packing(item.pack),
+        pack_large=None if item.pack_large is None else packing(item.pack_large),
+        tag="[dict]",
+        form="map",
+        parts=(key, item),
+    )
+
+
+def _pairs_kind(name: str, key: FieldKind, item: FieldKind, check: Check, where: str) -> FieldKind:
+    """The kind of a dict that is packed as `[[key, value], ...]`."""
+    pack_key = key.pack or _unchanged
+    unpack_key = key.unpack
+    unpack_item = item.unpack
+
+    def packing(pack_item: Convert) -> Convert:
+        return lambda value, depth: [
+            [pack_key(k, depth + 1), pack_item(v, depth + 1)] for k, v in value.items()
+        ]
+
+    def unpack(value: object, depth: int) -> dict[Any, Any]:
         if type(value) is not list:
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
@@ -256,13 +283,13 @@ def dict_kind(key: FieldKind, item: FieldKind, where: str) -> FieldKind:
     return FieldKind(
         name,
         (dict,),
-        (dict,) if plain else (list,),
+        (list,),
         check,
-        unpack_map if plain else unpack_pairs,
-        None if plain and item.pack is None else packing(large=False),
-        pack_large=None if item.pack_large is None else packing(large=True),
+        unpack,
+        packing(item.pack or _unchanged),
+        pack_large=None if item.pack_large is None else packing(item.pack_large),
         tag="[dict]",
-        form="map" if plain else "pairs",
+        form="pairs",
         parts=(key, item),
     )
 

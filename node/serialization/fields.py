@@ -63,40 +63,45 @@ Convert = Callable[[Any, int], Any]
 
 @dataclass(frozen=True, slots=True)
 class FieldKind:
-    """The functions and metadata for one annotated type. Functions take (value, depth).
+    """The functions and metadata for one annotated type. Functions take (value, depth)."""
 
-    - `types`, `wires`: the types of a value in memory and on the wire (an int is an extension
-    code).
-    - `pack`: None if the value needs no conversion.
-    - `pack_large`: `pack` with large bytes wrapped; None if the type cannot hold any.
-    - `inline`: an expression over `{v}` that is true for valid values that need no conversion.
-    - `inline_pack`, `inline_large`: the pack functions as expressions. `{v}` must be evaluated
-      first, because it binds `x`; `{f}` is the function.
-    - `exact`: a type whose direct instances are all valid as they are (ints: within 64 bits).
-    - `record`: of a nested class, what `schema_of` takes: the class with its type arguments.
-    - `adapted`: the `adapted.Adapted` of a type that pydantic serializes.
-    - `tag`: distinguishes this kind from other list-valued members of a union.
-    - `form`, `parts` (items, keys or union members), `values` (of a literal; the record
-      classes in an adapted type): used by `shapes` and fingerprints.
-    """
-
+    # Errors call the type by this name.
     name: str
+    # A value has one of these types in memory.
     types: tuple[type, ...]
+    # A packed value has one of these types. An int is the code of a msgpack extension.
     wires: tuple[type | int, ...]
     check: Check
     unpack: Convert
+    # This is None if a value needs no conversion.
     pack: Convert | None = None
+    # This expression over `{v}` is true for valid values that need no conversion.
     inline: str | None = None
+    # This is `pack` with large bytes wrapped, or None if the type cannot hold any.
     pack_large: Convert | None = None
+    # These are the two pack functions as expressions, in which `{f}` is the function. They must
+    # evaluate `{v}` first, because it binds `x`.
     inline_pack: str | None = None
     inline_large: str | None = None
+    # All direct instances of this type are valid as they are, except for an int beyond 64 bits.
     exact: type | None = None
+    # The tag distinguishes this kind from the other members of a union that are packed as lists.
     tag: str | None = None
+    # Code that walks a type dispatches on its form. The package's overview lists the forms.
     form: str = field(kw_only=True)
+    # These are the kinds of a collection's keys and items, or of a union's members.
     parts: tuple[FieldKind, ...] = ()
+    # A literal has its values here, a `TypedDict` its pairs of `(key, is_required)`, and an adapted
+    # type its record classes.
     values: tuple[Any, ...] = ()
+    # A nested class has here what `schema_of` takes: the class with its type arguments.
     record: Any = None
+    # A type that pydantic serializes has its `adapted.Adapted` here.
     adapted: Any = None
+
+    def parts_by_key(self) -> dict[str, FieldKind]:
+        """Return the kind of each key of a `TypedDict`."""
+        return {key: part for (key, _), part in zip(self.values, self.parts, strict=True)}
 
     def packing(self, *, large: bool) -> Convert | None:
         """Return `pack_large` if it is requested and exists, otherwise `pack`."""
@@ -105,23 +110,22 @@ class FieldKind:
 
 @frozen
 class Field:
-    """One field of a class.
-
-    - `read`: an expression over the object `o`, if the field is not simply an attribute.
-    - `if_absent`: returns the value to use if a writer lacked the field, given the other fields.
-      It is None for a required field, and differs from `default` under `__former_defaults__`.
-    - `is_constant`, `is_default_constant`: whether each of those always returns an equal value.
-    - `is_argument`: whether the constructor takes the field.
-    """
+    """One field of a class."""
 
     name: str
     has_default: bool
     default: Callable[[], object]
     by_keyword: bool
+    # If the field is not simply an attribute, this expression reads it from the object `o`.
     read: str | None = None
+    # Given the other fields, this returns the value to use if a writer lacked the field. It is None
+    # for a required field, and differs from `default` under `__former_defaults__`.
     if_absent: Callable[[dict[str, Any]], object] | None = None
+    # Whether `if_absent` always returns an equal value.
     is_constant: bool = False
+    # Whether `default` always returns an equal value.
     is_default_constant: bool = False
+    # Whether the constructor takes the field.
     is_argument: bool = True
 
 
@@ -223,6 +227,32 @@ _KEYS = frozenset((str, int, bytes))
 
 def any_kind(where: str) -> FieldKind:
     """The kind of `Any`: a plain value nested at most `DEPTH_MAX` deep."""
+    check = _plain_check(where)
+
+    def unpack(value: object, depth: int) -> object:
+        try:
+            check(value, depth)
+        except MessageError:  # looking for marks first would slow down the values without any
+            value = _with_tuples(value, where, depth)
+            check(value, depth)
+        return value
+
+    every = (type(None), bool, int, float, str, bytes, list, dict, Extension)
+    return FieldKind(
+        ANY_NAME,
+        every,
+        every,
+        check,
+        unpack,
+        _pack_plain,
+        pack_large=lambda value, depth: _pack_plain(value, depth, LARGE_BYTES_MIN),
+        inline_large="x if type({v}) in SMALL else {f}(x, d)",
+        form="any",
+    )
+
+
+def _plain_check(where: str) -> Check:
+    """Return the check of an untyped value. It is one function, because each call is costly."""
 
     def check(value: object, depth: int) -> None:
         kind = type(value)
@@ -239,6 +269,7 @@ def any_kind(where: str) -> FieldKind:
                 for key in value:
                     if type(key) not in _KEYS and not _is_plain_member(key):
                         wrong(f"{where} key", "str, int or bytes", key)
+            # A key of a valid type may still exceed 64 bits.
             for key in value:
                 if type(key) is int:
                     check(key, depth)
@@ -255,36 +286,19 @@ def any_kind(where: str) -> FieldKind:
             if type(item) not in ALWAYS_VALID:
                 check(item, depth + 1)
 
-    def unpack(value: object, depth: int) -> object:
-        try:
-            check(value, depth)
-        except MessageError:  # looking for marks first would slow down the values without any
-            value = with_tuples(value, depth)
-            check(value, depth)
+    return check
+
+
+def _with_tuples(value: object, where: str, depth: int) -> object:
+    """Turn each list that starts with `TUPLE_MARK` back into a tuple."""
+    if type(value) is not list and type(value) is not dict:
         return value
-
-    def with_tuples(value: object, depth: int) -> object:
-        if type(value) is not list and type(value) is not dict:
-            return value
-        if depth >= DEPTH_MAX:
-            too_deep(where)
-        if type(value) is dict:
-            return {key: with_tuples(item, depth + 1) for key, item in value.items()}
-        items = [with_tuples(item, depth + 1) for item in cast(list[object], value)]
-        return tuple(items[1:]) if items[:1] == [TUPLE_MARK] else items
-
-    every = (type(None), bool, int, float, str, bytes, list, dict, Extension)
-    return FieldKind(
-        ANY_NAME,
-        every,
-        every,
-        check,
-        unpack,
-        _pack_plain,
-        pack_large=lambda value, depth: _pack_plain(value, depth, LARGE_BYTES_MIN),
-        inline_large="x if type({v}) in SMALL else {f}(x, d)",
-        form="any",
-    )
+    if depth >= DEPTH_MAX:
+        too_deep(where)
+    if type(value) is dict:
+        return {key: _with_tuples(item, where, depth + 1) for key, item in value.items()}
+    items = [_with_tuples(item, where, depth + 1) for item in cast(list[object], value)]
+    return tuple(items[1:]) if items[:1] == [TUPLE_MARK] else items
 
 
 def _is_plain_member(value: object) -> bool:

@@ -54,11 +54,7 @@ def json_of(value: Any, declared: Any) -> object:
         case "enum":
             return written.choices[value][0]
         case "class":
-            fields = zip(written.field_names, value, written.parts, strict=True)
-            tag = {TYPE_KEY: written.tag or written.name} if is_tagged else {}
-            return tag | {
-                name: json_of(item, part) for name, item, part in fields if name != FIELDS_SET
-            }
+            return _convert_record(value, written, is_tagged)
         case "fixed":
             return [json_of(*pair) for pair in zip(value, written.parts, strict=True)]
         case "list" | "tuple" | "set" | "frozenset":
@@ -69,6 +65,16 @@ def json_of(value: Any, declared: Any) -> object:
             return _convert_dict(value, written)
     unpack, show = _EXTENSIONS[written.form]
     return show(naive_datetime(value) or unpack(value, 0))
+
+
+def _convert_record(value: list[Any], written: Any, is_tagged: bool) -> dict[str, object]:
+    result: dict[str, object] = {}
+    if is_tagged:
+        result[TYPE_KEY] = written.tag or written.name
+    for name, item, part in zip(written.field_names, value, written.parts, strict=True):
+        if name != FIELDS_SET:
+            result[name] = json_of(item, part)
+    return result
 
 
 def _convert_dict(value: Any, written: Any) -> object:

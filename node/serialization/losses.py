@@ -16,6 +16,8 @@ from node.serialization.numpy_scalars import is_equal
 
 _PRIVATE = "__pydantic_private__"
 
+_Pairs = Iterator[tuple[object, object]]
+
 
 @functools.lru_cache(maxsize=4096)
 def _field_names(cls: type) -> list[str]:
@@ -49,27 +51,34 @@ def losses(value: Any, copy: Any, depth: int = 0) -> Iterator[str]:
     cls: Any = type(value)
     if cls in ALWAYS_VALID or cls is int or depth > DEPTH_MAX:
         return
-    parts: Any = ()
+    parts: _Pairs | None
     if is_record(cls):
         yield from _lost_attributes(value, copy, depth)
         names = _field_names(cls)
         parts = ((getattr(value, name, None), getattr(copy, name, None)) for name in names)
-    elif isinstance(value, Mapping) and isinstance(copy, Mapping):
-        parts = zip([*value, *value.values()], [*copy, *copy.values()], strict=False)
-    elif isinstance(value, set | frozenset) and isinstance(copy, set | frozenset):
-        copies = {each: each for each in copy}
-        parts = ((each, copies[each]) for each in value if each in copies)
-    elif isinstance(value, list | tuple | deque) and isinstance(copy, list | tuple | deque):
-        parts = zip(value, copy, strict=False)
-    elif cls is not type(copy) and not is_equal(value, copy) and repr(copy) != "nan":
-        yield f"a part of a {cls.__name__}"  # such as the nanoseconds of a pandas Timestamp
-    is_subclass = isinstance(value, dict | list | set | tuple) and cls.__module__ != "builtins"
-    if is_subclass and cls is not type(copy):
-        yield f"the class {cls.__name__}"
+    else:
+        parts = _paired_items(value, copy)
+    if cls is not type(copy):
+        if parts is None and not is_equal(value, copy) and repr(copy) != "nan":
+            yield f"a part of a {cls.__name__}"  # such as the nanoseconds of a pandas Timestamp
+        if isinstance(value, dict | list | set | tuple) and cls.__module__ != "builtins":
+            yield f"the class {cls.__name__}"
     if isinstance(value, deque) and value.maxlen is not None:
         yield "the maxlen of a deque"
-    for part, copied in parts:
+    for part, copied in parts or ():
         yield from losses(part, copied, depth + 1)
+
+
+def _paired_items(value: object, copy: object) -> _Pairs | None:
+    """Pair each key and item with its copy. Return None unless both are similar collections."""
+    if isinstance(value, Mapping) and isinstance(copy, Mapping):
+        return zip([*value, *value.values()], [*copy, *copy.values()], strict=False)
+    if isinstance(value, set | frozenset) and isinstance(copy, set | frozenset):
+        copies = {each: each for each in copy}
+        return ((each, copies[each]) for each in value if each in copies)
+    if isinstance(value, list | tuple | deque) and isinstance(copy, list | tuple | deque):
+        return zip(value, copy, strict=False)
+    return None
 
 
 def _lost_attributes(record: Any, copy: object, depth: int) -> Iterator[str]:

@@ -58,30 +58,50 @@ def without_numpy(value: Any, depth: int = 0) -> Any:
     if depth > DEPTH_MAX:
         too_deep(cls.__name__)
     if isinstance(value, dict):
-        keys = _each(list(value), depth)
-        items = _each(list(value.values()), depth)
-        if keys is None and items is None:
-            return value
-        result = copy.copy(value)  # it may be of a subclass
-        result.clear()
-        result.update(dict(zip(keys or value, items or value.values(), strict=True)))
-        return result
+        return _plain_dict(value, depth)
     if isinstance(value, list | tuple | set | frozenset):
-        if (items := _each(list(value), depth)) is None:
-            return value
-        if isinstance(value, tuple):
-            return tuple.__new__(cls, items)
-        return next(base for base in (list, set, frozenset) if isinstance(value, base))(items)
+        return _plain_collection(value, depth)
     if is_model(cls):
-        fields = {name: getattr(value, name) for name in cls.model_fields}
-        if (parts := _each([fields, value.model_extra], depth - 1)) is None:
-            return value
-        result = copy.copy(value)
-        vars(result).update(parts[0])
-        if parts[1]:
-            result.model_extra.update(parts[1])
-        return result
-    names = [each.name for each in dataclasses.fields(cls)] if dataclasses.is_dataclass(cls) else []
+        return _plain_model(value, depth)
+    if dataclasses.is_dataclass(cls):
+        return _plain_dataclass(value, depth)
+    return value
+
+
+def _plain_dict(value: dict[Any, Any], depth: int) -> object:
+    keys = _each(list(value), depth)
+    items = _each(list(value.values()), depth)
+    if keys is None and items is None:
+        return value
+    result = copy.copy(value)  # it may be of a subclass
+    result.clear()
+    result.update(dict(zip(keys or value, items or value.values(), strict=True)))
+    return result
+
+
+def _plain_collection(value: Any, depth: int) -> object:
+    if (items := _each(list(value), depth)) is None:
+        return value
+    if isinstance(value, tuple):
+        return tuple.__new__(type(value), items)
+    return next(base for base in (list, set, frozenset) if isinstance(value, base))(items)
+
+
+def _plain_model(value: Any, depth: int) -> object:
+    fields = {name: getattr(value, name) for name in type(value).model_fields}
+    # These two dicts are no level of the value, so they do not count towards its depth.
+    if (parts := _each([fields, value.model_extra], depth - 1)) is None:
+        return value
+    plain_fields, plain_extras = parts
+    result = copy.copy(value)
+    vars(result).update(plain_fields)
+    if plain_extras:
+        result.model_extra.update(plain_extras)
+    return result
+
+
+def _plain_dataclass(value: Any, depth: int) -> object:
+    names = [each.name for each in dataclasses.fields(type(value))]
     if (items := _each([getattr(value, name) for name in names], depth)) is None:
         return value
     result = shallow_copy(value)

@@ -67,9 +67,7 @@ def _packed(value: Any, written: Any, where: str, depth: int) -> Any:
         case "keys", dict():
             return {key: inner(item, written.choices[key]) for key, item in value.items()}
         case "map" | "pairs", dict():
-            keys, items = written.parts
-            pairs = [[packed_key(k, keys, where), inner(v, items)] for k, v in value.items()]
-            return pairs if written.form == "pairs" else {key: item for key, item in pairs}  # noqa: C416
+            return _dict(value, written, where, depth)
         case "enum", _ if type(value) in written.wires and value in written.choices:
             return value
         case "float", int() if type(value) is int:
@@ -111,6 +109,15 @@ def _duration(text: str) -> dt.timedelta:
     micros = int((found[7] or "").ljust(6, "0"))
     length = dt.timedelta(365 * years + days, seconds, micros, hours=hours, minutes=minutes)
     return -length if found[1] else length
+
+
+def _dict(value: dict[str, Any], written: WrittenType, where: str, depth: int) -> object:
+    key_type, item_type = written.parts
+    pairs = [
+        [packed_key(key, key_type, where), packed_from_pydantic(item, item_type, where, depth)]
+        for key, item in value.items()
+    ]
+    return pairs if written.form == "pairs" else dict(pairs)
 
 
 def _record(value: Any, written: Any, where: str, depth: int) -> list[Any]:

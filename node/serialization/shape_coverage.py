@@ -58,20 +58,34 @@ def _covers(written: Any, kind: FieldKind, seen: set[Any], *, is_tagged: bool = 
     if form == "class":
         return _covers_class(written, local_class(written, kind, "", is_tagged=is_tagged), seen)
     if form == "any":
-        if getattr(written, "inner", None) is None or kind.form == "any":
-            return kind.form in ("any", "adapted")
-        native = kind.adapted.native if kind.form == "adapted" else kind
-        return written.is_plain and native is not None and _covers(written.inner, native, seen)
+        return _covers_untyped(written, kind, seen)
     local = _alternative(kind, form)
     if local is None:
         return False
     if form == "keys":
-        kinds = {key: part for (key, _), part in zip(local.values, local.parts, strict=True)}
-        return all(key in written.choices for key, is_required in local.values if is_required) and (
-            all(k in kinds and _covers(of, kinds[k], seen) for k, of in written.choices.items())
-        )
+        return _covers_keys(written, local, seen)
     return len(written.parts) == len(local.parts) and all(
         _covers(part, of, seen) for part, of in zip(written.parts, local.parts, strict=True)
+    )
+
+
+def _covers_untyped(written: Any, kind: FieldKind, seen: set[Any]) -> bool:
+    """The type "any" may be a field of a model, whose real type the shape has as `inner`."""
+    if kind.form == "any":
+        return True
+    if getattr(written, "inner", None) is None:
+        return kind.form == "adapted"
+    native = kind.adapted.native if kind.form == "adapted" else kind
+    return written.is_plain and native is not None and _covers(written.inner, native, seen)
+
+
+def _covers_keys(written: Any, local: FieldKind, seen: set[Any]) -> bool:
+    """The writer's `TypedDict` must have every required key, and no unknown one."""
+    if any(is_required and key not in written.choices for key, is_required in local.values):
+        return False
+    kinds = local.parts_by_key()
+    return all(
+        key in kinds and _covers(part, kinds[key], seen) for key, part in written.choices.items()
     )
 
 

@@ -164,7 +164,8 @@ class Describer:
         for each, kind in schema.fields:
             if kind.adapted is not None and (inner := self.json_type_of(kind.adapted)) is not None:
                 fields.append([each.name, inner])
-                marks |= {} if kind.adapted.is_plain else {each.name: None}
+                if not kind.adapted.is_plain:
+                    marks[each.name] = None
         if fields or marks:
             self.definitions.append(["class", _JSON_FIELDS, str(index), fields, marks])
 
@@ -389,12 +390,11 @@ def _parse_type(
                 "keys", (dict,), choices={_text(key): parse(of) for key, of in members}
             )
         case ["union", *members]:
-            parsed = [parse(member, "union") for member in members]
-            parsed.sort(key=lambda member: member.form != "float")  # others get the int first
-            choices: dict[Any, WrittenType] = {wire: each for each in parsed for wire in each.wires}
-            return WrittenType("union", tuple(choices), choices=choices)
+            return _union_of([parse(member, "union") for member in members])
         case ["tagged", *members]:
-            choices = {_text(tag): parse(member, "union", "tagged") for tag, member in members}
+            choices: dict[Any, WrittenType] = {
+                _text(tag): parse(member, "union", "tagged") for tag, member in members
+            }
             return WrittenType("tagged", (list,), choices=choices)
         case ["literal", *members]:
             choices = {
@@ -402,6 +402,13 @@ def _parse_type(
             }
             return WrittenType("literal", tuple({wire for wire, _ in choices}), choices=choices)
     raise ValueError("invalid type")
+
+
+def _union_of(members: list[WrittenType]) -> WrittenType:
+    # A float may be packed as an int. It comes first, so that any other member takes that wire.
+    members.sort(key=lambda member: member.form != "float")
+    choices = {wire: member for member in members for wire in member.wires}
+    return WrittenType("union", tuple(choices), choices=choices)
 
 
 @functools.lru_cache(maxsize=1024)
@@ -422,7 +429,8 @@ def outline(root: WrittenType, *, with_inner: bool = True) -> list[object]:
         found.append((each.form, len(each.parts), [*choices], getattr(each, "name", "")))
         if isinstance(each, Definition):
             found.append(each.field_names)
-            pending += () if each in seen else each.parts
+            if each not in seen:
+                pending += each.parts
             seen.add(each)
         else:
             pending += [*each.parts, *choices.values()]

@@ -29,6 +29,8 @@ from node.serialization.shape_format import (
 from node.serialization.value_schemas import ValueSchema
 
 _SEQUENCES = ("list", "tuple", "set", "frozenset", "fixed")
+# `_read_scalar` has no rule for these forms unless the field is a float, so they skip that call.
+_UNCONVERTED = frozenset(("none", "bool", "int", "str", "bytes", "ref"))
 _DICTS = ("map", "pairs")
 _LITERALS = (type(None), bool, int, float, str, bytes, msgpack.ExtType)
 
@@ -77,15 +79,9 @@ class ShapeReader:
         value, written, is_tagged = concrete(value, written, where)
         form = written.form
         if form in SCALAR_WIRES:
-            if form == "datetime" and members_of(kind, form) and (naive := naive_datetime(value)):
-                return naive
-            if type(value) is msgpack.ExtType and value.code not in kind.wires:
-                raise _retyped(where, written, kind)
-            is_exact = form == "float" and float(value) == value
-            read = kind.unpack(float(value) if is_exact else value, depth)
-            if form == "int" and kind.form == "float" and type(read) is not float:
-                raise MessageError(f"{where}: the field is now a float, which cannot hold {value}")
-            return read
+            if form in _UNCONVERTED and kind.form != "float":
+                return kind.unpack(value, depth)
+            return _read_scalar(value, written, kind, where, depth)
         if form == "enum":
             return _read_enum(value, written, kind, where)
         if depth >= DEPTH_MAX:
@@ -114,13 +110,7 @@ class ShapeReader:
     def _read_sequence(
         self, value: list[Any], written: WrittenType, kind: FieldKind, where: str, depth: int
     ) -> object:
-        found = members_of(kind, "any", *_SEQUENCES)
-        form = "tuple" if written.form == "fixed" else written.form
-        same = [member for member in found if member.form == written.form]
-        found = same or [member for member in found if member.form == form] or found
-        if len(found) != 1:
-            raise _retyped(where, written, kind)
-        local = found[0]
+        local = _sequence_for(written, kind, where)
         count = len(value)
         sources = written.parts if written.form == "fixed" else written.parts * count
         targets = local.parts if local.form == "fixed" else (local.parts or (local,)) * count
@@ -163,7 +153,7 @@ class ShapeReader:
         self, value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int
     ) -> object:
         """Read a `TypedDict`. Dropping an unknown key could hide a rename, so it is refused."""
-        kinds = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
+        kinds = kind.parts_by_key()
         result = {
             key: self.read_as(
                 item, item_types(written, key, where)[1], kinds[key], f"{where}.{key}", depth + 1
@@ -215,9 +205,7 @@ class ShapeReader:
         for position, local in enumerate(fields):
             if plan[position] is not None:
                 continue
-            aliases = [old for old, new in former.items() if new == local.name]
-            aliases += filter(None, [written.former.get(local.name)])
-            alias = next((name for name in aliases if name in unused), None)
+            alias = _written_name(local.name, former, written, unused)
             if alias is not None:
                 plan[position] = unused.pop(alias)
             elif local.if_absent is None:
@@ -230,15 +218,30 @@ class ShapeReader:
                 defaulted.append(local.name)
         unknown = [name for name in unused if name not in former and name != FIELDS_SET]
         if unknown and defaulted:
-            # An undeclared rename would silently replace the writer's value with the default.
-            raise MessageError(
-                f"{cls.__name__}.{defaulted[0]} is missing while the writer's field "
-                f"{unknown[0][:100]!r} is unknown here, so one may be a rename of the other; "
-                f"restore that field's declaration, or declare the rename in __former_fields__ of "
-                f"the newer class. Declaring its removal there deletes its values"
-            )
+            raise _possible_rename(cls, defaulted[0], unknown[0])
         needed = [unused[name] for name in unknown if name not in written.optional]
         return plan, needed if written.is_strict else []
+
+
+def _written_name(
+    name: str, former: dict[str, str | None], written: Definition, unused: dict[str, int]
+) -> str | None:
+    """Return the writer's name for a renamed field. Either class may be the newer one."""
+    for old, new in former.items():
+        if new == name and old in unused:
+            return old
+    newer = written.former.get(name)
+    return newer if newer and newer in unused else None
+
+
+def _possible_rename(cls: type, missing: str, unknown: str) -> MessageError:
+    """An undeclared rename would silently replace the writer's value with the default."""
+    return MessageError(
+        f"{cls.__name__}.{missing} is missing while the writer's field "
+        f"{unknown[:100]!r} is unknown here, so one may be a rename of the other; "
+        f"restore that field's declaration, or declare the rename in __former_fields__ of "
+        f"the newer class. Declaring its removal there deletes its values"
+    )
 
 
 def collection_levels(written: WrittenType, known: dict[WrittenType, float]) -> float:
@@ -265,7 +268,7 @@ def concrete(value: Any, written: WrittenType, where: str) -> tuple[Any, Any, bo
         if written.form == "tagged":
             if type(value) is not list or len(value) != 2 or type(value[0]) is not str:
                 corrupt(where)
-            (key, value) = value
+            key, value = value
             is_tagged = True
         elif written.form == "literal":
             key = (key, value) if type(value) in _LITERALS else None
@@ -281,6 +284,35 @@ def members_of(kind: FieldKind, *forms: str) -> list[FieldKind]:
     if kind.form in ("union", "tagged", "literal"):
         return [member for part in kind.parts for member in members_of(part, *forms)]
     return [kind] if kind.form in forms else []
+
+
+def _read_scalar(value: Any, written: WrittenType, kind: FieldKind, where: str, depth: int) -> Any:
+    form = written.form
+    if form == "float":
+        # The writer's field may have held an int, which stays one if a float would round it.
+        number = float(value)
+        return kind.unpack(number if number == value else value, depth)
+    if form == "datetime" and members_of(kind, form) and (naive := naive_datetime(value)):
+        return naive
+    if type(value) is msgpack.ExtType and value.code not in kind.wires:
+        raise _retyped(where, written, kind)
+    read = kind.unpack(value, depth)
+    if form == "int" and kind.form == "float" and type(read) is not float:
+        raise MessageError(f"{where}: the field is now a float, which cannot hold {value}")
+    return read
+
+
+def _sequence_for(written: WrittenType, kind: FieldKind, where: str) -> FieldKind:
+    """Return the local alternative that is most like the writer's list, tuple or set."""
+    found = members_of(kind, "any", *_SEQUENCES)
+    if len(found) > 1:
+        similar_form = "tuple" if written.form == "fixed" else written.form
+        same = [member for member in found if member.form == written.form]
+        similar = [member for member in found if member.form == similar_form]
+        found = same or similar
+    if len(found) != 1:
+        raise _retyped(where, written, kind)
+    return found[0]
 
 
 def _read_enum(value: object, written: Any, kind: FieldKind, where: str) -> object:

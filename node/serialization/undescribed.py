@@ -60,7 +60,7 @@ class UndescribedReader:
                 with contextlib.suppress(ValueError, TypeError):
                     return enum(tuple(value) if type(value) is list else value)
             case "keys", dict():
-                parts = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
+                parts = kind.parts_by_key()
                 result = {k: inner(v, parts[k]) if k in parts else v for k, v in value.items()}
                 kind.check(result, depth)
                 return result
@@ -79,39 +79,56 @@ class UndescribedReader:
 
         The writer has checked that pydantic finds the right member, and that takes the first.
         """
-        members = tuple(p for m in members for p in (m.parts if m.form == "tagged" else (m,)))
-        if type(value) is dict and TYPE_KEY in value:  # an operator's edit
-            for each in (each for each in members if each.tag == value[TYPE_KEY]):
-                fields = {key: item for key, item in value.items() if key != TYPE_KEY}
-                return self.read(fields, each, where, depth)
+        members = _flattened(members)
+        if type(value) is dict and TYPE_KEY in value:  # An operator's edit names its class.
+            for each in members:
+                if each.tag == value[TYPE_KEY]:
+                    fields = {key: item for key, item in value.items() if key != TYPE_KEY}
+                    return self.read(fields, each, where, depth)
         writers = self._possible_writers(value, members, where)
         if writers:
-            others = {each.name for each in self.written.classes} - writers
-            named = [each for each in members if each.form == "class" and each.name in writers]
-            renamed = [
-                e for e in members if e.form in ("class", "adapted") and e.name not in others
-            ]
-            members = tuple(named or renamed)
-        found = []
-        errors = []
-        own = type(value)  # like pydantic, keep a list a list
-        for each in sorted(
-            members, key=lambda m: (m.form != "class", m.exact is not own, own not in m.types)
-        ):
+            members = self._successors(writers, members)
+        readings: list[tuple[Any, FieldKind]] = []
+        errors: list[str] = []
+        for each in _by_preference(members, type(value)):
             try:
-                found.append((self.read(value, each, where, depth), each))
+                readings.append((self.read(value, each, where, depth), each))
             except MessageError as error:
-                errors += [] if each.form == "none" else [error]
-        if not found:
+                if each.form != "none":
+                    errors.append(str(error))
+        if not readings:
             lacking = f"its type here lacks {' and '.join(sorted(writers)) or 'this value'}"
-            raise MessageError(f"{where}: {'; '.join(map(str, errors)) or lacking}")
-        drops = [len(self._unknown(value, each)) for _, each in found]
-        best = [pair for pair, count in zip(found, drops, strict=True) if count == min(drops)]
+            raise MessageError(f"{where}: {'; '.join(errors) or lacking}")
+        return self._best_reading(value, readings, where, has_writer=bool(writers))
+
+    def _successors(
+        self, writers: set[str], members: tuple[FieldKind, ...]
+    ) -> tuple[FieldKind, ...]:
+        """Return the classes with the names `writers`, or else those that may be their renames."""
+        named = tuple(each for each in members if each.form == "class" and each.name in writers)
+        if named:
+            return named
+        others = {each.name for each in self.written.classes} - writers
+        return tuple(
+            each
+            for each in members
+            if each.form in ("class", "adapted") and each.name not in others
+        )
+
+    def _best_reading(
+        self, value: Any, readings: list[tuple[Any, FieldKind]], where: str, *, has_writer: bool
+    ) -> Any:
+        """Take the reading that drops the fewest keys. Refuse a tie that could change a class."""
+        drops = [len(self._unknown(value, kind)) for _, kind in readings]
+        fewest = min(drops)
+        best = [each for each, count in zip(readings, drops, strict=True) if count == fewest]
+        first, _ = best[0]
+        if len(best) == 1:
+            return first
         holds_classes = self.written.classes and type(value) is list and any(keys_in(value))
-        if len(best) > 1 and (writers or holds_classes or min(drops)):
-            raise _undecided(where, [each.name for _, each in best])
-        valid = (read for read, each in best if len(best) > 1 and self._is_valid(read, each))
-        return next(valid, best[0][0])
+        if has_writer or holds_classes or fewest > 0:
+            raise _undecided(where, [kind.name for _, kind in best])
+        return next((read for read, kind in best if self._is_valid(read, kind)), first)
 
     def _possible_writers(self, value: Any, members: tuple[FieldKind, ...], where: str) -> set[str]:
         """Return the names of the writer's classes that give this JSON."""
@@ -152,49 +169,48 @@ class UndescribedReader:
         return [each for each in self.written.classes if is_object and _keys(each) >= {*value}]  # type: ignore[misc]
 
     def _record(self, value: Any, kind: FieldKind, where: str, depth: int) -> Any:
-        cls = kind.types[0]
         schema = self.reader.schema_of(kind.record)
         whole = self.field.of_class(kind.record)
-        namesakes = [each for each in self.written.classes if each.name == kind.name]
-        known = next((e for e in self._writers(value) if e in namesakes), None)
-        known = known or next(iter(namesakes), None)
+        known = self._namesake(value, kind)
         if whole.has_serializers and (record := whole.validated(value)) is not ABSENT:
             for field, part in schema.fields:
                 _check_type(known, field.name, part, f"{kind.name}.{field.name}")
             return record
         names = [field.name for field, _ in schema.fields]
-        if is_root_model(cls):
-            value = {"root": value}
-        elif is_named_tuple(cls) and type(value) is list:
-            keys = [*(known.field_names if known else names), *map(str, range(len(value)))]
-            value = dict(zip(keys, value, strict=False))
-        if type(value) is not dict:
-            wrong(where, kind.name, value)
-        declared = {*getattr(cls, "__former_fields__", ()), *(known.field_names if known else ())}
-        aliases = dumped_names(cls, declared)
-        value = {aliases.get(key, key): item for key, item in value.items()}
-        if EXTRA in names:
-            added = {*names} if known else {*getattr(cls, "__former_defaults__", ())}
-            value = _with_extras(value, {*names}, declared, added)
-        if known and not whole.has_serializers and (odd := value.keys() - {EXTRA} ^ _keys(known)):
-            raise MessageError(
-                f"{where}: a stored {kind.name} would differ in {sorted(odd)!r:.200}"
-            )
+        value = _by_field_name(value, kind, names, known, where)
+        if known and not whole.has_serializers:
+            _check_same_keys(value, known, where)
         stored = self._stored_fields(value, kind, known)
-        read = {}
-        # A literal first, because it tells the members of a union apart.
-        for field, part in sorted(schema.fields, key=lambda each: each[1].form != "literal"):
-            try:
-                if field.name in stored:
-                    inner = f"{kind.name}.{field.name}"
-                    read[field.name] = self.read(stored[field.name], part, inner, depth)
-            except MessageError:
-                is_reversible = part.form != "literal" and not self.field.has_records(part)
-                if not (whole.has_serializers and is_reversible):
-                    raise
+        read = self._read_fields(stored, kind, depth, has_serializers=whole.has_serializers)
         if whole.has_serializers:
             return self._reversed(kind, stored, read)
         return schema.build([read.get(name, ABSENT) for name in names])
+
+    def _namesake(self, value: object, kind: FieldKind) -> Definition | None:
+        """Return the writer's class of the same name. Among several, prefer one with these keys."""
+        for each in (*self._writers(value), *self.written.classes):
+            if each.name == kind.name:
+                return each
+        return None
+
+    def _read_fields(
+        self, stored: dict[str, Any], kind: FieldKind, depth: int, *, has_serializers: bool
+    ) -> dict[str, Any]:
+        """Leave out an unreadable field only if the class's validators may still reverse it."""
+        fields = self.reader.schema_of(kind.record).fields
+        read = {}
+        # A literal comes first, because it tells the members of a union apart.
+        for field, part in sorted(fields, key=lambda each: each[1].form != "literal"):
+            if field.name not in stored:
+                continue
+            where = f"{kind.name}.{field.name}"
+            try:
+                read[field.name] = self.read(stored[field.name], part, where, depth)
+            except MessageError:
+                is_reversible = part.form != "literal" and not self.field.has_records(part)
+                if not (has_serializers and is_reversible):
+                    raise
+        return read
 
     def _stored_fields(
         self, value: dict[str, Any], kind: FieldKind, known: Definition | None
@@ -244,6 +260,47 @@ class UndescribedReader:
                 if all(each.is_gain for each in differences(raw, again, record)):
                     return record
         raise MessageError(f"{kind.name}: its serializers do not give back {', '.join(raw)}")
+
+
+def _flattened(members: tuple[FieldKind, ...]) -> tuple[FieldKind, ...]:
+    """Replace a tagged group by its members, because JSON has no tags."""
+    groups = (each.parts if each.form == "tagged" else (each,) for each in members)
+    return tuple(member for group in groups for member in group)
+
+
+def _by_preference(members: tuple[FieldKind, ...], json_type: type) -> list[FieldKind]:
+    """Try classes first. Then, like pydantic, prefer the value's own type: a list stays a list."""
+
+    def rank(member: FieldKind) -> tuple[bool, bool, bool]:
+        return member.form != "class", member.exact is not json_type, json_type not in member.types
+
+    return sorted(members, key=rank)
+
+
+def _by_field_name(
+    value: Any, kind: FieldKind, names: list[str], known: Definition | None, where: str
+) -> dict[str, Any]:
+    """Turn the JSON of any record into an object without aliases. `names` are the local fields."""
+    cls = kind.types[0]
+    if is_root_model(cls):
+        value = {"root": value}
+    elif is_named_tuple(cls) and type(value) is list:
+        keys = [*(known.field_names if known else names), *map(str, range(len(value)))]
+        value = dict(zip(keys, value, strict=False))
+    if type(value) is not dict:
+        wrong(where, kind.name, value)
+    declared = {*getattr(cls, "__former_fields__", ()), *(known.field_names if known else ())}
+    aliases = dumped_names(cls, declared)
+    fields = {aliases.get(key, key): item for key, item in value.items()}
+    if EXTRA in names:
+        added = {*names} if known else {*getattr(cls, "__former_defaults__", ())}
+        return _with_extras(fields, {*names}, declared, added)
+    return fields
+
+
+def _check_same_keys(value: dict[str, Any], known: Definition, where: str) -> None:
+    if odd := (value.keys() - {EXTRA}) ^ _keys(known):
+        raise MessageError(f"{where}: a stored {known.name} would differ in {sorted(odd)!r:.200}")
 
 
 def _check_type(known: Definition | None, name: str, kind: FieldKind, where: str) -> None:

@@ -25,20 +25,7 @@ def union_kind(kinds: list[FieldKind], where: str) -> FieldKind:
     lists = [kind for kind in kinds if list in kind.wires]
     if len(lists) > 1:
         kinds = [*(kind for kind in kinds if kind not in lists), _tagged(lists, where)]
-    by_type: dict[type, FieldKind] = {}
-    by_wire: dict[type | int, FieldKind] = {}
-    for kind in kinds:
-        for wire in kind.wires:
-            other = by_wire.setdefault(wire, kind)
-            if other is not kind:
-                _ambiguous(where, other, kind)
-        by_type.update(dict.fromkeys(kind.types, kind))
-    if float in by_type and int not in by_type:
-        # An int must be packed as a float where it would otherwise be read as an enum member.
-        pack_int = (lambda value, _: float(value)) if int in by_wire else None
-        by_type[int] = replace(by_type[float], pack=pack_int)
-    if float in by_wire:
-        by_wire.setdefault(int, by_wire[float])
+    by_type, by_wire = _member_tables(kinds, where)
     names = " | ".join(kind.name for kind in kinds)
 
     def find(value: object) -> FieldKind:
@@ -64,26 +51,54 @@ def union_kind(kinds: list[FieldKind], where: str) -> FieldKind:
             wrong(where, names, value)
         return kind.unpack(value, depth)
 
-    same = all(kind.pack is None for kind in kinds)
-    large = [kind for kind in kinds if kind.pack_large is not None]
-    only_bytes = same and [kind.types for kind in large] == [(bytes,)]
-    # The inline expressions may cover only some members; the functions handle the rest.
-    inlines = [f"({kind.inline})" for kind in kinds if kind.inline is not None]
+    needs_packing = any(kind.pack is not None for kind in kinds)
+    may_be_large = any(kind.pack_large is not None for kind in kinds)
     return FieldKind(
         names,
         tuple(by_type),
         tuple(by_wire),
         check,
         unpack,
-        None if same else pack,
-        inline=" or ".join(inlines) or None,
-        pack_large=pack_large if large else None,
-        inline_large=f"x if type({{v}}) is not bytes or len(x) < {LARGE_BYTES_MIN} else Large(x)"
-        if only_bytes
-        else None,
+        pack if needs_packing else None,
+        inline=_inline_check(kinds),
+        pack_large=pack_large if may_be_large else None,
+        inline_large=None if needs_packing else _inline_large(kinds),
         form="union",
         parts=tuple(kinds),
     )
+
+
+def _member_tables(
+    kinds: list[FieldKind], where: str
+) -> tuple[dict[type, FieldKind], dict[type | int, FieldKind]]:
+    """Return the member for each type of value in memory, and for each type on the wire."""
+    by_type: dict[type, FieldKind] = {}
+    by_wire: dict[type | int, FieldKind] = {}
+    for kind in kinds:
+        for wire in kind.wires:
+            other = by_wire.setdefault(wire, kind)
+            if other is not kind:
+                _ambiguous(where, other, kind)
+        by_type.update(dict.fromkeys(kind.types, kind))
+    if float in by_type and int not in by_type:
+        # An int must be packed as a float where it would otherwise be read as an enum member.
+        pack_int = (lambda value, _: float(value)) if int in by_wire else None
+        by_type[int] = replace(by_type[float], pack=pack_int)
+    if float in by_wire:
+        by_wire.setdefault(int, by_wire[float])
+    return by_type, by_wire
+
+
+def _inline_check(kinds: list[FieldKind]) -> str | None:
+    """The expression may cover only some members. The union's functions handle the rest."""
+    return " or ".join(f"({kind.inline})" for kind in kinds if kind.inline is not None) or None
+
+
+def _inline_large(kinds: list[FieldKind]) -> str | None:
+    """There is an expression only if `bytes` is the one member that can be large."""
+    if [kind.types for kind in kinds if kind.pack_large is not None] != [(bytes,)]:
+        return None
+    return f"x if type({{v}}) is not bytes or len(x) < {LARGE_BYTES_MIN} else Large(x)"
 
 
 def _by_type(table: dict[Any, FieldKind], value: object) -> FieldKind | None:
