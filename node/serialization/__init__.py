@@ -100,6 +100,7 @@ JSON for commands and the HTTP API:
 - `json_form.py` shows a packed value from its shape alone.
 - `json_edits.py` packs that JSON again after an operator has edited it.
 - `json_messages.py` builds a new message from JSON, and `model_input.py` validates a model in it.
+- `json_numbers.py` keeps the digits of a JSON number for a `Decimal`.
 
 Whole values:
 

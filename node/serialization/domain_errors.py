@@ -127,7 +127,8 @@ def encode_error(error: DomainError) -> list[Any]:
     if "_received" in vars(error):
         return list(vars(error)["_received"])
     cls: Any = type(error)
-    record, names = _record_of(cls), _field_names(cls)
+    record = _record_of(cls)
+    names = _field_names(cls)
     if others := [name for name in vars(error) if name not in names and name[0] != "_"]:
         raise MessageError(f"{cls.__name__}.{others[0]} is not a field: annotate it in the class")
     schema = schema_of(record)

@@ -186,7 +186,8 @@ def _alternative(value: Any, written: Any, where: str, old: Any) -> Any:
     inner, had = (ABSENT, None) if old is ABSENT else concrete(old, written, where)[:2]
     members = list(written.choices.items())
     is_tagged = written.form == "tagged"
-    members += [(list, ANY_TUPLE)] if had is ANY_TUPLE else []
+    if had is ANY_TUPLE:
+        members.append((list, ANY_TUPLE))
     if is_tagged and isinstance(value, dict):
         tag = value.get(TYPE_KEY)
         members = [(key, of) for key, of in members if (key if of.form == "class" else None) == tag]
@@ -199,7 +200,8 @@ def _alternative(value: Any, written: Any, where: str, old: Any) -> Any:
         try:
             packed = packed_from_json(value, member, where, inner if member is had else ABSENT)
         except MessageError as error:
-            errors += [] if member.form == "none" else [error]
+            if member.form != "none":
+                errors.append(error)
         else:
             if member is ANY_TUPLE:
                 return [TUPLE_MARK, *packed]

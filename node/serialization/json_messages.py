@@ -6,7 +6,7 @@ import base64
 import datetime as dt
 import json
 from collections.abc import Callable
-from typing import Any, get_origin
+from typing import Any, NoReturn, get_origin
 
 from node.errors import MessageError
 from node.serialization.adapted import Adapted
@@ -121,6 +121,25 @@ def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object
             return _record(value, kind.record, depth)
         case "union" | "tagged" | "literal", _:
             return _alternative(value, kind, where, depth)
+        case "list" | "tuple" | "set" | "frozenset", list():
+            return kind.types[0](inner(item, kind.parts[0]) for item in value)
+        case "fixed", list():
+            return tuple(inner(*pair) for pair in zip(value, kind.parts, strict=True))
+        case "map" | "pairs", dict() | list():
+            pairs = value.items() if isinstance(value, dict) else value
+            items = {inner(key, kind.parts[0]): inner(item, kind.parts[1]) for key, item in pairs}
+            return kind.types[0](items)
+        case "keys", dict():
+            parts = kind.parts_by_key()
+            return {
+                k: inner(v, parts[k]) if k in parts else with_plain_floats(v, where)
+                for k, v in value.items()
+            }
+    return _convert_scalar(value, kind, where)
+
+
+def _convert_scalar(value: Any, kind: FieldKind, where: str) -> object:
+    match kind.form, value:
         case "enum", str():
             enum: Any = kind.types[0]
             return enum.__members__[value] if value in enum.__members__ else enum(value)
@@ -140,20 +159,6 @@ def _convert_form(value: Any, kind: FieldKind, where: str, depth: int) -> object
             return dt.timedelta(seconds=value)
         case form, str() if form in _FROM_TEXT:
             return _FROM_TEXT[form](kind.types[0], value)
-        case "list" | "tuple" | "set" | "frozenset", list():
-            return kind.types[0](inner(item, kind.parts[0]) for item in value)
-        case "fixed", list():
-            return tuple(inner(*pair) for pair in zip(value, kind.parts, strict=True))
-        case "map" | "pairs", dict() | list():
-            pairs = value.items() if isinstance(value, dict) else value
-            items = {inner(key, kind.parts[0]): inner(item, kind.parts[1]) for key, item in pairs}
-            return kind.types[0](items)
-        case "keys", dict():
-            parts = {key: part for (key, _), part in zip(kind.values, kind.parts, strict=True)}
-            return {
-                k: inner(v, parts[k]) if k in parts else with_plain_floats(v, where)
-                for k, v in value.items()
-            }
     return with_plain_floats(value, where)
 
 
@@ -166,27 +171,41 @@ def _alternative(value: object, kind: FieldKind, where: str, depth: int) -> obje
         if classes and not any(wire_name(each.types[0]) for each in classes):
             return _only_class(value, classes, where, depth)
         parts = [part for part in parts if part.form != "class"]
-    json_type = float if isinstance(value, float) else type(value)
-    if json_type in (int, float):
-        parts.sort(key=lambda part: part.form == "decimal")  # its own form is a string
-    parts.sort(key=lambda part: json_type not in part.types)  # a string stays one if it can
+    _sort_by_preference(parts, value)
     errors = []
     for part in parts:
         try:
             return _convert(value, part, where, depth)
         except MessageError as error:
-            errors += [] if part.form == "none" else [error]
+            if part.form != "none":
+                errors.append(error)
+    return _refuse(value, kind, parts, errors, where)
+
+
+def _sort_by_preference(parts: list[FieldKind], value: object) -> None:
+    """A value keeps its JSON type if it can. A number becomes a `Decimal` only as a last resort."""
+    json_type = float if isinstance(value, float) else type(value)
+    if json_type in (int, float):
+        parts.sort(key=lambda part: part.form == "decimal")
+    parts.sort(key=lambda part: json_type not in part.types)
+
+
+def _refuse(
+    value: object, kind: FieldKind, parts: list[FieldKind], errors: list[MessageError], where: str
+) -> NoReturn:
+    """Raise the error of the member that was evidently meant, or else one for the whole union."""
     if len(errors) == 1 and (len(parts) == 2 or isinstance(value, dict)):
         raise errors[0]
     if errors and isinstance(value, list) and type(value) in parts[0].types:
         raise errors[0]
     hint = f", with its wire name in {TYPE_KEY!r}" if isinstance(value, dict) else ""
-    return wrong(where, kind.name + hint, with_plain_floats(value, where))
+    wrong(where, kind.name + hint, with_plain_floats(value, where))
 
 
 def _only_class(value: dict[str, Any], classes: list[FieldKind], where: str, depth: int) -> object:
     """Classes without wire names are in a model, whose own JSON form names none of them."""
-    found, errors = [], []
+    found = []
+    errors = []
     for each in classes:
         tags = [(f.name, k) for f, k in schema_of(each.record).fields if k.form == "literal"]
         try:

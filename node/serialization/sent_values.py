@@ -128,7 +128,7 @@ class SentValues:
             tag, content = packed
             return [tag, inner(content, next(part for part in parts if part.tag == tag))]
         if form == "keys":
-            kinds = {key: part for (key, _), part in zip(kind.values, parts, strict=True)}
+            kinds = kind.parts_by_key()
             return {key: inner(item, kinds[key]) for key, item in packed.items()}
         if form == "map":
             return {key: inner(item, parts[1]) for key, item in packed.items()}
