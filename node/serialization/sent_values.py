@@ -91,7 +91,7 @@ class SentValues:
     def _forms_of(self, name: str) -> list[bytes]:
         """Return the serialized forms that count as the value that arrived."""
         if name not in self._forms:
-            forms = []
+            forms: list[bytes] = []
             self._forms[name] = forms
             with contextlib.suppress(Exception):  # then no other value is kept
                 if name in self._packed:

@@ -291,7 +291,7 @@ def _by_field_name(
         wrong(where, kind.name, value)
     declared = {*getattr(cls, "__former_fields__", ()), *(known.field_names if known else ())}
     aliases = dumped_names(cls, declared)
-    fields = {aliases.get(key, key): item for key, item in value.items()}
+    fields: dict[Any, Any] = {aliases.get(key, key): item for key, item in value.items()}
     if EXTRA in names:
         added = {*names} if known else {*getattr(cls, "__former_defaults__", ())}
         return _with_extras(fields, {*names}, declared, added)
