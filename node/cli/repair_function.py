@@ -13,6 +13,7 @@ from node.cli.application import ApplicationError, import_application
 from node.errors import MessageError, SettingsError
 from node.journal.store import Kind
 from node.monitoring.inspection.differences import differences, first_of
+from node.monitoring.inspection.state_inquiries import Difference
 from node.persistence.formats import records
 from node.persistence.formats.migrating_reader import message_from
 from node.persistence.formats.state_forms import CHANGED, StateForm
@@ -74,7 +75,7 @@ class RepairFunction:
                 raise SettingsError(f"the function's state cannot be stored: {error}") from None
         return self._forms[version]
 
-    def apply(self, entity_id: str, row: Json, page: Json) -> tuple[str, list[Json]] | None:
+    def apply(self, entity_id: str, row: Json, page: Json) -> tuple[str, list[Difference]] | None:
         """Return a new state and its differences, or None for no change. Raises `MessageError`."""
         form = self.form(page["version"])
         kind = Kind(CHANGED, b64decode(row.get("shape") or page["shape"]))

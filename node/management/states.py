@@ -19,6 +19,14 @@ from node.times import EXPECTED, parse_time
 
 if TYPE_CHECKING:
     from node.monitoring.inspection.state_desk import StateDesk
+    from node.monitoring.inspection.state_inquiries import (
+        BeganRequest,
+        ChangedRequest,
+        PeriodFields,
+        PeriodRequest,
+        ReadRequest,
+        RepairRequest,
+    )
 
 Json = dict[str, Any]
 OpenDesk = Callable[[float], "StateDesk"]  # takes the timeout of a member's part
@@ -28,22 +36,17 @@ SET_BYTES_MAX = 8 << 20
 _SET = '{"name": "TYPE/ID", "seq": 1, "version": 1, "state": …}'
 _MIGRATE = '{"type": "TYPE", "after": null, "dry_run": false}'
 _REPAIR = "what `tenure state repair` sends"
-_STEPS: dict[str, tuple[str, dict[str, Any]]] = {  # the action, and the types of its fields
-    "ids": ("ids", {"after": str | None, "since": str | None}),
-    "began": ("began", {"repair": str, "position": int | None}),
-    "changed": ("changed", {"position": int}),
-    "period": ("period", {"since": str, "until": str, "methods": list}),
-    "undo": (
-        "repair",
-        {"ids": list, "repair": str, "version": int, "period": list, "dry_run": bool},
-    ),
-    "read": ("read", {"ids": list, "repair": str, "at": str | None}),
-    "series": ("read", {"ids": list, "repair": str, "period": list, "known": dict}),
-    "calls": ("read", {"ids": list, "repair": str, "period": list, "known": dict}),
-    "store": (
-        "repair",
-        {"changes": dict, "repair": str, "version": int, "shape": str, "dry_run": bool},
-    ),
+# The types of the fields of each step of a repair.
+_STEPS: dict[str, dict[str, Any]] = {
+    "ids": {"after": str | None, "since": str | None},
+    "began": {"repair": str, "position": int | None},
+    "changed": {"position": int},
+    "period": {"since": str, "until": str, "methods": list},
+    "undo": {"ids": list, "repair": str, "version": int, "period": list, "dry_run": bool},
+    "read": {"ids": list, "repair": str, "at": str | None},
+    "series": {"ids": list, "repair": str, "period": list, "known": dict},
+    "calls": {"ids": list, "repair": str, "period": list, "known": dict},
+    "store": {"changes": dict, "repair": str, "version": int, "shape": str, "dry_run": bool},
 }
 _CHANGE = {"seq": int, "state": str}
 LABEL_MAX = 200
@@ -61,19 +64,20 @@ _HINTS = {
 async def get_state(desk: OpenDesk, request: Request) -> Json:
     """Handle `GET /state`."""
     name, at = parse_query(request, "name", "at").values()
-    opened = desk(DOWN_TIMEOUT_S)
-    reply = opened.past(name, "get", at_us=_time_us(at)) if at else opened.state(name)
+    reply = desk(DOWN_TIMEOUT_S).state(name, _optional_time_us(at))
     return await _answer(name, reply, _HINTS)
 
 
 async def get_history(desk: OpenDesk, request: Request) -> Json:
     """Handle `GET /state/history`."""
     name, before, limit = parse_query(request, "name", "before", "limit").values()
-    page = {
-        "before_us": _time_us(before) if before else None,
-        "limit": parse_count("limit", limit, 20, range(1, 101)),
-    }
-    return await _answer(name, desk(DOWN_TIMEOUT_S).past(name, "history", **page), _HINTS)
+    before_us = _optional_time_us(before)
+    count = parse_count("limit", limit, 20, range(1, 101))
+    return await _answer(name, desk(DOWN_TIMEOUT_S).history(name, before_us, count), _HINTS)
+
+
+def _optional_time_us(text: str | None) -> int | None:
+    return _time_us(text) if text else None
 
 
 def _time_us(text: str) -> int:
@@ -86,44 +90,91 @@ def _time_us(text: str) -> int:
 
 async def repair(desk: OpenDesk, request: Request) -> Json:
     """Handle `POST /state/repair`."""
-    names = {name for _, fields in _STEPS.values() for name in fields}
+    names = {name for fields in _STEPS.values() for name in fields}
     body = parse_body(request, _REPAIR, "type", {"step", "repair"}, unchecked=names)
-    action, types = _STEPS.get(body.get("step", ""), ("", {}))
+    types = _STEPS.get(body.get("step", ""), {})
     order: Json = {name: body.get(name) for name in types}
     if (
-        not action
+        not types
         or not all(isinstance(order[name], kind) for name, kind in types.items())
         or not _has_valid_items(order)
     ):
         raise RequestError(400, "`step` or one of its fields is invalid", f"send {_REPAIR}")
     if not 0 < len(label := body.get("repair") or "") <= LABEL_MAX or not label.isprintable():
         raise RequestError(400, "invalid label", f"pass 1 to {LABEL_MAX} printable characters")
-    if action in ("read", "repair") and "period" in body:
-        order["period"] = _period(body["period"])
-    if body["step"] == "calls":
-        order["by_call"] = True
-    if action == "read":
-        at = order.pop("at", None)
-        order["at_us"] = _time_us(at) if at else None
-    elif action == "ids":
-        since = order.pop("since")
-        order["since_us"] = _time_us(since) if since else None
-    elif action == "period":
-        order["since_us"] = _time_us(order.pop("since"))
-        order["until_us"] = _time_us(order.pop("until"))
-    elif action == "repair":
-        is_dry = order.pop("dry_run")
-        changes = order.setdefault("changes", {})
-        order |= {"ids": order.get("ids", list(changes)), "is_dry": is_dry, "by": request.remote}
-    step = desk(body["timeout_s"]).repair(body["type"], action, order)
+    step = _step(desk, body, order, request.remote)
     hints = {400: _HINTS[400], 409: "finish the deploy, and run the same command again"}
     return await _answer(body["type"], step, hints)
 
 
-def _period(given: object) -> object:
+def _step(desk: OpenDesk, body: Json, order: Json, by: str) -> Awaitable[Json]:
+    """Turn the checked fields `order` of a step into a request for the members."""
+    from node.monitoring.inspection.state_inquiries import BEGAN, CHANGED_IDS, PERIOD
+
+    type_name = body["type"]
+    timeout_s = body["timeout_s"]
+    match body["step"]:
+        case "ids":
+            since_us = _optional_time_us(order["since"])
+            return desk(timeout_s).ids(type_name, {"after": order["after"], "since_us": since_us})
+        case "began":
+            began: BeganRequest = {"repair": order["repair"], "position": order["position"]}
+            return desk(timeout_s).prepare(type_name, BEGAN, began)
+        case "changed":
+            changed: ChangedRequest = {"position": order["position"]}
+            return desk(timeout_s).prepare(type_name, CHANGED_IDS, changed)
+        case "period":
+            period: PeriodRequest = {
+                "methods": order["methods"],
+                "since_us": _time_us(order["since"]),
+                "until_us": _time_us(order["until"]),
+            }
+            return desk(timeout_s).prepare(type_name, PERIOD, period)
+        case "read" | "series" | "calls":
+            read = _read_request(body, order)
+            return desk(timeout_s).read(type_name, read)
+        case _:
+            write = _repair_request(body, order, by)
+            return desk(timeout_s).repair(type_name, write)
+
+
+def _read_request(body: Json, order: Json) -> ReadRequest:
+    request: ReadRequest = {"ids": order["ids"], "repair": order["repair"], "at_us": None}
+    if "period" in body:
+        request["period"] = _period(body["period"])
+    if "at" in order:
+        request["at_us"] = _optional_time_us(order["at"])
+    if "known" in order:
+        request["known"] = order["known"]
+    if body["step"] == "calls":
+        request["by_call"] = True
+    return request
+
+
+def _repair_request(body: Json, order: Json, by: str) -> RepairRequest:
+    changes = order.get("changes", {})
+    request: RepairRequest = {
+        "ids": order.get("ids", list(changes)),
+        "changes": changes,
+        "repair": order["repair"],
+        "version": order["version"],
+        "is_dry": order["dry_run"],
+        "by": by,
+        "only_home": True,
+    }
+    if "shape" in order:
+        request["shape"] = order["shape"]
+    if "period" in body:
+        request["period"] = _period(body["period"])
+    return request
+
+
+def _period(given: object) -> PeriodFields:
     match given:
-        case [int(), int(), list(methods)] if all(isinstance(each, str) for each in methods):
-            return given
+        case [int(since), int(until), list(methods)] if all(
+            isinstance(each, str) for each in methods
+        ):
+            return since, until, methods
     raise RequestError(400, "`period` is invalid", f"send {_REPAIR}")
 
 
@@ -153,8 +204,9 @@ async def set_state(desk: OpenDesk, request: Request) -> Json:
     for key, number in (("seq", body.get("seq")), ("version", body.get("version", 1))):
         if type(number) is not int or number < 1:
             raise RequestError(400, f"`{key}` must be the integer that was read", f"send {_SET}")
-    change = {key: body[key] for key in ("seq", "version", "state") if key in body}
-    reply = desk(body["timeout_s"]).state(body["name"], change | {"by": request.remote})
+    reply = desk(body["timeout_s"]).replace(
+        body["name"], body["seq"], body.get("version"), body["state"], request.remote
+    )
     return await _answer(body["name"], reply, _HINTS)
 
 

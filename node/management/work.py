@@ -10,6 +10,7 @@ from node.management.messages import Request, RequestError, parse_body, parse_co
 
 if TYPE_CHECKING:
     from node.monitoring.inspection.work_desk import WorkDesk
+    from node.monitoring.inspection.work_inquiries import WorkOrder
 
 logger = logging.getLogger(__name__)
 
@@ -59,11 +60,18 @@ async def change_work(desk: WorkDesk, request: Request) -> dict[str, Any]:
         raise RequestError(400, what, "pass the 12 characters that `tenure work list` shows")
     if type(is_forced) is not bool:
         raise RequestError(400, "`force` must be true or false", f"send {_USAGE}")
-    order = {"action": request.path.rpartition("/")[2], "item": item, "by": request.remote}
-    logger.warning("asked to change stored work over http", extra=order | {"actor": name})
-    reply = await desk.command(name, body["timeout_s"], is_forced=is_forced, **order)
+    action = request.path.rpartition("/")[2]
+    extra = {"action": action, "item": item, "by": request.remote, "actor": name}
+    logger.warning("asked to change stored work over http", extra=extra)
+    order: WorkOrder = {
+        "action": action,
+        "item": item,
+        "by": request.remote,
+        "is_forced": is_forced,
+    }
+    reply = await desk.command(name, body["timeout_s"], order)
     outcome = reply.pop("outcome")
     if outcome in _FAILURES:
         status, result, hint = _FAILURES[outcome]
         raise RequestError(status, f"{name}: {reply['explain']}; {result}", hint)
-    return {"name": name, "item": item, "action": order["action"], **reply}
+    return {"name": name, "item": item, "action": action, **reply}

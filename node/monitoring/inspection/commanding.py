@@ -5,11 +5,12 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from node.journal.errors import JournalError
 from node.journal.store import Name
 from node.monitoring.inspection.troubles import leading_items, loaded_work
+from node.monitoring.inspection.work_inquiries import CommandReply
 from node.monitoring.texts import PATH_MAX, short
 from node.persistence.work.commands import DONE, GONE, GONE_TEXT, UNKNOWN, Command, has_id
 from node.persistence.work.rows import kind_of
@@ -28,8 +29,6 @@ POLL_S = 0.1
 MOVED = "moved"
 NOT_APPLIED = "not applied"
 
-Json = dict[str, Any]
-
 
 class Order:
     """One command for the actor of `stream`. `region` is None unless that is an entity."""
@@ -39,9 +38,11 @@ class Order:
         self._region = region
         self._stream = stream
         self._command: Command | None = None
-        self._reply: asyncio.Future[Json] = persistence.client.runtime.loop.create_future()
+        self._reply: asyncio.Future[CommandReply] = persistence.client.runtime.loop.create_future()
 
-    async def run(self, action: str, item: str, by: str, is_forced: bool, timeout_s: float) -> Json:
+    async def run(
+        self, action: str, item: str, by: str, is_forced: bool, timeout_s: float
+    ) -> CommandReply:
         """Return the `outcome` and its explanation. A command that times out is withdrawn."""
         try:
             async with asyncio.timeout(timeout_s):
@@ -76,15 +77,25 @@ class Order:
         self, action: str, name: str, item: WorkItem, by: str
     ) -> Callable[[str, str], None]:
         """Return a callback that logs the outcome, even if the operator has stopped waiting."""
-        what = {"kind": kind_of(item.key), "key": short(item.label, PATH_MAX)}
-        extra = {"action": action, "stream": str(self._stream), "item": name, "by": by, **what}
-        extra["type"] = item.kind.name
+        kind = kind_of(item.key)
+        key = short(item.label, PATH_MAX)
+        extra = {
+            "action": action,
+            "stream": str(self._stream),
+            "item": name,
+            "by": by,
+            "kind": kind,
+            "key": key,
+            "type": item.kind.name,
+        }
 
         def finished(outcome: str, explain: str) -> None:
             if outcome in (DONE, UNKNOWN):
                 text = "an operator has changed stored work"
                 logger.warning(text, extra=extra | {"outcome": outcome})
-            self._reply.set_result({"outcome": outcome, "explain": explain, **what})
+            self._reply.set_result(
+                {"outcome": outcome, "explain": explain, "kind": kind, "key": key}
+            )
 
         return finished
 

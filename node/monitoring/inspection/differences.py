@@ -9,24 +9,26 @@ from itertools import islice
 from typing import Any
 
 from node.monitoring.inspection.preview import CUT, DEPTH_MAX, preview, shown_fields
+from node.monitoring.inspection.state_inquiries import Difference
 from node.serialization.fields import ABSENT
 
 SHOWN_MAX = 20
 VALUE_BYTES = 600
 KEY_BYTES = 100
 
-Json = dict[str, Any]
 
-
-def differences(old: object, new: object, path: str) -> Iterator[Json]:
+def differences(old: object, new: object, path: str) -> Iterator[Difference]:
     """Yield the `path` of each difference, with its `old` and `new` value unless that is absent."""
-    for where, *pair in _walk(old, new, path, 0):
-        sides = zip(("old", "new"), pair, strict=True)
-        shown = {k: preview(v, VALUE_BYTES, is_part=True) for k, v in sides if v is not ABSENT}
-        yield {"path": where} | shown
+    for where, before, after in _walk(old, new, path, 0):
+        found: Difference = {"path": where}
+        if before is not ABSENT:
+            found["old"] = preview(before, VALUE_BYTES, is_part=True)
+        if after is not ABSENT:
+            found["new"] = preview(after, VALUE_BYTES, is_part=True)
+        yield found
 
 
-def first_of(found: Iterator[Json]) -> list[Json]:
+def first_of(found: Iterator[Difference]) -> list[Difference]:
     """Return the first differences, and an ellipsis if there are more."""
     shown = list(islice(found, SHOWN_MAX))
     return [*shown, {"path": CUT}] if next(found, None) else shown
@@ -38,12 +40,13 @@ def item_path(path: str, key: object) -> str:
 
 
 def _walk(old: Any, new: Any, path: str, depth: int) -> Iterator[tuple[str, object, object]]:
-    fields = shown_fields(old, 1), shown_fields(new, 1)
-    if depth < DEPTH_MAX and fields[0] is not None and fields[1] is not None:
-        if type(old) is not type(new) and fields[0].keys() == fields[1].keys():
+    old_fields = shown_fields(old, 1)
+    new_fields = shown_fields(new, 1)
+    if depth < DEPTH_MAX and old_fields is not None and new_fields is not None:
+        if type(old) is not type(new) and old_fields.keys() == new_fields.keys():
             yield f"{path}.__class__", type(old).__name__, type(new).__name__
-        for name in fields[0] | fields[1]:
-            pair = fields[0].get(name, ABSENT), fields[1].get(name, ABSENT)
+        for name in old_fields | new_fields:
+            pair = old_fields.get(name, ABSENT), new_fields.get(name, ABSENT)
             yield from _walk(*pair, f"{path}.{name}", depth + 1)
     elif type(old) is type(new) and are_equal(old, new):
         return
@@ -51,7 +54,8 @@ def _walk(old: Any, new: Any, path: str, depth: int) -> Iterator[tuple[str, obje
         yield path, old, new
     elif isinstance(old, dict):
         for key in old | new:
-            if not are_equal(*(pair := (old.get(key, ABSENT), new.get(key, ABSENT)))):
+            pair = old.get(key, ABSENT), new.get(key, ABSENT)
+            if not are_equal(*pair):
                 yield from _walk(*pair, item_path(path, key), depth + 1)
     elif isinstance(old, list | tuple | deque):
         yield from _walk_items(list(old), list(new), path, depth + 1)
@@ -67,7 +71,8 @@ def _walk_items(
 ) -> Iterator[tuple[str, object, object]]:
     """Leave out a common end, so that one insertion or deletion does not change every item."""
     while len(old) != len(new) and old and new and are_equal(old[-1], new[-1]):
-        del old[-1], new[-1]
+        old.pop()
+        new.pop()
     for index in range(max(len(old), len(new))):
         before, after = (each[index] if index < len(each) else ABSENT for each in (old, new))
         yield from _walk(before, after, f"{path}[{index}]", depth)

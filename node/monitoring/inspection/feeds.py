@@ -9,8 +9,9 @@ from node.feeds import inspection
 from node.feeds.feed import Feed
 from node.feeds.host.stored import stored_feed
 from node.feeds.items import STAMPS
+from node.monitoring.inspection.actor_inquiries import FeedRow
 from node.monitoring.inspection.preview import preview
-from node.monitoring.inspection.stored import DECODED_BYTES_MAX, MESSAGE_BYTES, Json
+from node.monitoring.inspection.stored import DECODED_BYTES_MAX, MESSAGE_BYTES
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
@@ -25,23 +26,30 @@ def _declared(actor: type | None) -> dict[str, Feed[Any]]:
     return {name: value for name, value in values.items() if isinstance(value, Feed)}
 
 
-def served_feeds(runtime: Runtime, actor: type | None, path: str, *, is_private: bool) -> Json:
+def served_feeds(
+    runtime: Runtime, actor: type | None, path: str, *, is_private: bool
+) -> dict[str, FeedRow]:
     """Return what this member knows of each feed, by name. Subscribers outlast a passivation."""
-    found: Json = {name: {"durable": feed.durable} for name, feed in _declared(actor).items()}
+    found: dict[str, FeedRow] = {
+        name: {"durable": feed.durable} for name, feed in _declared(actor).items()
+    }
     for row in inspection.served_feeds(runtime, path):
-        names = row.pop("names")
-        found[row["name"]] = row | ({"names": preview(names, MESSAGE_BYTES)} if is_private else {})
+        feed = _offsets(row)
+        feed["processes"] = row["processes"]
+        if is_private:
+            feed["names"] = preview(row["names"], MESSAGE_BYTES)
+        found[row["name"]] = feed
     return found
 
 
 async def stored_feeds(
     journal: Journal, head: Head, actor: type | None, *, is_private: bool
-) -> Json:
+) -> dict[str, FeedRow]:
     """Return the offsets and the last item of each durable feed, by name."""
     found = {}
     declared = _declared(actor)
-    for row in await inspection.stored_feeds(journal, head, FEEDS_MAX):
-        del row["names"]  # they may have left since
+    for stored in await inspection.stored_feeds(journal, head, FEEDS_MAX):
+        row = _offsets(stored)  # The stored subscribers may have left since.
         found[row["name"]] = row
         feed = declared.get(row["name"])
         last = row["last"]
@@ -52,6 +60,15 @@ async def stored_feeds(
             for record in page.records:
                 row["data"] = preview(_item(feed, record[STAMPS.size :]), MESSAGE_BYTES)
     return found
+
+
+def _offsets(row: inspection.Row) -> FeedRow:
+    return {
+        "name": row["name"],
+        "durable": row["durable"],
+        "first": row["first"],
+        "last": row["last"],
+    }
 
 
 def _item(feed: Feed[Any], body: bytes) -> object:

@@ -15,6 +15,7 @@ from node.errors import MessageError
 from node.journal.store import Event
 from node.monitoring.inspection.differences import differences, first_of, item_path
 from node.monitoring.inspection.preview import declared_fields, preview
+from node.monitoring.inspection.state_inquiries import Change, Difference, HistoryPage
 from node.monitoring.inspection.stored import MESSAGE_BYTES
 from node.persistence.formats import records
 from node.persistence.formats.history import RECORDS, Record, key_at
@@ -33,8 +34,6 @@ HIDDEN = "<hidden>"
 UNKNOWN = "<unknown>"
 NOT_READABLE = "<this code cannot read it>"
 
-Json = dict[str, Any]
-
 
 class Listing:
     """Raises what `History` raises."""
@@ -45,12 +44,12 @@ class Listing:
         self._bytes_max = bytes_max
         self._hidden = _hidden_names(states)
 
-    async def page(self, current: Row, before_us: int | None, limit: int) -> Json:
+    async def page(self, current: Row, before_us: int | None, limit: int) -> HistoryPage:
         """A change's result is what the next one has replaced, so a page starts at the `next` of
         the previous one."""
         history = self._history
         room = self._bytes_max
-        changes: list[Json] = []
+        changes: list[Change] = []
         position = await history.position()
         state = self._state(current)
         start = RECORDS if before_us is None else key_at(before_us)
@@ -67,16 +66,17 @@ class Listing:
             position = record.before
             if record.cause:
                 old = await self._replaced(record)
-                changes.append({"at": time_text(at_us)} | await self._change(record, old, state))
+                change = await self._change(record, old, state)
+                changes.append({"at": time_text(at_us), **change})
                 state = old
                 room -= len(json.dumps(changes[-1]))
                 if len(changes) >= limit or room < 0:
                     return {"changes": changes, "next": time_text(at_us), "since": None}
                 await asyncio.sleep(0)
-        return {"changes": changes, "next": None, "since": at_us and time_text(at_us)}
+        return {"changes": changes, "next": None, "since": time_text(at_us) if at_us else None}
 
-    async def _change(self, record: Record, old: object, new: object) -> Json:
-        change: Json = {"seq": record.next_seq, "cause": record.cause, "detail": record.detail}
+    async def _change(self, record: Record, old: object, new: object) -> Change:
+        change: Change = {"seq": record.next_seq, "cause": record.cause, "detail": record.detail}
         change["call"] = record.name
         if record.call is not None:
             call = await self._history.event(record.call)
@@ -97,14 +97,14 @@ class Listing:
         except UNREADABLE:
             return NOT_READABLE
 
-    async def _entries(self, record: Record) -> Iterator[Json]:
+    async def _entries(self, record: Record) -> Iterator[Difference]:
         tags = {each[: stored.TAG_BYTES] for _, *pair in record.entries for each in pair if each}
         formats = {tag: await self._history.value(stored.FORMATS + tag) for tag in sorted(tags)}
         return chain.from_iterable(self._entry(formats, *entry) for entry in record.entries)
 
     def _entry(
         self, formats: dict[bytes, Any], key: bytes, old: bytes | None, new: bytes | None
-    ) -> Iterator[Json]:
+    ) -> Iterator[Difference]:
         form = map_form(self._states.actor)
         values = []
         path = "map"

@@ -7,8 +7,9 @@ import contextlib
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal
+from node.monitoring.inspection.actor_inquiries import EntryRow, StreamReply
 from node.monitoring.inspection.preview import preview
-from node.monitoring.inspection.stored import DECODED_BYTES_MAX, MESSAGE_BYTES, Json
+from node.monitoring.inspection.stored import DECODED_BYTES_MAX, MESSAGE_BYTES
 from node.persistence.errors import PersistError
 from node.persistence.state.maps.declaration import map_form
 from node.persistence.state.maps.stored import SUMMARY, Format, Rows, Scan
@@ -19,7 +20,7 @@ KEY_BYTES = 200
 
 async def stored_map(
     journal: Journal, head: Head, actor: type | None, rows_max: int, *, is_private: bool
-) -> Json:
+) -> StreamReply:
     """Return the `map` or a `problem`, if there is one. Keys are the application's data too."""
     if journal.revision < 2:
         return {}
@@ -39,7 +40,7 @@ async def stored_map(
     return {"map": {"count": end.summary.entries, "size_bytes": end.summary.size, "rows": rows}}
 
 
-def _row(stored: Format, key: bytes, record: bytes, actor: type | None) -> Json:
+def _row(stored: Format, key: bytes, record: bytes, actor: type | None) -> EntryRow:
     value = _value(stored, record, actor)
     return {"key": preview(stored.key_of(key), KEY_BYTES), "data": preview(value, MESSAGE_BYTES)}
 

@@ -132,8 +132,9 @@ class BadCommits:
                 series = None
             if room < 0:
                 raise ConflictError("it has too many changes; repair shorter periods, latest first")
-            if (state := before) is None:
+            if before is None:
                 return
+            state = before
         raise GapError(f"its history has a gap after {time_text(period.since_us)}, or began later")
 
 

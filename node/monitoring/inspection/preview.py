@@ -74,6 +74,10 @@ class _Preview:
             return self._text(value.address)
         if depth >= DEPTH_MAX:
             return CUT
+        return self._opened(value, depth)
+
+    def _opened(self, value: object, depth: int) -> object:
+        """Show the parts of a record or collection, and only the class of anything else."""
         fields = value if isinstance(value, dict) else shown_fields(value, depth)
         if fields is not None:
             return self._object(fields.items(), len(fields), depth + 1)
@@ -81,7 +85,9 @@ class _Preview:
             items = [
                 self.of(item, depth + 1) for item in islice(value, ITEMS_MAX) if self._left > 0
             ]
-            return items + [f"{CUT} {len(value) - len(items)} more"] * (len(value) > len(items))
+            if len(value) > len(items):
+                items.append(f"{CUT} {len(value) - len(items)} more")
+            return items
         return self._text(f"<{type(value).__name__}>")
 
     def _object(self, pairs: Iterable[tuple[object, object]], count: int, depth: int) -> object:
@@ -95,7 +101,9 @@ class _Preview:
         return shown | ({CUT: f"{count - len(shown)} more"} if count > len(shown) else {})
 
     def _text(self, text: str) -> str:
-        short = text[:TEXT_MAX] + CUT * (len(text) > TEXT_MAX)
+        short = text[:TEXT_MAX]
+        if len(text) > TEXT_MAX:
+            short += CUT
         self._left -= len(json.dumps(short))
         return short
 

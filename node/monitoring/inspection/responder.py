@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import json
-from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from typing import TYPE_CHECKING, Any, TypeVar, Unpack, cast
 
 from node.actors.mailbox import Signal, message_of
 from node.actors.parts import State
@@ -17,11 +17,31 @@ from node.journal.errors import JournalError
 from node.journal.store import Head, Journal, Name
 from node.monitoring.failovers import STAND_IN
 from node.monitoring.inspection import replay
+from node.monitoring.inspection.actor_inquiries import (
+    ACTOR,
+    FIND,
+    HEADS,
+    LIST,
+    STREAM,
+    STREAMS,
+    ActorReply,
+    ActorSummary,
+    EntityRow,
+    FindReply,
+    HeadsReply,
+    IdRow,
+    Knowledge,
+    ListReply,
+    Page,
+    StreamReply,
+    StreamRow,
+)
 from node.monitoring.inspection.census import Census
 from node.monitoring.inspection.commanding import Order
 from node.monitoring.inspection.feeds import served_feeds, stored_feeds
 from node.monitoring.inspection.maps import stored_map
 from node.monitoring.inspection.preview import preview
+from node.monitoring.inspection.state_inquiries import STATES
 from node.monitoring.inspection.states import keeper_of
 from node.monitoring.inspection.steps import stored_steps
 from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_stored
@@ -29,6 +49,17 @@ from node.monitoring.inspection.target import Target, parse_target
 from node.monitoring.inspection.troubles import Query, Search
 from node.monitoring.inspection.work import running_work, stored_work
 from node.monitoring.inspection.work_candidates import Rosters
+from node.monitoring.inspection.work_inquiries import (
+    COMMAND,
+    WORK,
+    CommandReply,
+    QueryFields,
+    Scopes,
+    SearchResult,
+    Shards,
+    WorkOrder,
+    WorkReply,
+)
 from node.monitoring.texts import unquoted, unquoted_document
 from node.persistence.instance.executor import PersistentExecutor
 from node.persistence.work.commands import GONE
@@ -56,11 +87,11 @@ STALE_PAUSE_S = 0.01
 # This many messages at the head of a mailbox are named.
 NEXT_MAX = 10
 
-Json = dict[str, Any]
+_Row = TypeVar("_Row", bound=IdRow)
 
 
 class Responder:
-    """Each method whose name starts with `_on_` is an inquiry. Its arguments come from a member."""
+    """Each method whose name starts with `_on_` serves a topic, and takes its request's keys."""
 
     def __init__(self, monitor: Monitor, sources: Sources) -> None:
         self._failures = monitor.failures.by_path
@@ -73,16 +104,30 @@ class Responder:
         self._rosters = Rosters()
         self._running = 0
         self._is_replaying = False
+        # Each lambda makes mypy compare the keys of a request with the parameters of its method.
+        self._handlers = dict(
+            [
+                LIST.served_by(lambda request: self._on_list(**request)),
+                FIND.served_by(lambda request: self._on_find(**request)),
+                ACTOR.served_by(lambda request: self._on_actor(**request)),
+                WORK.served_by(lambda request: self._on_work(**request)),
+                COMMAND.served_by(lambda request: self._on_command(**request)),
+                STATES.served_by(lambda request: self._on_states(**request)),
+                STREAMS.served_by(lambda request: self._on_streams(**request)),
+                HEADS.served_by(lambda request: self._on_heads(**request)),
+                STREAM.served_by(lambda request: self._on_stream(**request)),
+            ]
+        )
 
     async def reply(self, what: str, arguments: str) -> str:
         """Return a JSON object that fits a frame. A failure is returned as `{"error": text}`."""
         self._running += 1
-        given: Json = {}
+        given: dict[str, object] = {}
         try:
             if self._running > CONCURRENT_MAX:
                 return _error("it is busy with other inspections")
             given = json.loads(arguments)
-            found = await getattr(self, f"_on_{what}")(**given)
+            found = await self._handlers[what](given)
             text = _encoded(found if given.get("is_private") else unquoted_document(found))
         except TimeoutError:
             return _error(f"its journal did not reply within {JOURNAL_TIMEOUT_S:g} s")
@@ -97,7 +142,7 @@ class Responder:
 
     # Running actors
 
-    async def _on_list(self, type_name: str, after: str, limit: int, is_failing: bool) -> Json:
+    async def _on_list(self, type_name: str, after: str, limit: int, is_failing: bool) -> ListReply:
         prefix = f"{PREFIX}{type_name}/"
         region = self._sources.regions.by_type.get(type_name)
         parts = (path.removeprefix(prefix) for path in self._failures if path.startswith(prefix))
@@ -108,14 +153,14 @@ class Responder:
             paths = (path for path in self._stand_ins() if path.startswith(prefix))
             ids.update(unescaped(path.removeprefix(prefix)) for path in paths)
 
-        def row(entity_id: str) -> Json:
+        def row(entity_id: str) -> EntityRow:
             path = prefix + escaped(entity_id)
             return {"id": entity_id, **self._summary(Target(path, type_name, entity_id))}
 
         rows = map(row, sorted(entity_id for entity_id in ids if entity_id > after))
-        return self._page(rows, limit) | self._knowledge(type_name, is_sharded=True)
+        return {**self._page(rows, limit), **self._knowledge(type_name, is_sharded=True)}
 
-    async def _on_find(self, entity_id: str) -> Json:
+    async def _on_find(self, entity_id: str) -> FindReply:
         types = sorted(self._sources.regions.by_type)
         targets = (parse_target(f"{name}/{entity_id}") for name in types)
         return {
@@ -124,9 +169,10 @@ class Responder:
             "singleton": entity_id in self._sources.core.singletons,
         }
 
-    async def _on_actor(self, name: str, is_private: bool) -> Json:
+    async def _on_actor(self, name: str, is_private: bool) -> ActorReply:
         target = parse_target(name)
-        found = self._summary(target) | self._knowledge(target.type_name, bool(target.entity_id))
+        knowledge = self._knowledge(target.type_name, bool(target.entity_id))
+        found = cast(ActorReply, {**self._summary(target), **knowledge})
         region = self._sources.regions.by_type.get(target.type_name)
         if target.entity_id and region is not None:
             shard = region.shard_of(target.entity_id)
@@ -142,7 +188,7 @@ class Responder:
             found["next"] = [_name_of(item) for _, item in mailbox]
             found["actor"] = cell.cls.__qualname__
             found["handling"] = cell.handling() if cell.lifecycle.running else None
-            found["explain"] = "" if cell.is_idle else cell.executor and cell.executor.silence
+            found["explain"] = _explanation(cell)
             if host := self._stand_ins().get(target.path):
                 found["stands_in_for"] = host.address
             if is_private and cell.actor is not None and cell.state is not State.STARTING:
@@ -172,9 +218,9 @@ class Responder:
             return None if executor is None else executor.cell
         return cell
 
-    def _summary(self, target: Target) -> Json:
+    def _summary(self, target: Target) -> ActorSummary:
         """Return what this member knows of an actor, which may be nothing."""
-        found: Json = {}
+        found: ActorSummary = {}
         if (cell := self._cell(target)) is not None:
             is_suspended = cell.gate is not None and not cell.gate.authority.held
             status = "suspended" if is_suspended else cell.state.name.lower()
@@ -205,7 +251,7 @@ class Responder:
         kind = self._kind(type_name, is_sharded)
         return kind is not None and is_persistent(kind.actor)
 
-    def _knowledge(self, type_name: str, is_sharded: bool) -> Json:
+    def _knowledge(self, type_name: str, is_sharded: bool) -> Knowledge:
         names = self._sources.regions.by_type if is_sharded else self._sources.core.singletons
         return {
             "is_known": type_name in names,
@@ -213,9 +259,9 @@ class Responder:
             "has_journal": self._sources.persistence() is not None,
         }
 
-    def _page(self, rows: Iterable[Json], limit: int) -> Json:
+    def _page(self, rows: Iterable[_Row], limit: int) -> Page[_Row]:
         """Take the first rows. `last` is the last id if rows are left over."""
-        taken: list[Json] = []
+        taken: list[_Row] = []
         left = self._bytes_max
         for row in rows:
             if len(taken) == limit or left <= 0:
@@ -228,43 +274,49 @@ class Responder:
 
     async def _on_work(
         self,
-        query: list[Any],
+        query: QueryFields,
         is_private: bool,
-        rest: Json | None = None,
-        cursor: list[str] | None = None,
-    ) -> Json:
-        """Search this member's actors and shards, or else the `rest` that has no host.
-
-        A `cursor` has the name of a list, and the place after which its next page begins.
-        """
+        rest: Scopes | None = None,
+        cursor: tuple[str, str] | None = None,
+    ) -> WorkReply:
         wanted = Query(*query)
         persistence = self._sources.persistence()
         types = {} if rest else self._persistent_types(wanted.type_name)
         names = (*self._sources.regions.by_type, *self._sources.core.singletons)
-        found: Json = {"types": types, "is_known": wanted.type_name in names}
+        is_known = wanted.type_name in names
         if persistence is None:
-            return found | {"rows": [], "count": 0, "gaps": [], "is_cut": False, "last": None}
-        found["is_known"] |= wanted.type_name in persistence.poller.sources
+            result: SearchResult = {
+                "rows": [],
+                "count": 0,
+                "gaps": [],
+                "is_cut": False,
+                "last": None,
+            }
+            return {"types": types, "is_known": is_known, **result}
+        is_known |= wanted.type_name in persistence.poller.sources
         search = Search(persistence, self._failures, wanted, is_private=is_private)
         local = {
             name: (each["here"], each["count"]) if each["count"] else None
             for name, each in types.items()
             if each["here"]
         }
+        scopes = rest or local
         if cursor is not None:
-            scopes = rest or local
-            key = json.dumps([cursor[0], wanted._replace(limit=0), scopes])
-            return found | await search.page(
-                scopes, self._rosters, key, cursor[1], self._bytes_max, is_rest=bool(rest)
+            list_name, after = cursor
+            key = json.dumps([list_name, wanted._replace(limit=0), scopes])
+            result = await search.page(
+                scopes, self._rosters, key, after, self._bytes_max, is_rest=bool(rest)
             )
-        if not rest:
-            await search.running()
-        await search.stored(rest or local)
-        return found | search.result(self._bytes_max)
+        else:
+            if not rest:
+                await search.running()
+            await search.stored(scopes)
+            result = search.result(self._bytes_max)
+        return {"types": types, "is_known": is_known, **result}
 
-    def _persistent_types(self, only: str) -> Json:
+    def _persistent_types(self, only: str) -> dict[str, Shards]:
         """Return the `count` of each type's shards, and those `here`. A singleton's count is 0."""
-        found: Json = {}
+        found: dict[str, Shards] = {}
         for name in self._sources.core.singletons:
             if self._is_persistent(name, is_sharded=False):
                 is_here = self._cell(parse_target(name)) is not None
@@ -274,7 +326,9 @@ class Responder:
                 found[name] = {"count": region.count, "here": region.local_shards()}
         return {name: each for name, each in found.items() if only in ("", name)}
 
-    async def _on_command(self, name: str, is_private: bool, **order: Any) -> Json:
+    async def _on_command(
+        self, name: str, is_private: bool, timeout_s: float, **order: Unpack[WorkOrder]
+    ) -> CommandReply:
         target = parse_target(name)
         persistence = self._sources.persistence()
         cell = self._cell(target)
@@ -285,7 +339,7 @@ class Responder:
             return {"outcome": GONE, "explain": "it is not a persistent actor"}
         assert persistence is not None
         region = self._sources.regions.by_type.get(target.type_name) if target.entity_id else None
-        return await Order(persistence, region, stream).run(**order)
+        return await Order(persistence, region, stream).run(**order, timeout_s=timeout_s)
 
     # The journal
 
@@ -300,39 +354,40 @@ class Responder:
         return persistence.client.journal
 
     async def _on_states(
-        self, action: str, type_name: str, is_private: bool = False, **arguments: Any
-    ) -> Json:
+        self, action: str, type_name: str, is_private: bool = False, **request: object
+    ) -> Mapping[str, object]:
         persistence = self._sources.persistence()
         region = self._sources.regions.by_type.get(type_name)
         if persistence is None or (keeper := keeper_of(persistence, type_name, region)) is None:
             return self._knowledge(type_name, is_sharded=region is not None)
         await persistence.check_shared()
-        found: Json = await getattr(keeper, action)(**arguments)
-        return found
+        return await keeper.handlers()[action](request)
 
-    async def _on_streams(self, type_name: str, after: str, limit: int) -> Json:
+    async def _on_streams(self, type_name: str, after: str, limit: int) -> Page[StreamRow]:
         start = self._stream(Target("", type_name, after))
         async with asyncio.timeout(JOURNAL_TIMEOUT_S):
             journal = await self._journal()
             heads = await journal.streams(start.cluster, type_name, after=start, limit=limit + 1)
-        rows = (
+        rows: Iterable[StreamRow] = (
             {"id": head.name.entity_id.decode(errors="replace"), "stored": is_stored(head)}
             for head in heads
         )
         return self._page(rows, limit)
 
-    async def _on_heads(self, names: list[str]) -> Json:
+    async def _on_heads(self, names: list[str]) -> HeadsReply:
         async with asyncio.timeout(JOURNAL_TIMEOUT_S):
             journal = await self._journal()
             heads = [await journal.head(self._stream(parse_target(name))) for name in names]
         return {"stored": [head is not None and is_stored(head) for head in heads]}
 
-    async def _on_stream(self, name: str, is_private: bool, has_work: bool, replays: bool) -> Json:
+    async def _on_stream(
+        self, name: str, is_private: bool, has_work: bool, replays: bool
+    ) -> StreamReply:
         target = parse_target(name)
         actor = self._class_of(target)
         async with asyncio.timeout(JOURNAL_TIMEOUT_S):
             journal = await self._journal()
-            found = None
+            found: StreamReply | None = None
             while found is None:
                 head = await journal.head(self._stream(target))
                 if head is None or not is_stored(head):
@@ -353,7 +408,7 @@ class Responder:
             found |= await self._replay(journal, head, target)
         return found | {"stored": True}
 
-    async def _replay(self, journal: Journal, head: Head, target: Target) -> Json:
+    async def _replay(self, journal: Journal, head: Head, target: Target) -> StreamReply:
         kind = self._kind(target.type_name, bool(target.entity_id))
         if kind is None or not is_persistent(kind.actor):
             return {"problem": "no member hosts this type, so its events cannot be replayed"}
@@ -368,6 +423,12 @@ class Responder:
         finally:
             self._is_replaying = False
         return {"state": preview(state, self._state_max)}
+
+
+def _explanation(cell: Cell) -> str | None:
+    if cell.is_idle:
+        return ""
+    return None if cell.executor is None else cell.executor.silence
 
 
 def _name_of(item: object) -> str:
@@ -386,7 +447,7 @@ def _state_of(actor: Any) -> object:
     return {key: each for key, each in values.items() if key != "context" and "_tenure" not in key}
 
 
-def _encoded(reply: Json) -> str:
+def _encoded(reply: object) -> str:
     return json.dumps(reply, ensure_ascii=False).encode(errors="replace").decode()
 
 

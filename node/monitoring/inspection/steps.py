@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING, cast
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal
+from node.monitoring.inspection.actor_inquiries import StepRow, StreamReply
 from node.monitoring.inspection.preview import preview
-from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
+from node.monitoring.inspection.stored import MESSAGE_BYTES
 from node.monitoring.texts import PATH_MAX, short
 from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES
 from node.persistence.work.job import exceptions, results
@@ -25,12 +26,14 @@ RESULT_BYTES_MAX = 16 << 10
 _JOBS = JOB_PREFIX, JOB_PREFIX + b"\xff" * (RUN_ID_BYTES + 1)
 
 
-async def stored_steps(journal: Journal, head: Head, rows_max: int, *, is_private: bool) -> Json:
+async def stored_steps(
+    journal: Journal, head: Head, rows_max: int, *, is_private: bool
+) -> StreamReply:
     """Return the `steps` of the first jobs or a `problem`. Names are the application's data too."""
     if journal.revision < 2:
         return {}
     count = 0
-    rows = list[Json]()
+    rows: list[StepRow] = []
     try:
         ((_, jobs),) = await journal.first_reminders(head, [_JOBS], rows_max)
         for key, job in jobs.items():
@@ -46,15 +49,13 @@ async def stored_steps(journal: Journal, head: Head, rows_max: int, *, is_privat
     return {"steps": {"count": count, "rows": rows}} if count else {}
 
 
-def _row(job: str, step: Logged) -> Json | None:
+def _row(job: str, step: Logged) -> StepRow | None:
     """Return None for a call, and for a failure that was dropped."""
-    row = {
-        "key": short(job, PATH_MAX),
-        "name": short(step.failed_step or str(step.label), PATH_MAX),
-    }
+    key = short(job, PATH_MAX)
+    name = short(step.failed_step or str(step.label), PATH_MAX)
     if step.failed_step and (errors := Kept.read(step.outcome).errors):
-        name = exceptions.class_name(errors[-1])
-        return row | {"status": "failed", "data": preview(name, MESSAGE_BYTES)}
+        data = preview(exceptions.class_name(errors[-1]), MESSAGE_BYTES)
+        return {"key": key, "name": name, "status": "failed", "data": data}
     if type(step.label) is not str:
         return None
     value = f"<{len(step.outcome)} bytes>"
@@ -62,7 +63,9 @@ def _row(job: str, step: Logged) -> Json | None:
     with contextlib.suppress(MessageError):  # only the step's function may know the type
         if len(step.outcome) <= RESULT_BYTES_MAX:
             value, error = results.decode(step.outcome, None)
-    return row | {
+    return {
+        "key": key,
+        "name": name,
         "status": "done" if error is None else "refused",
         "data": preview(value if error is None else type(error).__name__, MESSAGE_BYTES),
     }

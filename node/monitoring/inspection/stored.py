@@ -8,6 +8,7 @@ from gossip.frozen import frozen
 from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError
 from node.journal.store import Event, Head, Journal, Kind, Loaded, Span
+from node.monitoring.inspection.actor_inquiries import EventRow, StreamReply
 from node.monitoring.inspection.preview import preview
 from node.persistence.formats import records
 from node.persistence.formats.state_forms import CHANGED, DURABLE_CLASSES, known_form
@@ -18,8 +19,6 @@ from node.serialization.shapes import Shape
 MESSAGE_BYTES = 1_000
 # A larger event is not decoded, because that would take too long.
 DECODED_BYTES_MAX = 64 << 10
-
-Json = dict[str, Any]
 
 
 class StaleHeadError(Exception):
@@ -40,7 +39,7 @@ class StreamView:
     actor: type | None
     is_private: bool
 
-    async def describe(self, events_max: int, state_bytes_max: int) -> Json:
+    async def describe(self, events_max: int, state_bytes_max: int) -> StreamReply:
         """Return the last `events`, or a `DurableActor`'s `state`, or a `problem`.
 
         Raises `StaleHeadError`, and what the journal raises.
@@ -54,12 +53,12 @@ class StreamView:
             if not self.is_private:
                 return {}
             state = preview(self._decoded(*page.events[-1]), state_bytes_max)
-            return {"state": state} | await self._migration_problem(page.events[-1])
+            return {"state": state, **await self._migration_problem(page.events[-1])}
         first = page.seq - len(page.events) + 1
         rows = [self._event(seq, *event) for seq, event in enumerate(page.events, first)]
         return {"events": {"count": head.seq - head.erased, "rows": rows}}
 
-    async def _migration_problem(self, event: Event) -> Json:
+    async def _migration_problem(self, event: Event) -> StreamReply:
         actor = self.actor
         if actor is None or actor not in DURABLE_CLASSES or (form := known_form(actor)) is None:
             return {}
@@ -75,8 +74,8 @@ class StreamView:
             raise page or StaleHeadError
         return page
 
-    def _event(self, seq: int, kind: Kind, data: bytes) -> Json:
-        row: Json = {"seq": seq, "message": kind.name}
+    def _event(self, seq: int, kind: Kind, data: bytes) -> EventRow:
+        row: EventRow = {"seq": seq, "message": kind.name}
         if self.is_private:
             is_large = len(data) > DECODED_BYTES_MAX
             fields = f"<{len(data)} bytes>" if is_large else self._decoded(kind, data)

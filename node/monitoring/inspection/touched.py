@@ -6,9 +6,8 @@ its current state. One with no record, or with a gap, is listed, so that the rep
 
 from __future__ import annotations
 
-from typing import Any
-
 from node.journal.store import Head, Journal, Name
+from node.monitoring.inspection.state_inquiries import IdsReply
 from node.persistence.formats import history
 from node.persistence.state.stored_states import PAGE_STREAMS
 
@@ -17,7 +16,7 @@ SCANNED_STREAMS = 4000
 
 async def touched_since(
     journal: Journal, cluster: str, type_name: str, after: str | None, since_us: int
-) -> dict[str, Any]:
+) -> IdsReply:
     """Return a page of `ids`, and the number of `unchanged` entities. `next` continues."""
     start = None if after is None else Name(cluster, type_name, after.encode())
     page = await journal.streams(cluster, type_name, after=start, limit=SCANNED_STREAMS)
@@ -36,7 +35,8 @@ async def touched_since(
         if len(ids) == PAGE_STREAMS:
             last = head
             break
-    return {"ids": ids, "unchanged": unchanged, "next": last and last.name.entity_id.decode()}
+    following = None if last is None else last.name.entity_id.decode()
+    return {"ids": ids, "unchanged": unchanged, "next": following}
 
 
 def _is_unchanged(head: Head, key: bytes, beginning: bytes, since_us: int) -> bool:

@@ -13,7 +13,7 @@ import contextlib
 import json
 from collections.abc import AsyncIterator, Iterable, Mapping
 from hashlib import blake2b
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from node.actors.parts import State
 from node.entities.entity import PREFIX, escaped
@@ -21,7 +21,8 @@ from node.journal.errors import JournalDamagedError, JournalError
 from node.journal.store import Head, Name
 from node.monitoring.inspection.target import Target
 from node.monitoring.inspection.work import LISTS, awaited_at, step_of
-from node.monitoring.inspection.work_candidates import Candidates, Roster, Rosters, Scopes
+from node.monitoring.inspection.work_candidates import Candidates, Roster, Rosters
+from node.monitoring.inspection.work_inquiries import Scopes, SearchResult, Trouble, WorkStatus
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.formats.schedule_marks import Setter
 from node.persistence.work.begun import BegunEntry
@@ -55,7 +56,7 @@ SLICE = 500
 _PREFIXES = [p for group in LISTS.values() for p in group if p != OutboxEntry.PREFIX]
 _PREFIXES.append(BegunEntry.PREFIX)
 
-Json = dict[str, Any]
+_Row = TypeVar("_Row", bound=Mapping[str, Any])
 
 
 class Query(NamedTuple):
@@ -73,10 +74,17 @@ class Query(NamedTuple):
     schedule: str = ""
 
 
-def oldest(rows: Iterable[Json], limit: int) -> list[Json]:
+class _Running(NamedTuple):
+    """The application's code that is running for an item."""
+
+    for_s: float
+    coroutine: object
+
+
+def oldest(rows: Iterable[_Row], limit: int) -> list[_Row]:
     """Return the rows that have been in trouble the longest. Failed jobs follow all others."""
 
-    def order(row: Json) -> tuple[object, ...]:
+    def order(row: _Row) -> tuple[object, ...]:
         return row["status"] == "failed", -row["for_s"], row["name"], row["key"]
 
     return sorted(rows, key=order)[:limit]
@@ -122,7 +130,7 @@ class Search:
         self._failures = failures
         self._query = query
         self._is_private = is_private
-        self._rows: list[Json] = []
+        self._rows: list[Trouble] = []
         self._count = 0
         self._judged = 0
         self._gaps: dict[str, None] = {}
@@ -134,7 +142,7 @@ class Search:
         # A search for a page has the place after which that page begins.
         self._after: str | None = None
 
-    def result(self, bytes_max: int) -> Json:
+    def result(self, bytes_max: int) -> SearchResult:
         """Return the oldest `rows` that fit, the `count` of all, and what was not searched."""
         rows = _fitting(oldest(self._rows, self._query.limit), bytes_max)
         return {"rows": rows, "count": self._count, "gaps": [*self._gaps], "is_cut": self._is_cut}
@@ -148,7 +156,7 @@ class Search:
         bytes_max: int,
         *,
         is_rest: bool,
-    ) -> Json:
+    ) -> SearchResult:
         """Return all `rows` after a place and up to the place `last`, which is None at the end.
 
         `key` names the roster. With `is_rest`, the scopes are those of other members.
@@ -297,7 +305,7 @@ class Search:
         query = self._query
         if not isinstance(item, ReminderEntry) or not item.repeats:
             return
-        word = "orphaned" if is_orphan(item) else "scheduled"
+        word: WorkStatus = "orphaned" if is_orphan(item) else "scheduled"
         if query.schedule:
             is_in_use = item.setter is Setter.HANDLER or (work and item.key in work.mentioned)
             is_wanted = item.label == query.schedule and not is_in_use
@@ -309,70 +317,75 @@ class Search:
             and query.kind in ("", "reminder")
             and not query.job
         ):
-            self._add(stream, item, work, {"item": schedule_id(item.key), "status": word})
+            row = self._row(stream, item, work, schedule_id(item.key), word)
+            self._add(stream, item, row)
 
     def _judge(self, stream: Name, item: WorkItem, pending: int, work: PendingWork | None) -> None:
         """Add an item if it is in trouble and wanted. Without `work` it is from the journal."""
         query = self._query
-        status = item.status
         now = self._runtime.loop.time()
         position = step_of(item, now, self._runtime.wall_clock(), is_private=self._is_private)
         is_waiting = "status" in position
-        if query.schedule or is_waiting != (query.status == "waiting"):  # which is no trouble
+        if not self._may_be_wanted(item, now, is_waiting=is_waiting):
             return
-        if not (status.error or is_waiting) and item.due > now:
-            return
-        kind = kind_of(item.key)
-        names = (item.kind.name, item.kind.name.rpartition(".")[2])
-        if query.job and not (kind == "job" and query.job in names):
-            return
-        path = _path_of(stream) if work is None else work.cell.path
-        is_started = work is not None and work.cell.state is State.RUNNING
-        error = status.error or ("" if is_started else self._start_error(path))
-        running = self._running(item, work)
-        word = "overdue"
-        for_s = now - item.due
+        error = item.status.error or self._start_error(stream, work)
+        running = None if is_waiting else self._running(item, work)
         if is_waiting:
-            word = "waiting"
+            word: WorkStatus = "waiting"
             for_s = position["step"]["for_s"]
-            running = None
-        elif running is not None and (not error or running[0] >= query.long_s):
-            word = "running"
-            for_s = running[0]
-        elif status.error:
-            word = "postponed" if status.is_postponed else "failing"
-            word = "parked" if status.phase is Phase.PARKED else word
-            word = "failed" if isinstance(item, FailedJob) else word
-            for_s = self._runtime.wall_clock() - status.since
-        elif error:
-            word = "failing"
-        elif kind == "reminder" and self._runtime.held_s():
+        else:
+            word, for_s = self._diagnose(item, error, running, now)
+        if word == "overdue" and kind_of(item.key) == "reminder" and self._runtime.held_s():
             return
         if isinstance(item, BegunEntry) and item.begun is not None and not error:
             # It blocks its actor just as long if restarts keep each of its runs short.
             for_s = max(for_s, self._runtime.wall_clock() - item.begun.began_at)
-        is_wanted = query.status in ("", word) and query.kind in ("", kind)
-        if not is_wanted or (not (error or is_waiting) and for_s < query.long_s):
+        if query.status not in ("", word):
             return
-        awaits = running[1] if running else None
-        if work is not None and running is None and word == "overdue":
-            awaits = (work.cell.lifecycle.running or (None, None))[1]  # what it waits behind
-        details = {
-            "item": item_id(item),
-            "status": word,
-            "for_s": round(max(0.0, for_s), 3),
-            "failures": status.failures + status.lost,
-            "error": short(error) if self._is_private else error_class(error),
-            "pending": pending,
-            "awaits": awaited_at(awaits),
-            "step": position.get("step"),
-        }
-        self._add(stream, item, work, details)
+        if not (error or is_waiting) and for_s < query.long_s:
+            return
+        row = self._row(stream, item, work, item_id(item), word)
+        row["for_s"] = round(max(0.0, for_s), 3)
+        row["failures"] = item.status.failures + item.status.lost
+        row["error"] = short(error) if self._is_private else error_class(error)
+        row["pending"] = pending
+        row["awaits"] = awaited_at(_blocking_coroutine(word, running, work))
+        row["step"] = position.get("step")
+        self._add(stream, item, row)
 
-    def _add(self, stream: Name, item: WorkItem, work: PendingWork | None, details: Json) -> None:
+    def _may_be_wanted(self, item: WorkItem, now: float, *, is_waiting: bool) -> bool:
+        """Apply the parts of the query that need no diagnosis."""
+        query = self._query
+        # A wait is no trouble, so only a query for waits lists it.
+        if query.schedule or is_waiting != (query.status == "waiting"):
+            return False
+        if not (item.status.error or is_waiting) and item.due > now:
+            return False
+        kind = kind_of(item.key)
+        names = (item.kind.name, item.kind.name.rpartition(".")[2])
+        if query.job and not (kind == "job" and query.job in names):
+            return False
+        return query.kind in ("", kind)
+
+    def _diagnose(
+        self, item: WorkItem, error: str, running: _Running | None, now: float
+    ) -> tuple[WorkStatus, float]:
+        """Return the status of an item that is due or has failed, and its age in seconds."""
+        if running is not None and (not error or running.for_s >= self._query.long_s):
+            return "running", running.for_s
+        if item.status.error:
+            return _status_after_error(item), self._runtime.wall_clock() - item.status.since
+        if error:  # Its actor cannot start.
+            return "failing", now - item.due
+        return "overdue", now - item.due
+
+    def _row(
+        self, stream: Name, item: WorkItem, work: PendingWork | None, its_id: str, word: WorkStatus
+    ) -> Trouble:
+        """Describe an item, without the details of its trouble."""
         path = _path_of(stream) if work is None else work.cell.path
         next_in_s = item.next_at - self._runtime.loop.time()
-        row: Json = {
+        return {
             "name": Target(path, stream.type_name, stream.entity_id.decode()).name,
             "path": short(path, PATH_MAX),
             "kind": kind_of(item.key),
@@ -387,8 +400,11 @@ class Search:
             "awaits": [],
             "is_running": work is not None,
             "step": None,
-            **details,
+            "item": its_id,
+            "status": word,
         }
+
+    def _add(self, stream: Name, item: WorkItem, row: Trouble) -> None:
         if self._after is not None:
             # A cursor is public, unlike the id of a reminder, which is a digest of its message.
             digest = blake2b(item.key, digest_size=8).hexdigest()
@@ -400,27 +416,49 @@ class Search:
         if self._after is None and len(self._rows) > 2 * self._query.limit:
             self._rows = oldest(self._rows, self._query.limit)
 
-    def _running(self, item: WorkItem, work: PendingWork | None) -> tuple[float, object] | None:
-        """Return for how long the application's code has run for an item, and its coroutine."""
+    def _running(self, item: WorkItem, work: PendingWork | None) -> _Running | None:
         if work is None:
             return None
         if isinstance(item, JobEntry) and item.attempt is not None:
-            return work.now() - item.started_at, item.pipe and item.pipe.driven
+            return _Running(work.now() - item.started_at, item.pipe and item.pipe.driven)
         handler = self._persistence.executors[work.name].transaction
         if handler is not None and (handler.stored is item or isinstance(item, BegunEntry)):
-            return work.now() - item.next_at, handler.coroutine
+            return _Running(work.now() - item.next_at, handler.coroutine)
         return None
 
-    def _start_error(self, path: str) -> str:
+    def _start_error(self, stream: Name, work: PendingWork | None) -> str:
+        if work is not None and work.cell.state is State.RUNNING:
+            return ""
+        path = _path_of(stream) if work is None else work.cell.path
         failure = self._failures.get(path)
         if failure is None or failure.event.during not in ("start", "recovery"):
             return ""
         return f"{failure.event.type_name}: the actor cannot start: {failure.event.text}"
 
 
-def _fitting(rows: list[Json], bytes_max: int) -> list[Json]:
+def _status_after_error(item: WorkItem) -> WorkStatus:
+    if isinstance(item, FailedJob):
+        return "failed"
+    if item.status.phase is Phase.PARKED:
+        return "parked"
+    return "postponed" if item.status.is_postponed else "failing"
+
+
+def _blocking_coroutine(
+    word: WorkStatus, running: _Running | None, work: PendingWork | None
+) -> object:
+    """Return an item's own coroutine, or that of the handler behind which it is overdue."""
+    if running is not None:
+        return running.coroutine
+    if word == "overdue" and work is not None and work.cell.lifecycle.running:
+        return work.cell.lifecycle.running[1]
+    return None
+
+
+def _fitting(rows: list[Trouble], bytes_max: int) -> list[Trouble]:
     for count, row in enumerate(rows):
-        if (bytes_max := bytes_max - len(json.dumps(row))) < 0:
+        bytes_max -= len(json.dumps(row))
+        if bytes_max < 0:
             return rows[:count]
     return rows
 

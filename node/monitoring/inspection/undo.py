@@ -18,6 +18,7 @@ from node.journal.store import Event, Head
 from node.monitoring.inspection.differences import are_equal, differences, first_of
 from node.monitoring.inspection.periods import BadCommits, ConflictError
 from node.monitoring.inspection.preview import declared_fields
+from node.monitoring.inspection.state_inquiries import Difference
 from node.persistence.formats import records
 from node.persistence.formats.history import Entry
 from node.persistence.state.history import PAGE_RECORDS, History
@@ -43,7 +44,7 @@ class Undo:
 
     def __init__(self, states: StoredStates, bad: BadCommits, name: str) -> None:
         # The differences between the current state and the latest result.
-        self.diff: list[dict[str, Any]] = []
+        self.diff: list[Difference] = []
         self._states = states
         self._bad = bad
         self._name = name
@@ -71,8 +72,8 @@ class Undo:
     async def state(self, history: History, row: Event) -> Event:
         """Return the repaired form of the current state. A repeat reads only the new records."""
         form = self._states.form
-        state = form.load(row)
-        current = state
+        current = form.load(row)
+        state = current
         for before, after in self._pairs:
             state = _undone(state, before, after, (_STATE,))
         await self._check_later(history, current)

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from itertools import islice
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Literal, cast
 
 from node import interpreter
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal, Reminder
+from node.monitoring.inspection.actor_inquiries import CurrentStep, StreamReply, WorkLists, WorkRow
 from node.monitoring.inspection.preview import preview
-from node.monitoring.inspection.stored import MESSAGE_BYTES, Json
+from node.monitoring.inspection.stored import MESSAGE_BYTES
 from node.monitoring.texts import PATH_MAX, error_class, short
 from node.persistence.work.attempts import read_record, record_key
 from node.persistence.work.job import threads
@@ -29,16 +30,16 @@ if TYPE_CHECKING:
 DECODED_BYTES_MAX = 1 << 20
 PLACES_MAX = 6
 _RUNTIME = ("node.actors.", "node.persistence.")
-LISTS = {
+LISTS: dict[Literal["reminders", "jobs", "outbox"], tuple[bytes, ...]] = {
     "reminders": (ReminderEntry.PREFIX,),
     "jobs": (JobEntry.PREFIX, EndedEntry.PREFIX, QueueEntry.PREFIX),
     "outbox": (RefusedEntry.PREFIX, OutboxEntry.PREFIX),
 }
 
 
-def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
+def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> WorkLists:
     """Return the first rows of each list. Those that are failing come first."""
-    found = {}
+    found: WorkLists = {}
     now = book.now()
     for name, prefixes in LISTS.items():
         tables = [book.rows(prefix) for prefix in prefixes]
@@ -61,7 +62,7 @@ def running_work(book: PendingWork, rows_max: int, *, is_private: bool) -> Json:
 
 async def stored_work(
     journal: Journal, head: Head, rows_max: int, time_s: float, *, is_private: bool
-) -> Json:
+) -> StreamReply:
     """Like `running_work`, from the journal. `time_s` is the Unix time."""
     prefixes = [prefix for group in LISTS.values() for prefix in group]
     ranges = [(p, p[:1] + bytes([p[1] + 1]) if p else b"\xff") for p in prefixes]
@@ -69,7 +70,7 @@ async def stored_work(
         pages = await journal.first_reminders(head, ranges, rows_max)
     except JournalDamagedError as error:
         return {"problem": str(error)}
-    found = {}
+    found: StreamReply = {}
     by_prefix = dict(zip(prefixes, pages, strict=True))
     for name, group in LISTS.items():
         stored = {key: row for prefix in group for key, row in by_prefix[prefix][1].items()}
@@ -86,28 +87,31 @@ async def stored_work(
     return found
 
 
-def step_of(item: WorkItem, now: float, time_s: float, *, is_private: bool) -> Json:
+def step_of(item: WorkItem, now: float, time_s: float, *, is_private: bool) -> WorkRow:
     """Return the `step` that a job is in, and the `status` of one that only waits.
 
     `now` is on the clock of its due time, and `time_s` is the Unix time.
     """
     if not isinstance(item, JobEntry):
         return {}
+
+    def described(name: str, since: float, until: float | None) -> CurrentStep:
+        return {
+            "name": short(name, PATH_MAX) if is_private else None,
+            "for_s": round(time_s - since, 3),
+            "left_s": until and round(until - time_s, 3),
+        }
+
     if (wait := item.rest.current_wait(now)) is not None:
-        found: Json = {"status": "waiting", "awaits": []}
-        name = wait.step
-        since = wait.since
-        until = wait.until
-    elif item.attempt is not None and item.attempt.running:
+        return {
+            "status": "waiting",
+            "awaits": [],
+            "step": described(wait.step, wait.since, wait.until),
+        }
+    if item.attempt is not None and item.attempt.running:
         step = next(reversed(item.attempt.running.values()))
-        found = {}
-        name = step.label
-        since = step.since
-        until = None
-    else:
-        return {}
-    times = {"for_s": round(time_s - since, 3), "left_s": until and round(until - time_s, 3)}
-    return found | {"step": {"name": short(name, PATH_MAX) if is_private else None, **times}}
+        return {"step": described(step.label, step.since, None)}
+    return {}
 
 
 def awaited_at(coroutine: object) -> list[str]:
@@ -121,8 +125,8 @@ def awaited_at(coroutine: object) -> list[str]:
     return places[:PLACES_MAX]
 
 
-def _trouble(status: Status, is_private: bool) -> Json:
-    found: Json = {"failures": status.failures + status.lost}
+def _trouble(status: Status, is_private: bool) -> WorkRow:
+    found: WorkRow = {"failures": status.failures + status.lost}
     if status.error:
         found["error"] = short(status.error) if is_private else error_class(status.error)
     if status.phase is Phase.PARKED:
@@ -134,14 +138,15 @@ def _fitting(rows: list[bytes], rows_max: int) -> int:
     """Return how many of the first rows may be decoded."""
     left = DECODED_BYTES_MAX
     for count, data in enumerate(rows[:rows_max], 1):
-        if (left := left - len(data)) <= 0:
+        left -= len(data)
+        if left <= 0:
             return count
     return rows_max
 
 
-def _row(key: bytes, stored: Reminder, is_private: bool) -> Json:
+def _row(key: bytes, stored: Reminder, is_private: bool) -> WorkRow:
     found = describe_row(key, stored)
-    row: Json = {"key": short(found["key"], PATH_MAX), "status": found["state"]}
+    row: WorkRow = {"key": short(found["key"], PATH_MAX), "status": found["state"]}
     row |= {"due_in_s": round(stored.delay_s, 3), "message": found["type"], "failures": 0}
     if "waiting" in found:
         row |= {"waiting": found["waiting"], "due_in_s": 0.0}

@@ -7,10 +7,11 @@ without work costs nothing. Only a journal that cannot scan that index has all i
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Iterable, Mapping
+from collections.abc import AsyncIterator, Iterable
 from typing import TYPE_CHECKING
 
 from node.journal.store import Name, WorkScan
+from node.monitoring.inspection.work_inquiries import Scopes
 from node.persistence.work.due import wait_markers
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.waits import REPLAY_S
@@ -29,9 +30,6 @@ ROSTERS_MAX = 16
 # A roster is kept for this long after its last use.
 ROSTER_KEPT_S = 60.0
 _JOBS_END = b"\xffK"
-
-Scopes = Mapping[str, tuple[list[int], int] | None]
-"""Some shards of each type with their total, or None for a singleton."""
 
 
 class Candidates:

@@ -1,0 +1,126 @@
+"""What members exchange to list and change stored work. `work_desk.py` sends these inquiries."""
+
+from collections.abc import Mapping
+from typing import Literal, NotRequired, TypedDict
+
+from node.monitoring.inspection.actor_inquiries import CurrentStep
+from node.monitoring.inspection.topics import Topic
+
+Scope = tuple[list[int], int] | None
+"""Some shards of a type with their total, or None for a singleton."""
+Scopes = Mapping[str, Scope]
+
+QueryFields = (
+    tuple[str, str, str, str, float, int, str, str] | tuple[str, str, str, str, float, int, str]
+)
+"""The fields of a `Query` in order. Release 0.7 lacks the last one."""
+
+WorkStatus = Literal[
+    "failing",
+    "parked",
+    "postponed",
+    "running",
+    "overdue",
+    "failed",
+    "waiting",
+    "orphaned",
+    "scheduled",
+]
+
+
+class WorkRequest(TypedDict):
+    """Asks a member to search its own actors and shards."""
+
+    query: QueryFields
+    is_private: bool
+    # With this key, it instead searches the journal for what no member has answered for.
+    rest: NotRequired[Scopes]
+    # This has the name of a list, and the place after which the wanted page begins.
+    cursor: NotRequired[tuple[str, str]]
+
+
+class Trouble(TypedDict):
+    """An item that a search has found. docs/http-api.md describes the keys that users see."""
+
+    name: str
+    path: str
+    kind: str
+    key: str
+    message: str
+    is_outcome: bool
+    for_s: float
+    next_in_s: float | None
+    failures: int
+    error: str
+    pending: int
+    awaits: list[str]
+    # Whether its actor runs on the member that replies.
+    is_running: bool
+    step: CurrentStep | None
+    item: str
+    status: WorkStatus
+    # The rows of a page are sorted by this text.
+    place: NotRequired[str]
+
+
+class SearchResult(TypedDict):
+    """The oldest items that a search has found, or one page of all."""
+
+    rows: list[Trouble]
+    # Each of these says why something was not searched.
+    gaps: list[str]
+    # Without a cursor, this counts all items that were found.
+    count: NotRequired[int]
+    # Without a cursor, this tells whether a limit has ended the search. Release 0.7 omits it.
+    is_cut: NotRequired[bool]
+    # With a cursor, this is the place that the page has reached, or None at the end.
+    last: NotRequired[str | None]
+
+
+class Shards(TypedDict):
+    """The `count` of a type's shards, and those `here`. A singleton is shard 0 of a count of 0."""
+
+    count: int
+    here: list[int]
+
+
+class WorkReply(SearchResult):
+    """A member's result, and what it has searched."""
+
+    types: dict[str, Shards]
+    # Whether the member knows the type that the query names.
+    is_known: bool
+
+
+class WorkOrder(TypedDict):
+    """An operator's command for one item."""
+
+    # This is "retry", "cancel" or "discard".
+    action: str
+    item: str
+    # The operator's address is logged.
+    by: str
+    is_forced: bool
+
+
+class CommandRequest(WorkOrder):
+    """Asks the host of the actor whose path is `name` to carry out an order."""
+
+    name: str
+    timeout_s: float
+    is_private: bool
+
+
+class CommandReply(TypedDict):
+    """What has become of an order."""
+
+    # `commanding.py` and `node.persistence.work.commands` define the outcomes.
+    outcome: str
+    explain: str
+    # These two describe the item, if the order has reached it.
+    kind: NotRequired[str]
+    key: NotRequired[str]
+
+
+WORK = Topic[WorkRequest, WorkReply]("work")
+COMMAND = Topic[CommandRequest, CommandReply]("command")
