@@ -302,6 +302,14 @@ class JournalClient:
                 break
         return True
 
+    def _note_last_write(self, claims: list[Claim]) -> None:
+        now = self.runtime.wall_clock()
+        for claim in reversed(claims):
+            is_limit = claim.head.name.type_name == LIMITS_TYPE
+            self._last_writes[is_limit] = claim.head, claim.version, claim.seq, now
+            if not is_limit:
+                break
+
     async def _is_lost(self, head: Head, version: int, seq: int, written_at: float) -> bool:
         stored = await self.journal.head(head.name)
         if stored is not None and stored.version >= version:
@@ -339,7 +347,7 @@ class JournalClient:
             runtime.admission.queues.committed(len(batch), runtime.clock() - began_at)
         events = 0
         written: list[tuple[Name, Commit]] = []
-        now = runtime.wall_clock()
+        advanced: list[Claim] = []
         lost: list[Claim] = []
         results: Sequence[Outcome | None] = outcomes or [None for _ in batch]
         if Outcome.FENCED in results:
@@ -352,8 +360,7 @@ class JournalClient:
                 elif claim.is_fenced:
                     runtime.count("journal: fenced")
                 elif commit.version is not None:
-                    is_limit = claim.head.name.type_name == LIMITS_TYPE
-                    self._last_writes[is_limit] = claim.head, claim.version, claim.seq, now
+                    advanced.append(claim)
                     events += len(commit.events)
                     written.append((claim.head.name, commit))
                 try:
@@ -363,6 +370,7 @@ class JournalClient:
                         claim.owner.finished(changes, is_durable=not claim.is_fenced)
                 except Exception as error:  # noqa: BLE001 - the other streams must be resolved
                     runtime.turn_failed(lambda: None, error)
+        self._note_last_write(advanced)
         self._wrote(written)
         runtime.count("journal: batches")
         runtime.count("journal: commits", len(written))
