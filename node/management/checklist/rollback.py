@@ -11,6 +11,7 @@ from typing import Any
 from node.feeds.declaration import feeds_of
 from node.journal.store import Kind
 from node.management.checklist.rules import Finding
+from node.management.checklist.step_results import StepResults
 from node.persistence.formats.state_forms import (
     CHANGED,
     DURABLE_CLASSES,
@@ -38,6 +39,7 @@ class StoredClasses:
         self.entries: set[Kind] = set()
         self.work: set[Kind] = set()
         self.items: dict[str, set[Kind]] = {feed.name: set() for feed in feeds_of(actor).values()}
+        self.steps = StepResults(actor)
         self._actor = actor
 
     @property
@@ -61,6 +63,7 @@ class StoredClasses:
         yield from _of_messages(self.work, "message")
         for feed in feeds_of(self._actor).values():
             yield from self._of_feed(feed)
+        yield from self.steps.additions()
 
     def _versioned(self) -> Iterator[tuple[str, StateForm, list[Kind]]]:
         states = sorted(each for each in self.events if each.name in (CHANGED, retention.SNAPSHOT))
@@ -112,7 +115,11 @@ def check_rollback(types: Sequence[StoredClasses], untried: Sequence[str]) -> Fi
     ]
     if warnings or gaps:
         return Finding("warning" if warnings else "skipped", ". Also, ".join(warnings + gaps))
-    return Finding("ok", "this code adds nothing to the stored classes")
+    return Finding(
+        "ok",
+        "this code adds nothing to the stored classes. New types and methods cannot be seen: keep "
+        "those that have stored data or work when you roll back",
+    )
 
 
 def _of_messages(kinds: set[Kind], what: str, *, is_strict: bool = True) -> Iterator[str]:

@@ -475,7 +475,8 @@ class _Trial:
             for key, row in page.reminders.items():
                 self._read_work(span.head, key, row)
             keys = [key for key, row in page.reminders.items() if not is_resumable(key, row)]
-            async for what, why in job_values(self._journal, self._actor, span.head, keys):
+            values = job_values(self._journal, self._actor, span.head, keys, self.classes.steps.add)
+            async for what, why in values:
                 self._tally.tried[f"{what}s"] += 1
                 if why:
                     self._tally.fail(f"a {what} of {span.head.name}", why)

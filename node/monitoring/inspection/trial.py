@@ -75,7 +75,11 @@ def _is_defined(path: str) -> bool:
 
 
 async def job_values(
-    journal: Journal, actor: type, head: Head, rows: Collection[bytes]
+    journal: Journal,
+    actor: type,
+    head: Head,
+    rows: Collection[bytes],
+    on_readable_step: Callable[[bytes], None] | None = None,
 ) -> AsyncIterator[tuple[str, str]]:
     """Yield the kind of each value that a stream's jobs have, and why it is unreadable if so."""
     parts: list[tuple[str, Range, Callable[[type, bytes], str]]] = []
@@ -90,7 +94,10 @@ async def job_values(
                 yield what, str(page)
                 break
             for _, value in page:
-                yield what, _failure(partial(read, actor, value))
+                why = _failure(partial(read, actor, value))
+                if on_readable_step and what == "step" and not why:
+                    on_readable_step(value)
+                yield what, why
             rest = rest._replace(start=page[-1][0] + b"\0")
 
 

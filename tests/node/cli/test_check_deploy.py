@@ -16,7 +16,9 @@ pytestmark = pytest.mark.slow
 # Only the second release has what is between « and ».
 APP = """
 import asyncio, enum
-from typing import Literal
+from dataclasses import dataclass
+from datetime import date
+from typing import Generic, Literal, TypeVar
 from pydantic import BaseModel
 from node import *
 
@@ -29,6 +31,20 @@ class Basket(BaseModel):
     status: Status = Status.OPEN
     payment: Card «| Voucher» | None = None
     «is_frozen: bool = False»
+
+Carrier = enum.Enum("Carrier", "POST «DRONE»")
+class Route(BaseModel): by: Literal["road"«, "air"»] = "road"«; dropped: int = 0»
+@message("order.label")
+class Label: size: Literal["A4"«, "A6"»]
+class Response(BaseModel): card: Card
+async def quote() -> list[Carrier] | None: return [Carrier.POST]
+async def response(): return Response.model_construct(card="not validated")
+T = TypeVar("T")
+@dataclass
+class Page(Generic[T]): item: T
+async def pages() -> dict[str, tuple[Page[int], Card | Voucher, Literal[1]]]:
+    return {"first": (Page(1), Card(), 1)}
+shipping = asyncio.Event()
 
 class Order(Entity[Basket], name="order"):
     receipts = DurableMap[str, Receipt]()
@@ -47,7 +63,14 @@ class Order(Entity[Basket], name="order"):
 
     @job
     async def ship(self, run«, is_urgent: bool = False») -> None:
-        await run.sleep(3600)
+        await run.step("quote", quote)
+        await run.step("route", lambda: Route())
+        await run.step("label", lambda: Label("A4"))
+        await run.step("response", response)
+        await run.step("pages", pages)
+        await run.step("day", lambda: (date.min, Page(1)))
+        shipping.set()
+        await run.sleep("transit", 3600)
 
 @message("ledger.paid")
 class Paid: cents: int«; currency: str = "EUR"»
@@ -75,6 +98,7 @@ async def main():
     async with ActorSystem(port=0, found=True, journal=sys.argv[1]) as system:
         await system.host(Order)[sys.argv[2]].use()
         await system.host(Ledger).use()
+        await shipping.wait()
 
 asyncio.run(main())
 """
@@ -121,6 +145,7 @@ def test_one_line_names_each_addition_and_the_exit_code_stays_0(flags_for, capsy
         "in ledger, event ledger.refunded, event ledger.paid.currency; in order, "
         "state.status = ON_HOLD, state.payment as Voucher, state.is_frozen, receipts[*].vat, "
         "message order.expire.reason, message order.ship.is_urgent, feed notices[*].level = 'alarm'"
+        ", step result Carrier = DRONE, step result Label.size = 'A6', step result Route.by = 'air'"
         ". Deploy the declarations first, in a release that does not use them, or keep them when "
         "you roll back"
     )
