@@ -86,6 +86,8 @@ Reading another version of a class:
 - `shape_tables.py` numbers the shapes of a connection.
 - `shape_coverage.py` decides whether local code can read every value of a shape.
 - `shape_additions.py` names what a new shape allows and earlier code could not read.
+- `reading_rules.py` describes what a type accepts, including what its shape omits.
+- `source_text.py` returns the text of a user's function, by which a change is noticed.
 - `calls.py` finds an argument that the local version of a method would lose.
 
 Fields of a model that pydantic serializes:
