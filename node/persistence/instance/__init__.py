@@ -20,14 +20,15 @@ One command, from the mailbox to its reply
    to the `StreamWriter`. The commit is now *unconfirmed*. The next message does not wait for the
    journal, and sees the new state.
 5. The journal confirms the commits in order. The writer then releases each one's tells, and its
-   reply. A reply that writes nothing waits in the same line, for a check of the claim.
+   reply. A reply that writes nothing waits in the same line, for a check of the claim. Only a
+   `from_memory` query skips that check.
 
 When a command waits
 --------------------
 
-No message starts before the instance has recovered and run `pre_start`, and no command starts
-before the previous handler has ended. A command then stays in the mailbox while one of these holds.
-`Admission.admit` checks them in this order:
+No message starts while the member lacks authority, or before the instance has recovered and run
+`pre_start`. No command starts before the previous handler has ended. A command then stays in the
+mailbox while one of these holds. `Admission.admit` checks them in this order:
 
 - The instance is fenced, or has been told to end. The next instance gets the command.
 - Another command is *begun*: it has called a command of another actor, and was interrupted. It must
@@ -39,6 +40,7 @@ before the previous handler has ended. A command then stays in the mailbox while
 - The actor has too many unconfirmed commits, by number or size.
 - The handler is async, and an unconfirmed commit has changes or held messages. Its asks could
   reveal the former or overtake the latter. A plain handler need not wait: its output is held.
+  Reminders and piped results wait even so, and an outbox message waits after its admission.
 - The whole member has too many unconfirmed bytes.
 - Its key's receipt is being read or, if it comes from an outbox, the inbox's record of its sender.
 
@@ -52,18 +54,22 @@ for example because its state or reply cannot be stored. `Running.fail` undoes t
 - A `DurableActor`'s state is restored from its last submitted commit. Applied events cannot be
   taken back without a savepoint, so such an instance is *dirty*, and a new one recovers.
 - The caller gets the error behind the earlier commits, which stand. The key stays free for a new
-  call, and only copies of this call get the same failure. Stored work backs off and comes again.
-- A `DomainError` is just a reply to its caller. `Running._supervise` decides about other errors.
+  call, and only copies of this call get the same failure.
+- A reminder or an outbox message backs off and comes again, but a `DomainError` refuses an outbox
+  message for good. The error of a `run.commit` goes to its job.
+- A `DomainError` with a caller is a reply. `Running._supervise` decides about other errors.
 
 *After the submission,* no single command is undone. While the journal is unreachable, the same
-commit is sent again, and the replies wait. If the instance is fenced or gives up, the writer drops
-the output of all its unconfirmed commits. Their asks fail with `AuthorityLostError`: an attempt may
-have been stored, and only a repeat with the same key finds out safely. The state in memory is
+commit is sent again without limit, and the replies wait. If the instance is fenced, or has to end
+first, as at a stop timeout, the writer drops the output of all its unconfirmed commits. Their asks
+fail with `AuthorityLostError`: an attempt may have been stored, and only a repeat with the same key
+finds out safely. A proxy makes that repeat by itself. The state in memory is
 discarded with the instance, and the next one recovers what the journal has. A type with stand-ins
 also handles some of these messages again (`node.persistence.commits.repeats`).
 
 *Nothing undoes* what has left the actor: a handler's own I/O, its asks, and the tells that preceded
-an ask to the same recipient. Nor does a roll-back restore attributes outside the state.
+an ask to the same recipient. Nor does a roll-back restore attributes outside the state, or stop a
+child that was started before an await.
 
 The files
 ---------
