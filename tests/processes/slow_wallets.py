@@ -7,15 +7,20 @@ from node import Entity, Run, command, job
 
 
 class Purse(Entity[int], name="slow-wallet", shard_count=2):
+    def block(self) -> None:
+        until = self.context.now() + 0.15
+        while self.context.now() < until:
+            time.sleep(0.01)
+
     @command
     def order(self) -> None:
-        time.sleep(0.15)
+        self.block()
         self.state += 1
         self.pay.start(str(self.state))
 
     @job
     async def pay(self, run: Run) -> None:
-        time.sleep(0.15)  # noqa: ASYNC251
+        self.block()
         await run.sleep("settlement", 0.1)
 
 
