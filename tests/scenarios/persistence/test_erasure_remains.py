@@ -126,3 +126,25 @@ def test_a_key_stays_while_a_member_has_an_older_protocol(world, monkeypatch):
     place_and_erase(world, "ann")
     settle(world)
     assert ledgers(world) == [b"remains", b"remains/ann"]
+
+
+class Draft(Entity[int], name="remains.draft", shard_count=2):
+    @command
+    def edit(self) -> None:
+        self.state += 1
+
+    @command
+    def delete(self) -> None:
+        self.erase()
+
+
+@pytest.mark.core
+def test_an_erased_entity_without_other_rows_keeps_its_stream_and_its_notice():
+    with World(1, "a", setup=[Draft]) as world:
+        draft = world.until_all_up().system().entities(Draft)["1"]
+        world.run(draft.edit())
+        world.run(draft.delete())
+        settle(world)
+        (head,) = world.run(world.journal.streams("tenure", "remains.draft"))
+        assert head.seq == head.erased > 0
+        assert rows(world)["erasures"] == 1

@@ -1,6 +1,7 @@
 """Walks over all entities are not repeated at a restart, and still find all that they must."""
 
 import asyncio
+from datetime import timedelta
 
 import pytest
 
@@ -211,6 +212,19 @@ def test_history_expires_for_an_entity_that_has_run_for_longer_than_the_period()
         assert world.system().journal_state()["actors"] == len(IDS)
         world.change(["007"])
         world.pass_days(9)
+        assert world.records("007") == ["mark"]
+
+
+def test_a_shorter_period_applies_to_dormant_entities_at_once():
+    class Brief(Plain, history=timedelta(days=1)):
+        pass
+
+    with Shop(hosting(table=None)) as world:
+        world.skip(s=timedelta(hours=25))  # the daily walk has just ended
+        world.run_for(s=70)
+        assert world.records("007") == ["change"]
+        world.deploy(hosting(Brief, None))
+        world.run_for(s=5)
         assert world.records("007") == ["mark"]
 
 
