@@ -81,7 +81,10 @@ def _parser() -> argparse.ArgumentParser:
     add("info", _info, "print the journal's location, id, format and lease store")
     command = add("streams", _streams, "list the streams")
     command.add_argument("type", metavar="TYPE", nargs="?", help="only those of this type")
-    command.add_argument("--all-clusters", action="store_true", help="ignore --cluster-name")
+    command.add_argument("--all-clusters", action="store_true", help="list those of every cluster")
+    command.add_argument(
+        "--after", metavar="STREAM", help=f"start after this stream of --cluster-name: {stream}"
+    )
     command = add("events", _events, "print the events of one stream")
     command.add_argument("stream", metavar="STREAM", help=stream)
     command.add_argument("--after", metavar="SEQ", type=_number, help="start after it")
@@ -246,7 +249,16 @@ def _catalog(journal: Journal, settings: Settings) -> catalog.Catalog:
 
 
 async def _streams(journal: Journal, settings: Settings, arguments: argparse.Namespace) -> None:
-    cluster, after = None if arguments.all_clusters else settings.cluster_name, None
+    cluster = None if arguments.all_clusters else settings.cluster_name
+    after = None
+    if arguments.after is not None:
+        if arguments.type not in (None, arguments.after.partition("/")[0]):
+            raise ValueError(
+                f"invalid --after {arguments.after!r:.80}: expected {arguments.type}/ID, "
+                "because only that type is listed"
+            )
+        # The stream must exist, because a mistyped name would silently skip others.
+        after = (await _head(journal, settings, arguments.after)).name
     while heads := await journal.streams(cluster, arguments.type, after=after):
         for head in heads:
             type_name = head.name.type_name

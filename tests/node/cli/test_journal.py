@@ -89,6 +89,32 @@ def test_streams_are_listed_by_cluster_and_type(run):
     assert column(run("streams", "--all-clusters"), "cluster") == ["other", *["tenure"] * 3]
 
 
+@pytest.mark.parametrize("selection", [[], ["account"], ["--all-clusters"]])
+def test_streams_continue_after_any_printed_line(run, selection):
+    _, lines, _ = run("streams", *selection)
+    assert len(lines) > 1
+    for count, line in enumerate(lines, 1):
+        stream = f"{line['type']}/{line['entity_id']}".removesuffix("/")
+        rest = run("streams", *selection, "--after", stream, "--cluster-name", line["cluster"])
+        assert rest == (0, lines[count:], "")
+
+
+@pytest.mark.parametrize(
+    ("words", "code"),
+    [
+        (["--after", ""], 2),
+        (["--after", "acount/1"], 66),
+        (["--all-clusters", "--after", "account/9"], 66),
+        (["account", "--after", "1"], 2),
+        (["account", "--after", "bank"], 2),
+    ],
+)
+def test_streams_refuse_to_continue_after_a_stream_that_they_do_not_list(run, words, code):
+    found, lines, error = run("streams", *words)
+    assert (found, lines) == (code, [])
+    assert repr(words[-1]) in error
+
+
 def test_settings_come_from_flags_then_variables_then_the_file(run, monkeypatch):
     Path("journal.db").rename("moved.db")
     Path("member.toml").write_text('journal = "sqlite:moved.db"\ncluster_name = "other"')
