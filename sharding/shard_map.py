@@ -233,8 +233,8 @@ class ShardMap:
                 continue
             if entry.state is Shard.BEGINNING and not entry.silent:
                 self.hand_off(shard, now)
-            elif entry.state is Shard.RUNNING and not entry.losers:
-                self._announce.add(shard)
+            else:
+                self._announce.add(shard)  # `take_new_homes` leaves out an unstable shard.
 
     def resend(self, now: float) -> bool:
         """Repeat commands unanswered for `retry_s`. Return whether any is outstanding."""

@@ -263,7 +263,7 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
             commit.superseded = change.superseded
         if change.snapshot:
             commit.snapshot = change.snapshot
-        if change.extras and len(stream.sent) == 1:
+        if len(stream.sent) == 1:
             extras = change.extras
         elif change.extras:
             extras = extras or Extras()

@@ -368,7 +368,7 @@ class PersistentExecutor:
             self.loaded_work.clear()
         self.start.instance_ends()
         self.admission.instance_ends()
-        if self.cell.closed and not self.writer.is_settled:
+        if self.cell.closed:
             self.writer.limit_waits(_nothing)
         self.writer.when_settled(settled)
 
