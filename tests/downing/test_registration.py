@@ -55,3 +55,20 @@ def test_eviction_waits_for_a_read_that_missed_the_mark_while_our_own_was_under_
 
     assert evicted_at(peer.contact_until + settings.grace_s) == []
     assert evicted_at(3.0 + record.wait_s) == [(PEER,)]
+
+
+def test_older_read_of_a_peer_does_not_shorten_the_contact():
+    settings = DowningSettings()
+    own = Registration(ME, 7, settings, [].append, is_founder=False)
+    own.take(RecordReturned(RequestRecord(2.0), HELD, "first"), {PEER}, 2.1)
+    own.extend(1.0 + settings.contact_s)
+    assert own.contact_until == 2.0 + settings.contact_s
+
+
+@pytest.mark.parametrize(("read_at", "waits_from"), [(2.0, 1.0), (60.0, 60.0)])
+def test_wait_for_an_eviction_begins_again_after_an_outage_of_the_store(read_at, waits_from):
+    own = Registration(ME, 7, DowningSettings(), [].append, is_founder=False)
+    marked = replace(HELD, marks=((PEER, 5),), marker=ME)
+    for now in (1.0, read_at):
+        own.take(RecordReturned(RequestRecord(now), marked, "first"), {PEER}, now)
+    assert own.evictable_at((PEER, 5)) == waits_from + HELD.wait_s

@@ -47,6 +47,7 @@ class WeakStore(LeaseStore):
         self.answers_lost = False
         self.delay_s = 0.0
         self.requests = 0
+        self.tasks: list[Any] = []
         self.error: Exception | None = None
 
     async def read(self, name: str) -> LeaseRecord | None:
@@ -70,6 +71,7 @@ class WeakStore(LeaseStore):
 
     async def _come(self) -> None:
         self.requests += 1
+        self.tasks.append(asyncio.current_task())
         if self.delay_s:
             await asyncio.sleep(self.delay_s)
         if self.down:
@@ -517,3 +519,22 @@ async def test_store_clock_allows_an_immediate_denial() -> None:
     await first.release()
     await first.close()
     await second.close()
+
+
+async def test_close_returns_after_its_request_has_left_the_store() -> None:
+    """The caller may close the store next."""
+    store = WeakStore()
+    store.delay_s = 60.0
+    keeper = real_keeper(store, "a", [], 15.0)
+    keeper.want()
+    await until(lambda: store.requests)
+    await keeper.close()
+    assert store.tasks[-1].cancelled()
+
+
+async def test_request_with_a_reply_is_not_cancelled_by_the_next_one() -> None:
+    store = WeakStore()
+    keeper = real_keeper(store, "a", [], 15.0)
+    assert await keeper.acquire()
+    await keeper.close()
+    assert not store.tasks[0].cancelled()

@@ -286,6 +286,15 @@ def test_no_watch_starts_during_a_read() -> None:
     assert desk.out[-1] == WatchRecord(NAME, "4")
 
 
+@pytest.mark.parametrize("delivered", [None, record("4")], ids=["nothing", "same version"])
+def test_watcher_reads_if_its_watch_delivers_no_new_record(delivered: LeaseRecord | None) -> None:
+    desk = Desk()
+    desk.tell(WatchWanted(NAME), 0.0)
+    desk.read(record("4"), 0.0)
+    desk.tell(RecordChanged(NAME, "4", delivered), 0.5)
+    assert [type(order) for order in desk.out] == [ReadStore]
+
+
 def test_change_from_an_old_watch_is_ignored() -> None:
     desk = Desk()
     desk.want(0.0)

@@ -588,6 +588,13 @@ def test_refused_region_reports_once_and_requests_nothing() -> None:
     assert sent(driver.pass_s(60.0), WantHomes) == []
 
 
+def test_refusal_stands_while_the_coordinator_is_the_same() -> None:
+    driver = RegionDriver()
+    driver.hear("a", RegionRefused(TYPE, driver.term, "why"))
+    assert driver.take(CoordinatorAt(TYPE, A)) == []
+    assert driver.machine.refused_why
+
+
 def test_refused_region_is_admitted_by_a_matching_coordinator() -> None:
     driver = RegionDriver()
     driver.hear("a", RegionRefused(TYPE, driver.term, "why"))

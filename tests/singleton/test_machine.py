@@ -44,6 +44,7 @@ from singleton.events import (
     InstanceStopped,
     LeaseTold,
     LeaveStarted,
+    MoveRequested,
     SingletonStateChanged,
     StartRequested,
     StopRequested,
@@ -309,6 +310,67 @@ def test_handed_state_is_used_only_if_no_member_has_hosted_since(latest_epoch, s
     made.handle(answer_from("a", NONE, epoch=1), 0.0)
     effects = made.handle(answer_from("c", NONE, epoch=latest_epoch), 0.0)
     assert StartInstance(TYPE, 1, state) in effects
+
+
+def moving_to_c() -> Recorder:
+    made = in_state(S.RUNNING)
+    made.handle(MoveRequested(TYPE, C), 1.0)
+    assert at(made) is S.STOPPING
+    return made
+
+
+@pytest.mark.parametrize(("latest_epoch", "is_sent"), [(1, True), (2, False)])
+def test_saved_state_is_sent_only_if_no_member_has_hosted_since(latest_epoch, is_sent) -> None:
+    made = moving_to_c()
+    made.handle(InstanceStopped(TYPE, 1, state=b"7"), 1.0)
+    made.handle(notice_from("a", NoticeKind.RELEASED, epoch=latest_epoch), 1.0)
+    effects = made.handle(ask_from("c"), 1.0)
+    assert answers(effects) == {C: NONE}
+    assert (Send(C, HandOverState(TYPE, 1, b"7")) in effects) is is_sent
+
+
+def test_host_that_withdraws_during_a_move_names_no_successor() -> None:
+    made = moving_to_c()
+    made.handle(StopRequested(TYPE), 1.0)
+    effects = made.handle(InstanceStopped(TYPE, 1), 1.0)
+    assert C in notices(effects, NoticeKind.RELEASED)
+    assert notices(effects, NoticeKind.MOVES) == []
+
+
+def test_notice_of_a_host_cancels_its_earlier_consent() -> None:
+    made = in_state(S.ASKING)
+    made.handle(answer_from("a", NONE), 0.0)
+    made.handle(notice_from("a", NoticeKind.HOLDS), 0.0)
+    assert started(made.handle(answer_from("c", NONE), 0.0)) == []
+
+
+def test_request_to_a_silent_member_is_repeated_through_another() -> None:
+    made = in_state(S.ASKING)
+    made.handle(answer_from("c", NONE), 0.0)
+    effects = made.tick(SingletonSettings().ask_resend_s)
+    assert [each.via for each in effects if isinstance(each, Send) and each.to == A] == [None, C]
+
+
+@pytest.mark.parametrize(("leased", "text"), [(True, "requests the lease"), (False, "not proven")])
+def test_overdue_round_explains_what_follows_its_timeout(leased, text) -> None:
+    settings = SingletonSettings(leased=leased)
+    assert text in in_state(S.ASKING, settings).explain(2 * settings.ask_resend_s)
+
+
+def test_second_start_does_not_readmit_a_member_that_misses_the_store() -> None:
+    made = in_state(S.ACQUIRING)
+    misses_the_store(made)
+    made.handle(RELEASED, LEASED.lease_ttl_s)
+    assert made.handle(StartRequested(TYPE, LEASED), LEASED.lease_ttl_s) == []
+    assert at(made) is S.LATCHED
+    made.handle(ANSWERS, LEASED.lease_ttl_s)
+    assert at(made) is not S.LATCHED
+
+
+def test_standby_reads_the_lease_once_for_each_hosting_period() -> None:
+    made = in_state(S.STANDBY, LEASED)
+    heard = [made.handle(notice_from("a", NoticeKind.HOLDS, epoch=n), 1.0) for n in (1, 1, 2)]
+    assert [WatchLease(TYPE, True) in effects for effects in heard] == [True, False, True]
 
 
 def test_all_members_are_asked_regardless_of_their_records() -> None:

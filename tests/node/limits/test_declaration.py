@@ -16,6 +16,12 @@ def test_invalid_bound(bound, value):
         Limit("gpu", **{bound: value})
 
 
+@pytest.mark.parametrize("bound", ["running", "running_per_tenant"])
+def test_number_of_running_steps_is_an_integer(bound):
+    with pytest.raises(ValueError, match=f"{bound}=1.5"):
+        Limit("gpu", **{bound: 1.5})
+
+
 @pytest.mark.parametrize("name", ["", "a/b", "x" * 65, None])
 def test_invalid_name(name):
     with pytest.raises(ValueError, match="invalid name"):

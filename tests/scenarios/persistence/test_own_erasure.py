@@ -20,6 +20,7 @@ from node.entity_stores.store import MemoryEntityStore
 from node.journal.memory import MemoryJournal
 from node.testkit import World
 from tests.node.feeds.rooms import Listener
+from tests.node.persistence.accounts import Account, Deposit, Run, account, ask, restart
 from tests.scenarios.persistence.customers import Customer, Eager, Shop, UnknownError
 from tests.support.marks import slow_after_first
 
@@ -86,6 +87,36 @@ def test_a_repeated_post_neither_revives_it_nor_erases_its_successor(cls):
         shop.run_for(s=30)
         assert shop.system("a").counters()["outbox: repeats"] >= 2
         assert (shop.stored(), shop.do(shop.office.notes())) == (NOTHING, ["bye"])
+
+
+@pytest.mark.slow
+def test_pre_start_runs_before_a_new_post_to_an_entity_that_only_empties_its_outbox():
+    with Shop(Eager) as shop:
+        shop.log.append("office closed")
+        shop.do(shop.ann.delete())
+        shop.run_for(s=1)
+        assert shop.log.count("start") == 1
+        post = "ann = self.context.entities(Customer)['ann']; "
+        shop.do(shop.customers["bob"].run(post + "self.outbox.send(ann, ann.add.message(3))"))
+        shop.run_for(s=1)
+        assert shop.log.count("start") == 3  # One of these is Bob's.
+        assert shop.do(shop.ann.see()) == (True, 3, 1)
+
+
+@pytest.mark.slow
+def test_an_actor_that_is_spawned_on_an_erased_stream_keeps_running():
+    """Unlike the entities of its type, it would not be started again by its next message."""
+
+    def setup(system):
+        system.cluster.sharding.start(type_name="account", actor=Account, shard_count=1)
+
+    with World(1, "a", setup=setup).until_all_up() as world:
+        ref = account(world)
+        ask(world, ref, Deposit(5))
+        ask(world, ref, Run(lambda actor: actor.erase()))
+        ref = restart(world, ref)
+        world.run_for(s=1)
+        assert ask(world, ref, Deposit(1)) == 1
 
 
 def test_calls_behind_the_erasure_reach_the_successor_in_order():

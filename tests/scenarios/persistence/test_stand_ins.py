@@ -380,6 +380,8 @@ def test_a_tell_whose_commit_had_no_outcome_takes_effect_once(is_stored):
             faults.lost_replies, faults.unavailable = 0, False
         lines = ["told", "second"] if is_stored else ["second", "told"]
         assert world.ask(Get()) == ["first", *lines]
+        repeats = world.system(world.host).counters().get("stand-ins: messages repeated")
+        assert repeats == (None if is_stored else 1)
 
 
 def test_tells_that_share_a_commit_without_an_outcome_take_effect_once():

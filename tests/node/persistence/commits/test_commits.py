@@ -12,10 +12,12 @@ from node import (
     AskTimeoutError,
     AuthorityLostError,
     PersistentActor,
+    Restart,
     Resume,
     message,
     on,
 )
+from node.journal.errors import JournalUnavailableError
 from node.journal.memory import MemoryJournal
 from node.journal.store import Name
 from node.persistence.commits import queue as commits
@@ -26,6 +28,7 @@ from tests.node.persistence.accounts import (
     Deposited,
     GetState,
     Ledger,
+    Pay,
     Rang,
     Run,
     RunAsync,
@@ -378,6 +381,45 @@ def test_state_that_bypasses_apply_is_refused(world):
     assert (ask(world, ref, Balance()), stored(world, "functional", "")) == (0, [])
     with pytest.raises(TypeError, match="mutable class attribute"):
         type("Shared", (PersistentActor,), {"state": Ledger()})
+
+
+def test_failed_reads_are_repeated_with_backoff(world, monkeypatch):
+    async def fail_at_first(journal, *args):
+        times.append(world.now)
+        if len(times) <= 4:
+            raise JournalUnavailableError("the database is starting")
+        return await claim(journal, *args)
+
+    times = []
+    claim = MemoryJournal.claim
+    monkeypatch.setattr(MemoryJournal, "claim", fail_at_first)
+    assert ask(world, account(world), Deposit(1)) == 1
+    assert times[4] - times[3] > 2 * (times[1] - times[0]) > 0
+
+
+def test_an_empty_stream_is_removed_after_a_stop_but_not_for_a_restart(world):
+    def head():
+        world.run_for(s=5.0)
+        return world.run(world.journal.head(NAME))
+
+    ref = account(world, supervision=Restart(backoff_s=8.0))
+    first = head()
+    start(world, ref, Deposit(13))
+    assert head() == first
+    assert head().epoch > first.epoch
+    world.stop(ref)
+    assert head() is None
+
+
+def test_a_timer_with_a_plain_keyed_message_waits_for_no_receipt(world):
+    log = []
+    ref = account(world)
+    ask(world, ref, Pay("old", 1))
+    ref = restart(world, ref, log)
+    ask(world, ref, Run(lambda actor: actor.context.timers.once("pay", 1.0, Pay("new", 1))))
+    world.journal_faults().delay_s = 2.0
+    world.run_for(s=1.5)
+    assert ("pay", "new") in log
 
 
 def test_a_stop_during_recovery_is_not_a_failure(world):

@@ -72,3 +72,13 @@ def test_batches_store_what_their_changes_would_store_one_at_a_time():
         assert actual == expected
     assert actual.events == list(range(1, len(actual.events) + 1))
     assert len(actual.events) > 300
+
+
+def test_a_commit_that_was_given_up_is_not_reopened():
+    queue = CommitQueue()
+    stream = Stream(Head(Name("tenure", "account", b"1"), 1, 1, 0, 0, 0), None)
+    queue.add(stream, draw(random.Random(1), 1))
+    queue.take(10_000)
+    queue.drop(stream)
+    assert not queue.reopen(stream, stream.head._replace(epoch=2))
+    assert stream.head.epoch == 1

@@ -105,6 +105,34 @@ def test_a_handler_can_await_the_child_that_it_spawned(world):
     assert ask(world, ready(world), RunAsync(work)) == ["alive"]
 
 
+def test_a_handler_can_await_the_child_that_its_task_spawned(world):
+    async def spawn_and_ask(actor):
+        return await actor.context.spawn(Reporter, [], 0).ask("hello")
+
+    async def work(actor):
+        return await asyncio.gather(spawn_and_ask(actor))
+
+    assert ask(world, ready(world), RunAsync(work)) == ["alive"]
+
+
+def test_an_ask_of_post_stop_releases_no_tell_with_state_that_is_not_durable(world):
+    got = []
+    sink = world.spawn(Collector, got)
+
+    class Asking(Account):
+        async def post_stop(self, _reason):
+            sink.tell(self.state.balance)
+            await sink.ask("bye")
+
+    ref = ready(world, cls=Asking)
+    world.run(world.journal.claim([NAME]))
+    start(world, ref, Deposit(500))
+    world.run_for(s=1.0)
+    world.stop(ref)
+    world.run_for(s=1.0)
+    assert got == ["bye"]
+
+
 @pytest.mark.parametrize("is_dirty", [False, True])
 def test_hooks_tell_only_durable_state(world, is_dirty):
     got = []

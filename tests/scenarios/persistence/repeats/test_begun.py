@@ -249,13 +249,17 @@ def test_no_call_leaves_before_it_is_stored():
         assert rig.entries() == [1, 2]
 
 
-def test_no_call_leaves_a_fenced_instance():
+@pytest.mark.parametrize("is_in_task", slow_after_first([False, True]))
+def test_no_call_leaves_a_fenced_instance(is_in_task):
     runs = []
+    finished = []
 
     async def body(actor):
         runs.append(actor)
         await asyncio.sleep(1)
-        await actor.wallet.add(len(runs))
+        call = actor.wallet.add(len(runs))
+        await (asyncio.gather(call, return_exceptions=True) if is_in_task else call)
+        finished.append(len(runs))
 
     async def fence():
         executors = rig.world["a"].system.runtime.persistence().executors
@@ -268,6 +272,7 @@ def test_no_call_leaves_a_fenced_instance():
         rig.world.run(fence(), node="a")
         rig.world.run_until(call.done, within_s=10)
         assert rig.entries() == [2]
+        assert finished == [2]
 
 
 def test_a_row_that_has_outlived_its_command_blocks_nothing(monkeypatch, caplog):

@@ -1,4 +1,4 @@
-"""A wait costs the same however many others its job has. The cost is counted in function calls."""
+"""What waits cost. One takes as many function calls however many others its job has."""
 
 import asyncio
 import cProfile
@@ -49,3 +49,20 @@ def calls_for_ten_waits(wait, count):
 @pytest.mark.parametrize("wait", [limited, asleep, under_a_semaphore])
 def test_a_wait_costs_the_same_among_many(wait):
     assert calls_for_ten_waits(wait, 200) <= 1.1 * calls_for_ten_waits(wait, 20)
+
+
+@pytest.mark.slow
+def test_a_command_replays_a_resting_job_and_a_query_does_not():
+    runs = []
+
+    async def script(desk, run):
+        runs.append(run)
+        await run.wait("note", lambda: "go" in desk.state)
+
+    with desks(script) as rig:
+        rig.call(rig.of().begin())
+        rig.leave_memory()
+        assert rig.call(rig.of().lines()) == []
+        assert len(runs) == 1
+        rig.call(rig.of().add("not yet"))
+        assert len(runs) == 2
