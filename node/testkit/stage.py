@@ -189,7 +189,8 @@ class Stage:
     ) -> _T:
         """Run a coroutine on a node and return its result or raise its exception.
 
-        For a client's call, `node` is the name of that client's process. Time advances meanwhile.
+        `node` is a name or an index, and defaults to the first member. A client's call must pass
+        the name of that client's process, or it raises `WrongThreadError`. Time advances meanwhile.
         Raises `WorldError` after `within_s` virtual seconds, or if the node is not running.
         """
         within_s = seconds(within_s)

@@ -286,7 +286,8 @@ class World(Stage):
     def client(self, name: str = "client", **settings: Unpack[ClientOptions]) -> Client:
         """Open a `Client` in the process `name`, which is added if it is new.
 
-        Use it with `run(…, node=name)`. The settings default to `addresses` and the cluster's name.
+        Each of its calls needs `run(…, node=name)`, so `node="client"` with the default name.
+        The settings default to `addresses` and the cluster's name.
         """
         if name not in self._by_name:
             self.add_process(name)
