@@ -51,7 +51,7 @@ def test_schemathesis_finds_no_failure_and_no_contradiction(site, tmp_path, monk
     assert "Tested: 10" in output_of(*command, cwd=tmp_path)
 
 
-@pytest.mark.nodejs
+@pytest.mark.typescript
 def test_a_generated_typescript_client_type_checks_and_calls(site, tmp_path):
     tools = Path(programs.find("openapi-typescript")).resolve().parents[2]
     (tmp_path / "node_modules").symlink_to(tools)

@@ -43,7 +43,7 @@ def test_schemathesis_finds_no_failure_and_no_contradiction(url, tmp_path, monke
     assert "Tested: 9" in output_of(*command, cwd=tmp_path)
 
 
-@pytest.mark.nodejs
+@pytest.mark.typescript
 def test_a_generated_typescript_client_type_checks_and_calls(url, tmp_path):
     """It is the client of `allow=`, but posts the arguments of its query."""
     tools = Path(programs.find("openapi-typescript")).resolve().parents[2]
