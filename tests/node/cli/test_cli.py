@@ -200,6 +200,16 @@ def test_event_loop_is_selected_by_name() -> None:
         loop.close()
 
 
+@pytest.mark.parametrize(("flags", "variable"), [(["--loop", "ASYNCIO"], ""), ([], "AsyncIO")])
+def test_the_loop_may_be_in_capitals(
+    flags: list[str], variable: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("TENURE_LOOP", variable)
+    loop = cli.loop_factory(cli.member_parser().parse_args(flags).loop)()
+    loop.close()
+    assert isinstance(loop, asyncio.SelectorEventLoop)
+
+
 def test_without_uvloop_auto_falls_back_and_uvloop_is_refused(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -598,6 +608,14 @@ def test_help_starts_with_the_commands_on_one_screen(capsys: pytest.CaptureFixtu
 @pytest.mark.parametrize("words", ["status", "ask", "work list", "journal backup"])
 def test_help_takes_a_command(words: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert help_of(capsys, "help", *words.split()) == help_of(capsys, *words.split(), "--help")
+
+
+def test_help_never_runs_the_command(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    assert help_of(capsys, "help", "keygen", "--") == help_of(capsys, "keygen", "--help")
+    assert list(tmp_path.iterdir()) == []
 
 
 def test_help_corrects_an_unknown_command(capsys: pytest.CaptureFixture[str]) -> None:

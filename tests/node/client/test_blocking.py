@@ -43,6 +43,24 @@ for _ in range(2):
 counter.tell(Add(1000))
 """
 
+POOL = """
+import multiprocessing, sys
+from node import ActorFailedError, BlockingClient
+from tests.node.client.app import Add, Crash
+
+till = BlockingClient(seeds=[sys.argv[1]], connect_timeout_s=60).entities("till")["a"]
+
+def call(amount):
+    return till.ask(Add(amount) if amount else Crash(), 60)
+
+with multiprocessing.get_context("fork").Pool(1) as pool:
+    try:
+        pool.map_async(call, [0]).get(60)
+    except ActorFailedError as error:
+        print(error.text)
+    print(pool.map_async(call, [2, 3]).get(60))
+"""
+
 
 def client_threads():
     return [each for each in threading.enumerate() if each.name == "tenure-client"]
@@ -109,22 +127,36 @@ def test_an_unused_or_failed_client_leaves_no_thread():
     assert client_threads() == []
 
 
-@pytest.mark.slow
-async def test_forked_children_connect_themselves_and_exit_delivers_tells(cluster):
-    member = await cluster.member()
+async def output_of(program, member):
     process = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-c", FORKING, address(member)),
+        *(sys.executable, "-c", program, address(member)),
         cwd=ROOT,
         env=clean_environment(),
+        stdout=asyncio.subprocess.PIPE,
         stderr=asyncio.subprocess.PIPE,
     )
     try:
-        _, errors = await asyncio.wait_for(process.communicate(), 200)
+        output, errors = await asyncio.wait_for(process.communicate(), 200)
     finally:
         if process.returncode is None:
             process.kill()
     assert process.returncode == 0, errors
     assert b"Traceback" not in errors
+    return output.decode()
+
+
+@pytest.mark.slow
+@pytest.mark.core
+async def test_a_process_pool_raises_the_error_of_a_failed_call_and_goes_on(cluster):
+    error, totals = (await output_of(POOL, await cluster.member())).splitlines()
+    assert "on purpose" in error
+    assert totals == "[2, 5]"
+
+
+@pytest.mark.slow
+async def test_forked_children_connect_themselves_and_exit_delivers_tells(cluster):
+    member = await cluster.member()
+    await output_of(FORKING, member)
     counter = member.cluster.singleton.start_proxy(type_name="counter")
     assert await counter.ask(Add(0), LONG_S) == 1223
     await until(lambda: len(gateway(member)._sessions) == 0)

@@ -282,3 +282,21 @@ def test_send_names_an_unstorable_state() -> None:
         ref = world.until_all_up().system("a").singleton(Events)._tenure_ref
         with pytest.raises(SendTimeoutError, match="no host is known: this member does not host"):
             world.run(flood(ref), node="a")
+
+
+class Clerk(Singleton[int], name="silence.clerk"):
+    @command
+    async def hang(self) -> None:
+        await asyncio.Event().wait()
+
+
+def test_a_call_that_was_sent_on_names_its_host_before_the_callers_journal() -> None:
+    with World(5, "a b", seeds="a", setup=[Clerk]) as world:
+        caller = world.until_all_up().system("b")
+        world.run_for(s=2)
+        world.journal_faults("b").unavailable = True
+        world.run_until(lambda: bool(caller.runtime.journal_problem()))
+        hang = caller.singleton(Clerk).hang.options(timeout_s=TIMEOUT_S)
+        expected = f"3 s: sent to {own_address(world, 'a')}.*journal"
+        with pytest.raises(AskTimeoutError, match=expected):
+            world.run(hang(), node="b")

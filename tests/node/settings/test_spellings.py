@@ -24,6 +24,7 @@ def from_environment(name, text):
         ("downing", '"Keep-Majority" ', "keep-majority"),
         ("downing", "KEEP-OLDEST:ROLE=Core", "keep-oldest:role=Core"),
         ("downing", "keep-oldest:down_if_alone=True", "keep-oldest:down_if_alone=true"),
+        ("downing", "Keep-Referee:Referee=Core-1:25520", "keep-referee:referee=Core-1:25520"),
         ("http", "http://127.0.0.1:8550", "127.0.0.1:8550"),
         ("http", "HTTP://[::1]:8550/#token=x", "[::1]:8550"),
         ("http", "http://localhost/", "localhost:80"),
