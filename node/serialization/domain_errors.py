@@ -84,7 +84,9 @@ class DomainError(TenureError):
         return ", ".join(f"{name}={getattr(self, name)!r}" for name in _field_names(type(self)))
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return _without_constructor, (type(self), self.args), vars(self)
+        state = object.__getstate__(self)
+        slots = state[1] if isinstance(state, tuple) else {}
+        return _without_constructor, (type(self), self.args), vars(self) | slots
 
 
 def _without_constructor(cls: type[DomainError], args: tuple[object, ...]) -> DomainError:

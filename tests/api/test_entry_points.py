@@ -62,3 +62,20 @@ def test_error_survives_pickling(cls):
     for copied in (pickle.loads(pickle.dumps(error)), copy.copy(error)):
         assert type(copied) is cls
         assert (str(copied), copied.args, vars(copied)) == (str(error), error.args, vars(error))
+
+
+class SoldOutError(node.DomainError):
+    left: int
+
+
+@dataclasses.dataclass(slots=True)
+class SlottedError(node.DomainError):
+    left: int
+
+
+@pytest.mark.parametrize("cls", [SoldOutError, SlottedError])
+def test_the_fields_of_an_applications_error_survive_pickling(cls):
+    error = cls(left=3)
+    error.add_note("a note")
+    copied = pickle.loads(pickle.dumps(error))
+    assert (type(copied), copied.left, copied.__notes__) == (cls, 3, ["a note"])
