@@ -219,10 +219,10 @@ def query(
 
         class Shelf(Entity[dict[str, int]], name="shelf"):
             @query
-            def count(self, item: str) -> int:
+            def stock(self, item: str) -> int:
                 return self.state.get(item, 0)
 
-        assert await client.entities(Shelf)["a1"].count("tea") == 0
+        assert await client.entities(Shelf)["a1"].stock("tea") == 0
 
     With `from_memory` it makes no request to the journal, and can be stale; see
     docs/state-reference.md. The other options are those of `command`.
