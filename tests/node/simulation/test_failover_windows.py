@@ -129,6 +129,8 @@ def test_a_strategy_gets_the_store_referee_or_role_that_it_needs(downing):
     assert window("downing", "lost", members=2, preset="fast", downing=downing).gap_s < 6
 
 
+@pytest.mark.slow
+@pytest.mark.core
 def test_the_command_takes_only_the_timings_of_a_production_file(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(command, "PHASES", PHASES[:2])

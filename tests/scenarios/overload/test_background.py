@@ -212,6 +212,8 @@ def watch(world, cost_s=0.0, rate=5):
 
 
 @pytest.mark.parametrize("what", ["plain", "awaits", "calls", "posts", "starts_job", *BODIES][:-1])
+@pytest.mark.slow
+@pytest.mark.core
 def test_due_work_yields_to_callers_and_keeps_its_speed(what):
     """Covers I-1000 and I-1001."""
     with cluster() as world:
@@ -223,6 +225,8 @@ def test_due_work_yields_to_callers_and_keeps_its_speed(what):
         assert "jobs: failed" not in world.system().counters()
 
 
+@pytest.mark.slow
+@pytest.mark.core
 def test_costly_starts_for_due_work_yield_to_callers():
     with cluster(idle_s=0.5) as world:
         arrange(world, "nothing")
@@ -235,6 +239,8 @@ def test_costly_starts_for_due_work_yield_to_callers():
 
 
 @pytest.mark.parametrize("what", list(BODIES)[:-1])
+@pytest.mark.slow
+@pytest.mark.core
 def test_handlers_that_resume_together_do_not_block_the_loop(what):
     """Covers I-1000."""
     with cluster() as world:
@@ -248,6 +254,8 @@ def test_handlers_that_resume_together_do_not_block_the_loop(what):
 
 
 @pytest.mark.parametrize("what", ["resumes", "times out", "never ends"])
+@pytest.mark.slow
+@pytest.mark.core
 def test_spawned_actors_do_not_block_the_loop(what):
     with cluster() as world:
         set_due(world)
@@ -261,6 +269,8 @@ def test_spawned_actors_do_not_block_the_loop(what):
 
 
 @pytest.mark.parametrize("what", ["plain", "resumes", "starts_job"])
+@pytest.mark.slow
+@pytest.mark.core
 def test_overloading_callers_and_due_work_each_get_their_share(what):
     """Covers I-1001."""
     with cluster() as world:
@@ -287,6 +297,8 @@ def test_a_burst_of_one_job_delays_no_other_and_no_caller_of_its_entities():
 
 
 @pytest.mark.parametrize("what", ["calls", "starts_job"])
+@pytest.mark.slow
+@pytest.mark.core
 def test_a_caller_does_not_wait_behind_the_background_work_of_its_entity(what):
     """Covers I-1001."""
     with cluster() as world:
@@ -298,6 +310,8 @@ def test_a_caller_does_not_wait_behind_the_background_work_of_its_entity(what):
         assert SEEN["work"] < 0.6 * COUNT
 
 
+@pytest.mark.slow
+@pytest.mark.core
 def test_calls_of_due_work_stay_in_the_background_on_other_members():
     with cluster(3) as world:
         nights, tabs = (world.web.entities(each) for each in (Night, Tab))
@@ -310,6 +324,8 @@ def test_calls_of_due_work_stay_in_the_background_on_other_members():
         assert not any("authority: losses" in each.system.counters() for each in world.running)
 
 
+@pytest.mark.slow
+@pytest.mark.core
 def test_a_leave_does_not_wait_for_queued_jobs():
     with cluster(2) as world:
         system = world.system("a")
@@ -321,6 +337,8 @@ def test_a_leave_does_not_wait_for_queued_jobs():
 
 
 @pytest.mark.parametrize("how", ["handler", "job", "steps"])
+@pytest.mark.slow
+@pytest.mark.core
 def test_the_commands_of_a_gather_keep_their_order(how):
     """Covers I-1002."""
     with cluster() as world:

@@ -102,6 +102,8 @@ async def anyio_keeps_a_received_item():
         anyio_keeps_a_received_item,
     ],
 )
+@pytest.mark.slow
+@pytest.mark.core
 def test_in_a_burst_of_jobs(body, monkeypatch):
     monkeypatch.setitem(BODIES, "body", body)
     with cluster() as world:
