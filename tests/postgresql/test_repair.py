@@ -50,9 +50,9 @@ async def repair_under_load(started, command):
         parcels = client.entities(parcels_app.Parcel)
         callers = [asyncio.create_task(load(random.Random(seed))) for seed in range(8)]
         first = await run()
-        await first.stderr.readuntil(b"; at ")
+        await first.stderr.readuntil(b"--after=")
         started[2].signal(signal.SIGKILL)
-        await first.stderr.readuntil(b"; at ")
+        await first.stderr.readuntil(b"--after=")
         await asyncio.sleep(PAUSE_MAX_S + 0.2)  # into the next page
         first.kill()
         await first.communicate()
