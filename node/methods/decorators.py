@@ -282,7 +282,7 @@ def job(
 
     A plain `def` runs in a thread, has no steps, and must not touch the entity. `name`, `former`
     and `former_defaults` are those of `command`. With `internal`, no client can read the result.
-    Durations are seconds or timedeltas. docs/jobs.md is the guide, and docs/message-classes.md
+    Durations are seconds or timedeltas. docs/jobs.md is the guide, and docs/messaging.md
     explains `request`.
 
     Args:

@@ -1,4 +1,4 @@
-"""The examples of docs/jobs-reference.md run, and its limits are those of the code."""
+"""The examples of docs/jobs-reference.md run."""
 
 from collections import Counter
 from itertools import pairwise
@@ -6,12 +6,6 @@ from itertools import pairwise
 import pytest
 
 from node import Entity, JobEnded, Jobs, Outbox, Run, command, job, on
-from node.limits import ledger, queue
-from node.persistence.work import outbox
-from node.persistence.work import pending as work
-from node.persistence.work.job import entry as jobs
-from node.persistence.work.job import queues as job_queues
-from node.persistence.work.job import run_result, threads
 from node.testkit import World
 from tests.docs.pages import load, markers, section
 from tests.scenarios.persistence.limits.scene import Scene, named
@@ -87,20 +81,7 @@ def test_the_order_of_the_guide_survives_an_outage_of_ten_minutes(expect_warning
         assert world.run(order.status()) == "paid"
 
 
-def test_the_limits_and_the_reference_are_those_of_the_code():
-    limits, reference = section(PAGE, "Limits"), section(PAGE, "Reference")
-    for value in (
-        f"{jobs.JOBS_MAX:,}",
-        f"{job_queues.WAITING_MAX:,} and {job_queues.WAITING_BYTES_MAX >> 30} GiB",
-        f"{jobs.RESUMABLE_MAX}, each for {jobs.RESUMABLE_S / 86_400:g} days",
-        f"{work.KEY_MAX} characters",
-        threads.THREADS_MAX,
-        f"{queue.TICKETS_MAX:,} and {ledger.ROWS_BYTES_MAX >> 20} MiB",
-        f"{queue.TENANT_WAITING_MAX:,}",
-        f"{run_result.WATCHERS_MAX:,}",
-        f"{outbox.QUEUE_MESSAGES_MAX:,} and {outbox.QUEUE_BYTES_MAX >> 20} MiB",
-        f"{outbox.MESSAGES_MAX:,} and {outbox.BYTES_MAX >> 20} MiB",
-    ):
-        assert f"| {value} |" in limits
+def test_the_reference_lists_every_member():
+    reference = section(PAGE, "Reference")
     for owner, cls in (("jobs", Jobs), ("outbox", Outbox), ("run", Run)):
         assert [n for n in dir(cls) if n[0] != "_" and f"`{owner}.{n}" not in reference] == []

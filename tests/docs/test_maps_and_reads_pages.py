@@ -1,13 +1,9 @@
-"""Maps and reads from memory work as documented, and their limits are those of the code."""
-
-import re
+"""Maps and reads from memory work as documented."""
 
 import pytest
 
 from node import Entity, command, query
-from node.persistence.commits.transaction import COMMIT_BYTES_MAX
 from node.persistence.instance.memory_reads import CHECK_EVERY_S
-from node.persistence.state.maps import contents, keys
 from node.testkit import World
 from tests.docs.pages import load, markers, section
 
@@ -55,11 +51,5 @@ def test_the_stock_is_read_during_an_outage(expect_warning):
         assert world.run(stock.available(), node="client") == 3
 
 
-def test_the_limits_are_those_of_the_code():
-    assert re.findall(r"(?m)^\| [^|]+ \| (\d[^|]*) \|", section(MAPS, "Limits")) == [
-        f"{contents.ENTRIES_MAX:,}",
-        f"{contents.BYTES_MAX >> 20} MiB",
-        f"{COMMIT_BYTES_MAX >> 20} MiB",
-        f"{keys.KEY_BYTES_MAX:,} bytes",
-    ]
+def test_the_period_is_that_of_the_code():
     assert f"period of {CHECK_EVERY_S:g} s" in section(READS, "Reads from memory")

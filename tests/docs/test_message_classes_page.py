@@ -1,4 +1,4 @@
-"""The examples of docs/message-classes.md run."""
+"""The examples of docs/messaging.md run."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from node import Settings
 from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, type_check
 
-PAGE = "docs/message-classes.md"
+PAGE = "docs/messaging.md"
 ONE_PROGRAM = ("account", "cluster")
 
 
