@@ -12,7 +12,7 @@ from tests.compat.release import COMMITS
 from tests.docs.pages import section
 from tests.style.sources import ROOT
 
-HISTORICAL = ("upgrading.md", "benchmarks.md", "decisions")
+HISTORICAL = ("upgrading.md", "changelog-archive.md", "benchmarks.md", "decisions")
 # The number of a release, unless it is part of an address, a value in code or a quantity.
 NUMBER = "|".join(map(re.escape, COMMITS))
 MENTION = re.compile(
