@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
-from node import UnhandledMessageError
+from node import ActorFailedError, UnhandledMessageError
 from node.testkit import World
 from tests.docs.pages import blocks, load, page, type_check
 
@@ -28,6 +29,33 @@ def test_closed_shop_rejects_orders(examples, expect_warning) -> None:
         shop.tell(examples.Close())
         with pytest.raises(UnhandledMessageError):
             world.run(shop.ask(examples.Order("tea", 3)))
+
+
+async def test_the_first_example_prints_the_stock(examples, capsys) -> None:
+    await examples.main()
+    assert capsys.readouterr().out == "7\n"
+
+
+def test_a_resumed_shop_remembers_its_orders(examples, expect_warning) -> None:
+    expect_warning("TypeError")
+    with World(seed=1) as world:
+        shop = world[0].call(examples.open_shop, world.system())
+        assert world.run(shop.ask(examples.Order("tea", 3))) == 7
+        with (
+            mock.patch.object(examples.Shop, "__setattr__", side_effect=TypeError),
+            pytest.raises(ActorFailedError),
+        ):
+            world.run(shop.ask(examples.Order("tea", 1)))
+        assert world.run(shop.ask(examples.Order("tea", 3))) == 4
+
+
+def test_the_market_closes_its_shop_after_an_hour(examples, capsys) -> None:
+    with World(seed=1) as world:
+        world.spawn(examples.Market)
+        world.skip(s=3590)
+        assert capsys.readouterr().out == ""
+        world.run_for(s=60)
+        assert capsys.readouterr().out == "the shop has stopped\n"
 
 
 def test_piped_price_arrives_as_a_message(examples) -> None:

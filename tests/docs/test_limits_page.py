@@ -1,62 +1,146 @@
 """The values in docs/limits.md are those of the code."""
 
+import pkgutil
 import re
 
-from node.actors.calls import outcomes
-from node.limits import ledger, queue
-from node.persistence import service
-from node.persistence.commits import queue as commits
-from node.persistence.commits import transaction
-from node.persistence.commits.transaction import COMMIT_BYTES_MAX
-from node.persistence.receipts import keys as receipts
-from node.persistence.receipts import known_keys
-from node.persistence.state.maps import contents, keys
-from node.persistence.work import outbox, reminders
-from node.persistence.work import pending as work
-from node.persistence.work.job import entry as jobs
-from node.persistence.work.job import queues as job_queues
-from node.persistence.work.job import run_result, threads
-from tests.docs.pages import section
+import pytest
+
+from node.testkit import World
+from tests.docs.pages import load, section
 
 PAGE = "docs/limits.md"
+UNITS = {"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "days": 86_400}
+COMMIT = "node.persistence.commits.transaction:COMMIT_BYTES_MAX"
+MAPS = "node.persistence.state.maps"
+WORK = "node.persistence.work"
+# For each section: how a row begins, and the constants with which its value begins.
+ROWS = {
+    "State": {
+        "One message's commit": COMMIT,
+        "One entity's migration": f"{MAPS}.contents:START_BYTES_MAX",
+        "Reminders": f"{WORK}.reminders:REMINDERS_MAX",
+        "An idempotency key": "node.persistence.receipts.keys:KEY_MAX",
+        "A reminder's key": f"{WORK}.reminders:KEY_MAX",
+        "A reminder's key, or the id": "node.persistence.service:ID_MAX",
+        "A snapshot": "node.persistence.state.snapshots:SNAPSHOT_BYTES_MAX",
+    },
+    "Maps": {
+        "Entries": f"{MAPS}.contents:ENTRIES_MAX",
+        "Serialized": f"{MAPS}.contents:BYTES_MAX",
+        "One message's commit": COMMIT,
+        "One serialized key": f"{MAPS}.keys:KEY_BYTES_MAX",
+    },
+    "Jobs": {
+        "Jobs": f"{WORK}.job.entry:JOBS_MAX",
+        "Waiting jobs": f"{WORK}.job.queues:WAITING_MAX {WORK}.job.queues:WAITING_BYTES_MAX",
+        "Failed jobs": f"{WORK}.job.entry:RESUMABLE_MAX {WORK}.job.entry:RESUMABLE_S",
+        "A job's key": f"{WORK}.pending:KEY_MAX",
+        "Steps of one": f"{WORK}.job.step_log:ENTRIES_MAX {WORK}.job.step_log:BYTES_MAX",
+        "Steps of other": f"{WORK}.job.run_result:WATCHERS_MAX",
+        "Threads": f"{WORK}.job.threads:THREADS_MAX",
+        "Steps that hold": "node.limits.queue:TICKETS_MAX node.limits.ledger:ROWS_BYTES_MAX",
+        "Waiting steps": "node.limits.queue:TENANT_WAITING_MAX",
+        "The `tenant`": "node.limits.bounds:TEXT_MAX",
+        "Outbox messages for": f"{WORK}.outbox:QUEUE_MESSAGES_MAX {WORK}.outbox:QUEUE_BYTES_MAX",
+        "Outbox messages of": f"{WORK}.outbox:MESSAGES_MAX {WORK}.outbox:BYTES_MAX",
+    },
+    "Feeds": {
+        "Items that a topic": "node.feeds.topics:KEEP",
+        "Named": "node.feeds.host.publisher:NAMES_MAX",
+        "A subscriber's": "node.feeds.declaration:NAME_MAX",
+        "Items of": "node.feeds.host.kept:FEED_BYTES_MAX node.feeds.host.kept:MEMBER_BYTES_MAX",
+        "Feeds": "node.feeds.subscriber.service:FEEDS_MAX",
+        "Subscriptions": "node.feeds.host.service:SUBSCRIPTIONS_MAX",
+    },
+    "Messages": {
+        "Items": "node.remote.codec:ITEMS_MAX",
+        "Nesting": "node.serialization.fields:DEPTH_MAX",
+        "The fields": "node.serialization.domain_errors:ENCODED_BYTES_MAX",
+        "An actor's path": "node.serialization.payloads:PATH_MAX node.remote.codec:REF_BYTES_MAX",
+        "A wire name": "node.serialization.messages:WIRE_NAME_MAX",
+        "The description": "node.serialization.shape_format:SHAPE_BYTES_MAX",
+    },
+    "Actors": {
+        "Stashed": "node.actors.flow.limits:STASH_MAX",
+        "Levels": "node.actors.runtime:LEVELS_MAX",
+        "Pending": "node.actors.call:PIPES_MAX",
+        "Actors": "node.actors.routers:ROUTEES_MAX",
+        "The state": "singleton.instance:STATE_BYTES_MAX",
+    },
+    "Sharding": {
+        "An entity's id": "node.entities.entity:ID_MAX",
+        "The `shard_count`": "sharding.settings:SHARDS_MAX",
+        "Entities in": "node.entities.lifecycle:SHARD_ENTITIES_MAX",
+        "Entities of": "node.entities.lifecycle:MEMBER_ENTITIES_MAX",
+        "Remembered": "node.entity_stores.store:IDS_MAX",
+        "Stand-ins": "node.routing.stand_ins.instances:RUNNING_MAX",
+        "Members": "node.routing.stand_ins.offers:DEPUTIES_MAX",
+    },
+    "Admission": {
+        "Calls": "node.actors.overload.limit:BURST",
+        "A member's": "node.remote.endpoint:ASKS_MAX",
+    },
+    "Clients": {"Client connections": "node.client.gateway:SESSIONS_MAX"},
+    "Router": {"JSON": "node.web.costs:VALUES_MAX", "A `Decimal`": "node.web.costs:DIGITS_MAX"},
+    "Projections": {
+        "Entries": "node.projections.api:PAGE_SIZE_MAX",
+        "Map": "node.projections.entities:PAGE_ENTRIES node.projections.entities:PAGE_BYTES",
+    },
+    "History": {
+        "The arguments": "node.persistence.instance.history:CALL_BYTES_MAX",
+        "States": "node.monitoring.inspection.periods:BYTES_MAX",
+        "Differences": "node.monitoring.inspection.differences:SHOWN_MAX",
+    },
+    "Journal": {
+        "The name": "node.journal.store:NAME_BYTES_MAX",
+        "An entity's id": "node.journal.store:KEY_BYTES_MAX",
+        "An event": "node.journal.store:DATA_BYTES_MAX",
+    },
+    "Leases": {"A lease's TTL": "lease.settings:MIN_TTL_S lease.record:MAX_TTL_S"},
+    "Cluster": {
+        "Members under": "node.cli.supervisor:PROCESSES_MAX",
+        "A size": "node.settings.model:COUNT_MAX",
+        "Log lines": "node.log_writer:PENDING_BYTES_MAX",
+    },
+    "HTTP API": {
+        "Open": "node.management.connections:CONNECTIONS_MAX",
+        "A request's body": "node.management.messages:BODY_BYTES_MAX",
+        "A request with": "node.management.connections:REQUEST_BYTES_MAX",
+    },
+}
 
 
-def test_the_limits_are_those_of_the_code():
-    tables = section(PAGE, "State") + section("docs/internals/persistence.md", "Limits of a member")
-    assert re.findall(r"(?m)^\| [^|]+ \| (\d[^|]*) \|", tables) == [
-        f"{transaction.COMMIT_BYTES_MAX >> 20} MiB",
-        f"{contents.START_BYTES_MAX >> 20} MiB",
-        f"{reminders.REMINDERS_MAX:,}",
-        *{f"{n} characters" for n in (receipts.KEY_MAX, reminders.KEY_MAX, service.ID_MAX)},
-        f"{commits.STREAM_CHANGES_MAX:,} messages or {commits.STREAM_BYTES_MAX >> 20} MiB",
-        f"{commits.PENDING_BYTES_MAX >> 20} MiB",
-        f"{outcomes.BYTES_MAX >> 20} MiB",
-        f"{known_keys.LOADED_MAX:,} and {known_keys.KEYS_MAX:,}",
-        f"{service.RECOVERIES_MAX}",
-    ]
+def numbers(table, beginning=""):
+    """The numbers in the second cell of the rows that begin so, in bytes or seconds."""
+    cells = re.findall(rf"(?m)^\| {re.escape(beginning)}[^|]*\| ([^|]+) \|", table)
+    found = re.findall(r"(\d[\d,.]*)(?: ([KMG]iB|days))?", " ".join(cells))
+    return [float(number.replace(",", "")) * UNITS[unit] for number, unit in found]
 
 
-def test_jobs():
-    limits = section(PAGE, "Jobs")
-    for value in (
-        f"{jobs.JOBS_MAX:,}",
-        f"{job_queues.WAITING_MAX:,} and {job_queues.WAITING_BYTES_MAX >> 30} GiB",
-        f"{jobs.RESUMABLE_MAX}, each for {jobs.RESUMABLE_S / 86_400:g} days",
-        f"{work.KEY_MAX} characters",
-        threads.THREADS_MAX,
-        f"{queue.TICKETS_MAX:,} and {ledger.ROWS_BYTES_MAX >> 20} MiB",
-        f"{queue.TENANT_WAITING_MAX:,}",
-        f"{run_result.WATCHERS_MAX:,}",
-        f"{outbox.QUEUE_MESSAGES_MAX:,} and {outbox.QUEUE_BYTES_MAX >> 20} MiB",
-        f"{outbox.MESSAGES_MAX:,} and {outbox.BYTES_MAX >> 20} MiB",
-    ):
-        assert f"| {value} |" in limits
+@pytest.mark.parametrize("heading", ROWS)
+def test_the_values_are_those_of_the_code(heading):
+    for beginning, names in ROWS[heading].items():
+        constants = [pkgutil.resolve_name(name) for name in names.split()]
+        assert numbers(section(PAGE, heading), beginning)[: len(constants)] == constants, beginning
 
 
-def test_maps():
-    assert re.findall(r"(?m)^\| [^|]+ \| (\d[^|]*) \|", section(PAGE, "Maps")) == [
-        f"{contents.ENTRIES_MAX:,}",
-        f"{contents.BYTES_MAX >> 20} MiB",
-        f"{COMMIT_BYTES_MAX >> 20} MiB",
-        f"{keys.KEY_BYTES_MAX:,} bytes",
-    ]
+def test_the_limits_of_a_member_are_those_of_the_code():
+    names = (
+        "node.persistence.commits.queue:STREAM_CHANGES_MAX",
+        "node.persistence.commits.queue:STREAM_BYTES_MAX",
+        "node.persistence.commits.queue:PENDING_BYTES_MAX",
+        "node.actors.calls.outcomes:BYTES_MAX",
+        "node.persistence.receipts.known_keys:LOADED_MAX",
+        "node.persistence.receipts.known_keys:KEYS_MAX",
+        "node.persistence.service:RECOVERIES_MAX",
+    )
+    table = section("docs/internals/persistence.md", "Limits of a member")
+    assert numbers(table) == [pkgutil.resolve_name(name) for name in names]
+
+
+def test_an_oversized_state_is_refused_and_the_entity_goes_on(capsys, expect_warning):
+    expect_warning("PersistError")
+    app = load(PAGE)
+    with World(1, "a", setup=app) as world:
+        world.run(app.overfill(world.until_all_up().client()), node="client")
+    assert capsys.readouterr().out == "PersistError\n5\n"

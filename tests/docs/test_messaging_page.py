@@ -1,47 +1,62 @@
-"""The examples in docs/message-types.md run, and it and docs/messaging.md name public errors."""
+"""The examples of docs/messaging.md run."""
 
 import asyncio
-import re
-from dataclasses import make_dataclass
 
 import pytest
 
-import node
-from node.serialization.shapes import Shape, describe
-from tests.docs.pages import blocks, load, page, type_check
+from node import ActorSystem, Settings
+from node.testkit import World
+from tests.docs.pages import block, load, markers, output_of, type_check
 
 PAGE = "docs/messaging.md"
-TYPES = "docs/message-types.md"
+ONE_PROGRAM = ("account", "sending", "refusal", "cluster", "thread")
 
 
-def test_renamed_field_is_read_from_the_former_class():
-    examples = load(TYPES)
-    former = make_dataclass("Pay", [("account", str), ("cents", int), ("fee", int)])
-    assert Shape(describe(former)).read(["a", 500, 30], examples.Pay) == examples.Pay("a", 500)
+@pytest.fixture(scope="module")
+def page():
+    return load(PAGE, *ONE_PROGRAM)
 
 
-async def test_a_thread_hands_a_method_call_to_the_loop():
-    class Shelf(node.Entity[int], name="threads-shelf"):
-        @node.command
-        def restock(self, count: int) -> int:
-            self.state += count
-            return self.state
-
-    def restock():
-        return asyncio.run_coroutine_threadsafe(shelf.restock(5), loop).result()
-
-    async with node.ActorSystem(port=0, found=True, journal="memory:") as system:
-        shelf = system.host(Shelf)["tea"]
-        loop = asyncio.get_running_loop()
-        assert await asyncio.to_thread(restock) == 5
-
-
-def test_named_errors_are_public():
-    errors = set(re.findall(r"`([A-Z][A-Za-z]+Error)`", page(PAGE) + page(TYPES)))
-    assert errors >= {"AskTimeoutError", "SendTimeoutError"}
-    assert errors <= set(node.__all__)
+def test_every_example_is_covered():
+    assert sorted(markers(PAGE, "python")) == sorted(ONE_PROGRAM)
 
 
 @pytest.mark.slow
-def test_examples_type_check(tmp_path):
-    type_check(tmp_path, "\n".join(blocks(TYPES, "python")))
+def test_the_balance_survives_a_restart_and_a_repeated_key_deposits_once(tmp_path):
+    program = block(PAGE, "account")
+    assert [output_of(program, tmp_path) for _ in range(3)] == ["0\n", "100\n", "100\n"]
+
+
+async def test_all_three_sends_arrive_in_order_also_from_a_thread(page):
+    async with ActorSystem(journal="memory:") as system:
+        first = system.spawn(page.Account, persistence_id="account/first")
+        second = system.spawn(page.Account, persistence_id="account/second")
+        assert await page.deposit_three_times(first) == 6
+        assert await asyncio.to_thread(page.from_a_thread, second, asyncio.get_running_loop()) == 10
+
+
+def test_a_refusal_arrives_with_its_fields(page):
+    with World(seed=1) as world:
+        cashier = world.spawn(page.Cashier)
+        with pytest.raises(page.TooMuchError) as refusal:
+            world.run(cashier.ask(page.Deposit(501, "a")))
+        assert refusal.value.limit == 500
+        assert world.run(cashier.ask(page.Deposit(500, "b"))) == 500
+
+
+def test_singleton_and_entity_survive_the_crash_of_any_member(page, expect_warning):
+    expect_warning("unreachable")
+    settings = Settings(hand_over_timeout_s=1)
+    with World(1, "a b", settings=settings, setup=page.setup) as world:
+        client = world.until_all_up().client("web")
+        for count, name in enumerate("aba", 1):
+            world.crash(name)
+            assert world.run(page.pay_in(client, f"order-{count}"), node="web") == 100 * count
+            world.restart(name)
+            world.until_all_up()
+        assert world.run(client.singleton("treasury").ask(page.GetBalance()), node="web") == 3
+
+
+@pytest.mark.slow
+def test_the_examples_are_well_typed(tmp_path):
+    type_check(tmp_path, "\n".join(block(PAGE, name) for name in ONE_PROGRAM))

@@ -14,6 +14,10 @@ from tests.docs.pages import page
 from tests.style.sources import ROOT
 
 PAGE = page("docs/metrics.md")
+CONTINUED = {
+    "Counters": "docs/internals/protocol-counters.md",
+    "History files": "docs/internals/history-files.md",
+}
 PACKAGES = ("node", "gossip", "downing", "singleton", "sharding", "lease")
 FILES = [path for name in PACKAGES for path in (ROOT / name).rglob("*.py")]
 # `tenure journal copy` counts rows, and does not run in a member.
@@ -22,7 +26,7 @@ SOURCE = "".join(path.read_text() for path in FILES if path.parent.name != "copy
 
 def part(heading):
     """The text of a second-level section, with its subsections and the page that continues it."""
-    rest = page("docs/internals/protocol-counters.md") if heading == "Counters" else ""
+    rest = page(CONTINUED[heading]) if heading in CONTINUED else ""
     return PAGE.split(f"\n## {heading}\n")[1].split("\n## ")[0] + rest
 
 

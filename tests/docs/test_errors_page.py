@@ -1,0 +1,77 @@
+"""docs/errors.md explains every public error, and its examples behave as it says."""
+
+import inspect
+import re
+
+import pytest
+
+import lease
+import node
+from node.journal import errors as journal_errors
+from node.testkit import World
+from node.web import problems
+from tests.docs.pages import blocks, load, page, section, type_check
+
+PAGE = "docs/errors.md"
+NEVER_RAISED = {"NoSeedError"}
+BASES = {"TenureError", "JournalError", "LeaseError"}
+
+
+@pytest.fixture(scope="module")
+def app():
+    return load(PAGE)
+
+
+def test_each_public_error_has_a_row_with_a_cause_and_a_remedy():
+    values = [getattr(package, name) for package in (node, lease) for name in package.__all__]
+    classes = filter(inspect.isclass, [*values, *vars(journal_errors).values()])
+    public = {cls.__name__ for cls in classes if issubclass(cls, BaseException)}
+    cells = re.findall(r"(?m)^\| (`[A-Z][^|]+) \|(?: [^|]+ \|){2,}$", page(PAGE))
+    assert set(re.findall(r"\w+", " ".join(cells))) == public - BASES - NEVER_RAISED
+
+
+def test_the_outcome_of_each_call_agrees_with_its_docstring():
+    tables = section(PAGE, "When the method fails") + section(PAGE, "Did the command take effect")
+    rows = re.findall(r"(?m)^\| ([^|]+) \| \W*(No|Unknown)", tables)
+    shown = {name: outcome for cell, outcome in rows for name in re.findall(r"\w+", cell)}
+    promised = {}
+    for name in node.__all__:
+        docstring = " ".join((getattr(node, name).__doc__ or "").split())
+        found = re.search(r"[Tt]he command (has not|may have) taken effect", docstring)
+        if found and name.endswith("Error"):
+            promised[name] = "No" if found[1] == "has not" else "Unknown"
+    assert {"OverloadedError", "HostLostError"} <= promised.keys()
+    assert {name: shown.get(name) for name in promised} == promised
+
+
+def test_each_status_of_a_router_has_a_row():
+    cells = re.findall(r"(?m)^\| ([\d, ]+) \|", section(PAGE, "Router statuses"))
+    served = {202, *problems.documented(1)} - {"4XX"}
+    assert set(map(int, re.findall(r"\d+", " ".join(cells)))) == served
+
+
+def test_an_order_with_an_unknown_outcome_can_be_sent_again(app):
+    with World(1, "a", setup=app) as world:
+        client = world.until_all_up().client("web")
+
+        def reserve(order_id, seats):
+            return world.run(app.reserve(client, order_id, seats), node="web", within_s=90)
+
+        assert reserve("first", 60) == "reserved"
+        world.partition("a | web")
+        assert reserve("second", 30).startswith("unknown")
+        world.heal_all()
+        assert [reserve("second", 30), reserve("second", 30)] == ["reserved", "reserved"]
+        assert reserve("third", 30) == "only 10 left"
+
+
+def test_a_reused_key_arrives_as_a_failure(app, capsys, expect_warning):
+    expect_warning("idempotency key")
+    with World(1, "a", setup=app) as world:
+        world.run(app.reuse_a_key(world.until_all_up().client()), node="client")
+    assert capsys.readouterr().out == "IdempotencyKeyError\n"
+
+
+@pytest.mark.slow
+def test_the_examples_are_well_typed(tmp_path):
+    type_check(tmp_path, "\n".join(blocks(PAGE, "python")), *blocks("docs/limits.md", "python"))
