@@ -1,7 +1,7 @@
 """The example of docs/history.md."""
 
 from node.testkit import World
-from tests.docs.pages import block, blocks, page
+from tests.docs.pages import block, page
 from tests.node.monitoring.parcels import Depot
 
 
@@ -19,7 +19,7 @@ def test_the_change_is_listed_and_undone_as_the_page_shows(
         assert depot.run("state", "history", "parcel/7", "--limit", "1").partition("Z")[2] in page(
             "docs/history.md"
         )
-        (command,) = blocks("docs/history.md", "sh")
+        command = block("docs/history.md", "undo")
         times = {"2026-03-01T09:30Z": time, "2026-03-01T09:50Z": depot.now()}
         depot.run(*(times.get(word, word) for word in command.split()[1:]))
         assert '"grams": 1200' in depot.run("state", "get", "parcel/7")

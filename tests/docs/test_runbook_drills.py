@@ -5,6 +5,7 @@ Each command is read from the manual, and only its placeholders are replaced.
 
 import contextlib
 import random
+import shlex
 import signal
 import threading
 from collections import Counter
@@ -23,6 +24,8 @@ from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
+BACKUPS = "docs/journal-stores.md"
+HISTORY = "docs/history.md"
 RUNBOOK = "docs/runbook.md"
 BUSY = [f"busy{number}" for number in range(4)]
 ORDERS = {str(number): 100 + number for number in range(10)}
@@ -56,6 +59,7 @@ class Drill:
     def running(self, *flags):
         journal, name = f"sqlite://{path('journal.db')}", next(self.names)
         (member,), self.flags = start(self.members, journal, name, app=wallets_app, more=flags)
+        self.address = member.address
         with BlockingClient(seeds=[member.address], connect_timeout_s=PATIENCE_S) as self.client:
             yield
         self.members.end(member, signal.SIGTERM)
@@ -127,7 +131,7 @@ def drill(members, tmp_path, monkeypatch, capsys):
 
 
 def test_a_repair_of_a_generous_period_in_which_right_and_wrong_calls_alternate(drill):
-    path("drill_calls.py").write_text(block("docs/history.md", "recompute"))
+    path("drill_calls.py").write_text(block(HISTORY, "recompute"))
     values = {"MODULE:FUNCTION": "drill_calls:recompute", "START": now(hours=-1)}
     with drill.running():
         with drill.traffic():
@@ -137,7 +141,7 @@ def test_a_repair_of_a_generous_period_in_which_right_and_wrong_calls_alternate(
                     drill.send(Wallet, name, "deposit", 7)
                 drill.go_on()
             command = filled(
-                quoted(RUNBOOK, "tenure state repair TYPE --since"), END=now(), **values
+                quoted(HISTORY, "tenure state repair TYPE --since"), END=now(), **values
             )
             assert ": 5 would be repaired" in drill.run(*command, "--dry-run")
             assert ": 5 repaired" in drill.run(*command)
@@ -147,8 +151,8 @@ def test_a_repair_of_a_generous_period_in_which_right_and_wrong_calls_alternate(
 
 def test_a_repair_that_is_repeated_with_a_function_and_a_longer_period(drill):
     for module in ("drill_fix", "drill_renamed"):
-        path(f"{module}.py").write_text(block("docs/history.md", "correct"))
-    command = quoted(RUNBOOK, "tenure state repair TYPE --since").removesuffix("MODULE:FUNCTION")
+        path(f"{module}.py").write_text(block(HISTORY, "correct"))
+    command = quoted(HISTORY, "tenure state repair TYPE --since").removesuffix("MODULE:FUNCTION")
     with drill.running():
         drill.open("idle", *BUSY)
         with drill.traffic():
@@ -172,7 +176,7 @@ def test_a_repair_that_is_repeated_with_a_function_and_a_longer_period(drill):
 
 def test_a_second_repair_without_a_period(drill):
     function = {"MODULE:FUNCTION": f"{wallets_app.__name__}:remove_bonus"}
-    command = filled(quoted(RUNBOOK, "tenure state repair TYPE MODULE"), **function)
+    command = filled(quoted(HISTORY, "tenure state repair TYPE MODULE"), **function)
     with drill.running():
         drill.switch("bug")
         drill.open("idle", *BUSY)
@@ -188,18 +192,18 @@ def test_a_second_repair_without_a_period(drill):
 
 
 def test_a_restore(drill):
-    hold = filled(quoted(RUNBOOK, "--hold-timers-until"), TIME=now(hours=1))
+    hold = filled(quoted(BACKUPS, "--hold-timers-until"), TIME=now(hours=1))
     with drill.running(*hold):  # so the deadlines pass during the outage, on any machine
         with drill.traffic():
             for name in (*ORDERS, "forgotten"):
                 drill.send(Order, name, "place")
             surviving = len(drill.confirmed)
-            assert main(filled(block("docs/journal-stores.md", "sqlite-backup"))) == 0
+            assert main(filled(block(BACKUPS, "sqlite-backup"))) == 0
             for name, cents in ORDERS.items():
                 drill.send(Order, name, "approve", cents)
         drill.await_charges()
     lost = list(enumerate(drill.confirmed))[surviving:]
-    assert main(filled(block("docs/journal-stores.md", "sqlite-restore"))) == 0
+    assert main(filled(block(BACKUPS, "sqlite-restore"))) == 0
     with drill.running(*hold), drill.traffic():
         assert {drill.call(Order, name, "status") for name in ORDERS} == {"open"}
         for key, request in lost:
@@ -210,6 +214,15 @@ def test_a_restore(drill):
         assert {drill.call(Order, name, "status") for name in ORDERS} == {"approved"}
         drill.audit()
     assert charges() == sorted(ORDERS.values())
+
+
+def test_a_request_that_is_sent_again_from_the_shell_takes_effect_once(drill):
+    command = shlex.split(block(BACKUPS, "send-again").replace("wallet/", "drill-wallet/"))
+    with drill.running():
+        path("cluster.toml").write_text(f'seeds = ["{drill.address}"]')
+        drill.call(Wallet, "alice", "deposit", 500, key="request-8812")
+        assert main(command[1:]) == 0
+        assert drill.call(Wallet, "alice", "cents") == 500
 
 
 def test_a_bulk_retry(drill):

@@ -40,6 +40,7 @@ pytestmark = [
 ]
 
 COPIES = "docs/database-copies.md"
+HISTORY = "docs/history.md"
 RUNBOOK = "docs/runbook.md"
 DRILL_HOST = "127.0.0.4"
 NEW_PASSWORD = "an0ther $ecret"
@@ -133,10 +134,10 @@ class Year:
         damage = self.books.audit()
         assert list(damage) == ["wrong balances"]
         assert list(damage["wrong balances"]) == SHOPS
-        Path("year_fixes.py").write_text(block("docs/history.md", "recompute"))
+        Path("year_fixes.py").write_text(block(HISTORY, "recompute"))
         names = {"TYPE": "year-wallet", "METHOD": "deposit", **period}
         names["MODULE:FUNCTION"] = "year_fixes:recompute"
-        repair = quoted(RUNBOOK, "tenure state repair TYPE --since[^`\n]*MODULE:FUNCTION")
+        repair = quoted(HISTORY, "tenure state repair TYPE --since[^`\n]*MODULE:FUNCTION")
         self.run(f"{repair} --dry-run", **names)
         assert self.books.audit() == damage
         for _ in range(2):

@@ -1,0 +1,44 @@
+"""The steps for backups, key rotation and debugging do what their pages say."""
+
+import pytest
+
+from node.testkit import World
+from node.transport.client_key import client_text
+from node.transport.cluster_key import ClusterKey, generate_file
+from tests.docs.pages import block, load
+from tests.node.journal.support import run_documented
+
+BACKUPS = "docs/journal-stores.md"
+
+
+def test_other_pages_repeat_the_backup_commands_that_run_against_postgresql():
+    login = block(BACKUPS, "postgresql-login")
+    assert block("docs/production.md", "backup") == login + block(BACKUPS, "postgresql-backup")
+    assert block("docs/database-copies.md", "postgresql-login") == login
+
+
+@pytest.mark.slow
+def test_a_rotation_accepts_and_prefers_the_new_secret_before_it_revokes_the_old(tmp_path):
+    def secrets_after(step):
+        run_documented(step, tmp_path, page="docs/security.md")
+        keys = ClusterKey(tmp_path / "cluster.key").keys
+        assert (tmp_path / "client.key").read_text() == client_text(keys)
+        return [key.secret for key in keys]
+
+    old = generate_file(tmp_path / "cluster.key").secret
+    run_documented("rotate-prepare", tmp_path, page="docs/security.md")
+    new = (tmp_path / "new.secret").read_text().strip()
+    assert secrets_after("rotate-accept") == [old, new]
+    assert secrets_after("rotate-prefer") == [new, old]
+    assert secrets_after("rotate-revoke") == [new]
+    assert {path.name for path in tmp_path.iterdir()} == {"cluster.key", "client.key"}
+
+
+@pytest.mark.parametrize("is_listed", [True, False])
+def test_only_an_unlisted_attribute_causes_a_warning(is_listed, expect_warning):
+    app = load("docs/debugging.md", "transient")
+    if not is_listed:
+        del app.Door.__transient__
+        expect_warning("last_visitor")
+    with World(seed=1, nodes="a", setup=app) as world:
+        world.run(world.until_all_up().system("a").entities(app.Door)["front"].enter("Ada"))
