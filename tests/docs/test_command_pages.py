@@ -64,7 +64,7 @@ def test_the_commands_work_on_the_tutorials_member(tmp_path):
             assert '"count":0' in work
             assert "page" in change
             assert '"state":1' in state
-            assert run(block("docs/metrics.md", "scrape")) == "tenure_ready 1\n"
+            assert run(block("docs/metrics.md", "scrape")) == "tenure_ready 1.0\n"
             metrics = run("curl -fsS 127.0.0.1:8550/metrics")
             assert re.search(r"tenure_\w+\{", blocks("docs/metrics.md", "promql")[0])[0] in metrics
         finally:
