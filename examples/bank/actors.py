@@ -147,7 +147,11 @@ class Nightly(Singleton[None], name="nightly"):
 
     @job(attempts=None)
     async def charge(self, run: Run) -> None:
-        """A key makes each fee count once, and unlike steps, for any number of accounts."""
+        """A key makes each fee count once, and unlike steps, for any number of accounts.
+
+        `run.key` is safe here because a restore takes the accounts back together with this job.
+        An outside payment service would need a key that names the account and the night.
+        """
         accounts = self.context.entities(Account)
         async for account in accounts.ids():
             await accounts[account].fee.options(key=run.key)()

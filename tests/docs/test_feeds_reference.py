@@ -14,7 +14,7 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, type_check
 
 PAGE = "docs/feeds-reference.md"
-EXAMPLES = ["chat", "blocking", "closing"]
+EXAMPLES = ["chat", "poll", "blocking", "closing", "pointer", "topic"]
 FORKING = """
 import os, sys
 from node import BlockingClient
@@ -28,7 +28,7 @@ with BlockingClient(seeds=[sys.argv[1]]).topic("news").subscribe(timeout_s=60):
 
 @pytest.fixture(scope="module")
 def page():
-    return load(PAGE, "chat", "blocking")
+    return load(PAGE, "chat", "poll", "blocking", "pointer", "topic")
 
 
 def test_every_example_is_covered() -> None:
@@ -48,6 +48,47 @@ def test_a_named_subscriber_is_announced(page) -> None:
             (1, page.Line("ann", "has joined")),
             (2, page.Line("ann", "hello")),
         ]
+
+
+def test_a_long_poll_continues_from_its_cursor_until_a_gap(page) -> None:
+    async def visit(room):
+        line, cursor = await page.poll(room, None)
+        assert line is None
+        await room.say("ann", "hello")
+        line, cursor = await page.poll(room, cursor)
+        assert line.text == "hello"
+        assert await page.poll(room, cursor) == (None, cursor)
+        await asyncio.gather(*(room.say("bob", "more") for _ in range(499)))
+        with pytest.raises(FeedGapError) as gap:
+            await page.poll(room, cursor)
+        assert (gap.value.first, gap.value.last) == (301, 500)
+
+    with World(1, "a", setup=[page.Room]) as world:
+        world.run(visit(world.until_all_up().system("a").entities(page.Room)["lobby"]))
+
+
+def test_a_restart_hides_the_pointer_and_clears_the_cache(page, expect_warning) -> None:
+    async def draw():
+        async for text in page.follow(slide):
+            drawn.append(text)  # noqa: PERF401 (the feed never ends)
+
+    async def begin():
+        tasks.extend(map(asyncio.create_task, (draw(), page.invalidate(client, cache))))
+        await asyncio.sleep(3)
+        await slide.point(1, 2)
+        page.announce(client, "cup")
+
+    expect_warning("tells may have been lost")
+    drawn = []
+    tasks = []
+    cache = {"cup": 5, "pot": 9}
+    with World(1, "a", setup=[page.Slide]) as world:
+        client = world.until_all_up().client("web")
+        slide = client.entities(page.Slide)["1"]
+        world.run(begin(), node="web")
+        world.run_until(lambda: drawn == ["move to (1, 2)"] and cache == {"pot": 9})
+        world.restart("a")
+        world.run_until(lambda: drawn[1:] == ["hide"] and not cache)
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ import asyncio
 import re
 import sys
 import uuid
-from contextlib import aclosing
+from contextlib import aclosing, nullcontext
 
 import pytest
 
@@ -18,8 +18,18 @@ PATH = [f"docs/{name}.md" for name in NAMES]
 # The files that a reader saves, each with its page and blocks.
 FILES = {
     "auctions": ("docs/state.md", "auction", "keys"),
-    "orders": ("docs/jobs.md", "order", "outbox", "saga", "waits", "limit"),
-    "boards": ("docs/feeds.md", "board"),
+    "orders": (
+        "docs/jobs.md",
+        "order",
+        "checkout",
+        "steps",
+        "outbox",
+        "saga",
+        "waits",
+        "condition",
+        "limit",
+    ),
+    "boards": ("docs/feeds.md", "board", "next"),
     "web": ("docs/feeds.md", "web"),
     "test_app": ("docs/testing.md", "auction", "board", "order"),
 }
@@ -92,6 +102,70 @@ def test_a_shop_pays_two_invoices_at_a_time(save):
         began_at = world.now
         world.run(invoices["6"].collect.result("payment"), node="web")
         assert round(world.now - began_at) == 3
+
+
+def test_the_checkout_returns_once_the_order_is_paid(save):
+    app = save("orders")
+    with World(1, "a", setup=app) as world:
+        order = world.until_all_up().system("a").entities(app.Order)["7"]
+        world.run(app.check_out(order))
+        assert world.run(order.status()) == "paid"
+
+
+def test_a_failed_mail_is_repeated_with_the_same_voucher(save, expect_warning):
+    async def send_mail(*arguments):
+        mails.append(arguments)
+        if len(mails) == 1:
+            raise ConnectionError
+
+    expect_warning("ConnectionError")
+    mails = []
+    app = save("orders")
+    app.send_mail = send_mail
+    with World(1, "a", setup=[app.Customer]) as world:
+        customer = world.until_all_up().system("a").entities(app.Customer)["ann"]
+        for _ in range(2):
+            world.run(customer.thank("ann@example.com"))
+            world.run(customer.reward.result("voucher"))
+    assert mails == [mails[0]] * 2
+
+
+@pytest.mark.parametrize("captures", [False, True])
+def test_only_a_condition_that_reads_through_self_survives_a_rollback(
+    save, captures, expect_warning
+):
+    async def collect(self, run: node.Run) -> None:
+        names = self.state
+        await run.wait("quorum", lambda: len(names) >= 3)
+
+    cls = save("orders").Petition
+    if captures:
+        expect_warning("holds a part of the state")
+        cls = type("Petition", (cls,), {"collect": node.job(collect)})
+    with World(1, "a", setup=[cls]) as world:
+        petition = world.until_all_up().system("a").entities(cls)["park"]
+        world.run(petition.open())
+        world.run(petition.sign("ann"))
+        with pytest.raises(node.DomainError):
+            world.run(petition.sign("ann"))
+        world.run(petition.sign("bob"))
+        world.run(petition.sign("eve"))
+        with pytest.raises(TimeoutError) if captures else nullcontext():
+            world.run(petition.collect.result("signatures", timeout_s=5))
+
+
+def test_the_next_point_is_not_an_earlier_one(save):
+    async def play(board):
+        await board.score("red")
+        waiting = asyncio.create_task(app.next_point(board))
+        await asyncio.sleep(1)
+        await board.score("blue")
+        return await waiting
+
+    app = save("boards")
+    with World(1, "a", setup=app) as world:
+        board = world.until_all_up().system("a").entities(app.Board)["final"]
+        assert world.run(play(board)) == {"blue": 1}
 
 
 def test_an_order_is_paid_after_a_restart(save):

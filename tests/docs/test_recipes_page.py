@@ -140,12 +140,13 @@ def test_the_agent_pays_only_approved_refunds_and_repeats_no_call(caplog, expect
             raise ConnectionError
         if len(messages) == 1:
             # Some providers number their tool calls, so each question has the same ids.
-            return ModelResponse([ToolCallPart("refund", {"cents": n}, str(n)) for n in (5, 7)])
+            refunds = {str(n): {"invoice": f"i{n}", "cents": n} for n in (5, 7)}
+            return ModelResponse([ToolCallPart("refund", refunds[n], n) for n in refunds])
         paid = [part.tool_call_id for part in messages[-1].parts if part.content == "refunded"]
         return ModelResponse([TextPart(f"paid {paid}")])
 
     async def pay(cents, key):
-        payments.append(cents)
+        payments.append((cents, key))
 
     def setup(system):
         system.host(desk_type, FunctionModel(respond), pay)
@@ -156,7 +157,8 @@ def test_the_agent_pays_only_approved_refunds_and_repeats_no_call(caplog, expect
         world.run_for(s=5)
         upset(world, setup)
         refunds = world.run(desk.refunds(), node="web")
-        (call,) = [call for call, refund in refunds.items() if refund == ('{"cents":7}', None)]
+        undecided = ('{"invoice":"i7","cents":7}', None)
+        (call,) = [call for call, refund in refunds.items() if refund == undecided]
         assert payments == []
         world.run(desk.approve(call), node="web")
         for answer in ("paid ['7']", "paid []"):
@@ -168,7 +170,7 @@ def test_the_agent_pays_only_approved_refunds_and_repeats_no_call(caplog, expect
             assert world.run(desk.answer.result(key), node="web") == answer
             key = world.run(desk.ask("again"), node="web")
             world.run_for(s=5)
-    assert payments == [7]
+    assert payments == [(7, "refund/i7")]
     assert "stays in memory" not in caplog.text
     assert requests == [1, 1, 3, 1, 3, 1]
 
@@ -185,7 +187,7 @@ def test_the_agent_answers_each_question_while_a_refund_awaits_its_refusal():
     async def respond(messages, info):
         await asyncio.sleep(2)
         if (text := messages[-1].parts[-1].content) == "refund":
-            return ModelResponse([ToolCallPart("refund", {"cents": 5}, "1")])
+            return ModelResponse([ToolCallPart("refund", {"invoice": "i5", "cents": 5}, "1")])
         return ModelResponse([TextPart(text)])
 
     async def pay(cents, key):

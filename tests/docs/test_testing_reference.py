@@ -24,7 +24,11 @@ def examples():
 
 
 TESTS = re.findall(r"^def (test_\w+)\(", "\n".join(BLOCKS), re.MULTILINE)
-WARNINGS = {"test_a_singleton_returns_after_a_store_outage": "a lease store is unavailable"}
+WARNINGS = {
+    "test_a_singleton_returns_after_a_store_outage": "a lease store is unavailable",
+    "test_a_till_fails_without_its_bank": "dead letter",
+    "test_a_call_waits_for_the_journal": "journal",
+}
 
 
 @pytest.mark.parametrize("name", TESTS)
@@ -35,7 +39,7 @@ def test_examples_pass(examples, name: str, expect_warning) -> None:
 
 
 def test_every_block_has_a_test() -> None:
-    assert [block.count("def test_") for block in BLOCKS] == [1, 1]
+    assert [block.count("def test_") for block in BLOCKS] == [1] * 6
 
 
 def test_a_failed_expectation_has_the_failures_and_dead_letters(examples, expect_warning) -> None:
