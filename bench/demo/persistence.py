@@ -12,7 +12,7 @@ from rich.console import Console
 from rich.text import Text
 
 from bench.harness.processes import Members, NotSeenError, Tail
-from examples.scheduler import INVOICES, Billing, Gateway, start
+from examples.scheduler import INVOICES, Gateway, start
 from node import ActorSystem
 from node.journal.store import Loaded, Span
 from node.journal.urls import journal_from_url
@@ -24,7 +24,7 @@ KILL_AFTER = 2  # charges
 def setup(system: ActorSystem) -> None:
     """Run the example with its gateway beside the member's history file."""
     gateway = Path(system.settings.history or "").with_name("gateway.db")
-    system.spawn(Billing, start(system, Gateway(str(gateway))))
+    start(system, Gateway(str(gateway)))
 
 
 async def _has_stored_charge(url: str) -> bool:

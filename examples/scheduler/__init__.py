@@ -2,7 +2,7 @@
 
     tenure --processes 3 --lease sqlite:leases.db --app scheduler    # beside scheduler/
 
-Every member submits the same five invoices, and the scheduler accepts each one once. Kill its host
+`Billing` submits five invoices, which are due one second apart. Kill the host of the scheduler
 with `kill -9`: the next host recovers them and charges the rest. Each part has one task:
 
 - The journal keeps the invoices, their reminders and their jobs, and fences a stale scheduler.
@@ -10,7 +10,7 @@ with `kill -9`: the next host recovers them and charges the rest. Each part has 
 - The lease keeps a second scheduler from competing for the stream during a partition.
 - The gateway's idempotency key covers a crash between a charge and its commit.
 
-One actor has at most 1,000 reminders and 1,000 jobs. For more, make each invoice a sharded entity.
+One actor has at most 1,000 reminders and 1,000 jobs. For more, make each invoice an entity.
 """
 
 from __future__ import annotations
@@ -19,9 +19,18 @@ import os
 import sqlite3
 from contextlib import closing
 from dataclasses import dataclass, field
-from typing import Any
 
-from node import Actor, ActorRef, ActorSystem, Ask, JobEnded, PersistentActor, Run, job, message, on
+from node import (
+    ActorSystem,
+    JobEnded,
+    PersistentSingleton,
+    Run,
+    Singleton,
+    command,
+    job,
+    message,
+    on,
+)
 
 INVOICES = 5
 
@@ -45,23 +54,6 @@ class Gateway:
                 (key, customer, cents),
             ).fetchone()
         return int(payment)
-
-
-@message("scheduler.schedule", idempotency_key="job_id")  # so an ask is retried across failovers
-class Schedule(Ask[None]):
-    """Charge `customer` after `delay_s`. The reply means that the job is durable."""
-
-    job_id: str
-    customer: str
-    cents: int
-    delay_s: float
-
-
-@message("scheduler.due")
-class Due:
-    """The reminder of one job."""
-
-    job_id: str
 
 
 @message("scheduler.scheduled")
@@ -91,7 +83,7 @@ class Jobs:
     payments: dict[str, int] = field(default_factory=dict)
 
 
-class Scheduler(PersistentActor[Jobs]):
+class Scheduler(PersistentSingleton[Jobs], name="scheduler"):
     """Accepts jobs, and charges each one when its reminder is due."""
 
     def __init__(self, gateway: Gateway) -> None:
@@ -112,53 +104,51 @@ class Scheduler(PersistentActor[Jobs]):
         pending, charged = len(self.state.pending), len(self.state.payments)
         print(f"scheduler: recovered {charged} charged and {pending} pending jobs", flush=True)
 
-    @on(Schedule)
-    def schedule(self, request: Schedule) -> None:
-        """Store the invoice and its reminder in one commit."""
-        if request.job_id in self.state.pending or request.job_id in self.state.payments:
-            return  # a repeat whose receipt has expired
-        self.reminders.once(request.job_id, request.delay_s, Due(request.job_id))
-        self.persist(Scheduled(request.job_id, request.customer, request.cents))
+    @command
+    def schedule(self, job_id: str, customer: str, cents: int, delay_s: float) -> None:
+        """Charge `customer` after `delay_s`. One commit stores the invoice and its reminder."""
+        if job_id in self.state.pending or job_id in self.state.payments:
+            return
+        self.reminders.once(job_id, delay_s, self.due.message(job_id))
+        self.persist(Scheduled(job_id, customer, cents))
 
-    @on(Due)
-    def due(self, due: Due) -> None:
+    @command(internal=True)
+    def due(self, job_id: str) -> None:
         """Replace the reminder with a job."""
-        self.jobs.start(due.job_id, self.state.pending[due.job_id])
+        self.charge.start(job_id, self.state.pending[job_id])
 
-    @job(Scheduled, attempts=None)
-    def charge(self, invoice: Scheduled, _run: Run) -> int:
-        """Runs again after an error or a crash, but ends once."""
+    @job(attempts=None)
+    def charge(self, run: Run, invoice: Scheduled) -> int:
+        """Runs again after an error or a crash, so the gateway's key names the invoice."""
         return self._gateway.charge(invoice.customer, invoice.cents, key=invoice.job_id)
 
     @on(JobEnded)
-    def charged(self, ended: JobEnded) -> None:
-        """Record the payment."""
-        invoice, payment = ended.request, ended.result
-        self.persist(Charged(invoice.job_id, invoice.customer, invoice.cents, payment))
-        print(f"scheduler: charged {invoice.job_id} as payment {payment}", flush=True)
+    def ended(self, ended: JobEnded) -> None:
+        """Record the payment. An invoice whose job an operator has cancelled stays pending."""
+        if ended.outcome == "done":
+            invoice = self.state.pending[ended.key]
+            self.persist(Charged(invoice.job_id, invoice.customer, invoice.cents, ended.result))
+            print(f"scheduler: charged {invoice.job_id} as payment {ended.result}", flush=True)
 
 
-class Billing(Actor):
-    """A client that submits the invoices, which are due one second apart."""
+class Billing(Singleton[None], name="billing"):
+    """Stands for the part of an application that issues invoices."""
 
-    def __init__(self, scheduler: ActorRef[Any]) -> None:
-        self._scheduler = scheduler
-
-    async def pre_start(self) -> None:
-        """If an ask times out, supervision restarts this actor, and the keys make that safe."""
+    def pre_start(self) -> None:
+        """Every start submits the same invoices, and the scheduler accepts each one once."""
+        scheduler = self.context.singleton(Scheduler)
         for number in range(1, INVOICES + 1):
-            invoice = Schedule(f"invoice-{number}", "ab"[number % 2], 100 * number, number)
-            await self._scheduler.ask(invoice, 60.0)
+            customer = "ab"[number % 2]
+            call = scheduler.schedule.message(f"invoice-{number}", customer, 100 * number, number)
+            self.outbox.send(scheduler, call)
 
 
-def start(system: ActorSystem, gateway: Gateway) -> ActorRef[Any]:
-    """Offer to host the scheduler, and return its ref. The member needs `--lease`."""
-    return system.cluster.singleton.start(
-        type_name="scheduler", actor=Scheduler, args=(gateway,), lease=True
-    )
+def start(system: ActorSystem, gateway: Gateway) -> None:
+    """Offer to host both singletons. The member needs `--lease`."""
+    system.host(Scheduler, gateway, lease=True)
+    system.host(Billing)
 
 
 def setup(system: ActorSystem) -> None:
-    """Start the scheduler and its client. `GATEWAY_DB` names the gateway's file."""
-    scheduler = start(system, Gateway(os.environ.get("GATEWAY_DB", "gateway.db")))
-    system.spawn(Billing, scheduler)
+    """Start the example. `GATEWAY_DB` names the gateway's file."""
+    start(system, Gateway(os.environ.get("GATEWAY_DB", "gateway.db")))

@@ -13,7 +13,7 @@ import sqlite3
 
 from node import ActorSystem, Page, Projection
 
-from . import Charged
+from . import Charged, Scheduler
 from . import setup as set_up_scheduler
 
 STORE = "sqlite:revenue.db"
@@ -36,11 +36,11 @@ def add(page: Page[object], database: sqlite3.Connection) -> None:
 def start(system: ActorSystem) -> Projection:
     """Offer to run the projection."""
     return system.cluster.projections.start(
-        name="revenue", source="scheduler", handler=add, reset=create, store=STORE
+        name="revenue", source=Scheduler, handler=add, reset=create, store=STORE
     )
 
 
 def setup(system: ActorSystem) -> None:
-    """Start the scheduler, its client and the projection."""
+    """Start the example and the projection."""
     set_up_scheduler(system)
     start(system)

@@ -21,10 +21,11 @@ class CrashingGateway(scheduler.Gateway):
 
 def setup(system):
     gateway = CrashingGateway(str(DIRECTORY / "gateway.db"))
-    system.billing = asyncio.create_task(bill(system, scheduler.start(system, gateway)))
+    system.host(scheduler.Scheduler, gateway, lease=True)
+    system.billing = asyncio.create_task(bill(system))
 
 
-async def bill(system, ref):
+async def bill(system):
     """The host is also the only seed, so it must not crash before the others have joined."""
     await system.cluster.up(3, timeout_s=300)
-    system.spawn(scheduler.Billing, ref)
+    system.host(scheduler.Billing)

@@ -98,17 +98,18 @@ def test_a_member_with_another_journal_is_not_ready(members, lease, tmp_path, ca
     members.poll_s = 0.1
     good = start("a", ports[0])
     members.wait("a recovery", lambda: "scheduler: recovered" in good.log(), 60)
+    members.wait("both singletons", lambda: gauges(good).get("actors") == 2, 60)
     wrong = start("b", ports[1])
     members.wait("the exclusion", lambda: gauges(wrong).get("excluded"), 60)
     status, body = get(wrong, "/health/ready")
     assert (status, "the same --journal" in body) == (503, True)
     assert get(good, "/health/ready")[0] == 200
-    for member, expected in ((good, [1, 0, 1]), (wrong, [0, 1, 0])):
+    for member, expected in ((good, [1, 0, 2]), (wrong, [0, 1, 0])):
         found = gauges(member)
         assert [found["available"], found["excluded"], found["actors"]] == expected
         assert "pending_bytes" in found
     assert cli.main(["status", "--http", good.http]) == 0
-    assert "a.db: 1 persistent actors here" in capsys.readouterr().out
+    assert "a.db: 2 persistent actors here" in capsys.readouterr().out
 
 
 @pytest.mark.linux("reads /proc")

@@ -29,7 +29,7 @@ def test_invoices_are_charged_once_through_a_lost_reply_and_a_partition(tmp_path
     gateway = FlakyGateway(str(tmp_path / "gateway.db"))
 
     def setup(system):
-        system.spawn(scheduler.Billing, scheduler.start(system, gateway))
+        scheduler.start(system, gateway)
         projection.start(system)
 
     def charged(node):
