@@ -1,23 +1,31 @@
-"""The service in docs/embedding.md runs under uvicorn, and ends when its member is downed."""
+"""The service in docs/embedding.md fails over, and ends when its member is downed."""
 
 import os
+import re
 import signal
 import subprocess
 import sys
 import time
+import tomllib
+from contextlib import asynccontextmanager
 
 import httpx
 import pytest
 
 from bench.harness.ports import free_port
-from tests.docs.pages import blocks
+from node import Entity, query
+from node.testkit import World
+from tests.docs.pages import block, load, markers
+from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
 
 PAGE = "docs/embedding.md"
 
 
 @pytest.mark.slow
 def test_the_service_serves_until_its_member_is_downed(tmp_path):
-    (tmp_path / "site_app.py").write_text("\n".join([*blocks(PAGE, "python"), "prepare_process()"]))
+    (tmp_path / "service.py").write_text(
+        "\n".join([block(PAGE, "service"), block(PAGE, "tuning"), "prepare_process()"])
+    )
     port, web, admin = free_port(), free_port(), f"127.0.0.1:{free_port()}"
     variables = {
         "TENURE_PORT": str(port),
@@ -28,7 +36,7 @@ def test_the_service_serves_until_its_member_is_downed(tmp_path):
         open(tmp_path / "log", "w") as log,
         httpx.Client(base_url=f"http://127.0.0.1:{web}", timeout=60, trust_env=False) as http,
         subprocess.Popen(
-            [sys.executable, "-m", "uvicorn", "site_app:app", "--port", str(web)],
+            [sys.executable, "-m", "uvicorn", "service:app", "--port", str(web)],
             cwd=tmp_path,
             env=os.environ | variables,
             stdout=log,
@@ -39,7 +47,7 @@ def test_the_service_serves_until_its_member_is_downed(tmp_path):
             while not is_ready(http):
                 assert server.poll() is None, (tmp_path / "log").read_text()
                 time.sleep(0.1)
-            assert [http.post("/visits").json() for _ in range(2)] == [1, 2]
+            assert http.get("/process").json() == server.pid
             down = [sys.executable, "-m", "node", "down", f"127.0.0.1:{port}", "--http", admin]
             subprocess.run(down, capture_output=True, timeout=120)
             assert server.wait(120) in (0, -signal.SIGTERM)
@@ -53,3 +61,65 @@ def is_ready(http):
         return http.get("/ready").status_code == 200
     except httpx.ConnectError:
         return False
+
+
+def test_every_example_is_covered():
+    """`test_reference.py` checks the effect of the last one."""
+    assert markers(PAGE, "python") == ["service", "sources", "yields", "tuning"]
+
+
+@pytest.mark.slow
+@pytest.mark.linux("the kernel must prove a crash")
+def test_the_reports_continue_under_a_higher_token(tmp_path):
+    (tmp_path / "service.py").write_text(block(PAGE, "service"))
+    (tmp_path / "cluster.toml").write_text(block(PAGE, "settings"))
+    output = paste(ACCEPT_SIGTERM + on_free_ports(block(PAGE, "run")) + "echo $a $b", tmp_path)
+    assert re.findall(r"(?m)^\d+$", output) == output.splitlines()[-1].split()
+    reports = re.findall(r"(\w)\.log:report (\d+), token (\d+)", output)
+    numbers = [int(number) for _, number, _ in reports]
+    assert numbers == sorted(numbers)
+    assert set(numbers) == set(range(1, numbers[-1] + 1))
+    tokens = {replica: int(token) for replica, _, token in reports}
+    assert tokens["a"] < tokens["b"]
+
+
+def test_the_settings_for_several_machines_are_those_of_production():
+    production = tomllib.loads(block("docs/production.md", "settings"))
+    assert tomllib.loads(block(PAGE, "production")).items() <= production.items()
+
+
+def test_only_merged_settings_read_the_file_and_the_variables(tmp_path, monkeypatch):
+    (tmp_path / "cluster.toml").write_text(block(PAGE, "settings"))
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("TENURE_NAME", "other")
+    monkeypatch.setenv("TENURE_LEASE_TTL_S", "7")
+    shown = load(PAGE, "sources")
+    assert (shown.merged.name, shown.merged.lease_ttl_s, shown.merged.port) == ("web", 7, 0)
+    assert shown.explicit.lease_ttl_s == 15
+
+
+class Order(Entity[None], name="embedding-order"):
+    def __init__(self, entity_id, pool):
+        self.pool = pool
+
+    @query
+    def use(self) -> None:
+        self.pool.append("used")
+
+    def post_stop(self, reason):
+        self.pool.append("stopped")
+
+
+def test_the_pool_closes_after_the_actors_have_stopped():
+    events = []
+
+    @asynccontextmanager
+    async def open_pool():
+        yield events
+        events.append("closed")
+
+    shown = load(PAGE, "yields")
+    vars(shown).update(open_pool=open_pool, Order=Order)
+    with World(1, "a", setup=shown.setup) as world:
+        world.run(world.until_all_up().system().entities(Order)["7"].use())
+    assert events == ["used", "stopped", "closed"]

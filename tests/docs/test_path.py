@@ -13,7 +13,16 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, page, section, type_check
 from tests.support.marks import slow_after_first, slow_after_first_row
 
-NAMES = ("getting-started", "state", "jobs", "feeds", "testing", "production", "stored-data")
+NAMES = (
+    "getting-started",
+    "how-it-works",
+    "state",
+    "jobs",
+    "feeds",
+    "testing",
+    "production",
+    "stored-data",
+)
 PATH = [f"docs/{name}.md" for name in NAMES]
 # The files that a reader saves, each with its page and blocks.
 FILES = {

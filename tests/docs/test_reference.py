@@ -21,7 +21,8 @@ from tests.style.sources import FOLDERS, ROOT
 
 DOCUMENTS = sorted([*ROOT.glob("*.md"), ROOT / "bench/README.md", *(ROOT / "docs").rglob("*.md")])
 PYTHON_BLOCKS = {
-    "README.md": ["actor"],
+    "README.md": ["actor", "service"],
+    "docs/migrating.md": ["grain"],
     "docs/getting-started.md": ["app", "client"],
     "docs/observability.md": ["registry", "events", "tracing"],
 }
@@ -160,6 +161,13 @@ def test_the_readme_counts_votes_across_a_restart() -> None:
         world.crash("web")
         world.restart("a")
         assert world.run(app.vote(world.until_all_up().client("next")), node="next") == 2
+
+
+def test_the_example_for_other_frameworks_adds_points() -> None:
+    app = load("docs/migrating.md", "grain")
+    with World(seed=1, nodes="a", setup=app) as world:
+        client = world.until_all_up().client("web")
+        assert [world.run(app.play(client), node="web") for _ in range(2)] == [3, 6]
 
 
 def test_the_tutorial_counts_a_repeated_request_once() -> None:

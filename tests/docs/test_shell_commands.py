@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import os
 import re
-import signal
 import subprocess
 import sys
-from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -15,6 +12,7 @@ import pytest
 from bench.harness.ports import free_ports, ports_in_a_row
 from bench.harness.processes import ROOT, clean_environment
 from tests.docs.pages import block, markers
+from tests.docs.terminal import paste
 from tests.support.waiting import PATIENCE_S, block_until
 
 GETTING_STARTED, OPERATIONS = "docs/getting-started.md", "docs/operations.md"
@@ -43,24 +41,8 @@ def run_tutorial(directory: Path, steps: tuple[str, ...]) -> dict[str, str]:
     for name, marker in FILES.items():
         (directory / name).write_text(text(marker))
     script = "".join(f"{{\n{text(step)}}} >{step}.txt 2>&1\n" for step in steps)
-    environment = clean_environment() | {"PYTHONPATH": str(ROOT), "no_proxy": "127.0.0.1"}
-    environment["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{environment['PATH']}"
-    shell = subprocess.Popen(
-        ["bash", "-ec", script],
-        cwd=directory,
-        env=environment,
-        stdin=subprocess.DEVNULL,
-        start_new_session=True,
-    )
-    try:
-        shell.wait(timeout=280)
-    finally:
-        with suppress(ProcessLookupError):
-            os.killpg(shell.pid, signal.SIGKILL)  # members that a failed script left running
-        shell.wait()
-    outputs = {path.stem: path.read_text() for path in sorted(directory.glob("*.txt"))}
-    assert shell.returncode == 0, outputs
-    return outputs
+    paste(script, directory)
+    return {path.stem: path.read_text() for path in sorted(directory.glob("*.txt"))}
 
 
 @pytest.mark.linux("the kernel must prove a crash")

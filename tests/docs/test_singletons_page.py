@@ -25,7 +25,7 @@ def page():
 
 
 def test_every_example_is_covered():
-    assert markers(PAGE, "python") == ["counter", "tally"]
+    assert markers(PAGE, "python") == ["counter", "tally", "leased"]
 
 
 def test_all_members_reach_the_same_counter(page):
@@ -57,11 +57,8 @@ def test_tally_keeps_its_total_when_its_host_leaves(page):
 
 
 def test_leased_counter_holds_the_documented_record(page):
-    def setup(system):
-        system.host(page.Invoices, lease=True)
-
     settings = Settings(lease="sqlite:leases.db")
-    with World(1, "a b", settings=settings, setup=setup) as world:
+    with World(1, "a b", settings=settings, setup=page.setup_with_lease) as world:
         world.until_all_up()
         world.run_for(s=1)
         rival = world.system("b").lease("tenure/singleton/invoices")
@@ -69,8 +66,11 @@ def test_leased_counter_holds_the_documented_record(page):
 
 
 def test_option_table_lists_the_arguments_of_start():
-    table = section(PAGE, "Start options").partition("\n\n")[0]
+    table = section("docs/internals/singletons.md", "Starting a plain actor")
     with World(1, "a b") as world:
         world.until_all_up()
         arguments = inspect.signature(world.system("a").cluster.singleton.start).parameters
-    assert re.findall(r"(?m)^\| `(\w+)`", table) == list(arguments)
+    own = re.findall(r"(?m)^\| `(\w+)`", table)
+    assert own == list(arguments)[: len(own)]
+    shared = section("docs/methods.md", "Where options go")
+    assert [name for name in arguments if name not in own and f"`{name}`" not in shared] == []

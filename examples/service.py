@@ -1,0 +1,46 @@
+"""The README's service, whose replicas share one scheduler. docs/embedding.md explains it."""
+
+import os
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+
+from fastapi import FastAPI
+
+from node import Settings, Singleton, command, embed, query, terminate_process
+
+
+class Scheduler(Singleton[int], name="scheduler"):  # runs in the replica that holds the lease
+    def pre_start(self) -> None:
+        self.reminders.every("tick", 1, self.tick.message())
+
+    @command(internal=True)
+    def tick(self) -> None:
+        self.state += 1  # start your periodic work here
+
+    @query
+    def status(self) -> str:
+        return f"{self.state} ticks, in process {os.getpid()}"
+
+
+@asynccontextmanager
+async def lifespan(app: FastAPI) -> AsyncIterator[None]:
+    settings = Settings(
+        port=0,  # any free port: the replicas find each other through the store
+        store="sqlite:leases.db",
+        journal="sqlite:scheduler.db",
+        protection="downing+lease",
+        downing="witness-majority",
+        lease_ttl_s=5,
+    )
+    async with embed(settings, setup=Scheduler, on_end=terminate_process) as system:
+        await system.cluster.up(timeout_s=60)
+        app.state.scheduler = system.singleton(Scheduler)
+        yield
+
+
+app = FastAPI(lifespan=lifespan)
+
+
+@app.get("/")
+async def status() -> object:
+    return await app.state.scheduler.status()

@@ -1,0 +1,50 @@
+"""The README's three uses work when their commands are pasted."""
+
+import re
+
+import pytest
+
+from node.simulation.failover import FAULTS
+from tests.docs.pages import block, markers, page
+from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
+
+PAGE = "README.md"
+
+pytestmark = [pytest.mark.core, pytest.mark.linux("the kernel must prove a crash")]
+
+
+def test_every_use_is_covered():
+    """The first two blocks install packages, which these tests already have."""
+    assert markers(PAGE, "sh") == ["", "install", "launch", "embed", "measure"]
+
+
+@pytest.mark.parametrize(("marker", "module"), [("actor", "tally"), ("service", "service")])
+def test_the_commands_run_the_code_that_is_shown(marker, module):
+    assert page(f"examples/{module}.py").partition("\n\n")[2] == block(PAGE, marker)
+
+
+@pytest.mark.slow
+def test_three_members_keep_the_count_through_a_kill(tmp_path):
+    commands = block(PAGE, "launch")
+    output = paste(on_free_ports(commands), tmp_path)
+    assert re.findall(r"(?m)^\d+$", output) == re.findall(r"# prints (\d+)", commands) == [*"123"]
+    assert len(re.findall(r"(?m)^127\.0\.0\.1:\d+ ", output)) == 3, output
+
+
+@pytest.mark.slow
+def test_the_embedded_scheduler_continues_in_the_other_replica(tmp_path):
+    output = paste(ACCEPT_SIGTERM + on_free_ports(block(PAGE, "embed")) + "echo $a $b", tmp_path)
+    first, second = output.splitlines()[-1].split()
+    assert re.findall(r"in process (\d+)", output) == [first, first, second, second]
+    ticks = [int(count) for count in re.findall(r"(\d+) ticks", output)]
+    assert ticks == sorted(ticks)
+    assert ticks[-1] > ticks[1]
+    assert "Application shutdown complete" in (tmp_path / "b.log").read_text()
+
+
+@pytest.mark.slow
+def test_both_measurements_report_a_gap_at_each_level(tmp_path):
+    output = paste(block(PAGE, "measure"), tmp_path)
+    assert re.search(r"(?m)^crash( \| gap [\d.]+ s; no overlap){3}$", output), output
+    levels = re.findall(r"(none|downing|downing\+lease) +[\d.]+ s +[\d.]+ s", output)
+    assert levels == ["none", "downing", "downing+lease"] * len(FAULTS), output
