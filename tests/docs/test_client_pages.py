@@ -25,12 +25,13 @@ from tests.docs.pages import block, load, markers, section, type_check
 CLIENT, TUTORIAL = "docs/client.md", "docs/fastapi.md"
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552", "8000")
 FILES = {"carts.py": "carts", "web.py": "web", "cluster.toml": "settings"}
+ADDITIONS = ("reviews", "tenants", "own-key", "webhook")
 STEPS = ("start", "fill", "kill", "stop")
 
 
 def test_every_block_and_setting_is_covered():
-    assert markers(CLIENT, "python") == ["blocking"]
-    assert markers(TUTORIAL, "python") == ["web", "carts", "test", "tenants", "webhook"]
+    assert markers(CLIENT, "python") == ["async", "blocking"]
+    assert markers(TUTORIAL, "python") == ["web", "carts", "test", *ADDITIONS]
     assert markers(TUTORIAL, "sh") == [*STEPS]
     listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
     assert listed == [each.name for each in dataclasses.fields(ClientSettings)]
@@ -47,6 +48,12 @@ async def seed(app, monkeypatch):
     async with ActorSystem(port=0, found=True, journal="memory:") as system:
         system.host(app.Counter)
         yield system.cluster.self_id.address
+
+
+async def test_the_client_counts_its_visits(seed):
+    example = {}
+    exec(block(CLIENT, "async").replace("127.0.0.1:25520", seed), example)
+    assert [await example["main"]() for _ in range(2)] == [1, 2]
 
 
 async def test_the_blocking_client_counts_its_visits(seed):
@@ -129,5 +136,27 @@ async def test_tenants_stay_apart_and_a_signed_webhook_counts_once(monkeypatch):
 def test_the_programs_are_well_typed(tmp_path):
     (tmp_path / "carts.py").write_text(block(TUTORIAL, "carts"))
     (tmp_path / "app.py").write_text(block("docs/getting-started.md", "app"))
-    web = "".join(block(TUTORIAL, each) for each in ("web", "tenants", "webhook"))
-    type_check(tmp_path, web, block(CLIENT, "blocking"))
+    web = "".join(block(TUTORIAL, each) for each in ("web", *ADDITIONS))
+    type_check(tmp_path, web, block(CLIENT, "async"), block(CLIENT, "blocking"))
+
+
+async def test_no_user_can_take_the_name_or_the_key_of_another(monkeypatch):
+    monkeypatch.setitem(sys.modules, "carts", load(TUTORIAL, "carts"))
+    async with ActorSystem(port=0, found=True, journal="memory:") as system:
+        monkeypatch.setattr("node.Client.from_environment", lambda *_, **__: system)
+        web = load(TUTORIAL, "web", "reviews", "own-key")
+        web.SESSIONS["other"] = "bob"
+        system.host(web.Product)
+        system.host(web.Fund)
+        transport = httpx.ASGITransport(web.app)
+        async with httpx.AsyncClient(transport=transport, base_url="http://app") as http:
+            assert (await http.post("/product/tea/rate", json={"stars": 5})).status_code == 403
+            http.cookies["session"] = "secret"
+            forged = await http.post("/product/tea/rate", json={"stars": 1, "author": "bob"})
+            assert forged.status_code == 422
+            assert (await http.post("/product/tea/rate", json={"stars": 5})).json() == {"alice": 5}
+            http.headers["x-pledge"] = "1"
+            for session, total in ("secret", 5), ("other", 10), ("secret", 5):
+                http.cookies["session"] = session
+                assert (await http.post("/fund/roof/pledge", json={"cents": 5})).json() == total
+            assert (await http.post("/fund/roof/pledge", json={"cents": 6})).status_code == 422

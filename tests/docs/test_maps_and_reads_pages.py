@@ -2,7 +2,6 @@
 
 import pytest
 
-from node import Entity, command, query
 from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.testkit import World
 from tests.docs.pages import load, markers, section
@@ -11,7 +10,7 @@ MAPS, READS = "docs/maps.md", "docs/state-reference.md"
 
 
 def test_every_example_is_covered():
-    assert (markers(MAPS, "python"), markers(READS, "python")) == (["board"], [])
+    assert markers(MAPS, "python") == ["board", "ranges"]
 
 
 def test_the_board_keeps_its_lines_and_likes():
@@ -29,26 +28,13 @@ def test_the_board_keeps_its_lines_and_likes():
             _ = board.lines
 
 
-def test_the_stock_is_read_during_an_outage(expect_warning):
-    expect_warning("a journal request failed")
-
-    class Stock(Entity[int], name="stock"):
-        @command
-        def add(self, count: int) -> None:
-            self.state += count
-
-        @query(from_memory=True)
-        def available(self) -> int:
-            return self.state
-
-    with World(1, "a b", setup=Stock) as world:
-        stock = world.until_all_up().client().entities(Stock)["tea"]
-        world.run(stock.add(3), node="client")
-        for name in "ab":
-            world.journal_faults(name).unavailable = True
-        with pytest.raises(TimeoutError):
-            world.run(stock.add.options(timeout_s=1)(4), node="client")
-        assert world.run(stock.available(), node="client") == 3
+def test_a_prefix_selects_one_thread_in_order():
+    page = load(MAPS)
+    with World(1, "a", setup=page.Forum) as world:
+        forum = world.until_all_up().system().entities(page.Forum)["x"]
+        for post in ("tea", 10, "last"), ("teapots", 1, "other"), ("tea", 2, "first"):
+            world.run(forum.post(*post))
+        assert world.run(forum.read("tea")) == ["first", "last"]
 
 
 def test_the_period_is_that_of_the_code():

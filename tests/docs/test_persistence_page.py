@@ -14,7 +14,7 @@ from tests.docs import pages
 from tests.docs.pages import block, load, markers, section, type_check
 
 PAGE = "docs/persistence.md"
-ONE_PROGRAM = ("account", "read")
+ONE_PROGRAM = ("account", "snapshots", "read")
 
 
 @pytest.fixture(scope="module")
@@ -35,9 +35,7 @@ def test_the_balance_survives_a_restart_and_a_reader_sums_the_events(page):
 
 
 def test_retention_keeps_the_stated_events(page):
-    class Meter(page.Account, name="meter"):
-        retain_events = 5000
-
+    class Meter(page.BusyAccount, name="meter"):
         def pre_start(self):
             self.persist(*[page.Deposited(1)] * 6000)
 

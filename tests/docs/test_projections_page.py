@@ -1,13 +1,17 @@
 """The examples of docs/projections.md run, and its limits are those of the code."""
 
+import sqlite3
+
 import pytest
 
+from node import DurableMap, Entity, command
 from node.projections import api, runner
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page, type_check
 
 PAGE = "docs/projections.md"
-MARKERS = ("balances", "world")
+DETAILS = "docs/internals/projections.md"
+MARKERS = ("balances", "index", "maps", "status", "world")
 
 
 @pytest.fixture(scope="module")
@@ -40,9 +44,77 @@ def test_the_test_passes(program):
 def test_the_stated_limits_are_those_of_the_code():
     text = " ".join(page(PAGE).split())
     assert f"after {runner.RETRY_S:g} s at first and {runner.RETRY_MAX_S:g} s at most" in text
-    assert f"`page_size` entries ({api.PAGE_SIZE_MAX:,}, which" in text
+    assert f"`page_size` entries ({api.PAGE_SIZE_MAX:,}, which" in page(DETAILS)
 
 
 @pytest.mark.slow
 def test_the_examples_pass_a_strict_type_check(tmp_path):
     type_check(tmp_path, "\n".join(block(PAGE, name) for name in MARKERS))
+
+
+def caught_up(world, name):
+    world.run(world.system().cluster.projections.get(name).caught_up())
+
+
+def test_the_index_follows_an_erasure_and_the_status_is_current(program):
+    def setup(system):
+        program.setup(system)
+        program.start_index(system)
+
+    with World(1, "a", setup=setup) as world:
+        system = world.until_all_up().system()
+        world.run(system.entities(program.Account)["ann"].deposit(100))
+        caught_up(world, "index")
+        assert program.INDEX == {"ann": 100}
+        world.run(system.journal.erase("account", "ann"))
+        caught_up(world, "index")
+        assert program.INDEX == {}
+        caught_up(world, "balances")
+        assert world.run(program.is_current(system))
+
+
+def test_a_map_is_copied(program):
+    class Pad(Entity[None], name="docs-pad"):
+        notes = DurableMap[int, str]()
+
+        @command
+        def replace(self, notes: dict[int, str]) -> None:
+            for key in set(self.notes) - set(notes):
+                del self.notes[key]
+            self.notes.update(notes)
+
+    def create(database):
+        database.execute("CREATE TABLE notes (id, key, text, PRIMARY KEY (id, key))")
+
+    def setup(system):
+        system.host(Pad)
+        options = {"handler": program.copy_notes, "reset": create, "store": "sqlite:view.db"}
+        system.cluster.projections.start(name="notes", source=Pad, maps=True, **options)
+
+    with World(1, "a", setup=setup) as world:
+        pad = world.until_all_up().system().entities(Pad)["x"]
+        for notes in {1: "a", 2: "b"}, {2: "c", 3: "d"}, {3: "d"}, {}:
+            world.run(pad.replace(notes))
+            caught_up(world, "notes")
+            rows = world.database("sqlite:view.db").execute("SELECT key, text FROM notes")
+            assert dict(rows.fetchall()) == notes
+
+
+@pytest.mark.skipif(sqlite3.sqlite_version_info < (3, 38), reason="the index uses ->>")
+def test_the_unique_index_refuses_the_second_tenant(expect_warning):
+    expect_warning("a table cannot follow an entity")
+
+    class Tenant(Entity[dict[str, str]], name="docs-domain"):
+        @command
+        def choose(self, domain: str) -> None:
+            self.state["domain"] = domain
+
+    with World(1, "a", setup=lambda system: system.host(Tenant, table="tenants")) as world:
+        caught_up(world.until_all_up(), "table.tenants")
+        world.database().execute(block(PAGE, "unique"))
+        for name in ("first", "second"):
+            world.run(world.system().entities(Tenant)[name].choose("example.com"))
+            world.run_for(s=3)
+        ((name, error),) = world.database().execute(block(PAGE, "errors"))
+    assert name == "second"
+    assert "one_tenant_per_domain" in error
