@@ -140,7 +140,8 @@ def test_the_programs_are_well_typed(tmp_path):
     type_check(tmp_path, web, block(CLIENT, "async"), block(CLIENT, "blocking"))
 
 
-async def test_no_user_can_take_the_name_or_the_key_of_another(monkeypatch):
+async def test_no_user_can_take_the_name_or_the_key_of_another(monkeypatch, expect_warning):
+    expect_warning("already used for a different message")
     monkeypatch.setitem(sys.modules, "carts", load(TUTORIAL, "carts"))
     async with ActorSystem(port=0, found=True, journal="memory:") as system:
         monkeypatch.setattr("node.Client.from_environment", lambda *_, **__: system)

@@ -75,14 +75,20 @@ def test_a_mistyped_id_is_charged_only_without_the_check(world, deploy, conditio
     assert [world.run(rentals[each].owed()) for each in ("car", "cra")] == [200, owed]
 
 
-@pytest.mark.parametrize("cancels", [True, False])
-def test_a_renamed_schedule_runs_until_it_is_cancelled(world, deploy, cancels):
+@pytest.mark.parametrize(
+    ("call", "fees"),
+    [
+        ('cron("fee", "30 1', 3),
+        ('cron("renamed", "0 2', 5),
+        ('cancel("fee"); self.reminders.cron("renamed", "0 2', 2),
+    ],
+)
+def test_only_the_same_key_gives_three_fees_in_three_days(world, deploy, call, fees):
     shown = block(PAGE, "schedule") + OWED
-    forgetful = shown.replace('self.reminders.cancel("nightly")', "")
-    world.run(deploy(forgetful.replace('"fee"', '"nightly"'), "Rental")["car"].begin())
-    car = deploy(shown if cancels else forgetful, "Rental")["car"]
+    world.run(deploy(shown, "Rental")["car"].begin())
+    car = deploy(shown.replace('cron("fee", "0 2', call), "Rental")["car"]
     world.skip(3 * DAY_S)
-    assert world.run(car.owed()) == (300 if cancels else 500)
+    assert world.run(car.owed()) == 100 * fees
 
 
 async def test_the_router_takes_a_bid(monkeypatch):

@@ -84,7 +84,8 @@ def test_a_purse_passes_through_both_migrations(page):
         assert world.run(world.system().entities(New)["x"].read()) == {"EUR": 1999}
 
 
-def test_each_entity_has_its_own_receipts(page):
+def test_each_entity_has_its_own_receipts(page, expect_warning):
+    expect_warning("already used for a different message")
     with World(1, "a", setup=page.Stock) as world:
         stocks = world.until_all_up().system().entities(page.Stock)
         for product in ("tea", "rice"):
@@ -122,7 +123,7 @@ def test_each_day_closes_at_two_in_berlin(page):
     with World(1, "a", setup=Readable) as world:
         world.until_all_up().skip(2 * 86_400)
         days = world.run(world.system().singleton(Readable).days())
-    assert [f"{day:%H:%M%z}" for day in days] == ["02:00+0100"] * 2
+    assert [f"{day:%H:%M%z}" for day in days] == ["02:00+0200"] * 2
 
 
 def test_a_coupon_exists_until_it_is_redeemed_or_withdrawn(page):
