@@ -64,7 +64,9 @@ def test_the_readme_and_each_page_lead_along_the_path():
 
 def test_every_example_is_covered():
     saved = [(path, marker) for path, *names in FILES.values() for marker in names]
-    assert [(path, marker) for path in PATH[1:-2] for marker in markers(path, "python")] == saved
+    shown = [(path, marker) for path in PATH[1:-2] for marker in markers(path, "python")]
+    # `test_state_page.py` covers the other examples of its page.
+    assert [each for each in shown if each in saved or each[0] != "docs/state.md"] == saved
 
 
 @pytest.mark.slow
