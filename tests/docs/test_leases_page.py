@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import sqlite3
 import subprocess
 import sys
@@ -14,6 +15,9 @@ from examples import lease_backend
 from examples.fenced_sqlite import SCHEMA, pay
 from lease import Lease, LeaseSettings, LeaseStore, SqliteStore, StaleTokenError
 from lease.conformance import LeaseStoreContract
+from node import JournalUnavailableError, Settings
+from node.journal.streams import Name
+from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of
 from tests.style.sources import ROOT
 from tests.support.waiting import PATIENCE_S
@@ -29,10 +33,11 @@ def test_first_example_is_a_complete_program(tmp_path: Path) -> None:
 def test_fence_and_backend_examples_run(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    assert markers(LEASES, "python") == ["first-lease", "fence"]
+    assert markers(LEASES, "python") == ["first-lease", "fence", "block"]
     assert markers(STORES, "python") == [
         *("store", "store-contract", "backend-contract"),
         "conformance",  # run by tests/node/journal/test_sqlite.py
+        "faults",
     ]
     load(LEASES, "fence")
     assert "token 7 of 'printer' is refused" in capsys.readouterr().out
@@ -97,3 +102,32 @@ async def test_a_fenced_payment(tmp_path: Path) -> None:
         ("p2",),
     ]
     connection.close()
+
+
+def test_the_block_ends_at_the_holders_deadline(expect_warning) -> None:
+    expect_warning("lease")
+    tokens = []
+
+    class Printer:
+        async def print(self, page: int, token: int) -> None:
+            tokens.append(token)
+            world.lease_store.down = len(tokens) > 60
+            await asyncio.sleep(1)
+
+    print_report = load(LEASES, "block").print_report
+    with World(1, "a", settings=Settings(lease="sqlite:leases.db")) as world:
+        lease = world["a"].call(world.until_all_up().system().lease, "report")
+        assert world.run(print_report(lease, Printer()), within_s=70) == "done"
+        began = world.now
+        assert world.run(print_report(lease, Printer()), within_s=70) == "interrupted"
+        assert world.now - began == pytest.approx(12.5, abs=0.2)
+    assert tokens[0] == tokens[59] < tokens[60]
+
+
+async def test_each_connection_has_its_own_faults() -> None:
+    example = load(STORES, "faults")
+    name = Name("tenure", "cart", b"c-42")
+    for connection, takes_effect in ((example.isolated, False), (example.unlucky, True)):
+        with pytest.raises(JournalUnavailableError):
+            await connection.claim([name])
+        assert (await example.journal.head(name) is not None) == takes_effect

@@ -1,0 +1,57 @@
+"""The examples of docs/authority.md pass a token on, and gate only the actor's own tasks."""
+
+import asyncio
+
+from node import Settings
+from node.testkit import World
+from tests.docs.pages import load
+
+PAGE = "docs/authority.md"
+SETTINGS = Settings(protection="downing+lease", lease="sqlite:leases.db")
+
+
+class Device:
+    def __init__(self):
+        self.tokens = []
+        self.polls = 0
+
+    async def open(self, token):
+        self.tokens.append(token)
+
+    def start(self):
+        self.task = asyncio.create_task(self.poll())
+
+    async def poll(self):
+        for _ in range(1000):
+            self.polls += 1
+            await asyncio.sleep(0.1)
+
+
+def test_the_next_host_opens_the_valve_with_a_higher_token():
+    valve = load(PAGE, "valve").Valve
+    device = Device()
+    with World(1, "a b", settings=SETTINGS, setup=lambda each: each.host(valve, device)) as world:
+        proxy = world.until_all_up().client("web").singleton(valve)
+        world.run(proxy.open(), node="web")
+        world.leave("a")
+        world.run(proxy.open(), node="web")
+    first, second = device.tokens
+    assert first < second
+
+
+def test_only_the_detached_task_runs_on_an_isolated_member(expect_warning):
+    expect_warning("contact")
+    monitor = load(PAGE, "tasks").Monitor
+    own = Device()
+    shared = Device()
+
+    def setup(system):
+        system.cluster.singleton.start(type_name="monitor", actor=monitor, args=(own, shared))
+
+    with World(1, "a b c", settings=SETTINGS, setup=setup) as world:
+        world.until_all_up().run_until(lambda: own.polls > 10)
+        world.partition("a | b c")
+        world.run_for(s=3)
+        own.polls = shared.polls = 0
+        world.run_for(s=1)
+        assert own.polls == 0 < shared.polls
