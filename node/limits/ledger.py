@@ -243,7 +243,8 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     def _check_for_deadlock(self) -> None:
         """Judge the holders by their replies so far, and ask them for the next check."""
-        runtime, groups = self.context._cell.runtime, self._queue().bottlenecks()
+        runtime = self.context._cell.runtime
+        groups = self._queue().bottlenecks()
         slots, now = [frozenset(each.slot for each in group) for group in groups], runtime.clock()
         if self._deadlocks.has_new(slots, now):
             self._warn(
@@ -265,7 +266,8 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     def _question(self, ticket: Ticket) -> None:
         """Ask a job beside this commit. That is safe, because only `enter` lets a step start."""
-        runtime, leave = self.context._cell.runtime, self.leave.message(ticket.slot, ticket.token)
+        runtime = self.context._cell.runtime
+        leave = self.leave.message(ticket.slot, ticket.token)
         is_granted = ticket.is_granted or ticket.aside > 0
         self._ask(
             lambda: ref_at(runtime, ticket.path, ticket.directions),
@@ -275,7 +277,8 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     def _ask(self, find: Callable[[], Any], question: Any, react: Callable[[Any], Any]) -> None:
         """Ask without waiting, and handle the message that `react` makes of a reply, if any."""
-        runtime, own = self.context._cell.runtime, self.context.self
+        runtime = self.context._cell.runtime
+        own = self.context.self
 
         def replied(ask: LocalAsk) -> None:
             if ask.error is None and (reaction := react(ask.value)):

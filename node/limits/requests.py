@@ -129,7 +129,8 @@ class Request:
 
     def _ask(self, ledger: Ledger, call: object) -> LocalAsk:
         """Call outside the job's execution, which would give each attempt the first one's reply."""
-        runtime, ref = self._runtime, ref_of(ledger)
+        runtime = self._runtime
+        ref = ref_of(ledger)
         ask: LocalAsk = runtime.context.copy().run(start_ask, runtime, ref, call, CHECK_S, _ignore)
         return ask
 

@@ -149,7 +149,8 @@ class EntityReader:
         return [each.scan.head.name.entity_id for each in short], readings[-1].scan.head.name
 
     def _is_current(self, each: _Reading) -> bool:
-        old, forms = each.old, (self._form, self.migrated_form)
+        old = each.old
+        forms = (self._form, self.migrated_form)
         return old is not None and old.form in forms and old.place == each.place
 
     async def read(self, batch: Batch) -> Update:

@@ -147,7 +147,8 @@ def _is_triable(actor: type | None) -> bool:
 
 async def _stored_types(journal: Journal, cluster: str) -> list[StoredType]:
     """List the application's types, without markers and the runtime's own actors."""
-    found, after = [], Name(cluster, CATALOG, AFTER_ALL_IDS)
+    found = []
+    after = Name(cluster, CATALOG, AFTER_ALL_IDS)
     while heads := await journal.streams(cluster, after=after, limit=1):
         _, name, entity_id = heads[0].name
         if not _is_of_runtime(name):
