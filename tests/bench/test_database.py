@@ -4,11 +4,13 @@ import asyncio
 import json
 import sys
 from collections import Counter
+from contextlib import ExitStack
 
 import pytest
 
+from bench.harness.databases import open_store
 from bench.harness.processes import spawn
-from bench.persistence.database import workloads, write_cost
+from bench.persistence.database import sides, workloads, write_cost
 from bench.persistence.database.command import COMPARISONS, Run, rows_of
 from bench.persistence.limits.burst import fewest_starts
 
@@ -85,6 +87,16 @@ def test_the_programs_also_run_on_the_previous_release(tmp_path, other):
     medians = medians_of(tmp_path, "database", "--against", other)
 
     assert all(medians[f"{workload}_vs_{other}"] > 0 for workload in COMPARISONS[other].targets)
+
+
+@pytest.mark.postgresql
+@pytest.mark.parametrize("name", ["jobs", "embedded"])
+def test_both_forms_of_a_job_finish(tmp_path, name):
+    with open_store("postgresql", tmp_path) as store, ExitStack() as stack:
+        side = sides.start(name, store, tmp_path, stack)
+        side.caller.reply(120)
+        for workload in COMPARISONS["dbos"].targets:
+            assert side.measure(workload, 0.05)[0] > 0
 
 
 @pytest.mark.postgresql

@@ -37,6 +37,7 @@ METHOD = (
 )
 WRITES = ("write_one", "write_hot", "write_many")
 JSONB_WRITES = ("state_one", "state_hot", "state_many", "map_one", "map_hot", "map_many")
+JOBS = ("job_one", "job_many", "warm_one", "warm_many")
 
 Case = tuple[str, str]  # a workload and a side
 
@@ -93,7 +94,10 @@ COMPARISONS = {  # by the other side
     "release_production": Comparison(
         "Three members against the previous release", "production", {"write_many": None}
     ),
-    "dbos": Comparison("Jobs against DBOS workflows", "jobs", {"job_one": 2.0, "job_many": 10.0}),
+    "dbos": Comparison("Jobs against DBOS workflows", "jobs", dict.fromkeys(JOBS)),
+    "dbos_embedded": Comparison(
+        "Jobs of an embedded member against DBOS workflows", "embedded", dict.fromkeys(JOBS)
+    ),
 }
 
 
@@ -138,13 +142,18 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def _pairs(other: str) -> list[tuple[Case, Case]]:
-    """Both kinds of read are compared with the same SELECT."""
     _, ours, targets, _ = COMPARISONS[other]
-    return [((name, ours), (name.replace("memory", "read"), other)) for name in targets]
+    theirs = other.removesuffix("_embedded")
+    return [((name, ours), (_counterpart(name), theirs)) for name in targets]
+
+
+def _counterpart(workload: str) -> str:
+    """SQL has one kind of read, and DBOS has one kind of workflow."""
+    return workload.replace("memory", "read").replace("warm", "job")
 
 
 def _order(case: Case) -> tuple[str, str]:
-    return case[0].replace("memory", "read"), " ".join(case)
+    return _counterpart(case[0]), " ".join(case)
 
 
 def _measure(cases: list[Case], counted: set[str], peers: Path, rounds: int, for_s: float) -> Run:

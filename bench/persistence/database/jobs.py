@@ -1,18 +1,28 @@
-"""Jobs on a member inside the caller's process, where DBOS also runs its workflows.
+"""Jobs of three steps. A job counts once its start, its steps and its end are durable.
 
-Usage: `python -m bench.persistence.database.jobs URL`. Each job gets a new entity, as each workflow
-gets a new id. Its start, the result of each step and its end are durable before it counts.
+A member can host them for a client. With `python -m bench.persistence.database.jobs URL KEY`, the
+member is embedded in the caller's process, where DBOS also runs its workflows.
 """
 
 from __future__ import annotations
 
+import asyncio
+import os
 import sys
 
 import uvloop
 
-from bench.persistence.database.workloads import JOB_STEPS, SHARDS, new_key, serve
+from bench.harness.facts import exit_with_parent
+from bench.persistence.database.workloads import (
+    JOB_STEPS,
+    RECOMMENDED,
+    SHARDS,
+    Calls,
+    new_key,
+    serve,
+)
 from bench.persistence.timing import require
-from node import ActorSystem, Entity, Run, command, job
+from node import ActorSystem, Client, Entity, Run, command, job
 
 
 async def advance(step: int) -> int:
@@ -21,8 +31,8 @@ async def advance(step: int) -> int:
 
 class Order(Entity[int], name="bench-order", shard_count=SHARDS):
     @command
-    def place(self) -> None:
-        self.fulfil.start("fulfil")
+    def place(self, name: str) -> None:
+        self.fulfil.start(name)
 
     @job()
     async def fulfil(self, run: Run) -> int:
@@ -32,18 +42,28 @@ class Order(Entity[int], name="bench-order", shard_count=SHARDS):
         return step
 
 
-async def main(url: str) -> None:
-    async with ActorSystem(port=0, found=True, journal=url, protection="downing") as system:
-        system.host(Order)
-        orders = system.entities(Order)
+def setup(system: ActorSystem) -> None:
+    system.host(Order)
+    exit_with_parent(asyncio.get_running_loop(), os.getppid())
 
-        async def run_job(_number: int) -> int:
-            name = new_key()
-            await orders[name].place()
-            require("the steps", await orders[name].fulfil.result("fulfil"), JOB_STEPS)
-            return JOB_STEPS
 
-        await serve({"job": run_job})
+def calls_of(caller: Client | ActorSystem) -> Calls:
+    orders = caller.entities(Order)
+
+    async def run_job(order_id: str) -> int:
+        name = new_key()
+        await orders[order_id].place(name)
+        require("the steps", await orders[order_id].fulfil.result(name), JOB_STEPS)
+        return JOB_STEPS
+
+    return {"job": lambda _: run_job(new_key()), "warm": lambda number: run_job(str(number))}
+
+
+async def main(url: str, cluster_key: str) -> None:
+    async with ActorSystem(port=0, store=url, cluster_key=cluster_key, **RECOMMENDED) as system:
+        setup(system)
+        await system.cluster.up(1)
+        await serve(calls_of(system))
 
 
 if __name__ == "__main__":

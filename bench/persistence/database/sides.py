@@ -6,6 +6,7 @@ import subprocess
 import sys
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from bench.harness import environments
@@ -14,9 +15,9 @@ from bench.harness.databases import Store
 from bench.harness.facts import cpu_s
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT
-from bench.persistence.database.workloads import PRODUCTION_MEMBERS
+from bench.persistence.database.workloads import PRODUCTION_MEMBERS, RECOMMENDED
 
-DBOS = environments.Peer(name="dbos", requirement="dbos>=2,<3")
+DBOS = environments.Peer(name="dbos", requirement="dbos>=3.9,<3.10")
 PACKAGE = "bench.persistence.database"
 
 
@@ -60,16 +61,21 @@ def start(name: str, store: Store, peers: Path, stack: ExitStack) -> Side:
         return Side(child("caller", *command, url), [], server)
     if name in ("sql", "transaction"):
         return Side(child("caller", *python, f"{PACKAGE}.sql", url, name), [], server)
-    if name == "jobs":
-        return Side(child("caller", *python, f"{PACKAGE}.jobs", url), [], server)
+    cluster_key, client_key = _create_keys(store.directory)
+    if name == "embedded":
+        return Side(child("caller", *python, f"{PACKAGE}.jobs", url, cluster_key), [], server)
     if name.startswith("release"):
         python = [*_on_release(store.directory / name), *python]
     application = "messages" if name == "release" else name.removeprefix("release_")
-    module, count, keys = f"{PACKAGE}.{application}", 1, []
-    flags = ["--found", "--journal", url, "--protection", "downing"]
-    if application == "production":
-        count, keys = PRODUCTION_MEMBERS, [str(store.directory / f"{name}-client.key")]
-        flags = _production_flags(url, str(store.directory / f"{name}.key"), *keys)
+    module = f"{PACKAGE}.{application}"
+    count = PRODUCTION_MEMBERS if application == "production" else 1
+    flags = ["--store", url, "--cluster-key", cluster_key]
+    flags += [f"--{setting}={value}" for setting, value in RECOMMENDED.items()]
+    keys = [client_key]
+    if application == "bytecodes":
+        # Counting slows the member so much that it could lose a lease.
+        flags = ["--found", "--journal", url, "--protection", "downing"]
+        keys = []
     ports = [str(free_port()) for _ in range(count)]
     member = [*python, "node", *flags, "--app", f"{module}:setup"]
     members = [child(f"member-{port}", *member, "--port", port) for port in ports]
@@ -79,13 +85,15 @@ def start(name: str, store: Store, peers: Path, stack: ExitStack) -> Side:
     return Side(caller, members, server)
 
 
-def _production_flags(url: str, cluster_key: str, client_key: str) -> list[str]:
-    """Create the keys, and return the flags of `docs/production.md`."""
+@cache
+def _create_keys(directory: Path) -> tuple[str, str]:
+    """Return the paths of a cluster key and a client key, which all sides of a run share."""
+    cluster_key = str(directory / "cluster.key")
+    client_key = str(directory / "client.key")
     keygen = [sys.executable, "-m", "node", "keygen", "--cluster-key", cluster_key]
     for command in (keygen, [*keygen, "--client-key", client_key]):
         subprocess.run(command, cwd=ROOT, check=True, capture_output=True)
-    protection = ["--protection", "downing+lease", "--downing", "witness-majority"]
-    return ["--host", "127.0.0.1", "--store", url, "--cluster-key", cluster_key, *protection]
+    return cluster_key, client_key
 
 
 def _on_release(directory: Path) -> list[str]:

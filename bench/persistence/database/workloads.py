@@ -8,7 +8,7 @@ import os
 from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable, Mapping
 from time import perf_counter
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from bench.harness.session import requests, say
 from bench.persistence.database.orders import MAP_ITEMS
@@ -21,6 +21,12 @@ SHARDS = 32
 JOB_STEPS = 3
 PRODUCTION_MEMBERS = 3
 TELLS = 500
+RECOMMENDED: dict[str, Any] = {
+    "host": "127.0.0.1",
+    "protection": "downing+lease",
+    "downing": "witness-majority",
+}
+"""With a store and a cluster key, these are the settings of `docs/production.md`."""
 
 Calls = Mapping[str, Callable[[int], Awaitable[int]]]
 """A side's call for each kind of workload. It takes the number of an account."""
@@ -59,8 +65,10 @@ WORKLOADS = {
     "records_all": Workload("records", 64, ALL_ACCOUNTS, "ten records as the state"),
     "tell_one": Workload("tell", 1, 1, f"bursts of {TELLS} plain tells, one caller"),
     "ask_hot": Workload("ask", 64, 1, "plain asks, 64 callers on one id"),
-    "job_one": Workload("job", 1, 1, f"jobs of {JOB_STEPS} stored steps, one caller"),
-    "job_many": Workload("job", 64, 1, f"jobs of {JOB_STEPS} stored steps, 64 callers"),
+    "job_one": Workload("job", 1, 1, "a new entity for each job, one caller"),
+    "job_many": Workload("job", 64, 1, "a new entity for each job, 64 callers"),
+    "warm_one": Workload("warm", 1, 1, "jobs on a running entity, one caller"),
+    "warm_many": Workload("warm", 64, 64, "jobs on 64 running entities, 64 callers"),
 }
 
 

@@ -10,9 +10,8 @@ import sys
 import threading
 import time
 
-from dbos import DBOS, Queue
+from dbos import DBOS
 
-QUEUE = Queue("bench", concurrency=20, polling_interval_sec=0.01)
 filled = threading.Event()
 ends: queue.SimpleQueue[float] = queue.SimpleQueue()
 
@@ -38,7 +37,8 @@ def main(url: str, waiting: int) -> None:
         }
     )
     DBOS.launch()
-    handles = [QUEUE.enqueue(limited) for _ in range(waiting)]
+    backlog = DBOS.register_queue("bench", global_concurrency=20, polling_interval_sec=0.01)
+    handles = [backlog.enqueue(limited) for _ in range(waiting)]
     began_at = time.perf_counter()
     filled.set()
     took_s = max(ends.get() for _ in handles) - began_at
