@@ -1,6 +1,6 @@
-"""Jobs that wait for a command, another job and a time, for a rolling upgrade and its rollback.
+"""Jobs that wait for a command, another job, a time and a permit, for an upgrade and a rollback.
 
-It uses only the API of release 0.6. Run as a program, this module is a client.
+It uses only the API of release 0.7. Run as a program, this module is a client.
 """
 
 import asyncio
@@ -11,6 +11,7 @@ import uuid
 
 from node import Client, Entity, JobEnded, Run, command, job, on, query
 from tests.compat import app
+from tests.compat.limits_app import POOL, use_resource
 
 CALLERS = 8
 TIMEOUT_S = 120
@@ -61,6 +62,7 @@ class Loan(Entity[bool], name="compat-loan", shard_count=7):
         )
         assert outcomes == [True, self.context.entity_id]
         await run.sleep("notice", 0.3)
+        await run.limited(POOL).step("check", use_resource, self.context.entity_id)
         await run.step("pay", contract.note, "paid")
         return first_host, os.environ["MEMBER"]
 

@@ -333,20 +333,28 @@ def test_each_call_counts_once_in_an_upgrade_that_kills_members(old_source, tmp_
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "store", ["sqlite", pytest.param("postgresql", marks=[POSTGRESQL, pytest.mark.core])]
+    "strategy",
+    [
+        "keep-majority",
+        pytest.param("witness-majority", marks=[POSTGRESQL, pytest.mark.core]),
+        pytest.param("store", marks=[POSTGRESQL, pytest.mark.core]),
+    ],
 )
 def test_waiting_jobs_survive_a_whole_upgrade_and_rollback_under_load(
-    store, old_source, tmp_path, request
+    strategy, old_source, tmp_path, request
 ):
     """Beside the clients' load, the loan `I-J` waits from stage I of the restarts until stage J."""
-    journal = f"sqlite://{tmp_path}/journal.db"
-    if store == "postgresql":
-        journal = request.getfixturevalue("url")
-    flags = ["--protection=downing", f"--journal={journal}"]
+    flags = ["--protection=downing", f"--journal=sqlite://{tmp_path}/journal.db"]
+    has_store = strategy != "keep-majority"
+    if has_store:
+        store = request.getfixturevalue("url")
+        flags = ["--protection=downing+lease", f"--downing={strategy}", f"--store={store}"]
     restarts = [(slot, version) for version in ("new", "old") for slot in "abc"]
     hosts = {}
     with Members(tmp_path) as members:
-        cluster = Deployment(members, old_source, flags, application=loans_app)
+        cluster = Deployment(
+            members, old_source, flags, application=loans_app, has_seeds=not has_store
+        )
         for slot in "abc":
             cluster.start(slot, "old")
         seeds = [each.address for each in cluster.running.values()]
@@ -380,6 +388,9 @@ def test_waiting_jobs_survive_a_whole_upgrade_and_rollback_under_load(
         loans = [*hosts, *(each["loan"] for each in cluster.named("borrowed"))]
         entries = asyncio.run(call_each(loans_app.entries_of, loans))
     assert entries == dict.fromkeys(loans, loans_app.ENTRIES)
+    limited_calls = [line.split() for line in (tmp_path / "calls").read_text().splitlines()]
+    assert {loan for loan, _ in limited_calls} == set(loans)
+    assert {permit for _, permit in limited_calls} == {"0", "1", "2"}  # No call logged "exceeded".
     versions = [[version_of(host) for host in hosts[each]] for each in ("0-3", "3-6", "0-6")]
     assert versions == [["old", "new"], ["new", "old"], ["old", "old"]]
     assert {(version_of(each["member"]), *each["sources"]) for each in cluster.named("exited")} == {
