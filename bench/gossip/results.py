@@ -26,7 +26,6 @@ PAGE = Page(
     "figures on any hardware. The others run real processes on one machine. A *verdict* is one\n"
     "member marking another as unreachable, down or removed.",
     order=tuple(TITLES.values()),
-    summary=True,
 )
 
 

@@ -13,9 +13,8 @@ from pathlib import Path
 
 from bench.reporting.report import Row, shown, target_of, version_of, write
 
-SUMMARY = "All targets"
 TABLE_HEAD = (
-    "| Metric | Median | Range | Samples | Target | Result | Note |\n"
+    "| Metric | Median | Range | Samples | Guard | Result | Note |\n"
     "| --- | ---: | ---: | ---: | ---: | --- | --- |"
 )
 
@@ -24,14 +23,13 @@ TABLE_HEAD = (
 class Page:
     """A results page. Sections follow `order`, and otherwise the alphabet.
 
-    With `summary`, the page starts with every row that has a target and is of this version.
+    A page shows guards only. A target is a goal for tuning, and promises nothing.
     """
 
     file: str
     title: str
     introduction: str
     order: Sequence[str] = ()
-    summary: bool = False
 
     def write(
         self,
@@ -72,14 +70,9 @@ class Page:
     def _merge(self, page: str, section: str) -> str:
         texts = [*re.split(r"^(?=## )", page, flags=re.MULTILINE)[1:], section]
         sections = {text[3:].partition("\n")[0]: text.rstrip() for text in texts}
-        sections.pop(SUMMARY, None)
         titles = dict.fromkeys([*self.order, *sorted(sections)])
         ordered = [sections[title] for title in titles if title in sections]
-        current = "\n".join(text for text in ordered if f"tenure {version_of('tenure')} " in text)
-        parts = [f"# {self.title}", self.introduction]
-        if self.summary and (targets := re.findall(r"^\| `.*\| [≤≥] .*", current, re.MULTILINE)):
-            parts += [f"## {SUMMARY}", "\n".join([TABLE_HEAD, *targets])]
-        return "\n\n".join([*parts, *ordered]) + "\n"
+        return "\n\n".join([f"# {self.title}", self.introduction, *ordered]) + "\n"
 
 
 def machine() -> str:
@@ -100,8 +93,8 @@ def _table_line(row: Row) -> str:
         shown(row.median, row.unit),
         f"{shown(row.min)} … {shown(row.max)}" if row.n else "-",
         f"{row.n}" if row.n == row.expected else f"{row.n} of {row.expected}",
-        target_of(row),
-        {True: "met", False: "**missed**", None: ""}[row.met],
+        target_of(row).removesuffix(" (guard)") if row.is_guard else "",
+        {True: "met", False: "**missed**", None: ""}[row.met] if row.is_guard else "",
         note.replace("|", "\\|").replace("\n", " "),
     )
     return "| " + " | ".join(cells) + " |"

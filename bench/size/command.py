@@ -34,7 +34,6 @@ PAGE = Page(
     "simulator's. Real members share one machine and run with `--crash-evidence never`, so that a\n"
     "kill is detected as on another host.",
     order=tuple(TITLES.values()),
-    summary=True,
 )
 # The targets apply to these sizes only.
 COST_SIZES, IDLE_GROWTH_MAX, CRASH_GROWTH_MAX = (12, 60), 2, 3

@@ -97,8 +97,8 @@ def test_the_page_marks_a_guard(tmp_path, p50_us: float, result: str) -> None:
     rounds = [{**one, (OURS, "ask1"): {"p50_us": p50_us}}]
     rows = [summarize(metric(name), rounds, []) for name in names]
     text = Page("page.md", "Title", "").write(tmp_path, "Section", "command", rows).read_text()
-    assert f"| ≤ 2.9 × (guard) | {result} |" in text
-    assert "| ≤ 1.5 × | met |" in text
+    assert f"| ≤ 2.9 × | {result} |" in text
+    assert "≤ 1.5 ×" not in text  # That bound is only a target.
 
 
 def test_an_unselected_peer_gives_an_empty_row() -> None:

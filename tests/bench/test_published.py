@@ -1,15 +1,13 @@
-"""Published results can be reproduced, have all their rounds, and hide no older figures."""
+"""Published results can be reproduced, and meet their guards."""
 
 from __future__ import annotations
 
 import argparse
 import re
-from pathlib import Path
 
 from bench.__main__ import BENCHMARKS
 from bench.harness.processes import ROOT
-from bench.reporting import pages
-from bench.reporting.report import Metric
+from bench.reporting.pages import TABLE_HEAD
 
 
 def test_documented_commands_parse() -> None:
@@ -21,9 +19,7 @@ def test_documented_commands_parse() -> None:
         parser.parse_args(words)
 
 
-def test_summary_omits_sections_of_another_version(tmp_path: Path, monkeypatch) -> None:
-    page = pages.Page("page.md", "Title", "Introduction", summary=True)
-    for name, version in {"old": "1.0.dev0", "new": "1.0"}.items():
-        monkeypatch.setattr(pages, "version_of", {"tenure": version}.get)
-        path = page.write(tmp_path, name, "command", [Metric(name, target=1).row([1], 1)])
-    assert re.findall(r"`(\w+)`", path.read_text()) == ["new", "new", "old"]
+def test_published_pages_show_guards_and_miss_none() -> None:
+    for path in (ROOT / "bench/results").glob("*.md"):
+        assert TABLE_HEAD in path.read_text(), path
+        assert "**missed**" not in path.read_text(), path

@@ -94,6 +94,9 @@ COMPARISONS = {  # by the other side
     "release_production": Comparison(
         "Three members against the previous release", "production", {"write_many": None}
     ),
+    "release_jobs": Comparison(
+        "Jobs against the previous release", "jobs", dict.fromkeys(("job_one", "job_many"))
+    ),
     "dbos": Comparison("Jobs against DBOS workflows", "jobs", dict.fromkeys(JOBS)),
     "dbos_embedded": Comparison(
         "Jobs of an embedded member against DBOS workflows", "embedded", dict.fromkeys(JOBS)
