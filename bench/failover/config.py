@@ -11,8 +11,7 @@ from node.errors import SettingsError
 from node.settings.loader import flag_name, load_values
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
 from node.simulation.failover import settings_at, takeover_limit_s
-
-_ANY_STORE = "sqlite:leases.db"
+from node.simulation.urls import STORE_URL
 
 
 @dataclass(frozen=True)
@@ -23,7 +22,7 @@ class Config:
     values: Mapping[str, Any] = field(default_factory=dict, hash=False)
 
     def settings(self, level: str = LEASED_LEVEL) -> Settings:
-        return Settings(**settings_at(level, self.values, _ANY_STORE))
+        return Settings(**settings_at(level, self.values, STORE_URL))
 
     def flags(self, level: str, lease: str) -> list[str]:
         """Return a member's flags. They name the store `lease` only if it is needed."""

@@ -33,6 +33,7 @@ from node.simulation.failover import (
     measure,
     settings_at,
 )
+from node.simulation.urls import STORE_URL
 from node.testkit.timeline import WorldError
 
 MEMBERS_MAX = 100
@@ -41,7 +42,6 @@ WORKERS_MAX = 8
 OWN_FLAGS = ("--members", "--json", "--timeout-s")
 
 _CELLS = [(fault, level) for fault in FAULTS for level in LEVELS]
-_STORE = "sqlite:leases.db"  # a world simulates it
 _LEGEND = f"""
 The gap is the longest time in which the singleton ran nowhere. The overlap is the longest time in
 which two instances ran at once; it lasts until the partition heals, here {OUTLASTS_S:g} s after the
@@ -63,7 +63,7 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     try:
         given = {name: getattr(flags, name) for name in setting_types()}
         values = load_values(given, environ, flags.config)
-        settings = {level: Settings(**settings_at(level, values, _STORE)) for level in LEVELS}
+        settings = {level: Settings(**settings_at(level, values, STORE_URL)) for level in LEVELS}
         rounds = _report(settings, arguments)
     except SettingsError as error:
         return fail(error, USAGE)

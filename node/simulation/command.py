@@ -40,6 +40,7 @@ from node.simulation.sabotage import (
     sabotage,
 )
 from node.simulation.sharded import run_sharded
+from node.simulation.urls import STORE_URL
 
 NODES_MIN, NODES_MAX = 3, 24  # two more may join during a run
 COVERED = (
@@ -57,7 +58,6 @@ PLAYERS = {
 SUBJECTS = tuple(PLAYERS)
 COVERED_LEASED = ("store outage", "lost answers", "late writes", "unheard renewal")
 COVERED_WITH_STORE = (*COVERED_LEASED, "store in a partition")
-STORE_URL = "sqlite:///simulated.db"  # the simulator never opens it
 COVERED_SHARE_MIN = 0.02
 VIOLATIONS_SHOWN_MAX = 10
 

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 
 from downing.strategies import KeepReferee, LeaseMajority, StoreDecides, canonical, parse
 from node.settings.model import LEASED_LEVEL, Settings
+from node.simulation.urls import STORE_URL
 from node.simulation.workloads import SUBJECT
 from node.system.actor_system import ActorSystem
 from node.testkit.checkers import NOT_ACTING, Step, StepLog
@@ -40,7 +41,6 @@ PHASES = (0.0, 0.5, 0.98, 0.25, 0.75)
 """Where the rounds place the fault between two renewals of a lease. The worst case is first."""
 
 _LEASE = f"tenure/singleton/{SUBJECT}"
-_ANY_STORE = "sqlite:///simulated.db"  # never opened
 
 
 class Window(NamedTuple):
@@ -57,7 +57,7 @@ def settings_at(level: str, values: Mapping[str, Any], lease: str) -> dict[str, 
     """
     found = {name: values[name] for name in TIMINGS if name in values} | {"protection": level}
     named = values.get("downing", "none")
-    Settings(downing=named, lease=_ANY_STORE)  # reports an invalid strategy as a member would
+    Settings(downing=named, lease=STORE_URL)  # reports an invalid strategy as a member would
     strategy = None if level == "none" else parse(named)
     if strategy is not None:
         found["downing"] = named

@@ -37,6 +37,7 @@ from node.simulation.persistence_repeats import SHOP, Counters, Shop, check_repe
 from node.simulation.persistence_streams import stored_streams
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_witness import read_now
+from node.simulation.urls import STORE_URL
 from node.simulation.workloads import IDS, TYPE
 from node.system.actor_system import ActorSystem
 from node.testkit.checkers import StepLog
@@ -136,7 +137,7 @@ class StandInWorld(World):
         self._counters: list[Counters] = []
         self._idle_s = dice.choice([None, None, 1.0])
         if leased:
-            store = settings.lease or "sqlite:///simulated.db"
+            store = settings.lease or STORE_URL
             settings = dataclasses.replace(settings, protection=LEASED_LEVEL, lease=store)
         super().__init__(seed, nodes=count, settings=settings, setup=self._set_up)
         self._store = self.journal

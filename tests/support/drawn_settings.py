@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from node import Settings
 
-STORE_URL = "sqlite:///simulated.db"
+STORE_URL = "sqlite:simulated.db"
 NEED_A_STORE = ("store", "witness-majority", "lease-majority")
 SURVIVE_A_CRASH = ("keep-majority", *NEED_A_STORE, "keep-oldest")
 STRATEGIES = (*SURVIVE_A_CRASH, "keep-majority", "store", "static-quorum:quorum_size=3", "down-all")

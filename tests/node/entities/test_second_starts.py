@@ -31,7 +31,7 @@ def stop(world: World, name: str, type_name: str) -> None:
     ("given", "word"),
     [
         ({"role": "carts"}, "role"),
-        ({"lease": "sqlite:///absent.db"}, "lease"),
+        ({"lease": "sqlite:absent.db"}, "lease"),
         ({"remember": MemoryEntityStore()}, "remember"),
         ({"shard_count": 9, "role": "carts"}, "shard_count and role"),
     ],

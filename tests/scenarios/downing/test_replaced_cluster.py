@@ -34,7 +34,7 @@ class Cluster(Downing):
 
     def __init__(self, nodes, strategy="keep-majority", seed=1, *, sharded=False, **world):
         self.sharded = sharded
-        settings = Settings(lease="sqlite:///simulated.db" if strategy == LEASE else None)
+        settings = Settings(lease="sqlite:simulated.db" if strategy == LEASE else None)
         super().__init__(nodes, strategy, seed, settings=settings, into_cut="lost", **world)
         self.store = SimStore(self, seed)
 
@@ -198,7 +198,7 @@ def test_downed_member_stops_after_a_long_partition_although_it_knows_no_member(
 
 class LeaseMajorityWorld(PartitionWorld):
     def __init__(self, seed):
-        super().__init__(seed, Settings(downing=LEASE, lease="sqlite:///simulated.db"))
+        super().__init__(seed, Settings(downing=LEASE, lease="sqlite:simulated.db"))
         self.arbiter = SimStore(self, seed)
 
     def settings_of(self, where):

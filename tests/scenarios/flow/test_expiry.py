@@ -80,7 +80,7 @@ def test_asks_expire_in_a_buffer_and_free_it(kind):
 
 
 def test_asks_expire_while_their_entity_waits_for_the_store():
-    url = "sqlite:///entities.db"
+    url = "sqlite:entities.db"
     with Jobs("a", remember=url) as world:
         world.entity_store_at(url).update = lambda *_, **__: asyncio.sleep(3600)
         ask_all(world, "a", world.many["a"]["x"], 3, 1.0)

@@ -111,7 +111,7 @@ def test_nothing_is_lost_or_reordered_while_the_host_leaves(kind):
 
 
 def test_burst_to_cold_remembered_entities_waits_for_the_store():
-    url = "sqlite:///entities.db"
+    url = "sqlite:entities.db"
     window = {"send_window_bytes": 4096}
     with Jobs("a b", remember=url, buffer_size=5, settings=window) as world:
         store, sent = world.entity_store_at(url), []

@@ -6,7 +6,7 @@ from gossip.agreement import Agreement
 from node.leases.store_names import same_store
 from tests.scenarios.membership.test_store_discovery import Replicas
 
-OTHER = "sqlite:///other.db"
+OTHER = "sqlite:other.db"
 NO_STORE = {"store": None, "lease": None, "discovery": "seeds", "found": True}
 
 

@@ -26,7 +26,7 @@ class Replicas(World):
     """Members without seeds. It records each bootstrap, and the members that ran beside it."""
 
     def __init__(self, seed=1, nodes="a b c", *, settings=None, hosts=False, **options):
-        values = {"store": "sqlite:///store.db", "protection": "downing", **(settings or {})}
+        values = {"store": "sqlite:store.db", "protection": "downing", **(settings or {})}
         options.setdefault("seeds", "")
         super().__init__(seed, nodes, settings=Settings(**values), setup=self._set_up, **options)
         self.founders, self.rivals, self.exits, self.overrides = [], [], [], {}

@@ -185,7 +185,7 @@ def test_crash_report_stops_the_record_only_if_it_names_no_other_member(nodes, i
 
 def test_period_is_validated_and_its_default_follows_longer_timings():
     def period_s(**values):
-        settings = Settings(**{"store": "sqlite:///x.db", "protection": "downing", **values})
+        settings = Settings(**{"store": "sqlite:x.db", "protection": "downing", **values})
         return settings.downing_settings().run_without_store_s
 
     assert (period_s(), period_s(lease_ttl_s=120), period_s(protection="none")) == (30, 120, None)

@@ -23,11 +23,11 @@ SETTINGS = {
 OF_BOTH_TYPES = {
     "role": {"role": "worker"},
     "no lease": {"lease": False},
-    "lease store": {"lease": "sqlite:///other.db"},
+    "lease store": {"lease": "sqlite:other.db"},
 }
 OF_SHARDS = {
     "shard count": {"shard_count": 7},
-    "remembering": {"remember": "sqlite:///ids.db"},
+    "remembering": {"remember": "sqlite:ids.db"},
     "allocation": {"allocation": "rendezvous"},
 }
 CHANGES = (*SETTINGS, *OF_BOTH_TYPES, *OF_SHARDS)
