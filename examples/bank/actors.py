@@ -51,7 +51,7 @@ class Balance:
 class Account(Entity[Balance], name="account", shard_count=30):
     """One customer's money."""
 
-    stand_in = True  # if its machine is lost, another member replies within a second
+    stand_in = True  # if its machine is lost, another member replies during the failover
 
     @command
     def open(self, cents: int) -> None:
