@@ -6,6 +6,7 @@ from node.testkit import World
 from node.transport.client_key import client_text
 from node.transport.cluster_key import ClusterKey, generate_file
 from tests.docs.pages import block, load
+from tests.docs.test_state_page import DAY_S, OWED
 from tests.node.journal.support import run_documented
 
 BACKUPS = "docs/journal-stores.md"
@@ -42,3 +43,24 @@ def test_only_an_unlisted_attribute_causes_a_warning(is_listed, expect_warning):
         expect_warning("last_visitor")
     with World(seed=1, nodes="a", setup=app) as world:
         world.run(world.until_all_up().system("a").entities(app.Door)["front"].enter("Ada"))
+
+
+@pytest.mark.parametrize(("is_queried", "fees"), [(False, 1), (True, 2)])
+def test_a_query_after_the_deploy_saves_a_renamed_schedules_run(tmp_path, is_queried, fees):
+    """The runbook's remedy for a schedule that a handler has set."""
+
+    def deploy(name, source):
+        (file := tmp_path / name).write_text(f"import node\n{source}")
+        rental = world.deploy(file).Rental
+        return world.system().entities(rental)["car"]
+
+    old = block("docs/state.md", "schedule") + OWED
+    new = old.replace('cron("fee"', 'cancel("fee"); self.reminders.cron("bill"')
+    with World(1, "a") as world:
+        world.until_all_up()
+        world.run(deploy("old.py", old).begin())
+        car = deploy("new.py", new)
+        if is_queried:
+            world.run(car.owed())
+        world.skip(2 * DAY_S)
+        assert world.run(car.owed()) == 100 * fees
