@@ -381,7 +381,7 @@ class ActorSystem:
             entities_max: Beyond this many on a member, the least recently used ones leave memory.
             mailbox_max: Calls beyond this many that wait for one instance raise `MailboxFullError`.
 
-        docs/sharding.md and docs/singletons.md have the other options.
+        docs/methods.md has the other options.
 
         Raises:
             TypeError: The constructor does not accept `args`, or an option belongs elsewhere.
