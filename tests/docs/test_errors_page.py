@@ -50,6 +50,20 @@ def test_each_status_of_a_router_has_a_row():
     assert set(map(int, re.findall(r"\d+", " ".join(cells)))) == served
 
 
+@pytest.mark.parametrize(
+    "error_class",
+    [node.DomainError, node.OverloadedError, node.AskTimeoutError, node.HostLostError],
+)
+def test_a_status_has_the_outcome_of_the_error_that_causes_it(error_class):
+    def outcome(heading, cell):
+        (found,) = re.findall(rf"(?m)^\| {cell} \| \W*(\w+)", section(PAGE, heading))
+        return found
+
+    status = problems.response_to(error_class("injected")).status_code
+    expected = outcome("Did the command take effect", f"`{error_class.__name__}`")
+    assert outcome("Router statuses", status) == expected
+
+
 def test_an_order_with_an_unknown_outcome_can_be_sent_again(app):
     with World(1, "a", setup=app) as world:
         client = world.until_all_up().client("web")

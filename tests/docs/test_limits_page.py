@@ -5,8 +5,9 @@ import re
 
 import pytest
 
+from node import Settings
 from node.testkit import World
-from tests.docs.pages import load, section
+from tests.docs.pages import load, page, section
 
 PAGE = "docs/limits.md"
 UNITS = {"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "days": 86_400}
@@ -122,6 +123,13 @@ def test_the_values_are_those_of_the_code(heading):
     for beginning, names in ROWS[heading].items():
         constants = [pkgutil.resolve_name(name) for name in names.split()]
         assert numbers(section(PAGE, heading), beginning)[: len(constants)] == constants, beginning
+
+
+def test_a_value_that_names_a_flag_is_its_default():
+    rows = re.findall(r"(?m)^(\|[^|]+\|[^|]+\(`--([a-z-]+)`\) \|)", page(PAGE))
+    assert "frame-bytes-max" in {flag for _, flag in rows}
+    for row, flag in rows:
+        assert numbers(row) == [getattr(Settings(), flag.replace("-", "_"))], row
 
 
 def test_the_limits_of_a_member_are_those_of_the_code():

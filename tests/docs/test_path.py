@@ -115,6 +115,29 @@ def test_a_shop_pays_two_invoices_at_a_time(save):
         assert round(world.now - began_at) == 3
 
 
+@pytest.mark.parametrize(("name", "arguments"), [("Order", [500]), ("Invoice", ["acme", 500])])
+def test_a_payment_keeps_its_key_when_a_restore_has_lost_its_job(save, name, arguments):
+    async def charge_card(cents, key):
+        keys.append(key)
+
+    def setup(system):
+        app.setup(system)
+        system.host(app.Invoice)
+
+    keys = []
+    app = save("orders")
+    app.charge_card = charge_card
+    # The second world's empty journal stands for a backup from before the payments.
+    for seed in (1, 2):
+        with World(seed, "a", setup=setup) as world:
+            entities = world.until_all_up().system("a").entities(getattr(app, name))
+            for number in "78":
+                world.run(entities[number].pay(*arguments))
+                world.run(entities[number].collect.result("payment"))
+    assert keys[0] != keys[1]
+    assert keys[2:] == keys[:2]
+
+
 def test_the_checkout_returns_once_the_order_is_paid(save):
     app = save("orders")
     with World(1, "a", setup=app) as world:

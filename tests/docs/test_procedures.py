@@ -18,6 +18,14 @@ def test_other_pages_repeat_the_backup_commands_that_run_against_postgresql():
     assert block("docs/database-copies.md", "postgresql-login") == login
 
 
+@pytest.mark.parametrize(
+    ("path", "marker"), [(BACKUPS, "start-held"), ("docs/database-copies.md", "drill")]
+)
+def test_a_member_starts_on_a_restored_database_with_its_timers_held(path, marker):
+    """`tests/postgresql/first_year` runs these commands, but CI leaves that test out."""
+    assert "--hold-timers-until" in block(path, marker).splitlines()[-1].split()
+
+
 @pytest.mark.slow
 def test_a_rotation_accepts_and_prefers_the_new_secret_before_it_revokes_the_old(tmp_path):
     def secrets_after(step):

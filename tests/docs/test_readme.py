@@ -5,12 +5,17 @@ import re
 import pytest
 
 from node.simulation.failover import FAULTS
-from tests.docs.pages import block, markers, page
+from node.testkit import World
+from tests.docs.pages import block, load, markers, page
 from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
 
 PAGE = "README.md"
 
 pytestmark = [pytest.mark.core, pytest.mark.linux("the kernel must prove a crash")]
+
+
+class EmbeddedError(Exception):
+    """Carries the service's settings out of its lifespan, so that a world can use them."""
 
 
 def test_every_use_is_covered():
@@ -40,6 +45,33 @@ def test_the_embedded_scheduler_continues_in_the_other_replica(tmp_path):
     assert ticks == sorted(ticks)
     assert ticks[-1] > ticks[1]
     assert "Application shutdown complete" in (tmp_path / "b.log").read_text()
+
+
+@pytest.mark.dev_extra
+def test_the_embedded_scheduler_ticks_only_while_it_holds_its_lease(expect_warning):
+    def embed(settings, *, setup, on_end):
+        raise EmbeddedError(settings)
+
+    def ticks():
+        return int(world.run(scheduler.status()).split()[0])
+
+    expect_warning("lease")
+    service = load(PAGE, "service")
+    service.embed = embed
+    with World(1) as world, pytest.raises(EmbeddedError) as embedded:
+        world.run(service.lifespan(service.app).__aenter__())
+    (settings,) = embedded.value.args
+    with World(1, "a", settings=settings, setup=[service.Scheduler]) as world:
+        scheduler = world.until_all_up().system("a").singleton(service.Scheduler)
+        before = ticks()
+        world.lease_store.down = True
+        world.run_for(s=4 * settings.lease_ttl_s)
+        world.lease_store.heal()
+        after = ticks()
+        # The missed ticks become one.
+        assert after - before <= settings.lease_ttl_s + 1
+        world.run_for(s=3)
+        assert ticks() > after
 
 
 @pytest.mark.slow
