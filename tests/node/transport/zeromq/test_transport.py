@@ -366,7 +366,10 @@ async def test_only_a_recent_failure_rejects_messages_immediately(is_recent: boo
 @pytest.mark.slow
 @on_both_loops
 async def test_failing_dials_back_off() -> None:
-    """However much is sent, the fifth dial comes after 50 + 100 + 200 + 400 ms."""
+    """However much is sent, the fifth dial comes after 50 + 100 + 200 + 400 ms.
+
+    Two more connections probe whether a member or a proxy has aborted the first two dials.
+    """
     loop = asyncio.get_running_loop()
     with socket.create_server((HOST, 0), backlog=128) as slammer:
         slammer.setblocking(False)
@@ -380,7 +383,7 @@ async def test_failing_dials_back_off() -> None:
             a = await stage.node(1)
             peer = NodeId(HOST, slammer.getsockname()[1], 0)
             started_at = time.monotonic()
-            slamming = asyncio.create_task(slam(5))
+            slamming = asyncio.create_task(slam(5 + 2))
             while not slamming.done():
                 a.transport.send_control(peer, b"let me in")
                 await asyncio.sleep(0.005)
