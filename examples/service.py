@@ -33,7 +33,6 @@ async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         lease_ttl_s=5,
     )
     async with embed(settings, setup=Scheduler, on_end=terminate_process) as system:
-        await system.cluster.up(timeout_s=60)
         app.state.scheduler = system.singleton(Scheduler)
         yield
 

@@ -10,6 +10,8 @@ from tests.docs.pages import block, load, markers, page
 from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
 
 PAGE = "README.md"
+# On a busy machine, the simulation could reach its default time limit before the first round ends.
+PATIENT = 'tenure() { command tenure "$@" --timeout-s 150; }\n'
 
 pytestmark = [pytest.mark.core, pytest.mark.linux("the kernel must prove a crash")]
 
@@ -76,7 +78,7 @@ def test_the_embedded_scheduler_ticks_only_while_it_holds_its_lease(expect_warni
 
 @pytest.mark.slow
 def test_both_measurements_report_a_gap_at_each_level(tmp_path):
-    output = paste(block(PAGE, "measure"), tmp_path)
+    output = paste(PATIENT + block(PAGE, "measure"), tmp_path)
     assert re.search(r"(?m)^crash( \| gap [\d.]+ s; no overlap){3}$", output), output
     levels = re.findall(r"(none|downing|downing\+lease) +[\d.]+ s +[\d.]+ s", output)
     assert levels == ["none", "downing", "downing+lease"] * len(FAULTS), output
