@@ -37,12 +37,16 @@ FILES = {
         "waits",
         "condition",
         "limit",
+        "rate",
     ),
     "boards": ("docs/feeds.md", "board", "next"),
     "web": ("docs/feeds.md", "web"),
-    "test_app": ("docs/testing.md", "auction", "board", "order"),
+    "test_app": ("docs/testing.md", "auction", "board", "order", "partition"),
 }
-WARNINGS = {"test_an_auction_closes_despite_crashes": "unreachable"}
+WARNINGS = {
+    "test_an_auction_closes_despite_crashes": "unreachable",
+    "test_one_member_writes_at_a_time": "unreachable",
+}
 
 
 @pytest.fixture
@@ -102,6 +106,27 @@ def test_each_bid_extends_the_auction_and_a_repeated_form_is_accepted(save):
             world.skip(s=wait_s)
             replies.append(world.run(app.offer(client, "bob", cents), node="web"))
     assert replies == ["too low", "accepted", "accepted", "sold"]
+
+
+def test_each_customer_has_a_rate_without_a_burst(save):
+    async def charge_card(cents, key):
+        starts.setdefault(key[-2], []).append(asyncio.get_running_loop().time())
+
+    async def collect(self, run: node.Run, shop: str, cents: int) -> None:
+        await app.charge_customer(run, shop, self.context.entity_id, cents)
+
+    starts = {}
+    app = save("orders")
+    app.charge_card = charge_card
+    cls = type("Invoice", (app.Invoice,), {"collect": node.job(collect)})
+    with World(1, "a", setup=[cls]) as world:
+        invoices = world.until_all_up().system("a").entities(cls)
+        for name in ("a1", "b1", "a2", "b2", "a3", "b3"):
+            world.run(invoices[name].pay(name[0], 500))
+        world.run_for(s=5)
+    for customer in "ab":
+        delays = [at - starts["a"][0] for at in starts[customer]]
+        assert delays == pytest.approx([0, 0.6, 1.2], abs=0.1)
 
 
 def test_a_shop_pays_two_invoices_at_a_time(save):
