@@ -74,7 +74,7 @@ def test_a_leader_deployed_as_documented_loses_no_trade(
     monkeypatch.setenv("DATABASE_URL", database_url)
     monkeypatch.setenv("EXCHANGE_PORT", site.spare_port)
     site.install(leader)
-    assert "9 ok, 1 failed" in run(shown("start").splitlines()[0], 1)  # the server has fsync=off
+    assert "10 ok, 1 failed" in run(shown("start").splitlines()[0], 1)  # because of fsync=off
     exchange = shell("exec python app.py")
     site.start()
     _, check = site.verifications()
