@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 
 import pytest
 
@@ -30,7 +30,7 @@ def page():
 
 
 def test_every_example_is_covered():
-    expected = "check defaults versions receipts memory output cron exists erase"
+    expected = "check defaults versions receipts memory output cron monthly exists erase"
     assert markers(PAGE, "python") == expected.split()
 
 
@@ -124,6 +124,18 @@ def test_each_day_closes_at_two_in_berlin(page):
         world.until_all_up().skip(2 * 86_400)
         days = world.run(world.system().singleton(Readable).days())
     assert [f"{day:%H:%M%z}" for day in days] == ["02:00+0200"] * 2
+
+
+def test_a_membership_of_the_31st_renews_in_every_month(page, capsys):
+    start = datetime(2027, 1, 31, tzinfo=UTC)
+    with World(1, "a", setup=page.Membership, wall_time=start) as world:
+        membership = world.until_all_up().system().entities(page.Membership)["ann"]
+        world.run(membership.join("Europe/Berlin"))
+        for due in ("2027-02-28T08:59+01:00", "2027-03-31T08:59+02:00"):
+            world.skip(datetime.fromisoformat(due) - world.wall_time)
+            assert capsys.readouterr().out == ""
+            world.skip(120)
+            assert capsys.readouterr().out == f"charging ann/{due[:7]}\n"
 
 
 def test_a_coupon_exists_until_it_is_redeemed_or_withdrawn(page):
