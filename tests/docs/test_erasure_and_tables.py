@@ -31,3 +31,21 @@ def test_a_customer_is_listed_until_its_trial_ends():
             world.run(customers["ann"].choose("gold"))
         assert trials() == []
         assert world.database().execute("SELECT id FROM customers").fetchall() == [("bob",)]
+
+
+def test_deleting_old_customers_can_be_repeated():
+    app = load(PAGE, "erase", "sweep")
+    with World(1, "a", setup=[app.Customer]).until_all_up() as world:
+        client = world.client("web")
+        customers = client.entities(app.Customer)
+
+        async def stored():
+            return [each async for each in customers.ids()]
+
+        for name in ("ann", "bob"):
+            world.run(customers[name].start_trial(), node="web")
+        for _ in range(2):
+            world.run(app.delete_customers(client, ["ann"]), node="web")
+            assert world.run(stored(), node="web") == ["bob"]
+        world.run(customers["ann"].start_trial(), node="web")
+        assert world.run(stored(), node="web") == ["ann", "bob"]

@@ -14,7 +14,7 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, type_check
 
 PAGE = "docs/feeds-reference.md"
-EXAMPLES = ["chat", "poll", "blocking", "closing", "pointer", "topic"]
+EXAMPLES = ["chat", "poll", "blocking", "closing", "pointer", "topic", "skipping"]
 FORKING = """
 import os, sys
 from node import BlockingClient
@@ -28,7 +28,7 @@ with BlockingClient(seeds=[sys.argv[1]]).topic("news").subscribe(timeout_s=60):
 
 @pytest.fixture(scope="module")
 def page():
-    return load(PAGE, "chat", "poll", "blocking", "pointer", "topic")
+    return load(PAGE, "chat", "poll", "blocking", "pointer", "topic", "skipping")
 
 
 def test_every_example_is_covered() -> None:
@@ -163,3 +163,23 @@ async def test_the_response_closes_its_generator_with_the_page(is_async, spec_ve
 @pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path) -> None:
     type_check(tmp_path, "\n\n".join(block(PAGE, name) for name in EXAMPLES))
+
+
+def test_the_saved_cursor_is_past_a_bad_item(page, caplog, expect_warning) -> None:
+    expect_warning("skipped item 2")
+    numbers, cursors = [], [None]
+
+    def handle(line):
+        numbers.append(int(line.text))
+
+    async def say_and_consume(lobby, text):
+        await lobby.say("ann", text)
+        with contextlib.suppress(TimeoutError):
+            await asyncio.wait_for(page.consume(lobby, cursors[-1], handle, cursors.append), 1)
+
+    with World(1, "a", setup=[page.Room]) as world:
+        lobby = world.until_all_up().client("web").entities(page.Room)["lobby"]
+        for text in ("1", "two", "3"):
+            world.run(say_and_consume(lobby, text), node="web")
+    assert numbers == [1, 3]
+    assert caplog.messages.count("skipped item 2") == 1

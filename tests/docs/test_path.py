@@ -41,11 +41,12 @@ FILES = {
     ),
     "boards": ("docs/feeds.md", "board", "next"),
     "web": ("docs/feeds.md", "web"),
-    "test_app": ("docs/testing.md", "auction", "board", "order", "partition"),
+    "test_app": ("docs/testing.md", "auction", "board", "order", "partition", "midway"),
 }
 WARNINGS = {
     "test_an_auction_closes_despite_crashes": "unreachable",
     "test_one_member_writes_at_a_time": "unreachable",
+    "test_a_job_survives_a_partition": "unreachable",
 }
 
 
