@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import sqlite3
 import subprocess
 import sys
 
@@ -14,7 +15,7 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, type_check
 
 PAGE = "docs/feeds-reference.md"
-EXAMPLES = ["chat", "poll", "blocking", "closing", "pointer", "topic", "skipping"]
+EXAMPLES = ["chat", "poll", "resuming", "blocking", "closing", "pointer", "topic", "skipping"]
 FORKING = """
 import os, sys
 from node import BlockingClient
@@ -28,7 +29,7 @@ with BlockingClient(seeds=[sys.argv[1]]).topic("news").subscribe(timeout_s=60):
 
 @pytest.fixture(scope="module")
 def page():
-    return load(PAGE, "chat", "poll", "blocking", "pointer", "topic", "skipping")
+    return load(PAGE, "chat", "poll", "resuming", "blocking", "pointer", "topic", "skipping")
 
 
 def test_every_example_is_covered() -> None:
@@ -183,3 +184,21 @@ def test_the_saved_cursor_is_past_a_bad_item(page, caplog, expect_warning) -> No
             world.run(say_and_consume(lobby, text), node="web")
     assert numbers == [1, 3]
     assert caplog.messages.count("skipped item 2") == 1
+
+
+def test_a_restarted_subscriber_archives_each_line_once(page, tmp_path) -> None:
+    def connect():
+        return contextlib.closing(sqlite3.connect(tmp_path / "archive.db"))
+
+    async def say_and_archive(lobby, texts):
+        for text in texts:
+            await lobby.say("ann", text)
+        with connect() as database, contextlib.suppress(TimeoutError):
+            await asyncio.wait_for(page.archive(lobby, database), 1)
+
+    with connect() as database, World(1, "a", setup=[page.Room]) as world:
+        database.execute("CREATE TABLE lines (id INTEGER PRIMARY KEY, text TEXT, cursor TEXT)")
+        lobby = world.until_all_up().client("web").entities(page.Room)["lobby"]
+        for texts in ("ab", "", "cd"):
+            world.run(say_and_archive(lobby, texts), node="web")
+        assert [text for (text,) in database.execute("SELECT text FROM lines")] == list("abcd")

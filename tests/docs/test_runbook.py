@@ -6,6 +6,7 @@ import ast
 import re
 
 import pytest
+import yaml
 
 from tests.docs.pages import page
 from tests.style.sources import WHEEL_PACKAGES, files, tree
@@ -30,6 +31,19 @@ def test_quoted_texts_are_in_the_code() -> None:
 def test_every_alert_has_a_section() -> None:
     alerts = re.findall(r"alert: (\w+)", page("examples/prometheus/alerts.yml"))
     assert sorted(re.findall(r"`(Tenure\w+)`", page(RUNBOOK))) == sorted(alerts)
+
+
+def test_the_table_of_critical_alerts_matches_the_rules() -> None:
+    def metrics(text):
+        return set(re.findall(r"tenure_\w+", text))
+
+    (group,) = yaml.safe_load(page("examples/prometheus/alerts.yml"))["groups"]
+    rows = re.findall(r"(?m)^\| `(Tenure\w+)` \| (.+) \| (\w+) \|$", page("docs/observability.md"))
+    assert [(name, metrics(condition), duration) for name, condition, duration in rows] == [
+        (rule["alert"], metrics(rule["expr"]), rule.get("for", "0m"))
+        for rule in group["rules"]
+        if rule["labels"]["severity"] == "critical"
+    ]
 
 
 def test_named_metrics_are_documented() -> None:
