@@ -154,8 +154,11 @@ async def post(system, caller, amount, source):
         router(system, Deposit, expose=[Deposit.add], fill={"source": fill}, **guard)
     )
     async with httpx.AsyncClient(transport=httpx.ASGITransport(web), base_url="http://app") as http:
-        body, headers = {"amount": amount}, {"Idempotency-Key": "order-1"}
-        return await http.post("/auction-deposit/routed/add", json=body, headers=headers)
+        # The receipt has a hash of these bytes, and the spacing of `json=` differs between
+        # versions of httpx.
+        body = f'{{"amount":{amount}}}'
+        headers = {"Idempotency-Key": "order-1", "Content-Type": "application/json"}
+        return await http.post("/auction-deposit/routed/add", content=body, headers=headers)
 
 
 def host(system, is_stuck):
