@@ -190,15 +190,15 @@ def test_a_restarted_subscriber_archives_each_line_once(page, tmp_path) -> None:
     def connect():
         return contextlib.closing(sqlite3.connect(tmp_path / "archive.db"))
 
-    async def say_and_archive(lobby, texts):
+    async def say_and_archive(room, room_id, texts):
         for text in texts:
-            await lobby.say("ann", text)
+            await room.say("ann", text)
         with connect() as database, contextlib.suppress(TimeoutError):
-            await asyncio.wait_for(page.archive(lobby, database), 1)
+            await asyncio.wait_for(page.archive(room, room_id, database), 1)
 
     with connect() as database, World(1, "a", setup=[page.Room]) as world:
-        database.execute("CREATE TABLE lines (id INTEGER PRIMARY KEY, text TEXT, cursor TEXT)")
-        lobby = world.until_all_up().client("web").entities(page.Room)["lobby"]
-        for texts in ("ab", "", "cd"):
-            world.run(say_and_archive(lobby, texts), node="web")
+        database.execute("CREATE TABLE lines (id INTEGER PRIMARY KEY, room, text, cursor)")
+        rooms = world.until_all_up().client("web").entities(page.Room)
+        for room_id, texts in [("lobby", "ab"), ("lobby", ""), ("bar", "c"), ("lobby", "d")]:
+            world.run(say_and_archive(rooms[room_id], room_id, texts), node="web")
         assert [text for (text,) in database.execute("SELECT text FROM lines")] == list("abcd")
