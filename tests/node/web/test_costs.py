@@ -3,10 +3,12 @@
 import json
 import subprocess
 import sys
+from unittest.mock import Mock
 from uuid import UUID
 
 import pytest
 
+from node.serialization import model_input
 from node.testkit import World
 from tests.node.web.bodies import BUILT, Sink, nested
 from tests.node.web.claims import anyone
@@ -89,6 +91,14 @@ def test_a_model_is_not_validated_again_for_each_unknown_key(post):
     BUILT.clear()
     refusal(post("sheet", **{f"k{n}": 0 for n in range(100)}))
     assert BUILT["sheet"] == 2
+
+
+@on_all_routers
+def test_a_model_is_not_inspected_again_for_each_absent_field(post, monkeypatch):
+    infos_of = Mock(wraps=model_input.infos_of)
+    monkeypatch.setattr(model_input, "infos_of", infos_of)
+    assert post("sheet", sparse=[{}] * 100).status_code == 200
+    assert infos_of.call_count < 5 * 100  # each object lacks 60 fields
 
 
 @on_all_routers
