@@ -4,7 +4,7 @@
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
 #         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
-#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15
+#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -14,7 +14,7 @@ set -euo pipefail
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
 known+=' chromium nginx promtool node uwsgi openapi-typescript'
-known+=' kubectl actionlint'
+known+=' kubectl actionlint python3.11.0'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -31,6 +31,7 @@ candidates() {
     nginx) command -v nginx || echo /usr/sbin/nginx ;;
     iproute2) command -v ip ;;
     tini | systemd-analyze | chromium | node) command -v "$1" ;;
+    python3.*.*) echo "$programs/$1/bin/python" ;;
     python3.*)
       command -v "$1" || true
       compgen -G "${PYENV_ROOT:-$HOME/.pyenv}/versions/${1#python}.*/bin/$1" || true
