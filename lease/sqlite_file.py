@@ -92,14 +92,16 @@ def _checked(place: Path, what: str) -> Path:
 
 
 def _why_unusable(place: Path) -> str | None:
+    # These two checks come first, because no permission would help. Unlike `Path`, `os.path`
+    # raises no error in an inaccessible directory.
+    if os.path.isdir(place):
+        return f"it is a folder; name a file in it, such as {place / 'tenure.db'}"
+    if os.path.exists(place) and not os.path.isfile(place):
+        return "it is not a regular file; use another path"
     # SQLite creates further files in the same directory.
     for each, access in ((place.parent, os.W_OK | os.X_OK), (place, os.R_OK | os.W_OK)):
         if os.access(each, os.F_OK) and not os.access(each, access):
             return f"this process may not write {each}; grant the permission or use another file"
-    if place.is_dir():
-        return f"it is a folder; name a file in it, such as {place / 'tenure.db'}"
-    if exists(place) and not place.is_file():
-        return "it is not a regular file; use another path"
     if exists(place) and not _may_be_database(place):
         return "it is not an SQLite database; use another file, or move this one away"
     return None

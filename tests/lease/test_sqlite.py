@@ -360,6 +360,9 @@ def test_unusable_path_is_refused(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     monkeypatch.setattr(
         os, "access", lambda path, how: how == os.F_OK or Path(path) not in locked_out
     )
+    (tmp_path / "folder").mkdir()
+    with pytest.raises(ValueError, match="it is a folder"):
+        SqliteStore(tmp_path / "folder")
     with pytest.raises(ValueError, match=f"this process may not write {tmp_path}; grant"):
         SqliteStore(tmp_path / "leases.db")
     locked_out[:] = [odd]
