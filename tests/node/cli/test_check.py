@@ -127,7 +127,9 @@ def test_a_store_that_is_only_read_does_not_pass(tmp_path, capsys):
 
 
 @pytest.mark.linux("needs a directory in which even root can create no file")
-def test_a_directory_is_tried_by_writing(capsys):
+def test_a_directory_is_tried_by_writing(capsys, monkeypatch):
+    # Root gets this answer. For other users, the settings would already refuse the directory.
+    monkeypatch.setattr("os.access", lambda path, mode: Path(path).exists())
     rows = check(capsys, "--found", "--journal=sqlite:///proc/j.db", "--lease=sqlite:///proc/l.db")
     assert having("failed", rows.values()) == "journal lease-store"
 

@@ -210,7 +210,10 @@ class Mixed(World):
         ({"downing": "none"}, ("downing", "keep-majority", "none")),
         ({"down_after_s": 7.0}, ("down_after_s", "5", "7")),
         ({"contact_s": 2.0}, ("contact_s", "2.5", "2")),
-        ({"downing": "lease-majority", "lease": "sqlite:///a"}, ("lease=sqlite:///a", "lease=-")),
+        (
+            {"downing": "lease-majority", "lease": "sqlite:///tmp/tenure-leases.db"},
+            ("lease=sqlite:///tmp/tenure-leases.db", "lease=-"),
+        ),
     ],
 )
 def test_join_with_different_downing_settings_is_refused(

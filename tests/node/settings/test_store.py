@@ -1,5 +1,6 @@
 """`store` supplies discovery, the lease store and, for PostgreSQL, the journal."""
 
+import tempfile
 from dataclasses import replace
 
 import pytest
@@ -8,7 +9,7 @@ from node import Settings, SettingsError
 from node.settings.loader import load_settings
 
 POSTGRESQL = "postgresql://app:s3cret@db.example/app"
-SQLITE = "sqlite:///var/lib/store.db"
+SQLITE = f"sqlite://{tempfile.gettempdir()}/tenure-store.db"  # the directory must be writable
 
 
 def supplied(settings):
