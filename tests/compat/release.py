@@ -16,6 +16,7 @@ COMMITS = {
     "0.5": "216c5fb513286d98fa2e9f31d486daced24358e4",
     "0.6": "c430c32f6a2c09409a13cb75d8b322257fb88aab",
     "0.7": "a49bae252ce7503cdc8e06f355f7ff4336eb8404",
+    "0.8": "5c1b2ddd7d773a12c3ea9866e92b1bbe0bde5ef8",
 }
 *_, LATEST = COMMITS
 PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")
