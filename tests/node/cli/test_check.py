@@ -16,7 +16,7 @@ from bench.harness.ports import free_port
 from node import ActorSystem, DurableActor, Entity, Settings, command
 from node.cli import main
 from node.environment import real
-from node.management.checklist import postgresql, sqlite, stores
+from node.management.checklist import postgresql, sqlite, stores, wrong_journal
 from node.management.checklist.replication import Required
 from node.management.checklist.report import CHECKS
 from node.management.messages import Request
@@ -108,7 +108,7 @@ def test_an_unreachable_database_fails_without_showing_its_password(capsys):
 
 @pytest.mark.parametrize("store", ["postgresql://a:hunter2@{}/a", "etcd://a:hunter2@{}"])
 def test_a_store_that_never_answers_fails(store, monkeypatch, capsys):
-    for module in (postgresql, stores):
+    for module in (postgresql, stores, wrong_journal):
         monkeypatch.setattr(module, "TIMEOUT_S", 0.05)
     monkeypatch.setattr("lease.connections.postgresql_client.CLOSE_TIMEOUT_S", 0.01)
     with socket.create_server(("127.0.0.1", 0)) as silent:
