@@ -16,6 +16,10 @@ jobs:
   ci:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [basic, core, processes]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -27,4 +31,23 @@ jobs:
           python-version: "3.11"
       # The script installs servers as root. It takes etcd and Kubernetes from the runner's conda.
       - name: Run .ci/run
-        run: sudo --set-home env "PATH=$PATH:$CONDA/bin" .ci/run
+        run: sudo --set-home env "PATH=$PATH:$CONDA/bin" .ci/run ${{ matrix.part }}
+
+  python:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest and the newest supported version.
+        version: ["3.11.0", "3.15"]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      # These are the interpreters of `make test-pythons`, but the dependencies stay pinned.
+      - name: Run make test
+        run: |
+          python=$(PATH="$PATH:$CONDA/bin" tests/support/install.sh python${{ matrix.version }})
+          make test PYTHON="$python"

@@ -1,6 +1,6 @@
 """The decoders of both lanes neither raise nor leak memory on damaged input (I-132, I-133).
 
-`make test` feeds 20,000 inputs per lane and `make test-long` 1,000,000.
+`make test-quick` feeds 20,000 inputs per lane and `make test-long` 1,000,000.
 """
 
 from __future__ import annotations

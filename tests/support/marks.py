@@ -10,12 +10,12 @@ SECOND_LOOPBACK = pytest.mark.linux("binds a second loopback address")
 
 
 def slow(*values: object) -> object:
-    """One case that `make test` leaves out."""
+    """One case that `--quick` leaves out."""
     return pytest.param(*values, marks=pytest.mark.slow)
 
 
 def slow_after_first(cases: Iterable[object]) -> list[object]:
-    """Cases of one parameter, of which `make test` runs only the first."""
+    """Cases of one parameter, of which `--quick` runs only the first."""
     first, *others = cases
     return [first, *map(slow, others)]
 

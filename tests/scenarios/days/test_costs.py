@@ -40,8 +40,6 @@ def test_an_event_costs_what_the_manual_says(event, strategy, how_many):
     assert bool(worst.repeated_steps) == bool(bounds.repeated_steps)
 
 
-@pytest.mark.slow
-@pytest.mark.core
 def test_a_database_restart_neither_cancels_nor_suspends_a_step():
     with Fleet(seed=1) as fleet:
         desks, names = fleet.connect().entities(Desk), "012345678"

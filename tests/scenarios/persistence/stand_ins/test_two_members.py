@@ -6,8 +6,7 @@ import pytest
 
 from node import AskTimeoutError, DeadActorError, Singleton, query
 from tests.scenarios.persistence.stand_ins.site import BOSS, Site
-
-pytestmark = pytest.mark.slow
+from tests.support.marks import slow
 
 
 class Unique(Singleton[int], name="stand-ins-unique"):
@@ -16,7 +15,7 @@ class Unique(Singleton[int], name="stand-ins-unique"):
         return self.state
 
 
-@pytest.mark.parametrize("role", ["singleton", "entity"])
+@pytest.mark.parametrize("role", [slow("singleton"), "entity"])
 def test_calls_and_feeds_go_on_even_beside_a_job_that_needs_contact(role):
     with Site(2) as site:
         _, lost = site.pick(role)
@@ -34,6 +33,7 @@ def test_calls_and_feeds_go_on_even_beside_a_job_that_needs_contact(role):
         site.run_until(lambda: all("exclusive done" in items for items in feeds), within_s=10)
 
 
+@pytest.mark.slow
 def test_a_type_without_stand_ins_is_suspended_as_before():
     with Site(2, more=[Unique]) as site:
         site.lose(site.others[0])
@@ -44,6 +44,7 @@ def test_a_type_without_stand_ins_is_suspended_as_before():
             site.run(get.options(timeout_s=1)(), node="web")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("starts_after_s", [0, 3])
 @pytest.mark.parametrize("is_busy", [False, True])
 def test_in_a_partition_an_exclusive_job_never_runs_without_contact(starts_after_s, is_busy):
@@ -63,6 +64,7 @@ def test_in_a_partition_an_exclusive_job_never_runs_without_contact(starts_after
         assert not [at for at in site.times("exclusive") if 2.5 < at - cut_at < 5]
 
 
+@pytest.mark.slow
 def test_an_isolated_member_of_three_gets_no_reprieve():
     with Site() as site:
         site.cut(site.oldest, from_=site.others)

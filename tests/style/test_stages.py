@@ -1,0 +1,87 @@
+"""`make test` covers every folder, and the stages of CI run each of its tests once."""
+
+import itertools
+import os
+import re
+import shlex
+import subprocess
+import sys
+from pathlib import Path
+
+import yaml
+
+from tests.mutants.campaign import SUITES
+from tests.style.sources import ROOT, files
+from tests.support import basic
+
+WITHOUT_BASIC_TESTS = {
+    "tests/deployment/engine",  # needs a container engine
+    "tests/explorer",  # only slow searches
+    "tests/explorer/store",
+    "tests/postgresql/first_year",  # needs a server
+    "tests/style",  # part of `make check`
+    "tests/support",  # only slow tests of the suite's plugins
+}
+FAILOVER = "tests/processes/test_cluster.py"
+STAGES = dict(re.findall(r"(?m)^in_part (\w+) .* make (\S+)", (ROOT / ".ci/run").read_text()))
+
+
+def output_of(*command):
+    environment = os.environ | {"MAKEFLAGS": "", "MAKELEVEL": "0"}  # or an outer make's flags apply
+    done = subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+def recipe(target):
+    return output_of("make", "--dry-run", target, "REQUIRE_ALL=").replace("\\\n", "").splitlines()
+
+
+def collect(root, *options):
+    output = output_of(
+        *(sys.executable, "-m", "pytest", "-p", "tests.conftest", "-p", "no:cacheprovider"),
+        *("-c", "pyproject.toml", "--rootdir", root, root, "--collect-only", *options),
+    )
+    return [line for line in output.splitlines() if "::" in line]
+
+
+def test_every_basic_file_exists():
+    assert sorted(path for path in basic.FILES if not (ROOT / path).is_file()) == []
+
+
+def test_every_folder_has_a_basic_file():
+    folders = {str(path.parent) for path in files("tests") if path.match("test_*.py")}
+    covered = {str(Path(path).parent) for path in basic.FILES}
+    assert folders - covered == WITHOUT_BASIC_TESTS, "add a file to tests/basic.txt"
+
+
+def test_the_failover_of_real_processes_is_basic():
+    assert FAILOVER in basic.FILES
+
+
+def test_the_stages_run_each_test_of_ci_once(tmp_path):
+    """The sample has each combination of markers, in a basic file and in another."""
+    source = "import pytest\n"
+    markers = ("slow", "core", "extended", "virtual_time")
+    for choice in itertools.product((False, True), repeat=len(markers)):
+        chosen = list(itertools.compress(markers, choice))
+        source += "".join(f"@pytest.mark.{each}\n" for each in chosen)
+        source += f"def test_{'_'.join(chosen)}(): pass\n"
+    source += "@pytest.mark.core\n@pytest.mark.postgresql\ndef test_server(): pass\n"
+    listed = tmp_path / FAILOVER
+    listed.parent.mkdir(parents=True)
+    listed.write_text(source)
+    listed.with_name("test_unlisted.py").write_text(source)
+
+    staged = []
+    for target in STAGES.values():
+        staged += collect(tmp_path, *shlex.split(recipe(target)[-1].partition("-m pytest")[2]))
+    expected = collect(tmp_path, "--postgresql", "--skip-unavailable", "-m", SUITES["ci"])
+    assert sorted(staged) == sorted(expected)
+
+
+def test_the_workflow_has_each_stage_and_the_oldest_and_newest_python():
+    jobs = yaml.safe_load((ROOT / ".github/workflows/ci.yml").read_text())["jobs"]
+    assert jobs["ci"]["strategy"]["matrix"]["part"] == list(STAGES)
+    versions = re.search(r"(?m)^VERSIONS := (.*)", (ROOT / "Makefile").read_text())[1].split()
+    assert jobs["python"]["strategy"]["matrix"]["version"] == [f"{versions[0]}.0", versions[-1]]
