@@ -141,5 +141,12 @@ class FencedAuthority(Authority):
     def longest_s(self) -> float:
         return self._strict.longest_s
 
+    @property
+    def _is_lease_lost(self) -> bool:
+        return self._strict._is_lease_lost
+
+    def _is_outlasted_by(self, blocked_s: float) -> bool:
+        return not self.is_open and self._strict._is_outlasted_by(blocked_s)
+
     async def prove(self) -> None:
         await self._strict.prove()

@@ -43,6 +43,7 @@ from node.persistence.state.policies import (
     StatePolicy,
 )
 from node.persistence.state.recovery import is_accepted, not_accepted
+from node.persistence.work.blocking import blame_running_code
 from node.persistence.work.job.surveys import waiting_jobs
 from node.persistence.work.pending import PendingWork
 
@@ -330,6 +331,9 @@ class PersistentExecutor:
 
     def discard(self) -> None:
         self.running.discard()
+
+    def blocked(self, took_s: float) -> None:
+        blame_running_code(self.transaction, took_s)
 
     # Stopping
 

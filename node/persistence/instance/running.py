@@ -23,6 +23,7 @@ from node.actors.calls.posts import Post
 from node.actors.driving import Abandoned, Driven, Failed, Owner, drive
 from node.actors.events import Terminated
 from node.actors.figures import INTERRUPTED, OK, outcome_of
+from node.actors.gating.guard import BLOCKED_S
 from node.actors.mailbox import Delivery, SiblingFailed, Signal, TimerTick, message_of
 from node.actors.parts import State
 from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
@@ -194,6 +195,10 @@ class Running:
             return None
         finally:
             runtime.release_output(thread)
+            if stored is not None and transaction.began_at is not None:
+                took_s = runtime.clock() - transaction.began_at
+                if took_s >= BLOCKED_S:
+                    self._executor.blocked(took_s)
             if transaction.execution is not None:
                 EXECUTION.set(None)
 

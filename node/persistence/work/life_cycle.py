@@ -10,6 +10,7 @@
                   either of these, without attempts left             ENDED
                   `rested`, because a job only waits                 WAITING
     BACKING_OFF   `wait_s` has passed                                DUE
+                  `blocked`: its failure has cost the lease          BACKING_OFF (perhaps postponed)
     any above     `parked`, because this code cannot read it         PARKED
     PARKED        the code can read it                               DUE
 
@@ -199,6 +200,11 @@ class Status(NamedTuple):
             wait_s *= 1 - JITTER * spread
         status = status._with_error(f"postponed: it lost {status.lost} members", now)
         return status._replace(phase=Phase.BACKING_OFF, is_postponed=True, wait_s=wait_s)
+
+    def blocked(self, rules: Rules, error: str, now: float) -> Status:
+        """Return the status with its latest failure counted as a lost member instead."""
+        status = self._replace(used=self.used - 1, failures=self.failures - 1)
+        return status.was_lost(rules, 0, now)._replace(phase=Phase.BACKING_OFF, error=error)
 
     def acquitted(self) -> Status:
         """Return the status without its latest loss, because that member is alive after all."""

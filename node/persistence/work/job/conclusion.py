@@ -27,11 +27,20 @@ def attempt_ended(job: JobEntry, attempt: Attempt, interruption: Exception | Non
         return
     if attempt.outcome is None and not isinstance(interruption, AuthorityLostError | None):
         attempt.outcome = None, interruption
+    fail_if_blocked(job)
     if attempt.outcome is None:  # it has lost its authority, which uses no attempt
         job.forget_attempt()
         job.work.arm(job)
     else:
         conclude(job, *attempt.outcome)
+
+
+def fail_if_blocked(job: JobEntry) -> None:
+    """Give an ending attempt an error if it has caused its own interruption; see `blocking.py`."""
+    attempt = job.attempt
+    block, job.block = job.block, None
+    if attempt and attempt.outcome is None and block and not block.is_stored(job.log):
+        attempt.outcome = None, TimeoutError(block.text)
 
 
 def conclude(job: JobEntry, result: object, error: BaseException | None) -> None:
@@ -54,7 +63,9 @@ def conclude(job: JobEntry, result: object, error: BaseException | None) -> None
     if attempt.unreadable:
         job.work.park(job, attempt.unreadable)
         return
-    if attempt.drop_failures(error, is_excused=is_excused):  # an untried step uses no attempt
+    is_untried = attempt.drop_failures(error, is_excused=is_excused)
+    # An untried step uses no attempt. A job that blocks gets its failures only in replays, though.
+    if is_untried and job.origin not in job.work.persistence.blockers:
         job.work.interrupted(job)
         job.work.arm(job)
         return
