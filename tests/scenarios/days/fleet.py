@@ -46,19 +46,20 @@ class Connection:
 
 class Fleet(World):
     """Members a, b and c run, and d, e and f are spare. `exits` has the reason of each member that
-    ended by itself, which its supervisor then restarts. Writes to the database take `commit_s`."""
+    ended by itself, which its supervisor then restarts. Writes to the database take `commit_s`.
+    A `setup` replaces the application of this package."""
 
-    def __init__(self, seed, **changes):
+    def __init__(self, seed, setup=None, absent="d e f", **changes):
         settings = production_settings(**changes)
         super().__init__(
             seed,
             "a b c d e f",
-            absent="d e f",
+            absent=absent,
             settings=settings,
-            setup=self._host,
+            setup=setup or self._host,
             supervised=True,
         )
-        self.outside = Outside(self)
+        self.outside = None if setup else Outside(self)
         self.exits = []
         self.commit_s = 0.0
 
