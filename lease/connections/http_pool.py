@@ -6,7 +6,9 @@ import asyncio
 import contextlib
 import email.utils
 import enum
+import functools
 import json
+import ssl
 import time
 from collections.abc import AsyncIterator
 from typing import Any
@@ -79,6 +81,18 @@ class _Slots:
         self._free += 1
 
 
+@functools.lru_cache(maxsize=32)  # aiohttp reuses a connection only for the same context
+def _as_instance_of(kind: type[ssl.SSLContext], context: ssl.SSLContext) -> ssl.SSLContext:
+    """Wrap a context that was made before gevent or truststore replaced `ssl.SSLContext`.
+
+    aiohttp would not recognize it, and would connect without verifying the server. Both event loops
+    start TLS through `wrap_bio`.
+    """
+    wrapper = kind(ssl.PROTOCOL_TLS_CLIENT)
+    wrapper.wrap_bio = context.wrap_bio  # type: ignore[method-assign]
+    return wrapper
+
+
 class HttpPool:
     """One store's connections. It ignores proxy variables and `.netrc`, and follows no redirect."""
 
@@ -114,6 +128,9 @@ class HttpPool:
         if self.closed:
             raise TransportError("the store is closed")
         self._used_tls |= url.startswith("https:")
+        tls: Any = options.get("ssl")
+        if hasattr(tls, "wrap_bio") and not isinstance(tls, ssl.SSLContext):
+            options["ssl"] = _as_instance_of(ssl.SSLContext, tls)
         if self._session is None:
             self._session = aiohttp.ClientSession(
                 connector=aiohttp.TCPConnector(limit=0),

@@ -22,23 +22,26 @@ _DEFAULT_FILES = {
 }
 
 
-class _HostContext(ssl.SSLContext):
-    """Sends and verifies the name `host`, although the connection is made to an address of it.
+def _context_for(host: str) -> ssl.SSLContext:
+    """Return a context that sends and verifies `host`, although the socket uses an address of it.
 
-    asyncpg takes no separate server name. Both event loops start TLS through `wrap_bio`.
+    asyncpg takes no separate server name. Both event loops start TLS through `wrap_bio`. A subclass
+    would break once gevent or truststore has replaced `ssl.SSLContext`.
     """
-
-    host: str
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    wrap = context.wrap_bio
 
     def wrap_bio(
-        self,
         incoming: ssl.MemoryBIO,
         outgoing: ssl.MemoryBIO,
         server_side: bool = False,
         server_hostname: str | bytes | None = None,
         session: ssl.SSLSession | None = None,
     ) -> ssl.SSLObject:
-        return super().wrap_bio(incoming, outgoing, server_side, self.host, session)
+        return wrap(incoming, outgoing, server_side, host, session)
+
+    context.wrap_bio = wrap_bio  # type: ignore[method-assign]
+    return context
 
 
 def sslmode_of(parameters: Mapping[str, str]) -> str:
@@ -60,15 +63,16 @@ def tls_context(host: str, parameters: Mapping[str, str]) -> ssl.SSLContext:
             if os.path.exists(path):  # as for libpq, a file in a closed directory does not exist
                 tls.setdefault(name, path)
     files += [tls.get(name) for name in _DEFAULT_FILES]
-    return _load(host, tuple(sorted(tls.items())), fingerprint(files))
+    # asyncio accepts only an instance of the present `ssl.SSLContext`, which a library may replace.
+    version = (fingerprint(files), ssl.SSLContext)
+    return _load(host, tuple(sorted(tls.items())), version)
 
 
 @functools.lru_cache(maxsize=32)
-def _load(host: str, items: tuple[tuple[str, str], ...], _files: object) -> ssl.SSLContext:
+def _load(host: str, items: tuple[tuple[str, str], ...], _version: object) -> ssl.SSLContext:
     tls = dict(items)
     mode = sslmode_of(tls)
-    context = _HostContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.host = host
+    context = _context_for(host)
     context.check_hostname = mode == "verify-full"
     context.set_alpn_protocols(["postgresql"])
     context.minimum_version = ssl.TLSVersion.TLSv1_2

@@ -1,4 +1,7 @@
-"""Applications that use a `BlockingClient` inside a server. `SEED` is a member's address."""
+"""Applications that use a `BlockingClient` inside a server.
+
+`SEED` is a member's address. `STORE`, the URL of the cluster's store, replaces it.
+"""
 
 import os
 
@@ -7,7 +10,10 @@ from tests.node.client.app import Add, Wait
 
 LONG_S = 120.0
 
-client = BlockingClient(seeds=[os.environ["SEED"]])
+if "STORE" in os.environ:
+    client = BlockingClient(store=os.environ["STORE"], connect_timeout_s=LONG_S)
+else:
+    client = BlockingClient(seeds=[os.environ["SEED"]])
 counter = client.singleton("counter")
 
 
