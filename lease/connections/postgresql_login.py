@@ -17,6 +17,12 @@ _BAD_CREDENTIALS = ("28", "08P01")  # PgBouncer uses the second, also for its ot
 _WRONG_PASSWORD = "28P01"
 _WAY_REFUSED = ("28", "08", "XX")  # a proxy may close the connection, or report an internal error
 _USES_TLS = {"disable": (False,), "allow": (False, True), "prefer": (True, False)}
+# FOR UPDATE locks nothing here. It keeps a proxy from sending the query to a standby.
+_IF_WRITABLE = "SELECT 1 WHERE current_setting('transaction_read_only') = 'off' FOR UPDATE"
+
+
+class ReadOnlyServerError(Exception):
+    """The login has succeeded, but the server accepts no writes."""
 
 
 def sqlstate_of(error: BaseException) -> str:
@@ -42,7 +48,7 @@ async def log_in(dsn: Dsn, host: str, port: int, head_start_s: float) -> Any:
     try:
         while waiting or attempts:
             if waiting:
-                attempts.append(asyncio.create_task(_log_in_at(dsn, host, waiting.pop(0), port)))
+                attempts.append(asyncio.create_task(_writable(dsn, host, waiting.pop(0), port)))
             timeout_s = head_start_s if waiting else None
             await asyncio.wait(attempts, timeout=timeout_s, return_when=asyncio.FIRST_COMPLETED)
             for attempt in [each for each in attempts if each.done()]:
@@ -72,6 +78,24 @@ async def _addresses(host: str, port: int) -> list[str]:
     # A link-local IPv6 address needs its scope, which is the fourth field.
     addresses = (f"{at[0]}%{at[-1]!s}" if any(at[3:]) else str(at[0]) for *_, at in found)
     return list(dict.fromkeys(addresses))
+
+
+async def _writable(dsn: Dsn, host: str, address: str, port: int) -> Any:
+    """Log in, and ask the server whether it accepts writes.
+
+    The status that comes with a login may be outdated: PgBouncer repeats that of its first one.
+    """
+    connection = await _log_in_at(dsn, host, address, port)
+    try:
+        async with asyncio.timeout(dsn.connect_timeout_s):
+            status = await connection.execute(_IF_WRITABLE)
+    except BaseException:
+        connection.terminate()
+        raise
+    if status == "SELECT 0":  # the number of rows
+        connection.terminate()
+        raise ReadOnlyServerError
+    return connection
 
 
 async def _log_in_at(dsn: Dsn, host: str, address: str, port: int) -> Any:
@@ -119,7 +143,7 @@ async def _connect(
         ssl=tls or False,
         direct_tls=tls is not None and dsn.parameters.get("sslnegotiation") == "direct",
         server_settings=settings,
-        target_session_attrs="read-write",
+        target_session_attrs="any",  # the default would come from the environment
         statement_cache_size=0,
         timeout=dsn.connect_timeout_s,
     )

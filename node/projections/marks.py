@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
+from lease.connections.postgresql_routing import on_primary
 from node.persistence.state.maps.change_log import NO_LOG, Place
 
 IDS_TOGETHER = 200  # in one query
@@ -50,7 +51,7 @@ class MarkTable:
         found = {}
         for start in range(0, len(ids), IDS_TOGETHER):
             part = ids[start : start + IDS_TOGETHER]
-            query = (
+            query = on_primary(
                 f"SELECT entity_id, form, log, changes, has_moved FROM {self._table} WHERE {_ROWS} "
                 f"AND entity_id IN ({', '.join(f'${at + 3}' for at in range(len(part)))})"
             )
@@ -60,7 +61,7 @@ class MarkTable:
 
     async def keys(self, connection: Any, after: bytes, end: bytes) -> list[bytes]:
         """Return the first keys between two others, in order."""
-        query = (
+        query = on_primary(
             f"SELECT entity_id FROM {self._table} WHERE {_ROWS} AND entity_id > $3 "
             f"AND entity_id < $4 ORDER BY entity_id LIMIT {IDS_TOGETHER}"
         )

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol
 
+from lease.connections.postgresql_routing import on_primary
 from lease.connections.redaction import redact_error
 from lease.connections.url_typos import check_separators
 from lease.urls import shown, sqlite_path, store_kind
@@ -121,7 +122,7 @@ class DatabasePositions:
         self._marks = MarkTable(database.table, cluster, name) if has_marks else None
         self._database = database
         self._key = cluster, name
-        self._select = f"SELECT origin, position FROM {database.table} WHERE {_ROW}"
+        self._select = on_primary(f"SELECT origin, position FROM {database.table} WHERE {_ROW}")
 
     async def load(self) -> Progress:
         """See `Positions`. Creating the table needs a privilege, so it is not tried first."""

@@ -9,11 +9,13 @@ from typing import Any
 
 from lease.connections.postgresql_client import PostgresqlClient
 from lease.connections.postgresql_dsn import parse_dsn
+from lease.connections.postgresql_routing import on_primary
 from lease.connections.postgresql_schema import Schema
 from node.projections.errors import ProjectionError
 from node.projections.handlers import Callback, call
 
 _NO_PROCEDURES = Schema(component="projections", version=1, tables="", procedures={})
+_TAKE_TURN = "SELECT pg_advisory_xact_lock(hashtext('tenure_projections'))"
 # A commit evaluates such a cursor and fails. It would store the position of an unfinished page.
 _FORBID_COMMIT = (
     "DECLARE tenure_page CURSOR WITH HOLD FOR SELECT ('the handler tried to commit its "
@@ -67,8 +69,9 @@ class PostgresqlDatabase:
 
     async def create_schema(self, connection: Any) -> None:
         """See `Database`. Concurrent `CREATE … IF NOT EXISTS` can fail, so they take turns."""
-        await connection.execute("SELECT pg_advisory_xact_lock(hashtext('tenure_projections'))")
-        if await connection.fetchval(f"SELECT to_regnamespace('{self._schema}') IS NULL"):
+        await connection.execute(on_primary(_TAKE_TURN))
+        is_missing = on_primary(f"SELECT to_regnamespace('{self._schema}') IS NULL")
+        if await connection.fetchval(is_missing):
             await connection.execute(f"CREATE SCHEMA IF NOT EXISTS {self._schema}")
 
     async def call(self, callback: Callback, arguments: list[Any], connection: Any) -> None:

@@ -12,6 +12,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequen
 from typing import Any, TypeVar
 from weakref import WeakValueDictionary
 
+from lease.connections.postgresql_routing import PRIMARY_CLAUSE
 from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import (
     UPSERT_VERSION_MIN,
@@ -65,6 +66,8 @@ class SqliteConnection:
     def _query(
         self, query: str, arguments: Sequence[object], pick: Callable[[list[Any]], T]
     ) -> Awaitable[T]:
+        query = query.removeprefix(PRIMARY_CLAUSE)  # SQLite has no FOR UPDATE
+
         def work(connection: sqlite3.Connection) -> T:
             cursor = connection.cursor()
             cursor.row_factory = sqlite3.Row

@@ -9,6 +9,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from lease.connections.postgresql_routing import on_primary
 from node.actors.supervision import describe
 from node.journal.store import PAGE_EVENTS
 from node.projections.errors import ProjectionError
@@ -20,7 +21,9 @@ ESCAPE = "\uffff"  # not a character, so ordinary text stays as it is
 _PARTS = 10  # halves would need twice as many attempts if most entities are refused
 _REFUSALS = ("22", "23", "54")  # the SQLSTATE classes of data, constraints and program limits
 _CONFLICTS = ("23505", "23P01")  # with another row, in a unique index or an exclusion constraint
-_IS_REFERENCED = "SELECT 1 FROM pg_constraint WHERE confrelid IN (to_regclass($1), to_regclass($2))"
+_IS_REFERENCED = on_primary(
+    "SELECT 1 FROM pg_constraint WHERE confrelid IN (to_regclass($1), to_regclass($2))"
+)
 
 Statements = dict[str, Sequence[Sequence[object]]]
 
@@ -63,7 +66,7 @@ class RowWriter:
         texts = [*map(escaped, ids)]
         for start in range(0, len(texts), IDS_TOGETHER):
             part = texts[start : start + IDS_TOGETHER]
-            query = (
+            query = on_primary(
                 f"SELECT id, (SELECT count(*) FROM {self._entries} m WHERE m.id = s.id) "
                 f"FROM {self._states} s WHERE state IS NOT NULL "
                 f"AND id IN ({', '.join(f'${at + 1}' for at in range(len(part)))})"

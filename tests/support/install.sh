@@ -3,7 +3,7 @@
 #
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
-#         pgbouncer, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
+#         pgbouncer, pgpool, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
 #         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
@@ -14,7 +14,7 @@ set -euo pipefail
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
 known+=' chromium nginx promtool node uwsgi openapi-typescript'
-known+=' kubectl actionlint python3.11.0'
+known+=' kubectl actionlint python3.11.0 pgpool'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -28,6 +28,7 @@ candidates() {
     openapi-typescript) echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
+    pgpool) command -v pgpool || echo /usr/sbin/pgpool ;;
     nginx) command -v nginx || echo /usr/sbin/nginx ;;
     iproute2) command -v ip ;;
     tini | systemd-analyze | chromium | node) command -v "$1" ;;
@@ -110,6 +111,7 @@ install() {
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;
     uwsgi) build_uwsgi ;;
+    pgpool) from_debian pgpool2 ;;
     nginx) from_debian nginx-light ;;
     node) from_debian nodejs ;;
     openapi-typescript) from_npm "$1" openapi-typescript@7 openapi-fetch@0.17 typescript@5 ;;

@@ -10,6 +10,7 @@ from typing import Any
 
 from lease.connections.postgresql_client import PostgresqlClient
 from lease.connections.postgresql_dsn import Dsn
+from lease.connections.postgresql_routing import on_primary
 from lease.connections.postgresql_schema import Schema
 from node.management.checklist.rules import TIMEOUT_S, Finding
 
@@ -51,7 +52,7 @@ class Session:
 
     async def rows(self, query: str, *arguments: object) -> list[Any]:
         """Run one statement."""
-        statement = await self._connection.prepare(query, name="")
+        statement = await self._connection.prepare(on_primary(query), name="")
         return list(await statement.fetch(*arguments))
 
     async def refusal_of(self, script: str) -> str:

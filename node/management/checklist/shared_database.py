@@ -31,6 +31,7 @@ FROM pg_roles, pg_database WHERE rolname = session_user AND datname = current_da
 # A grant counts if a role can use it that is not a superuser, an owner or the members' own. A group
 # through which the members have their access is their own. Grantee 0 is PUBLIC.
 # A provider's administrator has CREATEROLE and pg_write_all_data in place of SUPERUSER.
+# For a parameter of type name[], asyncpg would change a session setting with a query of its own.
 _OTHER_WRITERS = r"""
 WITH schema AS (SELECT oid FROM pg_namespace WHERE nspname = $1::text),
 tables AS (
@@ -54,7 +55,7 @@ WHERE grantee = 0 OR (
     (pg_has_role(owner, 'USAGE') OR NOT pg_has_role(grantee, 'USAGE'))
     AND EXISTS (SELECT FROM pg_roles r
                 WHERE pg_has_role(r.oid, grantee, 'MEMBER') AND rolname <> current_user
-                  AND rolname <> ALL ($2::name[])
+                  AND rolname <> ALL ($2::text[]::name[])
                   AND NOT pg_has_role(r.oid, owner, 'MEMBER')
                   AND has_schema_privilege(r.oid, schema.oid, 'USAGE')))
 """

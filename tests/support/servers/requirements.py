@@ -5,7 +5,7 @@ from __future__ import annotations
 from bench.harness import programs
 from bench.harness.namespaces import can_make_networks
 from tests.support.engine.commands import is_confined
-from tests.support.servers import pgbouncer, postgresql
+from tests.support.servers import pgbouncer, pgpool, postgresql
 
 PROGRAMS = {
     "chromium": ("chromium",),
@@ -31,6 +31,7 @@ def missing(name: str) -> str | None:
     if name == "postgresql":
         absent = [] if postgresql.find_programs() else ["postgresql"]
         absent += [] if pgbouncer.find_program() else ["pgbouncer"]
+        absent += [] if pgpool.find_program() else ["pgpool"]
     else:
         absent = [program for program in PROGRAMS[name] if programs.find(program) is None]
     return f"not installed: run `tests/support/install.sh {' '.join(absent)}`" if absent else None
