@@ -62,6 +62,7 @@ def limit_collection_pauses(runtime: _Runtime) -> Callable[[], None]:
     0.1 s, the survivors of young collections are therefore frozen, which hides them from the
     collector. Reference counting still frees them, unless they are part of a cycle. To reclaim
     those, a full collection runs when the heap is twice as large as the number of actors explains.
+    A call of `gc.collect()` also reclaims them, and takes as long.
 
     Returns a function that ends this.
     """
@@ -111,6 +112,10 @@ class _Freezer:
         if info["generation"] == 0:
             return
         if phase == "start":
+            # Each freeze resets the count that starts an automatic full collection, so this one was
+            # requested. The interpreter's own request at exit would only delay that exit.
+            if info["generation"] == 2 and not sys.is_finalizing():
+                self._unfreeze()
             self._begun_at = time.monotonic()
             return
         took_s = time.monotonic() - self._begun_at
@@ -158,7 +163,6 @@ class _Freezer:
 
     def _collect_all(self) -> None:
         begun_at = time.monotonic()
-        self._unfreeze()
         freed = gc.collect()
         self._is_due = False
         took_s = time.monotonic() - begun_at

@@ -5,11 +5,11 @@ import sys
 
 import pytest
 
-pytestmark = [pytest.mark.slow, pytest.mark.core]
+pytestmark = [pytest.mark.slow, pytest.mark.core, pytest.mark.asyncio_versions]
 
 # The collector is real. Its clock advances by the objects that it visits, so nothing is timed.
 PROGRAM = """
-import asyncio, gc, sys, types, weakref
+import asyncio, gc, os, sys, types, weakref
 from node import tuning
 
 OBJECTS_PER_SECOND = 300_000
@@ -58,6 +58,25 @@ async def small_actors_after_a_large_one():
     await grow(10_000, 1)
     await leak(1_000_000)
 
+async def requested_collection():
+    await grow(200, 1000)
+    for _ in range(2):  # the second garbage was in use during the first collection
+        assert all(each is not actors[0] for each in gc.get_objects()), "it must be frozen"
+        garbage = weakref.ref(actors.pop(0)[0])
+        gc.collect()
+        assert garbage() is None, "gc.collect() left a cycle"
+    full_pauses.clear()
+    await grow(300, 1000)
+    assert not full_pauses, full_pauses
+
+async def exit_of_the_interpreter():
+    def fail_if_slow(phase, info):
+        if max(full_pauses) >= 0.3:
+            os._exit(1)
+
+    await grow(200, 1000)
+    gc.callbacks.append(fail_if_slow)
+
 async def small_heap():
     frozen = gc.get_freeze_count()
     for _ in range(30):
@@ -81,7 +100,14 @@ asyncio.run(main())
 
 @pytest.mark.parametrize(
     "heap",
-    ["many_small_actors", "few_large_actors", "small_actors_after_a_large_one", "small_heap"],
+    [
+        "many_small_actors",
+        "few_large_actors",
+        "small_actors_after_a_large_one",
+        "small_heap",
+        "requested_collection",
+        "exit_of_the_interpreter",
+    ],
 )
 def test_pauses_stay_short_and_cycles_are_reclaimed(heap):
     done = subprocess.run([sys.executable, "-c", PROGRAM, heap], capture_output=True, text=True)
