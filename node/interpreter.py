@@ -43,6 +43,7 @@ import gc
 import inspect
 import itertools
 import sys
+import threading
 import traceback
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
@@ -75,6 +76,7 @@ _IGNORED_ON_CLOSE = (Exception, BaseExceptionGroup, asyncio.CancelledError, Auth
 _STACK_MAX = 1_000
 _EXITS = ("__exit__", "__aexit__")
 _BUILT_IN = 1 << 8  # Py_TPFLAGS_IMMUTABLETYPE, which no class statement sets
+_PAUSE_LOCK = threading.Lock()  # one reader must not end the pause on which another relies
 
 
 class Location(NamedTuple):
@@ -141,13 +143,41 @@ def is_called_by_generator(depth_max: int) -> bool:
     return any(frame.f_code.co_flags & inspect.CO_GENERATOR for frame, _ in nearest)
 
 
-def running_in(thread_id: int, calls_max: int) -> tuple[str, Iterable[Any]]:
-    """Return a thread's stack as text, and the `self` of each method on it, innermost first."""
-    if (top := sys._current_frames().get(thread_id)) is None:
-        return "", ()
-    frames = [each for each, _ in traceback.walk_stack(top)]
-    objects = (_self_of(each) for each in frames if each.f_code.co_varnames[:1] == ("self",))
-    return "".join(traceback.format_stack(top, calls_max)), objects
+def running_in(thread_id: int, calls_max: int) -> str:
+    """Return the innermost calls of another thread as text. No other function reads its frames.
+
+    That thread keeps running, so its variables are never read: `f_locals` can run finalizers, and
+    writes to the frame.
+    """
+    with _collector_paused():
+        lines = _lines_of(thread_id, calls_max)
+    return "".join(traceback.format_list(lines[::-1]))
+
+
+def _lines_of(thread_id: int, calls_max: int) -> list[tuple[str, int, str, None]]:
+    lines: list[tuple[str, int, str, None]] = []
+    frame = sys._current_frames().get(thread_id)
+    while frame is not None and len(lines) < calls_max:
+        code = frame.f_code
+        lines.append((code.co_filename, frame.f_lineno or 0, code.co_name, None))
+        frame = frame.f_back
+    return lines
+
+
+@contextlib.contextmanager
+def _collector_paused() -> Iterator[None]:
+    """Python 3.11 can collect while it creates a frame object. A finalizer or callback then lets
+    the frame's thread return from it, and the process crashes. Later versions collect only between
+    instructions."""
+    with _PAUSE_LOCK:
+        must_pause = sys.version_info < (3, 12) and gc.isenabled()
+        if must_pause:
+            gc.disable()
+        try:
+            yield
+        finally:
+            if must_pause:
+                gc.enable()
 
 
 def user_of_asyncio(depth: int) -> tuple[object, bool, Invocation | None]:

@@ -63,6 +63,7 @@ class TurnQueue:
         "loop",
         "output",
         "resume_until",
+        "running_turn",
         "turns",
         "until",
     )
@@ -77,6 +78,7 @@ class TurnQueue:
         self.until = 0.0  # when the event loop must get control back
         self.resume_until = -math.inf  # the same for coroutines; see `Resumptions`
         self.turns: deque[Callable[[], None]] = deque()  # the run queue
+        self.running_turn: Callable[[], None] | None = None  # for the report of a blocked loop
         self.is_idle = True  # the pump is neither running nor scheduled
         self.is_in_background = False  # the running turn came from a background queue
         # While this has a queue, one `_background_turn` is in `turns` or is running.
@@ -155,7 +157,7 @@ class TurnQueue:
         round_left = len(turns)
         try:
             while turns:
-                turn = turns.popleft()
+                turn = self.running_turn = turns.popleft()
                 try:
                     turn()
                 # one failed turn must not stop the others
@@ -168,6 +170,7 @@ class TurnQueue:
                     break
         finally:
             self._is_pumping = False
+            self.running_turn = None
             took_s = self.looked_at - now
             self.resume_until += took_s  # or a cheap resumption would queue behind each turn
             if took_s >= ITERATION_S:

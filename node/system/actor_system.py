@@ -180,6 +180,8 @@ class ActorSystem:
             node = self._node = await self._bind(environment, leases, persistence)
             runtime = node.runtime if node else build_runtime(settings, environment, persistence)
             self._runtime = runtime
+            if watchdog is not None:
+                watchdog.runtime = runtime
             self._monitor = Monitor(runtime)
             if node is not None:
                 parts = (node.core, node.cluster, node.singleton_leases, node.regions)

@@ -9,13 +9,11 @@ from __future__ import annotations
 import asyncio
 import logging
 import threading
-from collections.abc import Iterable
-from typing import cast
 
 from node import interpreter
-from node.actors.actor import Actor
 from node.actors.cell import Cell
-from node.actors.handler_task import HandlerTask
+from node.actors.gating.hook import running_guard
+from node.actors.runtime import Runtime
 
 logger = logging.getLogger(__name__)
 
@@ -28,6 +26,7 @@ class Watchdog:
     at least `CHECK_S`, and again whenever its duration has doubled."""
 
     def __init__(self, after_s: float) -> None:
+        self.runtime: Runtime | None = None  # once it is set, reports name the actor
         self._loop = asyncio.get_running_loop()
         self._loop_thread = threading.get_ident()
         self._after_s = max(after_s, CHECK_S)
@@ -64,9 +63,8 @@ class Watchdog:
                     self._report(blocked_s)
 
     def _report(self, blocked_s: float) -> None:
-        stack, objects = interpreter.running_in(self._loop_thread, FRAMES_MAX)
-        cell = _first_cell(objects)
-        fields = {} if cell is None else {"path": cell.path, "handler": cell.handling()}
+        stack = interpreter.running_in(self._loop_thread, FRAMES_MAX)
+        fields = {} if self.runtime is None else _describe_actor(self.runtime)
         text = "the event loop is blocked, so this member may be downed; await, or use a thread"
         extra = {**fields, "blocked_s": round(blocked_s, 3)}
         if logger.isEnabledFor(logging.ERROR):  # `logger.error` can only attach its own stack
@@ -76,13 +74,31 @@ class Watchdog:
             )
 
 
-def _first_cell(objects: Iterable[object]) -> Cell | None:
-    """Return the cell of the first actor, handler task or cell among `objects`."""
-    for owner in objects:
-        if issubclass(type(owner), Actor):  # `isinstance` could run a proxy's code
-            owner = getattr(getattr(owner, "context", None), "_cell", None)
-        elif type(owner) is HandlerTask:
-            owner = owner._cell
-        if issubclass(type(owner), Cell):
-            return cast(Cell, owner)
+def _describe_actor(runtime: Runtime) -> dict[str, str]:
+    try:
+        cell = _cell_of_task(runtime) or _cell_of_turn(runtime)
+        return {} if cell is None else {"path": cell.path, "handler": cell.handling()}
+    except (AttributeError, RuntimeError):  # the loop's thread has started or ended an actor
+        return {}
+
+
+def _cell_of_task(runtime: Runtime) -> Cell | None:
+    """Return the actor whose gated coroutine, async handler, hook, pipe or job is running."""
+    guard = running_guard(runtime.loop)
+    if guard is not None and (scope := guard.scope or guard.origin) is not None:
+        return scope._cell
+    if (task := asyncio.current_task(runtime.loop)) is None:
+        return None
+    for cell in runtime.oldest_cells(runtime.actor_count):
+        if cell.lifecycle.runs_in(task):
+            return cell
+        if cell.dependents and any(pipe._task is task for pipe in cell.dependents.pipes):
+            return cell
     return None
+
+
+def _cell_of_turn(runtime: Runtime) -> Cell | None:
+    """An actor's turn is a method of its cell, or of a part that refers to the cell."""
+    owner = getattr(runtime.running_turn, "__self__", None)
+    cell = getattr(owner, "_cell", owner)
+    return cell if isinstance(cell, Cell) else None

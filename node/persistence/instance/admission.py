@@ -252,7 +252,9 @@ class Admission:
     def _take_background_turn(self) -> None:
         self._has_background_turn = False
         if self._executor.writer.end_pause():
-            self._executor.cell.turn()
+            cell = self._executor.cell
+            cell.runtime.running_turn = cell.turn  # the background's own turn names no actor
+            cell.turn()
 
     def hurry(self) -> None:
         """Leave the background until the mailbox is empty."""
