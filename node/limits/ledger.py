@@ -191,7 +191,7 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
 
     @query
     def stalled_s(self) -> float:
-        """See `Queue.stalled_s`. `Status` lacks it, because members of 0.7 read that."""
+        """See `Queue.stalled_s`. `Status` lacks it, because members of 0.8 read that."""
         return self._queue().stalled_s()
 
     def _is_idle(self) -> bool:
@@ -249,8 +249,9 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
         if self._deadlocks.has_new(slots, now):
             self._warn(
                 f"the limit {self._name!r} may be deadlocked: for a minute, the steps that hold "
-                f"its permits have all waited for another permit or for a job; move those waits "
-                f"out of the limited step"
+                f"its permits have all waited for another permit or for a job. That is harmless "
+                f"if they await long child jobs that need no permit of this limit; otherwise move "
+                f"those waits out of the limited step"
             )
         for ticket in {each.slot: each for group in groups for each in group}.values():
             self._ask(

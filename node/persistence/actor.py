@@ -73,7 +73,7 @@ class StoredActor(Actor, Generic[S]):
     outbox = cast("_Handle[Outbox]", _Handle(lambda its: _handle_class("Outbox")(its)))
     """Calls other entities once and in order, after the current command is stored."""
     # With `Any`, a class with its own `exists` or `erase` still passes a type checker.
-    exists: bool | Any = _Handle(lambda its: its.life.exists)
+    exists: bool | Any = _Handle(lambda its: its.life.read_exists())
     """Whether an earlier commit has stored a state, an event, a map entry or a feed item, and no
     erasure has followed."""
     erase: Any = _Handle(lambda its: its.life.erase)

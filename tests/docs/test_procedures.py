@@ -10,6 +10,11 @@ from tests.docs.test_state_page import DAY_S, OWED
 from tests.node.journal.support import run_documented
 
 BACKUPS = "docs/journal-stores.md"
+ACTIVE = """
+    @node.query
+    def active(self) -> list[str]:
+        return [key for key in ("fee", "rent") if self.reminders.is_active(key)]
+"""
 
 
 def test_other_pages_repeat_the_backup_commands_that_run_against_postgresql():
@@ -55,7 +60,7 @@ def test_only_an_unlisted_attribute_causes_a_warning(is_listed, expect_warning):
 
 @pytest.mark.parametrize(("is_queried", "fees"), [(False, 1), (True, 2)])
 def test_a_query_after_the_deploy_saves_a_renamed_schedules_run(tmp_path, is_queried, fees):
-    """The runbook's remedy for a schedule that a handler has set."""
+    """Cancelling the old key in `pre_start` loses a run only if that run starts the entity."""
 
     def deploy(name, source):
         (file := tmp_path / name).write_text(f"import node\n{source}")
@@ -72,3 +77,22 @@ def test_a_query_after_the_deploy_saves_a_renamed_schedules_run(tmp_path, is_que
             world.run(car.owed())
         world.skip(2 * DAY_S)
         assert world.run(car.owed()) == 100 * fees
+
+
+@pytest.mark.parametrize("is_queried", [False, True])
+def test_a_rename_in_the_handler_loses_no_run_and_adds_none(tmp_path, is_queried):
+    def deploy(name, source):
+        (file := tmp_path / name).write_text(f"import node\n{source}{OWED}{ACTIVE}")
+        rental = world.deploy(file).Rental
+        return world.system().entities(rental)
+
+    with World(1, "a") as world:
+        world.until_all_up()
+        world.run(deploy("old.py", block("docs/state.md", "schedule"))["car"].begin())
+        rentals = deploy("new.py", block("docs/runbook.md", "rename-schedule"))
+        world.run(rentals["van"].begin())
+        if is_queried:
+            assert world.run(rentals["car"].active()) == ["fee"]
+        world.skip(3 * DAY_S)
+        for each in (rentals["car"], rentals["van"]):
+            assert (world.run(each.owed()), world.run(each.active())) == (300, ["rent"])

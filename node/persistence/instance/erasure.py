@@ -83,6 +83,14 @@ class Life:
         self._prevent_creation()
         return False
 
+    def read_exists(self) -> bool:
+        """Return `exists` to the actor's code. `orphans.py` must know if `pre_start` has asked."""
+        executor = self._executor
+        exists = self.exists
+        if exists and executor.loaded_work is not None and executor.cell.state is State.STARTING:
+            executor.loaded_work.has_seen_existence = True
+        return exists
+
     def _is_erasing(self) -> bool:
         """Return whether this instance has erased its stream, or its handler has asked for that."""
         if self._is_over and not self.is_dormant:

@@ -29,7 +29,7 @@ def review_schedules(work: PendingWork) -> None:
         is_adopted = entry.setter is Setter.UNKNOWN and entry.repeats and work.mentioned.get(key)
         if entry.setter not in (Setter.START, Setter.FORMER_START) and not is_adopted:
             continue
-        setter = Setter.START if key in work.mentioned else Setter.FORMER_START
+        setter = Setter.START if _may_be_wanted(entry) else Setter.FORMER_START
         if (kind := with_setter(entry.kind, setter)) != entry.kind:
             entry.kind = kind
             changed[key] = entry
@@ -44,6 +44,20 @@ def review_schedules(work: PendingWork) -> None:
         mark()
 
 
+def _may_be_wanted(entry: ReminderEntry) -> bool:
+    """Return whether `pre_start` has mentioned a schedule, or may set it only for a new actor."""
+    work = entry.work
+    return entry.key in work.mentioned or (work.has_seen_existence and not _is_renamed(entry))
+
+
+def _is_renamed(entry: ReminderEntry) -> bool:
+    """Return whether `pre_start` has just set another schedule with an equal message."""
+    work = entry.work
+    others = (work.get(key, None) for key, was_set in work.mentioned.items() if was_set)
+    schedules = (each for each in others if isinstance(each, ReminderEntry) and each.repeats)
+    return entry.is_deliverable and any(each.has(entry.content()) for each in schedules)
+
+
 def _warn(work: PendingWork, key: str) -> None:
     type_name = work.name.type_name
     warned = work.persistence.orphans_warned.setdefault(type_name, set())
@@ -54,5 +68,5 @@ def _warn(work: PendingWork, key: str) -> None:
     work.runtime.diagnostics.warn(
         type_name,
         f"still runs the schedule {key!r}, which pre_start no longer sets: end it with "
-        f"`{command}`, or keep it by setting it in pre_start",
+        f"`{command}`, or keep it by setting it or calling is_active in pre_start",
     )

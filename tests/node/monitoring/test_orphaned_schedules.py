@@ -155,6 +155,46 @@ def test_a_schedule_that_pre_start_reads_or_cancels_is_not_reported(operator, ca
     assert (runs_in_an_hour(operator), "no longer sets" in caplog.text) == ({}, False)
 
 
+def only_for_new_wallets(actor):
+    if not actor.exists:
+        schedule(actor, "nightly")
+    schedule(actor, "audit")
+
+
+def test_a_schedule_for_new_entities_is_reported_only_once_its_code_is_gone(operator, caplog):
+    app.start = only_for_new_wallets
+    call(operator, "1")
+    assert (runs_in_an_hour(operator), listed(operator)) == ({"nightly": 1, "audit": 1}, [])
+    assert "no longer sets" not in caplog.text
+    operator.world.skip(s=20)
+    release("audit")
+    call(operator, "1")
+    assert listed(operator) == [("1", "nightly", "orphaned")]
+    # The row now has the mark that release 0.8 gives it under either code.
+    app.start = only_for_new_wallets
+    call(operator, "1")
+    assert listed(operator) == []
+
+
+def test_a_rename_is_reported_although_pre_start_reads_exists(operator):
+    def start(actor):
+        if actor.exists:
+            actor.reminders.every("billing", HOUR_S, actor.bill.message("nightly"))
+
+    call(operator, "1")
+    app.start = start
+    call(operator, "1")
+    assert listed(operator) == [("1", "nightly", "orphaned")]
+
+
+def test_the_schedule_of_an_actor_that_does_not_exist_is_reported(operator, monkeypatch, caplog):
+    operator.world.run_for(s=5)
+    monkeypatch.setattr(Office, "pre_start", lambda actor: actor.exists or None)
+    operator.world.deploy(setup, rolling=False)
+    operator.world.run_for(s=5)
+    assert "'report', which pre_start no longer sets" in caplog.text
+
+
 def test_an_unmarked_schedule_needs_force_unless_a_start_has_set_it_again(operator, monkeypatch):
     with monkeypatch.context() as patch:
         for module in (reminders, orphans):

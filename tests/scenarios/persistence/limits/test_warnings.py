@@ -60,6 +60,7 @@ def test_limit_whose_holders_are_all_blocked_is_named_once(names, bounds, expect
         assert not named_limits()
         scene.world.run_for(s=45)
         assert named_limits() == expected
+        assert caplog.text.count("harmless if they await long child jobs") == len(expected)
 
 
 @pytest.mark.parametrize("bounds", [{"running": 1}, {"per_second": 0.05}])

@@ -44,7 +44,7 @@ def test_a_job_that_skips_an_overdue_sleep_uses_its_attempts(name, attempts, is_
         assert (rig.end().outcome, len(calls)) == ("failed", attempts)
 
 
-def test_a_parked_job_ends_after_its_skipped_sleep_without_another_call():
+def test_a_parked_job_ends_after_its_skipped_sleep_without_another_call(caplog):
     async def script(desk, run):
         if not desk.state:
             await run.sleep("poll", 100)
@@ -59,6 +59,7 @@ def test_a_parked_job_ends_after_its_skipped_sleep_without_another_call():
         rig.world.skip(s=170)
         (ended,) = rig.ends
         assert ("ConnectionError" in str(ended.error), len(calls)) == (True, 1)
+        assert ("would repeat a step" in caplog.text, "cannot read" in caplog.text) == (True, False)
 
 
 def test_a_wait_that_the_job_has_left_for_another_excuses_nothing():
