@@ -11,8 +11,8 @@ from gossip.membership import NodeId, Status
 from gossip.messages import JoinRefused, JoinRequest, RefusalKind, Welcome
 from gossip.state import GossipState, Throttle
 
-RELEASE = "0.8"
-PREVIOUS_RELEASE = "0.7"
+RELEASE = "0.9"
+PREVIOUS_RELEASE = "0.8"
 REPORT_EVERY_S = 60.0  # for each address, because a refused process is usually restarted
 _OLD_REFUSAL = "upgrade the older side"  # how earlier releases end the refusal of a protocol
 

@@ -142,7 +142,7 @@ def _with_all_pages(found: Json, get_page: Callable[[str], Json]) -> Json:
         if time.monotonic() - noted_at >= PROGRESS_S:
             noted_at = time.monotonic()
             note(f"still searching; {len(items)} items so far")
-    if incomplete:  # a member of release 0.7 has answered only the first request
+    if incomplete:  # a member may have answered only the first request
         paged = {(row["name"], row["item"]) for row in items}
         items += [row for row in found["items"] if (row["name"], row["item"]) not in paged]
     items.sort(key=lambda row: (row["status"] == "failed", -row["for_s"]))

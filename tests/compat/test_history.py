@@ -105,11 +105,11 @@ def test_the_latest_release_reads_and_copies_a_repaired_journal(tmp_path, capsys
         assert [call(member, name, "show") for name in ("p", "new")] == [(2, 0), (5, 0)]
 
 
-def test_a_repair_by_call_needs_only_one_member_of_this_version(tmp_path, capsys):
-    def repair(member, *arguments, code=0):
+def test_a_member_of_either_release_repairs_by_call(tmp_path, capsys):
+    def repair(member, *arguments):
         capsys.readouterr()
         words = ["state", "repair", "parcel", *arguments, *period, *flags, "--http", member.http]
-        assert main(words) == code
+        assert main(words) == 0
         return "".join(capsys.readouterr())
 
     (tmp_path / "release").mkdir()
@@ -133,7 +133,19 @@ def test_a_repair_by_call_needs_only_one_member_of_this_version(tmp_path, capsys
         )
         members.wait_all_up([old, new])
         members.wait("it is ready", lambda: get(new, "/health/ready"), PATIENCE_S)
-        assert "release 0.7" in repair(old, add_up, code=2)
+        assert "6 would be repaired, 1 unchanged" in repair(old, add_up, "--dry-run")
         assert "6 repaired, 1 unchanged" in repair(new, add_up)
         assert "1 unchanged, 6 repaired before" in repair(old)
         assert {call(old, name, "show") for name in "pqrstu"} == {(4, 7)}
+
+
+def test_the_command_explains_that_release_0_7_cannot_repair_by_call(tmp_path, capsys):
+    variables = release.environment(release.extract(tmp_path / "release", "0.7"))
+    with Members(tmp_path) as members:
+        (old,), flags = start(members, f"sqlite://{tmp_path}/journal.db", "o", variables)
+        period = ["--method", "reweigh", "--since", datetime.now(UTC).isoformat()]
+        call(old, "p", "reweigh", 3)
+        period += ["--until", datetime.now(UTC).isoformat()]
+        add_up = f"{parcels_app.__name__}:add_up"
+        assert main(["state", "repair", "parcel", add_up, *period, *flags]) == 2
+        assert "release 0.7" in capsys.readouterr().err

@@ -34,6 +34,7 @@ APPLICATIONS = {
     "0.4": methods_app,
     "0.5": methods_app,
     "0.6": methods_app,
+    "0.7": methods_app,
 }
 ADVICE = f"go through {release.LATEST} on all members"
 

@@ -36,12 +36,12 @@ def check_schedules(journal, directory, capsys):
         code = main(["work", action, "compat-scheduled", *arguments, *flags])
         return code, "".join(capsys.readouterr())
 
-    def wait_for_all(member, *arguments, code=0, count=COUNT):
+    def wait_for_all(member, *arguments, count=COUNT):
         def has_all():
             found, text = work(member, "list", *arguments)
-            return (found, text.count("compat-scheduled/")) == (code, count) and text
+            return (found, text.count("compat-scheduled/")) == (0, count)
 
-        return members.wait(f"{member.name} lists all for {arguments}", has_all, PATIENCE_S)
+        members.wait(f"{member.name} lists all for {arguments}", has_all, PATIENCE_S)
 
     with Members(directory, loop=loop_name()) as members:
         members.poll_s = 0.2
@@ -52,9 +52,10 @@ def check_schedules(journal, directory, capsys):
         members.wait_all_up([first, second])
         for member in (first, second):
             wait_for_all(member, "--status", "waiting")
-        assert "earlier release" in wait_for_all(second, "--schedule", "tick", code=1, count=1)
-        with mock.patch("node.cli.work.LIMIT_MAX", 2):
-            wait_for_all(second, "--status", "waiting", "--limit", "all", code=1)
+            wait_for_all(member, "--schedule", "tick", count=0)  # a handler has set it
+            wait_for_all(member, "--schedule", "nightly", count=COUNT - 1)  # "0" keeps running
+            with mock.patch("node.cli.work.LIMIT_MAX", 2):
+                wait_for_all(member, "--status", "waiting", "--limit", "all")
         opened.unlink()
         stop(first)
         members.wait("this version has marked the schedules", opened.exists, PATIENCE_S)

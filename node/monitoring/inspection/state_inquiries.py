@@ -89,13 +89,11 @@ class Abilities(TypedDict):
     # Its class writes states of this version.
     version: int
     may_write: bool
-    # Whether it has yet to reach the journal. Release 0.7 omits this key.
-    awaits_journal: NotRequired[bool]
+    # Whether it has yet to reach the journal.
+    awaits_journal: bool
     is_home: bool
-    # A member of release 0.7 repairs a period only if all members send this key.
-    has_periods: bool
-    # Release 0.7 omits this key. It refuses `by_call`, and the `since_us` of `IDS`.
-    has_calls: NotRequired[bool]
+    # A member of release 0.8 sends `by_call`, and the `since_us` of `IDS`, only if it gets this.
+    has_calls: bool
 
 
 DESCRIBE = Action[EntityRequest, Abilities]("describe")
@@ -257,8 +255,8 @@ class BeganReply(TypedDict):
     """Has the position that was stored before this request, if any."""
 
     position: int | None
-    # This is a position near the journal's end, or 0 if none is known. Release 0.7 omits it.
-    recent: NotRequired[int]
+    # This is a position near the journal's end, or 0 if none is known.
+    recent: int
 
 
 class ChangedRequest(TypedDict):

@@ -13,7 +13,7 @@ Scopes = Mapping[str, Scope]
 QueryFields = (
     tuple[str, str, str, str, float, int, str, str] | tuple[str, str, str, str, float, int, str]
 )
-"""The fields of a `Query` in order. Release 0.7 lacks the last one."""
+"""The fields of a `Query` in order. Release 0.8 may omit the last one if it is empty."""
 
 WorkStatus = Literal[
     "failing",
@@ -71,7 +71,7 @@ class SearchResult(TypedDict):
     gaps: list[str]
     # Without a cursor, this counts all items that were found.
     count: NotRequired[int]
-    # Without a cursor, this tells whether a limit has ended the search. Release 0.7 omits it.
+    # Without a cursor, this tells whether a limit has ended the search.
     is_cut: NotRequired[bool]
     # With a cursor, this is the place that the page has reached, or None at the end.
     last: NotRequired[str | None]

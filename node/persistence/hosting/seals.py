@@ -32,7 +32,6 @@ MARKS = "marks"
 """A projection keeps its marks and its notes."""
 CLASSES = "classes-"
 """With a digest: these classes write each value."""
-DUTIES_PROTOCOL = 9  # that of release 0.8
 
 
 def shows(member: Member, type_name: str, duty: str) -> bool:
@@ -69,9 +68,7 @@ class Seals:
         return view is not None and all(
             shows(member, type_name, duty)
             for member in view.members
-            if member.status < Status.DOWN
-            # An earlier release removes seals only at its start, and may host much later.
-            and (is_host(member, type_name) or member.protocol_max < DUTIES_PROTOCOL)
+            if member.status < Status.DOWN and is_host(member, type_name)
         )
 
     async def current(self, type_name: str, duty: str) -> str:

@@ -10,10 +10,9 @@ stream for a loss of the journal, once the log of claims has forgotten it.
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Container, Mapping
 from dataclasses import dataclass, field
 
-from gossip.membership import MembershipView
 from node.journal.store import Journal, Name
 from node.journal.streams import LIMITS_TYPE
 from node.persistence.work.due.poller import PolledType
@@ -21,7 +20,6 @@ from sharding.settings import shard_of
 
 PAGE = 1000
 FRUITLESS_PAGES = 5  # per type and sweep
-_PROTOCOL_0_8 = 9
 
 
 @dataclass(slots=True, eq=False, repr=False)
@@ -32,7 +30,6 @@ class UnusedStreams:
     _cluster: str
     _types: Mapping[str, PolledType]
     _running: Container[Name]
-    _view: Callable[[], MembershipView | None]
     _cursors: dict[str, bytes] = field(default_factory=dict)
 
     async def sweep(self) -> None:
@@ -52,7 +49,7 @@ class UnusedStreams:
             heads = await self._journal.streams(*after[:2], after=after, limit=PAGE)
             self._cursors[type_name] = heads[-1].name.entity_id if len(heads) == PAGE else b""
             shards, count = set(polled.shards()), polled.shard_count
-            with_erased = type_name == LIMITS_TYPE and not self._has_older_member()
+            with_erased = type_name == LIMITS_TYPE
             prune = self._journal._prune_erased if with_erased else self._journal.prune
             unused = [
                 head
@@ -65,8 +62,3 @@ class UnusedStreams:
                 fruitless += 1
             if len(heads) < PAGE:
                 return
-
-    def _has_older_member(self) -> bool:
-        """A member of 0.7 would take the removal of the stream that it wrote last for a loss."""
-        view = self._view()
-        return view is None or any(each.protocol_max < _PROTOCOL_0_8 for each in view.members)

@@ -11,7 +11,7 @@ from node.testkit import World
 from node.transport.wire import DATA_VERSION_MIN
 
 VERSIONS = {"older": (1, DATA_VERSION_MIN - 1), "previous": (1, DATA_VERSION_MIN)}
-ADVICE = "go through 0.7 on all members"
+ADVICE = "go through 0.8 on all members"
 
 pytestmark = pytest.mark.parametrize("level", ["none", "downing"])
 
@@ -44,7 +44,7 @@ def test_the_joiner_of_such_a_pair_exits_with_advice(level, nodes):
     with Mixed(level, nodes, seed) as world:
         world.until_all_up().start(joiner)
         reason = refusal_of(world, joiner)
-        assert f"{world['older'].address} runs a release before 0.7" in reason
+        assert f"{world['older'].address} runs a release before 0.8" in reason
         assert ADVICE in reason
         assert len(world[seed].view.members) == 1
 

@@ -8,9 +8,7 @@ import pytest
 from node import DurableMap, Entity, Feed, Limit, Run, command, job
 from node.journal.rows import STREAM_TABLES
 from node.limits.bounds import DECLARED, TYPE_NAME
-from node.persistence.hosting import unused_streams
 from node.testkit import World
-from node.transport.wire import DATA_VERSION_MAX
 
 pytestmark = pytest.mark.slow
 DAY_S = 86_400
@@ -118,14 +116,6 @@ def test_a_removed_key_is_not_taken_for_a_loss_and_can_return(world, later_s):
     world.run_for(s=30)
     place_and_erase(world, "ann")
     assert not world.system().counters()["journal: went back"]
-
-
-@pytest.mark.core
-def test_a_key_stays_while_a_member_has_an_older_protocol(world, monkeypatch):
-    monkeypatch.setattr(unused_streams, "_PROTOCOL_0_8", DATA_VERSION_MAX + 1)
-    place_and_erase(world, "ann")
-    settle(world)
-    assert ledgers(world) == [b"remains", b"remains/ann"]
 
 
 class Draft(Entity[int], name="remains.draft", shard_count=2):
