@@ -27,7 +27,7 @@ async def write_repairs_and_keys(system):
 
 async def write_limits(system):
     def tickets():
-        found = [status() for status in system.runtime.persistence().limits.values()]
+        found = [ledger.status.inline() for ledger in system.runtime.persistence().limits]
         return sum(each.running + each.waiting for each in found)
 
     assert await tenure(system, "limits", "set", app.LIMIT, "--running=1") == 0
