@@ -1,6 +1,7 @@
 """Run one program through one event, and return what its user could observe."""
 
 import asyncio
+import random
 from collections import Counter
 
 from tests.compare import outside
@@ -11,6 +12,8 @@ from tests.scenarios.days.fleet import Fleet
 PROGRAM_S_MAX = 150.0
 STRIKE_S = 0.5
 """The time from the start of the call `during`, or from the end of `after`, to the event."""
+PHASE_S_MAX = 5.0
+"""The seed delays a program, so that it meets polls and lease renewals in another phase."""
 LINGER_S = 2.0
 """A call can be repeated after the program has its replies."""
 
@@ -70,6 +73,7 @@ def _start(fleet):
         fleet.start(name)
         fleet.until_all_up()
         fleet.poll(shards_are_even, 60)
+    fleet.run_for(s=random.Random(fleet.seed).uniform(0, PHASE_S_MAX))
     return fleet.client("web", seeds=fleet.addresses[:3])
 
 
