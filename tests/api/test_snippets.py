@@ -289,8 +289,15 @@ def manual(request, monkeypatch):
 
 
 def test_released_examples_of_method_calls_run(manual) -> None:
-    has_setup = manual.setup.__code__.co_filename == "methods"  # or else it is another page's
-    with World(1, "a", setup=manual if has_setup else [manual.Account, manual.Allowance]) as world:
+    def setup(system):
+        if manual.setup.__code__.co_filename == "methods":  # or else it is another page's
+            manual.setup(system)
+        else:
+            system.host(manual.Account)
+        if "Allowance" not in manual.setup.__code__.co_names:
+            system.host(manual.Allowance)
+
+    with World(1, "a", setup=setup) as world:
         client, system = world.until_all_up().client("web"), world.system("a")
         assert world.run(manual.pay_in(client), node="web") == 5
         world.run(system.entities(manual.Allowance)["alice"].begin(10))
