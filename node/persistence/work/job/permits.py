@@ -239,8 +239,10 @@ def _is_needed(work: PendingWork, question: NeedsPermit) -> bool:
     is_queued = _Queued.read(job, question.wait).ask_at > 0
     if job.next_at <= now + (0 if job.rest.waiting else RETURN_S):
         return True
-    if not (waiting := job.rest.waiting):  # a long backoff keeps a place, but no permit
-        return is_queued and not question.is_granted
+    if not (waiting := job.rest.waiting):
+        # A long backoff keeps a place, but no permit. However, a retry skips the stored inner
+        # steps, so no other job's step may come between those and the rest.
+        return job.log.has_steps_within(label) or (is_queued and not question.is_granted)
     may_be_unlisted = len(waiting) == LISTED_MAX and label in job.log.outer_steps
     return is_queued or may_be_unlisted or any(label in steps_around(w.step) for w in waiting)
 

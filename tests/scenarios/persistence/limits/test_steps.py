@@ -17,7 +17,7 @@ interrupted_too = pytest.mark.parametrize(
 class PatientTask(Task):
     @job(backoff_s=[25])
     async def work(self, run: Run):
-        return await self.scene.step(run, self.name)
+        return await self.scene.body(self.scene, run, self)
 
 
 def test_retry_keeps_its_permit_through_a_short_backoff():
@@ -37,6 +37,40 @@ def test_step_gives_up_its_permit_in_a_long_backoff():
         scene.until(lambda: "healthy" in scene.ends, 4)
         scene.finish(3)
         assert (Counter(scene.names), scene.peak()) == ({"x": 3, "y": 3, "healthy": 1}, 1)
+
+
+async def install_and_test(scene, run, task):
+    async def on_staging():
+        await run.step("install", scene.service, f"{task.name} install")
+        await run.step("test", scene.service, f"{task.name} test")
+
+    await run.limited(scene.limit).step("staging", on_staging)
+
+
+@pytest.mark.parametrize("is_deployed", [False, True])
+def test_step_with_a_stored_inner_step_keeps_its_permit_in_a_long_backoff(is_deployed):
+    with Scene(install_and_test, running=1, cls=PatientTask) as scene:
+        scene.failures["x test"] = 1
+        scene.send("begin", "x")
+        scene.world.run_for(s=0.5)
+        scene.send("begin", "y")
+        scene.world.run_for(s=4)
+        if is_deployed:
+            scene.world.deploy(scene.setup)
+        scene.finish(2)
+        assert scene.names == ["x install", "x test", "x test", "y install", "y test"]
+
+
+@pytest.mark.parametrize(("failing", "is_cancelled"), [("x install", False), ("x test", True)])
+def test_step_with_nothing_to_continue_frees_its_permit(failing, is_cancelled):
+    with Scene(install_and_test, running=1, cls=PatientTask) as scene:
+        scene.failures[failing] = 1
+        scene.send("begin", "x")
+        scene.world.run_for(s=3)
+        scene.send("begin", "y")
+        if is_cancelled:
+            scene.send("cancel", "x")
+        scene.until(lambda: "y" in scene.ends, 13)
 
 
 class FragileTask(PatientTask):
