@@ -20,7 +20,7 @@ from __future__ import annotations
 import enum
 import math
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 
 from gossip.effects import PeerMessage
@@ -39,12 +39,14 @@ from sharding.messages import (
     NO_TERM,
     AskReport,
     Claims,
+    DrainShards,
     HandOffBegun,
     Homes,
     HomesAre,
     RebalanceAsk,
     RegionRefused,
     Report,
+    ShardDrained,
     ShardsBusy,
     ShardsStarted,
     ShardsStopped,
@@ -54,6 +56,7 @@ from sharding.messages import (
 )
 from sharding.newcomers import Newcomers
 from sharding.outbox import Outbox
+from sharding.planned_moves import PlannedMoves
 from sharding.settings import ShardingSettings, mapping
 from sharding.shard_map import Shard as Shard
 from sharding.shard_map import ShardMap
@@ -63,7 +66,7 @@ DOWNED_CAUSES = (Cause.DOWNED, Cause.ORDERED)
 FORMER_MAX = 1024
 ALLOCATIONS_MAX, ALLOCATE_PAUSE_S = 1024, 0.001  # shards per step, and the pause until the next
 BUSY_S = 3.0  # how long a `ShardsBusy` holds
-DRAIN_MAX_S = 300.0  # the longest that a rebalance waits for jobs
+DRAIN_MAX_S = 300.0  # the longest `drain_s` that a rebalance honours in full
 REFUSALS_AT_ONCE = 2  # immediate new terms per hosting period
 
 
@@ -84,6 +87,7 @@ class _Region:
     is_region: bool
     leaving: bool = False
     refused_why: str = ""
+    has_jobs: bool = False
     busy: ShardsBusy | None = None
     busy_until: float = 0.0
 
@@ -121,6 +125,7 @@ class CoordinatorMachine:
         self._allocate_at = math.inf
         self._refusals = 0
         self._waves = Waves(settings.shard_count)
+        self._planned = PlannedMoves()
         self._newcomers = Newcomers()
         self._rendezvous = allocation.RendezvousPlanner(type_name)
         self._out = Outbox(settings.retry_s)
@@ -168,6 +173,8 @@ class CoordinatorMachine:
             if now >= self._rebalance_at:
                 self._rebalance_at = now + self._settings.rebalance_interval_s
                 self._rebalance(now)
+            if now >= self._planned.request_at:
+                self._request_drains(now)
             if now >= self._repeat_at:
                 self._repeat_homes(now)
         return self._finish()
@@ -182,6 +189,7 @@ class CoordinatorMachine:
         return min(
             self._out.resend_at,
             self._rebalance_at,
+            self._planned.request_at,
             self._repeat_at,
             self._allocate_at,
             self._waves.due_at,
@@ -247,6 +255,7 @@ class CoordinatorMachine:
         self._rebalance_at = self._poll_at = self._term_at = self._repeat_at = math.inf
         self._allocate_at = math.inf
         self._waves = Waves(self._settings.shard_count)
+        self._planned = PlannedMoves()
 
     def _members(self) -> list[Member]:
         """Return all members that are not down, even those whose record lacks the type so far."""
@@ -416,6 +425,8 @@ class CoordinatorMachine:
                     region.busy_until = now + BUSY_S
             case RebalanceAsk():
                 self._rebalance(now, requested=True)
+            case ShardDrained() if message.term == self.term:
+                self._on_drained(sender, message.shard, now)
             case ShardsStarted() if message.term == self.term:
                 self._map.on_started(sender, message)
                 self._move_from_leavers(now)
@@ -454,6 +465,7 @@ class CoordinatorMachine:
             report.is_region and not is_refused,
             report.leaving or differs,  # move away any shards that it still hosts
             why if is_refused else "",
+            report.has_jobs,
         )
         self._waiting.pop(sender, None)
         self._asked.discard(sender)
@@ -557,7 +569,7 @@ class CoordinatorMachine:
                 self.counters["sharding: rebalance put off"] += 1
             return
         settings = self._settings
-        owned = {node: self._map.index.at(node) for node in self._eligible(now)}
+        owned = self._planned.applied_to(self._review_plan(now))
         limit = allocation.round_limit(
             settings.shard_count,
             relative=settings.rebalance_relative_limit,
@@ -578,16 +590,44 @@ class CoordinatorMachine:
             moves = allocation.evening_moves(owned, limit, busy)
         self._spared_at = min(self._spared_at, now) if moves.keys() & busy else math.inf
         for shard, to in moves.items():
-            if shard not in busy or now - self._spared_at >= min(DRAIN_MAX_S, busy[shard]):
+            if shard in self._planned:
+                continue
+            host = next(node for node, shards in owned.items() if shard in shards)
+            if self._regions[host].has_jobs:  # a job may have begun since its last hint
+                self._planned.add(shard, host, to)
+            # A host of release 0.8 cannot drain its jobs, so the coordinator waits for them.
+            elif shard not in busy or now - self._spared_at >= min(DRAIN_MAX_S, busy[shard]):
                 self._begin_move(shard, to, now)
+        if moves:
+            self._request_drains(now)
+
+    def _review_plan(self, now: float) -> dict[NodeId, Collection[int]]:
+        """Drop the planned moves that are outdated, and return each eligible node's shards."""
+        is_stable = self._view is not None and self._has_stable_members(self._view)
+        nodes = self._eligible(now) if is_stable else {}
+        owned = {node: self._map.index.at(node) for node in nodes}
+        self._planned.keep_valid(owned)
+        return owned
+
+    def _request_drains(self, now: float) -> None:
+        self._review_plan(now)
+        for host, shards in self._planned.requests(now).items():
+            self._out.send(host, DrainShards(self.type_name, self.term, tuple(shards)))
+
+    def _on_drained(self, sender: NodeId, shard: int, now: float) -> None:
+        self._review_plan(now)
+        to = self._planned.take(shard, sender)
+        if to is not None and self._map.is_stable(shard):
+            self._begin_move(shard, to, now)
 
     def _is_quiet(self, view: MembershipView) -> bool:
         """Return whether no shard is moving and membership is stable."""
-        if view.unreachable or self._lost or self._map.wanted:
+        return self._has_stable_members(view) and not (self._map.wanted or self._map.index.unstable)
+
+    def _has_stable_members(self, view: MembershipView) -> bool:
+        if view.unreachable or self._lost:
             return False
-        if any(member.status is not Status.UP for member in self._members()):
-            return False
-        return not self._map.index.unstable
+        return all(member.status is Status.UP for member in self._members())
 
     def _move_from_leavers(self, now: float) -> None:
         if self.phase is not Phase.LEADING:

@@ -1,6 +1,7 @@
 """Effects of the sharding machines, besides `Send` and `Publish` from `gossip.effects`.
 
-`node.entities.region` performs them, except `Evacuated`, which `node.control.core` handles.
+`node.entities.region` performs them, except `Evacuated`, which `node.control.core` handles, and
+`DrainJobs`, which `node.system.job_moves` performs.
 """
 
 from __future__ import annotations
@@ -54,6 +55,14 @@ class DrainRoute:
     type_name: str
     number: int
     home: NodeId
+
+
+@frozen
+class DrainJobs:
+    """Let the jobs of these shards finish, while this is repeated. Answered by `JobsDrained`."""
+
+    type_name: str
+    shards: tuple[int, ...]
 
 
 @frozen

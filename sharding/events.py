@@ -16,6 +16,7 @@ class RegionRequested:
 
     type_name: str
     settings: ShardingSettings
+    has_jobs: bool = False
 
 
 @frozen
@@ -65,6 +66,14 @@ class RouteDrained:
 
     type_name: str
     number: int
+
+
+@frozen
+class JobsDrained:
+    """Answer to `DrainJobs`: no job of this shard is waited for any more."""
+
+    type_name: str
+    shard: int
 
 
 @frozen

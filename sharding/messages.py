@@ -57,7 +57,8 @@ class Report:
     """The sender's state for the type, reported in `term`.
 
     hosts: it accepts shards. is_region: it sends to the type, so it must learn of moves. leaving:
-    its shards should move away. daemons: its entity ids are shard numbers.
+    its shards should move away. daemons: its entity ids are shard numbers. has_jobs: a rebalance
+    should send it `DrainShards` first; release 0.8 knows neither that field nor that message.
     """
 
     type_name: str
@@ -69,6 +70,7 @@ class Report:
     claims: tuple[Claims, ...] = ()
     agreement: str = ""
     daemons: bool = False
+    has_jobs: bool = False
 
 
 @frozen
@@ -196,9 +198,28 @@ class ShardsBusy:
     drain_s: float = 0.0
 
 
+@frozen
+class DrainShards:
+    """Let the jobs of these shards finish, because a rebalance wants to move them. It is repeated
+    every second while that holds, and answered by a `ShardDrained` for each shard."""
+
+    type_name: str
+    term: Term
+    shards: tuple[int, ...]
+
+
+@frozen
+class ShardDrained:
+    """The sender waits for no job of this shard, and begins none for some seconds."""
+
+    type_name: str
+    term: Term
+    shard: int
+
+
 TO_COORDINATOR = (
     *(Report, TermRefused, WantHomes, ShardsStarted, HandOffBegun, ShardsStopped),
-    *(RebalanceAsk, ShardsBusy),
+    *(RebalanceAsk, ShardsBusy, ShardDrained),
 )
-TO_REGION = (AskReport, RegionRefused, HomesAre, HostShards, BeginHandOff, HandOff)
+TO_REGION = (AskReport, RegionRefused, HomesAre, HostShards, BeginHandOff, HandOff, DrainShards)
 MESSAGES = (*TO_COORDINATOR, *TO_REGION)

@@ -19,6 +19,7 @@ from gossip.membership import MembershipView, NodeId, Status
 from sharding.effects import (
     AbortShards,
     CloseShards,
+    DrainJobs,
     DrainRoute,
     Evacuated,
     FailAsks,
@@ -28,6 +29,7 @@ from sharding.effects import (
 from sharding.events import (
     CoordinatorAt,
     EvacuateRequested,
+    JobsDrained,
     RegionNotAdmitted,
     RegionRequested,
     RouteDrained,
@@ -39,12 +41,14 @@ from sharding.messages import (
     AskReport,
     BeginHandOff,
     Claims,
+    DrainShards,
     HandOff,
     HandOffBegun,
     HomesAre,
     HostShards,
     RegionRefused,
     Report,
+    ShardDrained,
     ShardsStarted,
     ShardsStopped,
     Term,
@@ -91,6 +95,7 @@ class RegionMachine:
         self.hosts_not_why = ""
         self.counters: Counter[str] = Counter()
         self._settings = settings
+        self._has_jobs = False  # the type's class declares jobs
         self._owned: dict[int, _Owned] = {}
         self._homes: dict[int, NodeId] = {}
         self._moving: set[int] = set()  # buffered until their move ends
@@ -126,6 +131,9 @@ class RegionMachine:
                 self._postpone_giving_up(now)
             case RouteDrained():
                 self._on_drained(event.number)
+            case JobsDrained():
+                drained = ShardDrained(self.type_name, self.accepted, event.shard)
+                self._send(self.accepted.node, drained)
             case EvacuateRequested():
                 self._on_evacuate(event, now)
             case PeerMessage():
@@ -165,6 +173,7 @@ class RegionMachine:
     def _on_request(self, event: RegionRequested, now: float) -> None:
         """Apply new settings after the type was started again. A proxy may become a host."""
         self._settings = event.settings
+        self._has_jobs = event.has_jobs
         # If the type was stopped and is now a proxy, the remaining shards keep leaving.
         self._leaving = self._leaving and bool(self._owned) and not self._settings.hosts
         if not self._leaving:
@@ -304,6 +313,9 @@ class RegionMachine:
                 self._on_homes(message)
             case HostShards():
                 self._on_host(sender, message)
+            case DrainShards() if self._has_jobs:
+                shards = tuple(filter(self._is_shard, message.shards))
+                self._out.append(DrainJobs(self.type_name, shards))
             case BeginHandOff():
                 self._on_begin(sender, message)
             case HandOff():
@@ -340,6 +352,7 @@ class RegionMachine:
             ),
             agreement=self._settings.agreement,
             daemons=self._settings.daemons,
+            has_jobs=self._has_jobs,
         )
         self._send(term.node, report)
         if self._wanted and not self.refused_why:

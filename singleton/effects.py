@@ -44,6 +44,16 @@ class StopInstance:
 
 
 @frozen
+class DrainInstance:
+    """Let the actor's jobs finish before a move, while this is repeated. Reply: `InstanceDrained`,
+    at most `within_s` after the first request."""
+
+    type_name: str
+    to: NodeId
+    within_s: float
+
+
+@frozen
 class WantLease:
     """Acquire and renew the type's lease. Replies are `LeaseTold`. Repeated only after a loss."""
 

@@ -33,6 +33,15 @@ class MoveRequested:
 
     type_name: str
     to: NodeId
+    drain_s: float = 0.0  # the longest wait for the instance's jobs
+
+
+@frozen
+class InstanceDrained:
+    """Answer to `DrainInstance`: no job is waited for any more, so the move can begin."""
+
+    type_name: str
+    to: NodeId
 
 
 @frozen

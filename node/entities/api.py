@@ -449,7 +449,8 @@ class Sharding:
             self._runtime.stand_ins.offer(region.prefix[:-1], kind)
 
         def start() -> None:
-            self._feed(RegionRequested(type_name, settings))
+            has_jobs = bool(getattr(kind.actor, "_tenure_jobs", None))
+            self._feed(RegionRequested(type_name, settings, has_jobs))
             start_coordinator()
 
         if is_persistent(kind.actor) and settings.hosts:

@@ -115,6 +115,15 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
                 self.context.timers.once("soon", FOLLOW_UP_SOON_S, self.follow_up.message())
 
     @command
+    def defer(self, slot: str, token: int) -> None:
+        """Free the permit of a step that is held back. It has its place again when it enters."""
+        queue = self._queue()
+        if (ticket := queue.get(slot)) and ticket.token == token and ticket.is_granted:
+            self._granted_at.pop(slot, None)
+            queue.defer(ticket)
+            self._grant()
+
+    @command
     def doubt(self, slot: str) -> None:
         """Ask now whether a step still needs its ticket."""
         if ticket := self._queue().get(slot):
@@ -269,11 +278,13 @@ class Ledger(Entity[Totals], name=TYPE_NAME, shard_count=16):
         """Ask a job beside this commit. That is safe, because only `enter` lets a step start."""
         runtime = self.context._cell.runtime
         leave = self.leave.message(ticket.slot, ticket.token)
+        defer = self.defer.message(ticket.slot, ticket.token)
         is_granted = ticket.is_granted or ticket.aside > 0
+        is_fresh = self._is_fresh(ticket)
         self._ask(
             lambda: ref_at(runtime, ticket.path, ticket.directions),
-            NeedsPermit(ticket.row_key, ticket.wait, is_granted, is_fresh=self._is_fresh(ticket)),
-            lambda is_needed: None if is_needed else leave,
+            NeedsPermit(ticket.row_key, ticket.wait, is_granted, is_fresh=is_fresh, may_defer=True),
+            {False: leave, None: defer}.get,
         )
 
     def _ask(self, find: Callable[[], Any], question: Any, react: Callable[[Any], Any]) -> None:

@@ -133,6 +133,12 @@ class Queue:
         if self.bounds.per_second:
             self._totals.last_grant -= 1 / self.bounds.per_second
 
+    def defer(self, ticket: Ticket) -> None:
+        """Set a granted ticket aside, and give an unused turn under the rate to the next."""
+        self.put_back(ticket, aside=self._next_number())
+        if self.bounds.per_second and not ticket.is_used:
+            self._totals.last_grant -= 1 / self.bounds.per_second
+
     def put_back(self, ticket: Ticket, aside: int = 0) -> None:
         """Free a ticket's permit, and queue it in its former place unless it is set `aside`."""
         self.remove(ticket)

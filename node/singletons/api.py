@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import functools
+import math
 import zlib
 from collections.abc import Callable
 from dataclasses import dataclass, fields, replace
@@ -54,6 +55,7 @@ if TYPE_CHECKING:
     from node.singletons.leases import SingletonLeases
 
 MOVE_RESEND_S = 0.5
+MOVE_KEPT_S = 5.0  # of a move's timeout, or half of it, which jobs leave for the hand-over
 
 M = TypeVar("M")
 Args = TypeVarTuple("Args")
@@ -358,8 +360,9 @@ class Singletons:
         """Move the instance to the member at `host:port`, and return the new host's address.
 
         Without `to`, the oldest other candidate takes it. Any member that knows the singleton may
-        call this. The instance drains its mailbox while new messages are buffered, and it does not
-        move back by itself.
+        call this. Running jobs first get their `drain_s`, as far as `timeout_s` allows. The
+        instance then drains its mailbox while new messages are buffered, and it does not move back
+        by itself.
 
         Raises:
             LookupError: The target is not eligible, or did not take over.
@@ -381,9 +384,10 @@ class Singletons:
                 why = f"it has no host now: {machine.explain(self._runtime.gate.clock())}"
             raise LookupError(f"{type_name} was not moved; {who}{why}")
         target = able[to] if to is not None else next(iter(able.values()))
+        drain_s = math.inf if timeout_s is None else max(timeout_s / 2, timeout_s - MOVE_KEPT_S)
         try:
             async with asyncio.timeout(timeout_s):
-                await self._request_until_moved(machine, target)
+                await self._request_until_moved(machine, target, drain_s)
         except TimeoutError:
             explain = machine.explain(self._runtime.gate.clock())
             raise TimeoutError(
@@ -391,7 +395,9 @@ class Singletons:
             ) from None
         return target.address
 
-    async def _request_until_moved(self, machine: SingletonMachine, target: NodeId) -> None:
+    async def _request_until_moved(
+        self, machine: SingletonMachine, target: NodeId, drain_s: float
+    ) -> None:
         """Repeat the request, which is not acknowledged, until the host has acted on it. It is not
         repeated after that, because each failed attempt leaves seconds without an instance.
         """
@@ -421,7 +427,7 @@ class Singletons:
         try:
             while not moved.done():
                 if machine.host is not None and not was_tried:
-                    self._feed(MoveRequested(name, target))
+                    self._feed(MoveRequested(name, target, drain_s))
                 await asyncio.wait([moved], timeout=MOVE_RESEND_S)
                 check(machine.host)
         finally:

@@ -38,7 +38,7 @@ ASKING_LANE, HOLDING_LANE = "asks for a permit", "holds a permit"
 
 
 @message("tenure.job.needs-permit", read_only=True)
-class NeedsPermit(Ask[bool]):
+class NeedsPermit(Ask[bool | None]):
     """Asks whether a step still needs its permit or place, and wakes it if that `is_granted`.
 
     With `unless_blocked`, a step that waits for another permit or for a job also replies False.
@@ -46,6 +46,9 @@ class NeedsPermit(Ask[bool]):
 
     While the permit `is_fresh`, a job that fails before its step replies True. A faulty release
     would otherwise pass one permit through the whole queue at once, and fail every job in it.
+
+    A step that is held back replies None if the issuer `may_defer`: it needs its place, but no
+    permit until it asks again. Release 0.8 cannot read that reply, and gets False.
     """
 
     row_key: bytes
@@ -53,6 +56,7 @@ class NeedsPermit(Ask[bool]):
     is_granted: bool
     unless_blocked: bool = False
     is_fresh: bool = False
+    may_defer: bool = False
 
 
 class Issuer(Protocol):
@@ -146,6 +150,11 @@ class Permit:
             self._task.cancel()
         return not self._task.done()
 
+    @property
+    def is_awaited(self) -> bool:
+        """Whether the step's function has yet to be called."""
+        return self._step.is_queued
+
     def wake(self) -> None:
         """Make the waiting step ask its issuer again."""
         self._is_woken = True
@@ -163,7 +172,7 @@ class Permit:
         """Have the issuer check a failed step's permit now, unless a retry will use it."""
         work = self._job.work
         question = NeedsPermit(self._job.key, self._wait, is_granted=not self._step.is_queued)
-        if not work.cell.closed and not _is_needed(work, question):
+        if not work.cell.closed and (not _is_needed(work, question) or _is_idle(work, question)):
             self._issuer.leave(self._job.key, self._wait, is_done=False)
 
     async def _await_permit(self) -> None:
@@ -177,10 +186,14 @@ class Permit:
                 attempt.waits.enclose(step.label)
                 await attempt.waits.pause(Waiting(self._wait, False, since, None), ask_at)
                 continue
+            await attempt.ending.hold_new_step()
             self._enter_lane(HOLDING_LANE if since and not ask_at else ASKING_LANE)
             with attempt.waits.asking():
-                if await self._ask(since or self._runtime.wall_clock()):
-                    break
+                is_granted = await self._ask(since or self._runtime.wall_clock())
+            if is_granted and not attempt.ending.has_begun:
+                break
+            if is_granted:
+                self._issuer.leave(job.key, self._wait, is_done=False)
             if not attempt.is_current:  # nothing would wake it
                 await cancel_caller()
         if attempt.is_superseded:
@@ -233,6 +246,8 @@ def _is_needed(work: PendingWork, question: NeedsPermit) -> bool:
     if job is None or not job.IS_ACTIVE or job.status.phase is Phase.PARKED or job.log.get(label):
         return False
     attempt, now = job.attempt, work.now()
+    if attempt is not None and attempt.ending.has_raised:  # the backoff is not known yet
+        return True
     if attempt is not None and not (attempt.has_ended or attempt.is_catching_up):
         is_on_its_way = attempt.order.asked.get(label, True) and now < job.started_at + RETURN_S
         return label in attempt.order.storing or (is_on_its_way and not attempt.waits.is_resting)
@@ -245,6 +260,22 @@ def _is_needed(work: PendingWork, question: NeedsPermit) -> bool:
         return job.log.has_steps_within(label) or (is_queued and not question.is_granted)
     may_be_unlisted = len(waiting) == LISTED_MAX and label in job.log.outer_steps
     return is_queued or may_be_unlisted or any(label in steps_around(w.step) for w in waiting)
+
+
+def _is_idle(work: PendingWork, question: NeedsPermit) -> bool:
+    """Return whether a permit would stay unused, because its step is held back and has no begun
+    work to protect."""
+    job = cast("JobEntry | None", work.get(question.row_key, None))
+    if job is None or not question.is_granted or not job.is_held_back:
+        return False
+    permit = work.persistence.permits.get((question.row_key, question.wait))
+    if permit is not None and permit.is_in_use() and not permit.is_awaited:
+        return False
+    if permit is None and job.attempt is not None and job.attempt.ending.has_raised:
+        return False  # a failed step keeps its permit until its retry
+    label = next(steps_around(question.wait))
+    queued = (next(steps_around(each)) for each in job.log.waits(QUEUED))
+    return not (label in job.log.outer_steps or any(label in steps_around(each) for each in queued))
 
 
 def _fails_before_its_steps(job: JobEntry) -> bool:
@@ -267,7 +298,7 @@ def _is_blocked(job: JobEntry, label: str) -> bool:
 def serve_needs_permit(work: PendingWork, question: NeedsPermit, asker: Asker) -> None:
     """Answer an issuer. A step that gets its permit or loses its place has to ask again."""
 
-    def answer(job: JobEntry | None, transaction: Transaction) -> bool:
+    def answer(job: JobEntry | None, transaction: Transaction) -> bool | None:
         is_needed = _is_needed(work, question)
         if job is not None and question.unless_blocked:
             return is_needed and not _is_blocked(job, next(steps_around(question.wait)))
@@ -277,6 +308,8 @@ def serve_needs_permit(work: PendingWork, question: NeedsPermit, asker: Asker) -
                 job.rest.rouse(transaction)
             if permit := work.persistence.permits.get((job.key, question.wait)):
                 permit.wake()
+        if is_needed and _is_idle(work, question):
+            return None if question.may_defer else False
         return is_needed
 
     serve_with_log(work, question.row_key, asker, answer)

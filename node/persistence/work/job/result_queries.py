@@ -83,6 +83,10 @@ class ResultWaiters:
             return ""
         return f"the job {awaited[0].label!r} is parked: {awaited[0].status.error}"
 
+    def callers_of(self, name: bytes) -> list[Asker]:
+        """Return the callers that await the key `name`."""
+        return [asker for _, asker in self._waiting.get(name, ())]
+
     def add(self, query: Any, asker: Asker) -> None:
         """Answer a query now, or once its key has no job left."""
         name = query.key.encode("utf-8", "surrogatepass")

@@ -115,12 +115,21 @@ async def _run_method(job: JobEntry, method: Any, request: object, attempt: Atte
             raise
         elif cell.authority is None or cell.authority.is_open:
             attempt.outcome = None, error
+            if _may_be_retried(job, error):
+                await attempt.ending.finish_steps()
     finally:
         attempt.decide(Fate.SUPERSEDED)
         attempt.has_ended = True
         attempt.waits.end()
+        attempt.ending.release_steps()
         if not needs_thread:
             end()
+
+
+def _may_be_retried(job: JobEntry, error: BaseException) -> bool:
+    """Return whether a retry or `jobs.resume` can follow, which would repeat an unstored step."""
+    is_final = job.has_bug or isinstance(sole_refusal(error), DomainError)
+    return isinstance(error, Exception) and not is_final
 
 
 def _note_return(job: JobEntry, attempt: Attempt, result: object) -> None:
@@ -173,7 +182,9 @@ def renew_time_limit(job: JobEntry, attempt: Attempt) -> None:
 
 def _time_out(job: JobEntry, attempt: Attempt, timeout_s: float) -> None:
     """Fail an attempt with `TimeoutError` at once, because it may ignore its cancellation."""
-    if job.pipe is not None and not job.pipe.is_done and attempt.outcome is None:
+    if attempt.ending.has_raised:  # the job's own error stays the reported one
+        attempt.ending.stop_waiting()
+    elif job.pipe is not None and not job.pipe.is_done and attempt.outcome is None:
         text = f"the attempt took more than timeout_s={timeout_s:g}"
         attempt.outcome = None, TimeoutError(text)
         attempt.is_aborted = True

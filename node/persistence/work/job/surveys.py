@@ -1,4 +1,4 @@
-"""What a leave, a restart and a backlog need to know about an actor's jobs."""
+"""What a rebalance, a restart and a backlog need to know about an actor's jobs."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def waiting_jobs(work: PendingWork) -> set[RowKind]:
 
 
 def longest_drain_s(work: PendingWork) -> float:
-    """Return how long a leave should wait for the actor's running jobs."""
+    """Return the longest `drain_s` of the actor's running jobs."""
     jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
     return max((each.drain_s for each in jobs if each.has_record), default=0.0)
 

@@ -129,6 +129,12 @@ class WatcherEntry(WorkItem):
             self.work.write({self.key: None})
 
 
+def is_watched(work: PendingWork, name: bytes) -> bool:
+    """Return whether a `run.result` step awaits the key `name`."""
+    rows = work.rows(WatcherEntry.PREFIX).values()
+    return any(payloads.first_part(each.data, b"") == name for each in rows)
+
+
 def notify(work: PendingWork, transaction: Transaction, name: bytes, kept: Receipt | None) -> None:
     """Make the watchers of a key due, in a transaction that `commit` is applying.
 

@@ -1,0 +1,176 @@
+"""A job that raises beside running steps lets those finish before its retry."""
+
+import asyncio
+import itertools
+import math
+
+import pytest
+
+from node import DomainError, Limit
+from tests.scenarios.persistence.drains.shop import Shop
+
+
+def beside(sibling):
+    async def body(shop, run, actor, key):
+        await asyncio.gather(sibling(shop, run, actor), run.step("bad", shop.service, "bad", 1, 1))
+
+    return body
+
+
+def failure_s(shop, within_s=60):
+    """Run the job until it has failed with its own error, and return how long that took."""
+    shop.begin("x")
+    began_at = shop.now
+    shop.run_until(lambda: shop.ends, within_s=within_s)
+    assert shop.ends["x"].error.type_name == "ConnectionError"
+    assert "bad" in str(shop.ends["x"].error)
+    return shop.now - began_at
+
+
+def mail(takes_s, fails=False):
+    return lambda shop, run, actor: run.step("mail", shop.service, "mail", takes_s, fails)
+
+
+async def nested(shop, run, actor):
+    async def outer():
+        await run.step("inner", shop.service, "inner", 2)
+        await run.commit(actor.add.message())
+        await actor.context.entities(shop.entity)["1"].add()
+        await shop.service("mail", 1)
+
+    await run.step("outer", outer)
+
+
+async def limited(shop, run, actor):
+    await run.limited(Limit("drained-mails", running=1)).step("mail", shop.service, "mail", 3)
+
+
+async def after_a_wait(shop, run, actor):
+    async def outer():
+        await run.sleep("pause", 0.1)
+        await shop.service("mail", 3)
+
+    await run.step("outer", outer)
+
+
+@pytest.mark.parametrize("sibling", [mail(3), nested, limited, after_a_wait])
+def test_a_running_step_is_stored_and_the_job_keeps_its_attempts(sibling, caplog):
+    with Shop(beside(sibling)) as shop:
+        failure_s(shop)
+        assert (shop.calls["mail"], shop.calls["bad"], shop.repeated) == (1, 3, ["bad"])
+        assert "will run again" not in caplog.text
+
+
+def test_a_later_failure_does_not_replace_the_error_and_is_retried():
+    with Shop(beside(mail(2, fails=True))) as shop:
+        failure_s(shop)
+        assert shop.calls == {"mail": 3, "bad": 3}
+
+
+def test_nothing_else_begins_after_the_failure():
+    async def siblings(shop, run, actor):
+        async def later(effect):
+            await asyncio.sleep(2)
+            await effect()
+
+        async def after_a_step():
+            await run.step("short", asyncio.sleep, 2)
+            await shop.service("outside", 0)
+
+        async def outer():
+            inner = later(lambda: run.step("inner", shop.service, "inner", 0))
+            await asyncio.gather(inner, return_exceptions=True)
+            shop.calls["went on"] += not run.is_cancelled
+
+        await asyncio.gather(
+            mail(3)(shop, run, actor),
+            later(lambda: run.step("new", shop.service, "new", 0)),
+            later(lambda: run.commit(actor.add.message())),
+            later(actor.context.singleton(shop.single).add.options(key="late")),
+            after_a_step(),
+            run.step("outer", outer),
+        )
+
+    with Shop(beside(siblings), attempts=1) as shop:
+        assert 2.5 < failure_s(shop) < 3.5
+        assert +shop.calls == {"mail": 1, "bad": 1}
+        assert shop.run(shop.chief.add(), node="web") == 1
+
+
+def test_waits_delay_nothing():
+    async def waits(shop, run, actor):
+        gate = run.limited(Limit("drained-gate", running=1))
+        await asyncio.gather(
+            run.wait("never", lambda: actor.state),
+            gate.step("outer", lambda: run.sleep("inner", 60)),
+            gate.step("queued", lambda: run.sleep("inner", 60)),
+            asyncio.sleep(60),
+        )
+
+    with Shop(beside(waits), attempts=1) as shop:
+        assert failure_s(shop) < 1.5
+
+
+def test_a_step_that_outlasts_drain_s_is_reported_once(caplog):
+    with Shop(beside(mail(30)), drain_s=2, attempts=2) as shop:
+        assert 6 < failure_s(shop) < 7.5
+        [warning] = [each for each in caplog.messages if "will run again" in each]
+        assert "drain_s" in warning
+        assert "return_exceptions=True" in warning
+
+
+def test_timeout_s_still_ends_the_attempt():
+    with Shop(beside(mail(30)), drain_s=60, timeout_s=2, attempts=1) as shop:
+        assert failure_s(shop) < 2.5
+
+
+def test_an_endless_step_does_not_keep_the_job_from_ending(monkeypatch):
+    monkeypatch.setattr("node.persistence.work.job.ending.ENDLESS_S", 3)
+    with Shop(beside(mail(1e6)), drain_s=math.inf, attempts=1) as shop:
+        assert failure_s(shop) < 4.5
+
+
+def test_the_steps_of_a_heartbeat_give_no_attempt_back():
+    async def beat(shop, run, actor):
+        for number in itertools.islice(itertools.count(), 100):
+            await run.step(f"beat/{number}", asyncio.sleep, 2)
+
+    with Shop(beside(beat)) as shop:
+        failure_s(shop)
+        assert shop.calls["bad"] == 3
+
+
+@pytest.mark.parametrize("is_refused", [True, False], ids=["refusal", "cancellation"])
+def test_a_final_end_does_not_wait(is_refused):
+    async def body(shop, run, actor, key):
+        try:
+            await beside(mail(30))(shop, run, actor, key)
+        except ConnectionError as error:
+            raise DomainError("no") if is_refused else error from None
+
+    with Shop(body, drain_s=60) as shop:
+        shop.begin("x")
+        shop.run_for(s=2)
+        shop.run(shop.chief.cancel("x"), node="web")
+        shop.run_for(s=0.5)
+        assert shop.ends["x"].outcome == ("failed" if is_refused else "cancelled")
+
+
+def test_a_begun_step_keeps_its_permit_while_its_siblings_finish():
+    limit = Limit("drained-staging", running=1)
+
+    async def body(shop, run, actor, key):
+        async def on_staging():
+            await run.step("install", shop.service, f"install {key}", 0.1)
+            await run.step("test", shop.service, f"test {key}", 1, not shop.calls["test x"])
+
+        staging = run.limited(limit).step("staging", on_staging)
+        await asyncio.gather(staging, run.step("build", asyncio.sleep, 4))
+
+    with Shop(body) as shop:
+        shop.begin("x")
+        shop.run_for(s=0.5)
+        shop.begin("y")
+        shop.run_until(lambda: len(shop.ends) == 2)
+        assert shop.calls["test x"] == 2
+        assert shop.began_at["test x"] < shop.began_at["install y"]
