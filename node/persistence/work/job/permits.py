@@ -190,6 +190,8 @@ class Permit:
             self._enter_lane(HOLDING_LANE if since and not ask_at else ASKING_LANE)
             with attempt.waits.asking():
                 is_granted = await self._ask(since or self._runtime.wall_clock())
+                if is_granted and attempt.timers.has_expiries:  # one may be cancelling this step
+                    await attempt.order.hold(step.label)
             if is_granted and not attempt.ending.has_begun:
                 break
             if is_granted:
@@ -199,6 +201,8 @@ class Permit:
         if attempt.is_superseded:
             await cancel_caller()
         attempt.order.begun[step.label] = False  # it is no longer a wait
+        attempt.waits.end_wait(step.label)
+        attempt.timers.permits.granted(step.label)
         self._enter_lane(HOLDING_LANE)
         step.is_queued = False
         step.began_at = job.work.now()
