@@ -70,6 +70,7 @@ def test_a_permit_that_arrives_with_the_timeout_leads_to_one_provider():
                 await run.limited(scene.limit).step("call", call, patience)
         except TimeoutError:
             await run.step("fallback", scene.service, f"fallback {task.name}")
+        await run.step("log", str)
         if run.attempt == 1:
             raise ConnectionError
 
