@@ -86,13 +86,18 @@ class Ending:
         self.has_raised = True
         self._steps_ended = runtime.loop.create_future()
         delay_s = drain_s if drain_s < inf else ENDLESS_S
-        timer = runtime.loop.call_later(delay_s, self.stop_waiting, context=runtime.context.copy())
+        timer = runtime.loop.call_later(delay_s, self._give_up, context=runtime.context.copy())
         try:
             await self._steps_ended
         finally:
             timer.cancel()
-        if unfinished := [each.label for each in attempt.running.values() if each.is_working]:
-            attempt.warnings.outlasted(unfinished[0])
+
+    def _give_up(self) -> None:
+        attempt = self._owner()
+        steps = () if attempt is None else attempt.running.values()
+        if step := next((each for each in steps if each.is_working), None):
+            step.attempt.warnings.outlasted(step.label)
+        self.stop_waiting()
 
     def stop_waiting(self) -> None:
         """Make `finish_steps` return."""

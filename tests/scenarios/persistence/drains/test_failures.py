@@ -37,6 +37,7 @@ async def nested(shop, run, actor):
         await run.commit(actor.add.message())
         await actor.context.entities(shop.entity)["1"].add()
         await shop.service("mail", 1)
+        await run.step("second", shop.service, "second", 1)
 
     await run.step("outer", outer)
 
@@ -70,7 +71,7 @@ def test_a_later_failure_does_not_replace_the_error_and_is_retried():
 def test_nothing_else_begins_after_the_failure():
     async def siblings(shop, run, actor):
         async def later(effect):
-            await asyncio.sleep(2)
+            await asyncio.sleep(2.7)
             await effect()
 
         async def after_a_step():
@@ -91,7 +92,7 @@ def test_nothing_else_begins_after_the_failure():
             run.step("outer", outer),
         )
 
-    with Shop(beside(siblings), attempts=1) as shop:
+    with Shop(beside(siblings), attempts=1, drain_s=2.5) as shop:
         assert 2.5 < failure_s(shop) < 3.5
         assert +shop.calls == {"mail": 1, "bad": 1}
         assert shop.run(shop.chief.add(), node="web") == 1
@@ -119,9 +120,10 @@ def test_a_step_that_outlasts_drain_s_is_reported_once(caplog):
         assert "return_exceptions=True" in warning
 
 
-def test_timeout_s_still_ends_the_attempt():
+def test_timeout_s_still_ends_the_attempt(caplog):
     with Shop(beside(mail(30)), drain_s=60, timeout_s=2, attempts=1) as shop:
         assert failure_s(shop) < 2.5
+        assert "drain_s" not in caplog.text
 
 
 def test_an_endless_step_does_not_keep_the_job_from_ending(monkeypatch):

@@ -28,6 +28,15 @@ async def nested(shop, run, actor, key):
     await run.step("outer", steps(4, 3), shop, run, actor, key)
 
 
+async def short_outer_steps(shop, run, actor, key):
+    async def outer(name):
+        await shop.service(name, 1)
+        await steps(3, 1)(shop, run, actor, name)
+
+    for number in range(3):
+        await run.step(f"outer {number}", outer, f"{key}.{number}")
+
+
 async def fan_out(shop, run, actor, key):
     """A step that is held must neither time out nor count as done."""
     room = asyncio.Semaphore(2)
@@ -44,7 +53,7 @@ async def limited(shop, run, actor, key):
     await steps(3, 2, Limit("drained-pool", running=4))(shop, run, actor, key)
 
 
-BODIES = slow_after_first([steps(4, 3), without_steps, nested, fan_out, limited])
+BODIES = slow_after_first([steps(4, 3), without_steps, nested, short_outer_steps, fan_out, limited])
 
 
 @leave_or_move
@@ -128,6 +137,38 @@ def test_a_move_that_is_called_off_releases_the_jobs():
         shop["b"].call(moved.cancel)
         shop.finish(2)
         assert (shop.hosts("x"), shop.hosts("y"), shop.repeated) == ("a", "a", [])
+
+
+def test_a_move_that_is_called_off_releases_a_held_step():
+    async def body(shop, run, actor, key):
+        await asyncio.gather(steps(2, 11)(shop, run, actor, key), run.step("l", asyncio.sleep, 19))
+
+    with Shop(body, drain_s=10) as shop:
+        shop.add_member()
+        shop.begin("x")
+        moved = shop.begin_move()
+        shop.run_for(s=12)
+        assert list(shop.calls) == ["x/0"]
+        shop["b"].call(moved.cancel)
+        shop.finish(1, within_s=20)
+        assert shop.hosts("x") == "a"
+
+
+def test_a_move_during_a_leave_cancels_no_job_that_the_leave_would_admit():
+    async def body(shop, run, actor, key):
+        await shop.service(key, 25 if "long" in key else 3)
+
+    with Shop(body, drain_s=30, shutdown_timeout_s=80) as shop:
+        shop.add_member()
+        for each in IDS:
+            shop.begin(f"long {each}", on=each)
+        shop.begin("x")
+        shop.begin_leave()
+        shop.begin_move()
+        shop.run_for(s=2)
+        shop.begin("y")
+        shop.run(shop.chief.work.result("y"), node="web")
+        assert not shop.repeated
 
 
 def test_a_rebalance_towards_a_lost_member_releases_the_jobs():
