@@ -314,6 +314,9 @@ def test_a_caller_does_not_wait_behind_the_background_work_of_its_entity(what):
 @pytest.mark.core
 def test_calls_of_due_work_stay_in_the_background_on_other_members():
     with cluster(3) as world:
+        # A rebalance would wait for the burst's steps, and leave most of them on one member.
+        sharding = world.system("a").cluster.sharding
+        world.run_until(lambda: all(len(each["here"]) == 4 for each in sharding.state()))
         nights, tabs = (world.web.entities(each) for each in (Night, Tab))
         world.run(bulk(lambda n: tabs[str(n)].total(), 50), node="web")
         world.run(bulk(lambda n: nights[str(n)].total(), 50), node="web")
