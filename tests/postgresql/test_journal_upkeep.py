@@ -41,6 +41,9 @@ CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql SET search_path FROM C
 END $$;
 CREATE TRIGGER refuse AFTER DELETE ON tenure_journal_{table} REFERENCING OLD TABLE AS gone
     EXECUTE FUNCTION refuse()"""
+# A commit waits for the transaction that has changed the marks of its stream.
+SETTLED_PER_TRANSACTION = """
+SELECT count(*) FROM tenure_journal_marks WHERE NOT is_pending GROUP BY xmin::text"""
 
 
 @pytest.fixture
@@ -179,3 +182,27 @@ async def test_neither_a_restart_nor_a_day_makes_a_write_sweep_all_streams(conne
     await write(journal, await claim(journal), erases=True)
     sql("UPDATE tenure_journal_sweeps SET at_us = 0")
     assert await journal.compact(100) >= 400
+
+
+@pytest.mark.core
+async def test_a_compaction_locks_few_streams_at_once_and_still_reaches_its_limit(connect, sql):
+    journal = connect()
+    heads = await claim_all(journal, names(400))
+    await journal.append([commit(head, b"x", b"y", superseded=1) for head in heads])
+    for limit, settled in ((1200, 120), (10_000, 400)):
+        await journal.compact(limit)
+        per_transaction = [int(each) for each in sql(SETTLED_PER_TRANSACTION)]
+        assert sum(per_transaction) == settled
+        assert max(per_transaction) <= 50
+
+
+@pytest.mark.core
+async def test_a_compaction_deletes_erased_events_up_to_its_limit(connect, count):
+    journal = connect()
+    await write(journal, await claim(journal), *[b"x"] * 4000)
+    await write(journal, await claim(journal), erases=True)
+    (hidden,) = count("events")
+    assert await journal.compact(1700) >= 1700
+    assert count("events") == [hidden - 1700]
+    await journal.compact()
+    assert count("events marks") == [0, 0]
