@@ -6,6 +6,9 @@ until the server has no connection left for anyone.
 
 Behind a pooler, the client does not know its process id. So each statement carries a comment that
 identifies the client, which `pg_stat_activity` shows.
+
+pgpool-II can take a terminated process for a failed server, and then detaches the primary from all
+its clients. Behind it, only the wait for a standby is cancelled, and pgpool-II cleans up the rest.
 """
 
 from __future__ import annotations
@@ -25,6 +28,8 @@ _FIND = f"SELECT min(format('process %s, %s', pid, coalesce(wait_event, 'running
 # no client is listening, and a repeat of the request waits again.
 _END = f"""SELECT count(pg_terminate_backend(pid)) {_LEFT}
     AND wait_event IN ('SyncRep', 'ClientRead', 'ClientWrite')"""
+_FIND_BEHIND_PGPOOL = f"{_FIND} AND wait_event_type IS DISTINCT FROM 'Client'"
+_END_BEHIND_PGPOOL = f"SELECT count(pg_cancel_backend(pid)) {_LEFT} AND wait_event = 'SyncRep'"
 
 
 class Leftovers:
@@ -42,16 +47,27 @@ class Leftovers:
         """Return whether a process on `host` may be left."""
         return host in self._pids
 
-    async def end(self, host: int, execute: Callable[..., Awaitable[Any]]) -> str | None:
+    async def end(
+        self,
+        host: int,
+        execute: Callable[..., Awaitable[Any]],
+        is_pgpool: Callable[[], Awaitable[bool]],
+    ) -> str | None:
         """End the process that was recorded for `host`. Returns its description if it still runs.
 
         `execute` takes a query and its arguments, and returns None if the role may not run it.
         """
-        arguments, left = (self.comment, self._pids[host]), None
+        arguments = (self.comment, self._pids[host])
+        find, end = _FIND, _END
+        left: str | None = await execute(find, *arguments)
+        if left is not None and await is_pgpool():
+            find, end = _FIND_BEHIND_PGPOOL, _END_BEHIND_PGPOOL
         for _ in range(CHECKS_MAX):
-            if (left := await execute(_FIND, *arguments)) is None:
-                del self._pids[host]
+            if left is None:
                 break
-            await execute(_END, *arguments)
+            await execute(end, *arguments)
             await asyncio.sleep(CHECK_PAUSE_S)
+            left = await execute(find, *arguments)
+        if left is None:
+            del self._pids[host]
         return left

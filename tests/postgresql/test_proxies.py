@@ -131,6 +131,8 @@ async def test_an_abandoned_request_is_ended_on_the_primary(server, url, connect
         repeat = append()
         await until(lambda: not first & waiting())
     assert await repeat == [DONE]
+    # pgpool-II would take a terminated process for a failed server, if it saw the error in time.
+    assert "terminating connection" not in (server.folder / "data/log").read_text()
 
 
 @contextlib.contextmanager

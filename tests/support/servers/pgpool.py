@@ -43,6 +43,7 @@ class Pgpool:
             "sr_check_period": 0,
             "num_init_children": 24,
             "enable_shared_relcache": "off",
+            "failover_on_backend_shutdown": "on",  # as in every release before 4.3
             "load_balance_mode": "on",
             # Without these, a write, a volatile function or any comment would select the primary.
             "disable_load_balance_on_write": "off",
