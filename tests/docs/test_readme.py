@@ -25,6 +25,13 @@ def test_every_use_is_covered():
     assert markers(PAGE, "sh") == ["", "install", "launch", "embed", "measure"]
 
 
+def test_no_command_has_a_comment():
+    """An interactive zsh takes a comment for arguments, or for a command."""
+    scripts = re.findall(r"(?s)```sh\n(.*?)```", page(PAGE))
+    assert scripts
+    assert [script for script in scripts if "#" in script] == []
+
+
 @pytest.mark.parametrize(("marker", "module"), [("actor", "tally"), ("service", "service")])
 def test_the_commands_run_the_code_that_is_shown(marker, module):
     assert page(f"examples/{module}.py").partition("\n\n")[2] == block(PAGE, marker)
@@ -34,7 +41,8 @@ def test_the_commands_run_the_code_that_is_shown(marker, module):
 def test_three_members_keep_the_count_through_a_kill(tmp_path):
     commands = block(PAGE, "launch")
     output = paste(on_free_ports(commands), tmp_path)
-    assert re.findall(r"(?m)^\d+$", output) == re.findall(r"# prints (\d+)", commands) == [*"123"]
+    assert re.findall(r"(?m)^\d+$", output) == [*"123"]
+    assert "The votes print 1, 2 and 3" in page(PAGE)
     assert len(re.findall(r"(?m)^127\.0\.0\.1:\d+ ", output)) == 3, output
 
 
