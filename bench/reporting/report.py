@@ -18,7 +18,12 @@ from contextlib import contextmanager
 from dataclasses import KW_ONLY, asdict, dataclass, field, replace
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from rich.console import Console
+
+TABLE_COLUMNS = 140  # the width that a table with notes needs
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -181,7 +186,10 @@ def draw(title: str, rows: Sequence[Row], *, with_p95: bool = True) -> None:
     from rich.text import Text
 
     console = Console()
-    console = console if console.is_terminal else Console(width=140)
+    console = console if console.is_terminal else Console(width=TABLE_COLUMNS)
+    if console.width < TABLE_COLUMNS:
+        _draw_by_note(console, title, rows)
+        return
     table = Table(title=title, title_justify="left", title_style="bold")
     columns = ("median", "min", "p95", "max") if with_p95 else ("median", "min", "max")
     for heading in ("metric", "n", *columns, "target", "", "note"):
@@ -189,17 +197,38 @@ def draw(title: str, rows: Sequence[Row], *, with_p95: bool = True) -> None:
         table.add_column(
             heading, justify="left" if is_text else "right", no_wrap=heading == "metric"
         )
-    verdict = {True: Text("met", "green"), False: Text("missed", "bold red"), None: Text("")}
     for one in rows:
-        table.add_row(
-            one.metric,
-            f"{one.n}/{one.expected}",
-            *(shown(getattr(one, name), one.unit) for name in columns),
-            target_of(one),
-            verdict[one.met],
-            Text(one.error, "bold red") if one.error else Text(one.note),
-        )
+        note = Text(one.error, "bold red") if one.error else Text(one.note)
+        table.add_row(*_cells(one, columns), note)
     console.print(table)
+
+
+def _draw_by_note(console: Console, title: str, rows: Sequence[Row]) -> None:
+    """Fit a narrow terminal: each note heads a table of its own, which has no p95."""
+    from rich.table import Table
+    from rich.text import Text
+
+    console.print(Text(title, "bold"))
+    columns = ("median", "min", "max")
+    for note in dict.fromkeys(one.note for one in rows):
+        group = [one for one in rows if one.note == note]
+        table = Table(box=None, padding=(0, 0, 0, 1))
+        is_short = all(len(one.metric) <= console.width // 3 for one in group)
+        table.add_column("metric", no_wrap=is_short, overflow="fold")
+        for heading in ("n", *columns, "target", ""):
+            table.add_column(heading, justify="right", no_wrap=heading != "target", overflow="fold")
+        for one in group:
+            table.add_row(*_cells(one, columns))
+        console.print(Text(f"\n{note}"), table)
+        for error in dict.fromkeys(one.error for one in group if one.error):
+            console.print(Text(error, "bold red"))
+    console.print()
+
+
+def _cells(row: Row, columns: Sequence[str]) -> list[str]:
+    verdict = {True: "[green]met", False: "[bold red]missed", None: ""}[row.met]
+    values = (shown(getattr(row, name), row.unit) for name in columns)
+    return [row.metric, f"{row.n}/{row.expected}", *values, target_of(row), verdict]
 
 
 @contextmanager

@@ -83,3 +83,19 @@ def test_exit_code_reflects_missing_samples_and_guards_but_not_targets(
     assert command.main() == code
     assert json.loads(path.read_text())["settings"]["quick"] is True
     assert "x" in capsys.readouterr().out
+
+
+def test_a_table_fits_80_columns(capsys, monkeypatch) -> None:
+    for name, value in {"COLUMNS": "80", "FORCE_COLOR": "1", "TERM": "dumb"}.items():
+        monkeypatch.setenv(name, value)
+    note = "store-cut-host at level lease+guard; ttl 15 s"
+    metric = Metric("authoritative_overlap_s", "s", note, 0.0, is_guard=True)
+    samples = Samples()
+    for _ in range(20):
+        samples.expect(metric.name)
+        samples.add(metric.name, 0.01234)
+    report.draw("bench failover", samples.rows([metric]))
+    output = capsys.readouterr().out
+    assert max(map(len, output.splitlines())) <= 80
+    assert output.count("0.01234 s") == 3
+    assert all(text in output for text in (note, metric.name, "20/20", "(guard)", "missed"))
