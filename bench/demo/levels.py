@@ -137,13 +137,13 @@ def _start(stack: ExitStack, directory: Path) -> list[Level]:
     return levels
 
 
-def _inject_fault(level: Level, *, cuts: bool) -> Callable[[], None]:
+def _inject_fault(level: Level, *, cuts: bool) -> Callable[[], object]:
     """Inject the fault and return the function that ends it."""
     cluster = level.cluster
     life = cluster.life_of(cluster.acting() or cluster.settle())
     if not cuts:
         level.fault_s = cluster.signal(life, signal.SIGSTOP)
-        return lambda: life.process.send_signal(signal.SIGCONT)
+        return lambda: cluster.signal(life, signal.SIGCONT)
     links = links_between([life.host], [host for host in cluster.hosts if host != life.host])
     level.fault_s = cluster.cut(links)
     return lambda: cluster.heal(links)

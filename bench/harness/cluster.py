@@ -227,6 +227,8 @@ class Cluster(ProcessGroup):
 
     def signal(self, life: Life, number: signal.Signals) -> float:
         """Send a signal and return the time just before it. Only SIGTERM goes to a supervisor."""
+        if number is signal.SIGCONT:
+            self.steps.resumed(self.network.addresses[life.host], boottime_s())
         if number is signal.SIGTERM or not life.is_guarded:
             return life.member.signal(number)
         life.member.was_stopped |= number is signal.SIGKILL

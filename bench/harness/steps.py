@@ -86,6 +86,7 @@ class StepsFile:
         self.instances: dict[str, Instance] = {}
         self.handled: list[Handled] = []
         self._tail = Tail(path)
+        self._resumed_at_s: dict[str, float] = {}  # by node, until its first line after a pause
 
     def read(self) -> None:
         for line in self._tail.read():
@@ -97,12 +98,19 @@ class StepsFile:
         if name not in self.instances:
             self.instances[name] = Instance(name, node, subject)
         instance = self.instances[name]
+        follows_pause = at_s >= self._resumed_at_s.get(node, math.inf)
+        if follows_pause:
+            del self._resumed_at_s[node]
         if kind == DONE:
             instance.done.append(at_s)
         elif kind == STOP:
             instance.ended_at_s = at_s
         else:
-            instance.steps.append(at_s)
+            lacks_authority = held_s != "-" and float(held_s) <= 0
+            if follows_pause and lacks_authority:
+                instance.done.append(at_s)
+            else:
+                instance.steps.append(at_s)
             if held_s != "-" and float(held_s) > 0:
                 held = instance.held
                 begin = held.pop()[0] if held and at_s <= held[-1][1] else at_s
@@ -125,6 +133,15 @@ class StepsFile:
         for one in self.acting(-math.inf):
             if one.node == node:
                 one.ended_at_s = min(one.ended_at_s, max(at_s, one.steps[-1]))
+
+    def resumed(self, node: str, at_s: float) -> None:
+        """Note that a paused node continued at `at_s`. Call this before the next `read`.
+
+        A pause can begin between the gate's check and the step's line. Such a step had begun in
+        time, so it counts as an overrun. Only the node's first line can be of this kind, whereas
+        an open gate admits every timer that has become due.
+        """
+        self._resumed_at_s[node] = at_s
 
     def acting(self, since_s: float) -> list[Instance]:
         """Return the instances that started a step from `since_s` on, newest first."""

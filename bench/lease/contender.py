@@ -59,8 +59,9 @@ async def main(url: str, name: str, owner: str, ttl_s: float, file: Path) -> Non
 async def handle(keeper: LeaseKeeper, file: Path) -> None:
     with file.open("w") as handled:
         while True:
+            at_s = boot_time_s()  # A pause after the check must not make the message look late.
             if keeper.check_alive():
-                handled.write(f"{boot_time_s()}\n")
+                handled.write(f"{at_s}\n")
                 handled.flush()
             await asyncio.sleep(MESSAGE_EVERY_S)
 

@@ -116,3 +116,24 @@ def test_authority_overlap_includes_a_paused_instance(
     lines = [line.replace(" ", " n1 s a ", 1) for line in older] + ["2.0 n2 s b start inf"]
     steps = parsed(f"{line} - -" for line in lines)
     assert steps.authoritative_overlap_s(0.0, 9.0) == pytest.approx(overlap_s)
+
+
+@pytest.mark.parametrize(
+    ("late", "overlap_s", "overrun_s"),
+    [
+        (["9.0 tick 0"], 0.0, 7.0),
+        (["9.0 tick 0", "9.5 child 0"], 7.5, 7.0),
+        (["9.0 done 0", "9.5 tick 0"], 7.5, 7.0),
+        (["9.0 tick 0.5"], 7.0, 0.0),
+        (["7.0 tick 0"], 5.0, 0.0),
+    ],
+)
+def test_only_the_step_that_a_pause_interrupted_is_an_overrun(
+    parsed, tmp_path, late, overlap_s, overrun_s
+) -> None:
+    steps = parsed(["1.0 n1 s a start 0.5 - -", "2.0 n2 s b start 1 - -"])
+    steps.resumed("n1", 8.0)
+    with (tmp_path / "steps").open("a") as file:
+        file.writelines(f"{line.replace(' ', ' n1 s a ', 1)} - -\n" for line in late)
+    steps.read()
+    assert (steps.overlap_s(), steps.overrun_s(0.0)) == (overlap_s, overrun_s)
