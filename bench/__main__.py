@@ -21,6 +21,7 @@ from bench.messaging import command as messaging
 from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
+from bench.persistence import table_import
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing, write_cost
 from bench.persistence.growth import command as growth
@@ -53,6 +54,7 @@ BENCHMARKS = {
     "sizing": (sizing, "CPU time, storage and WAL per call, memory per entity, and connections"),
     "write-cost": (write_cost, "bytecodes and rows per write, against their budget"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),
+    "table-import": (table_import, "the manual's import of a table, its clean-up and its export"),
     "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
     "limits": (limits, "limited steps: use of permits, commits, CPU, and speed beside DBOS"),

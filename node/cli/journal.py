@@ -1,4 +1,4 @@
-"""`tenure journal`: inspect, adopt, copy, back up or restore a journal, or erase a stream.
+"""`tenure journal`: inspect, adopt, copy, back up or restore a journal, or erase a stream or type.
 
 Every output line is one JSON object in ASCII, so stored text cannot control the terminal.
 """
@@ -14,6 +14,7 @@ import json
 import random
 from collections.abc import Mapping, Sequence
 
+from node.cli.erase_type import add_erase_arguments, erase_type
 from node.cli.journal_access import check_type, exit_code_of, journal_settings, journal_url, missing
 from node.cli.parser import JOURNAL, JOURNAL_TEXT
 from node.cli.usage import Parser
@@ -48,6 +49,8 @@ _shape = functools.lru_cache(maxsize=1024)(Shape)
 def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     """Run a subcommand and return its exit code. argparse may raise `SystemExit`."""
     arguments = _parser().parse_args(argv)
+    if arguments.run is erase_type:
+        return exit_code_of(lambda: erase_type(arguments, environ))
     if arguments.run is _copy:
         return exit_code_of(lambda: asyncio.run(_copy(arguments)))
     if arguments.run in (_backup, _restore):
@@ -90,7 +93,11 @@ def _parser() -> argparse.ArgumentParser:
     command.add_argument("--after", metavar="SEQ", type=_number, help="start after it")
     command = add("entries", _entries, "print the durable map of one stream")
     command.add_argument("stream", metavar="STREAM", help=stream)
-    command = add("read", _read, "print the events of all streams of a type")
+    text = (
+        "print a type's events or states in their stored forms, without migrations or maps; "
+        "to export entities, host them with table="
+    )
+    command = add("read", _read, text)
     command.add_argument("type", metavar="TYPE", help="the singleton or sharded type")
     command.add_argument(
         "--after", metavar="POSITION", type=_number, default=0, help="start after it"
@@ -108,6 +115,8 @@ def _parser() -> argparse.ArgumentParser:
     command = add("erase", _erase, "delete a stream's data")
     command.add_argument("stream", metavar="STREAM", help=stream)
     command.add_argument("--yes", action="store_true", help="confirm; this cannot be undone")
+    text = "have a running member delete the data and work of a type that is no longer hosted"
+    add_erase_arguments(add("erase-type", erase_type, text))
     command = add("adopt", _adopt, "give the journal to the deployment with these settings")
     command.add_argument("--lease", metavar="URL", help="its lease store; also TENURE_LEASE")
     command.add_argument("--store", metavar="URL", help="its store; also TENURE_STORE")
@@ -379,9 +388,15 @@ async def _head(journal: Journal, settings: Settings, stream: str) -> Head:
     except ValueError:
         raise ValueError(f"invalid stream {stream!r:.80}: expected TYPE or TYPE/ID") from None
     head = await journal.head(Name(settings.cluster_name, type_name, entity_id.encode()))
-    if head is None:
-        raise missing(journal, f"stream {stream!r}", settings.cluster_name)
-    return head
+    if head is not None:
+        return head
+    error = missing(journal, f"stream {stream!r}", settings.cluster_name)
+    if not entity_id and await journal.streams(settings.cluster_name, type_name, limit=1):
+        raise JournalNotFoundError(
+            f"{error}. It is a type of entities, so pass {type_name}/ID; only `erase-type` "
+            f"erases a whole type"
+        )
+    raise error
 
 
 def _names(name: Name) -> dict[str, object]:

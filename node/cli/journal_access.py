@@ -20,6 +20,7 @@ from node.journal.errors import (
     JournalWentBackError,
 )
 from node.journal.store import Journal
+from node.journal.urls import journal_from_url
 from node.settings.loader import load_values
 from node.settings.model import Settings, settings_from
 
@@ -69,6 +70,17 @@ def journal_url(arguments: argparse.Namespace, environ: Mapping[str, str]) -> st
     flags, config = _sources(arguments, environ)
     url = load_values(flags, environ, config).get("journal")
     return url if isinstance(url, str) else journal_settings(arguments, environ).journal
+
+
+def named_target(arguments: argparse.Namespace, environ: Mapping[str, str]) -> dict[str, str]:
+    """Return the `journal`'s location and the `cluster`, each only if the settings name it."""
+    flags, config = _sources(arguments, environ)
+    values = load_values(flags, environ, config)
+    named = {"cluster": values["cluster_name"]} if "cluster_name" in values else {}
+    if values.keys() & {"journal", "store"}:
+        url = journal_settings(arguments, environ).journal
+        named["journal"] = journal_from_url(url, read_only=True).location
+    return named
 
 
 def _sources(

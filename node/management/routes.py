@@ -287,6 +287,13 @@ class Routes:
         self._require_token(request)
         return json_answer(await _inspected(states.migrate(self._state_desk, request)))
 
+    async def _erase_type(self, request: Request) -> Answer:
+        from node.management.retiring.route import erase_type
+
+        self._require_token(request)
+        step = erase_type(self._system, self._monitoring()[1], request)
+        return json_answer(await _inspected(step))
+
 
 ROUTES: dict[str, tuple[str, Handler]] = {
     "/": ("GET", Routes._page),
@@ -331,6 +338,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     states.SET_PATH: ("POST", Routes._set_state),
     states.REPAIR_PATH: ("POST", Routes._repair),
     "/migrate": ("POST", Routes._migrate),
+    "/erase-type": ("POST", Routes._erase_type),
 }
 
 

@@ -65,7 +65,7 @@ class UnhostedWork:
             self._client.runtime.count("journal: unhosted types")
             logger.warning(
                 "stored work is overdue because no member hosts its type; host the type under this "
-                "name again, or erase its streams",
+                "name again, or erase it with `tenure journal erase-type`",
                 extra={"type": type_name, "actors": count},
             )
         self.counts[type_name] = count

@@ -1,0 +1,123 @@
+"""Run the manual's import as written: three members with the production settings, and fsync.
+
+Each row becomes an entity with one map entry, and `table=` follows. An entity's first write leaves
+nothing to clean up, so each is then written again at the import's concurrency, and the clean-up's
+backlog is sampled each second. Finally the entities are exported, and their money is checked.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import tempfile
+import time
+from concurrent.futures import ThreadPoolExecutor, wait
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from bench.harness import flags
+from bench.harness.databases import open_store
+from bench.harness.processes import Members
+from bench.reporting import report
+from bench.reporting.pages import Page
+from bench.reporting.report import Metric
+
+if TYPE_CHECKING:
+    from tests.docs.import_site import ImportSite
+
+PAGE = Page("table-import.md", "Importing a table", " ".join((__doc__ or "").split()))
+SETTLE_MAX_S = 120
+METRICS = (
+    Metric("import_s", "s", "the whole script"),
+    Metric("rows_per_s", "1/s", ""),
+    Metric("import_backlog", "", "the most entities that awaited the clean-up"),
+    Metric("rewrite_s", "s", "a second write to each entity"),
+    Metric("rewrite_backlog", "", "the most entities that awaited the clean-up"),
+    Metric("cleaned_during_rewrite", "", "entities"),
+    Metric("cleaned_after_s", "s", "from the last write; a member cleans up every 30 to 90 s"),
+    Metric("left_over", "", "entities that still awaited the clean-up"),
+    Metric("export_s", "s", "to JSON Lines"),
+    Metric("wrong_wallets", "", "missing from the export, or with other money"),
+)
+_REWRITE = """psql -c "UPDATE old_wallets SET imported = false" -c "VACUUM ANALYZE old_wallets"
+sed 's/adopt(row."owner".,/book("again",/' import_wallets.py > rewrite.py
+"""
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--rows", type=int, default=100_000)
+    flags.add_outputs(parser, results=True)
+
+
+def run(arguments: argparse.Namespace) -> int:
+    from tests.docs import import_site, pages
+
+    with (
+        tempfile.TemporaryDirectory() as directory,
+        open_store("postgresql", Path(directory)) as store,
+        Members(Path(directory)) as group,
+    ):
+        assert store.server is not None
+        site = import_site.ImportSite(group, store.server, arguments.rows)
+        site.deploy(pages.block(import_site.PAGE, "app"), 3)
+        found = _write(site, pages.block(import_site.PAGE, "run-import"), arguments.rows)
+        found |= _export(site, arguments.rows)
+    flaws = [name for name in ("left_over", "wrong_wallets") if found[name]]
+    rows = [metric.row([found[metric.name]], 1, flaws) for metric in METRICS]
+    title = f"{arguments.rows:,} rows"
+    report.draw(f"bench table-import: {title}", rows, with_p95=False)
+    if arguments.results is not None:
+        command = f"python -m bench table-import --rows {arguments.rows}"
+        PAGE.write(arguments.results, title, command, rows)
+    return report.publish(arguments.json, "table-import", {"rows": arguments.rows}, rows)
+
+
+def _write(site: ImportSite, script: str, count: int) -> dict[str, float]:
+    found: dict[str, float] = {}
+    found["import_s"], found["import_backlog"] = _watch(site, script)
+    found["rows_per_s"] = count / found["import_s"]
+    print(f"imported {count:,} rows in {found['import_s']:.1f} s", flush=True)
+    site.run(_REWRITE)
+    found["rewrite_s"], found["rewrite_backlog"] = _watch(site, "python rewrite.py")
+    ended_at = time.monotonic()
+    found["cleaned_during_rewrite"] = count - _backlog(site)
+    while _backlog(site) and time.monotonic() < ended_at + SETTLE_MAX_S:
+        time.sleep(1)
+    return found | {"cleaned_after_s": time.monotonic() - ended_at, "left_over": _backlog(site)}
+
+
+def _watch(site: ImportSite, script: str) -> tuple[float, float]:
+    """Return the duration of a script, and the largest backlog meanwhile."""
+    began_at = time.monotonic()
+    peak = 0
+    with ThreadPoolExecutor(1) as pool:
+        running = pool.submit(site.run, script)
+        while not wait([running], timeout=1).done:
+            peak = max(peak, _backlog(site))
+        running.result()
+    return time.monotonic() - began_at, peak
+
+
+def _backlog(site: ImportSite) -> int:
+    (count,) = site.sql(
+        "SELECT count(*) FROM tenure.tenure_journal_marks WHERE is_pending AND stream NOT IN "
+        "(SELECT id FROM tenure.tenure_journal_streams WHERE entity_id NOT LIKE 'w%')"
+    )
+    return int(count)
+
+
+def _export(site: ImportSite, count: int) -> dict[str, float]:
+    began_at = time.monotonic()
+    while (quiet_s := time.monotonic() - began_at) < SETTLE_MAX_S:
+        status = json.loads(site.follow("export-status"))
+        if status["has_caught_up"] and status["lag_s"] < quiet_s:
+            break
+    export_s = -time.monotonic()
+    site.follow("export-json")
+    export_s += time.monotonic()
+    wallets = map(json.loads, (site.directory / "wallets.jsonl").read_text().splitlines())
+    right = sum(
+        each["state"]["cents"] == sum(each["map"].values()) == 200 * int(each["id"][1:])
+        for each in wallets
+    )
+    return {"export_s": export_s, "wrong_wallets": count - right}
