@@ -36,6 +36,7 @@ from node.journal.store import (
     WorkScan,
 )
 from node.limits.bounds import TYPE_NAME as LIMITS
+from node.management.checklist.causes import Causes
 from node.management.checklist.id_blocks import AFTER_ALL_IDS, IdBlocks
 from node.management.checklist.rollback import StoredClasses, check_rollback
 from node.management.checklist.rules import Finding
@@ -57,8 +58,6 @@ from node.serialization.messages import READ_ONLY, message_class
 from node.singletons.declaration import SingletonType
 
 STREAMS_PER_READ = 32
-LISTED_MAX = 3
-PROBLEM_MAX = 400
 WORK_S_MIN = 30.0
 """Stored work gets this long even in a shorter trial."""
 
@@ -115,7 +114,7 @@ async def check_stored_data(
     for trial in trials:
         await trial.try_samples()
     finding = tally.finding(len(trials), _coverage(trials))
-    if tally.failed:
+    if tally.failed.count:
         return Findings(finding)
     unread = {e.classes.type_name for e in trials if not (e.has_read_streams or e.classes.events)}
     untried = sorted(tally.unknown | unread)
@@ -234,18 +233,12 @@ async def _take_turns(parts: Iterable[Steps], duration_s: float) -> bool:
 class _Tally:
     def __init__(self) -> None:
         self.tried = Counter[str]()
-        self.failed = 0
+        self.failed = Causes()
         self.foreign = 0
-        self.problems: list[str] = []
         self.unhosted: set[StoredType] = set()
         self.unknown: set[str] = set()
         self.ignored: set[str] = set()
         self.gaps: set[str] = set()
-
-    def fail(self, what: str, why: object) -> None:
-        self.failed += 1
-        if len(self.problems) < LISTED_MAX:
-            self.problems.append(f"{what}: {why!s:.{PROBLEM_MAX}}")
 
     def finding(self, types: int, coverage: str) -> Finding:
         parts = [f"{count} {what}" for what, count in sorted(self.tried.items()) if count]
@@ -259,10 +252,10 @@ class _Tally:
 
     def _failures(self, amounts: str) -> list[str]:
         found = []
-        if self.problems:
+        if self.failed.count:
             found.append(
-                f"tried {amounts}, and this code cannot read {self.failed} of them: "
-                f"{'; '.join(self.problems)}. Keep or restore the stored classes and methods, or "
+                f"tried {amounts}, and this code cannot read {self.failed.count} of them: "
+                f"{self.failed.describe()}. Keep or restore the stored classes and methods, or "
                 f"add upgrades="
             )
         if unhosted := sorted(self.unhosted):
@@ -377,6 +370,9 @@ class _Trial:
                 if value[2][0] not in self._kinds[source]:
                     self._read("samples", source, *value)
 
+    def _fail(self, what: str, why: object) -> None:
+        self._tally.failed.add(self._type.name, what, str(why))
+
     def _is_own(self, entity_id: bytes | str) -> bool:
         return bool(entity_id) == self._type.is_sharded
 
@@ -397,7 +393,7 @@ class _Trial:
             source.read(event)
         except Exception as error:  # noqa: BLE001 - a class may run its own code
             place = source.describe(self._name(entity_id), number, event[0])
-            self._tally.fail(place, _text(error))
+            self._fail(place, _text(error))
 
     async def _states(self, heads: list[Head]) -> Steps:
         form = known_form(self._actor)
@@ -408,7 +404,7 @@ class _Trial:
             self._tally.tried["states"] += page["versions"].total()
             self.classes.events |= states.surveyed_kinds
             for entity_id, why in page["failed"].items():
-                self._tally.fail(str(self._name(entity_id.encode())), why)
+                self._fail(str(self._name(entity_id.encode())), why)
             if page["next"] is None:
                 return
             heads = [head for head in heads if head.name.entity_id > page["next"].encode()]
@@ -457,7 +453,7 @@ class _Trial:
                     "snapshots", self._events, entity_id, 0, retention.as_event(page.snapshot)
                 )
             except MessageError as error:
-                self._tally.fail(f"the snapshot of {head.name}", error)
+                self._fail(f"the snapshot of {head.name}", error)
         for seq, event in enumerate(page.events, page.seq - len(page.events) + 1):
             self._read("events", self._events, entity_id, seq, event)
 
@@ -466,7 +462,7 @@ class _Trial:
         found = []
         for span, page in zip(spans, await self._journal.load(spans) if spans else (), strict=True):
             if isinstance(page, JournalDamagedError):
-                self._tally.fail(str(span.head.name), page)
+                self._fail(str(span.head.name), page)
             elif page is not None:
                 found.append((span, page))
         return found
@@ -480,7 +476,7 @@ class _Trial:
             async for what, why in values:
                 self._tally.tried[f"{what}s"] += 1
                 if why:
-                    self._tally.fail(f"a {what} of {span.head.name}", why)
+                    self._fail(f"a {what} of {span.head.name}", why)
                 yield
         yield
 
@@ -511,7 +507,7 @@ class _Trial:
         elif not why and is_pending and recipient and recipient in self._code.classes:
             self._review_delivery(found["kind"], type(found["message"]), recipient)
         if why:
-            self._tally.fail(f"{found['kind']} {found['key']!r} of {head.name}", why)
+            self._fail(f"{found['kind']} {found['key']!r} of {head.name}", why)
 
     def _review_delivery(self, kind: str, message: type, recipient: StoredType) -> None:
         """Only running it shows whether a query changes anything, or a behaviour takes it."""

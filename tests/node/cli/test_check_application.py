@@ -1,6 +1,7 @@
 """`tenure check` imports new code, and tries it on what the old code has stored."""
 
 import asyncio
+import re
 import shutil
 import subprocess
 import sys
@@ -197,6 +198,15 @@ def test_code_that_cannot_read_a_stored_value_fails(old, new, text, run):
     application, data = run(changed(old, new))
     assert application["status"] == "ok"
     assert shows(data, "failed", text), data
+
+
+@pytest.mark.core
+def test_each_cause_is_shown_once_with_its_count(run):
+    code = changed('"shop.paid"', '"shop.settled"').replace("total: int = 0", "total: str = ''")
+    for method in ("expire", "ship", "bill", "mail"):
+        code = code.replace(f"def {method}(", f"def {method}_now(")
+    explain = run(code.replace("item: str", "item: int"))[1]["explain"]
+    assert re.findall(r"\((\d+) times?\)", explain) == ["1500", *["40"] * 5, "1"], explain
 
 
 def test_a_migration_that_fits_every_state_passes(run):
