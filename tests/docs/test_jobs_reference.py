@@ -8,15 +8,17 @@ from itertools import pairwise
 
 import pytest
 
-from node import DomainError, Jobs, Outbox, Run
+from node import ActorSystem, Client, DomainError, Entity, Jobs, Outbox, Run, command, job
 from node.testkit import World
 from tests.docs.pages import load, markers, page
 from tests.scenarios.persistence.limits.scene import Scene, named
 from tests.scenarios.persistence.waits.rig import desks
+from tests.support.waiting import PATIENCE_S
 
 PAGE = "docs/jobs-reference.md"
 EXAMPLES = (
-    "export attempts blocking quotes fallback resume result queue until child crawl two-rates"
+    "export attempts blocking quotes fallback resume result queue other-cluster until child crawl "
+    "two-rates"
 )
 
 
@@ -219,3 +221,42 @@ def test_the_guide_and_the_reference_show_every_member():
     for owner, cls in (("jobs", Jobs), ("outbox", Outbox), ("run", Run)):
         shown = re.findall(rf"\b{owner}\.(\w+)", text)
         assert [name for name in dir(cls) if name[0] != "_" and name not in shown] == []
+
+
+@pytest.mark.slow
+@pytest.mark.core
+async def test_a_step_calls_another_cluster_once_although_it_is_repeated(example):
+    has_arrived, may_reply, is_done = asyncio.Event(), asyncio.Event(), asyncio.Event()
+
+    class Account(Entity[int], name="other-cluster.account"):
+        @command
+        async def deposit(self, cents: int) -> int:
+            has_arrived.set()
+            await may_reply.wait()
+            self.state += cents
+            return self.state
+
+    class Refund(Entity[int], name="other-cluster.refund"):
+        @command
+        def begin(self) -> None:
+            self.pay.start("pay")
+
+        @job
+        async def pay(self, run: Run) -> None:
+            first = asyncio.create_task(example.credit(run, client, "ann", 5))
+            await has_arrived.wait()
+            first.cancel()
+            await asyncio.wait([first])
+            may_reply.set()
+            await example.credit(run, client, "ann", 5)
+            is_done.set()
+
+    example.Account = Account
+    options = {"port": 0, "found": True, "journal": "memory:"}
+    async with ActorSystem(cluster_name="bank", **options) as bank, ActorSystem(**options) as shop:
+        deposit = bank.host(Account)["ann"].deposit.options(timeout_s=PATIENCE_S)
+        await bank.cluster.up(timeout_s=PATIENCE_S)
+        async with Client(seeds=[bank.cluster.self_id.address], cluster_name="bank") as client:
+            await shop.host(Refund)["one"].begin.options(timeout_s=PATIENCE_S)()
+            await asyncio.wait_for(is_done.wait(), PATIENCE_S)
+        assert await deposit(0) == 5

@@ -498,7 +498,8 @@ def _stable_path(work: PendingWork, recipient: ActorRef[Any]) -> str:
     if router is not None or runtime.router(work.cell.path, 0) or not recipient.is_local:
         raise PersistError(
             f"an outbox cannot send to {recipient.address}, which the sender's next instance "
-            f"might not find; make the recipient an entity or a singleton"
+            f"might not find; make the recipient an entity or a singleton of this cluster, or "
+            f"call another cluster with a Client in a step of a job"
         )
     if "/$" in path:
         raise PersistError(
