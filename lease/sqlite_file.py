@@ -16,6 +16,7 @@ Used by `lease.sqlite` and `node.entity_stores.sqlite`, which create their own t
 from __future__ import annotations
 
 import contextlib
+import logging
 import os
 import sqlite3
 import sys
@@ -30,11 +31,17 @@ from pathlib import Path
 from lease.connections.file_locks import FileLocks, Inode, close_unused
 from lease.connections.paths import exists
 
+log = logging.getLogger(__name__)
+
 _OPEN_RETRY_S = 0.005
 IDLE_CHECK_S = 0.2
 UPSERT_VERSION_MIN = (3, 24)
 LOG_BYTES_KEPT = 16 << 20
 """The size to which the log returns after a long reader or a large transaction has made it grow."""
+MOUNTED_ALONE = (
+    "is mounted as a single file, so its latest commits are in a -wal file that is lost with the "
+    "container: stop gracefully, and mount its directory instead"
+)
 
 # The bytes on which every open WAL connection holds a read lock. They are part of the file format.
 _DATABASE_IN_USE = (0x40000002, 510)
@@ -257,6 +264,9 @@ class SqliteFile:
             raise BlockingIOError("the file was deleted while it was opened")
         self._opened = opened
         self.inode = database
+        if is_mounted_alone(self.path):
+            text = f"an SQLite journal or store {MOUNTED_ALONE}"
+            log.warning(text, extra={"path": str(self.path)})
         if self._executor is not None:
             self._closed = threading.Event()
             arguments = (weakref.ref(self), self._closed)
@@ -318,21 +328,32 @@ def write_ahead(connection: sqlite3.Connection) -> None:
 
 def file_system_of(file: Path) -> str | None:
     """Return the type of the file system that holds or would hold `file`, or None if unknown."""
-    if sys.platform != "linux":
-        return None
-    try:
-        mounts = Path("/proc/self/mountinfo").read_text("utf-8", "surrogateescape")
-    except OSError:
-        return None
     path = Path(os.path.realpath(file))
     best, kind = -1, None
-    for line in mounts.splitlines():
-        before, _, after = line.partition(" - ")
-        point = Path(_unescaped(before.split(" ")[4]))
-        # The last mount on a mount point hides the earlier ones.
-        if path.is_relative_to(point) and len(point.parts) >= best:
-            best, kind = len(point.parts), after.split(" ")[0]
+    for point, its_kind in _mounts().items():
+        if path.is_relative_to(point) and len(point) > best:
+            best, kind = len(point), its_kind
     return kind
+
+
+def is_mounted_alone(file: str | os.PathLike[str]) -> bool:
+    """Return whether `file` is a mount point and its log is not. Only Linux can tell."""
+    real = os.path.realpath(file)
+    mounts = _mounts()
+    return real in mounts and f"{real}-wal" not in mounts
+
+
+def _mounts() -> dict[str, str]:
+    """Return the type of the file system at each mount point."""
+    if sys.platform != "linux":
+        return {}
+    try:
+        table = Path("/proc/self/mountinfo").read_text("utf-8", "surrogateescape")
+    except OSError:
+        return {}
+    lines = (line.partition(" - ") for line in table.splitlines())
+    # The last mount on a mount point hides the earlier ones.
+    return {_unescaped(before.split(" ")[4]): after.split(" ")[0] for before, _, after in lines}
 
 
 def _unescaped(field: str) -> str:

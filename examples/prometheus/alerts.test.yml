@@ -48,6 +48,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'tenure_pauses_total{instance="a"}'
+        values: 0 10x9 30+20x10
+      - series: 'tenure_pauses_total{instance="b"}'
+        values: 0+2x21
+    alert_rule_test:
+      - {alertname: TenureMemberStalling, eval_time: 5m}
+      - alertname: TenureMemberStalling
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a keeps stalling. It lacks CPU, or its code blocks the event loop."
+
+  - interval: 1m
+    input_series:
       - series: 'tenure_singleton_running{job="shop",instance="a",singleton="jobs"}'
         values: 1 1 0x20
       - series: 'tenure_singleton_running{job="shop",instance="b",singleton="jobs"}'

@@ -24,6 +24,13 @@ groups:
         annotations:
           summary: "A member is unreachable and has not been downed. It blocks convergence."
 
+      - alert: TenureMemberStalling
+        expr: rate(tenure_pauses_total[5m]) > 0.1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps stalling. It lacks CPU, or its code blocks the event loop."
+
       - alert: TenureSingletonNotRunning
         expr: sum by (job, singleton) (tenure_singleton_running) == 0
         for: 1m

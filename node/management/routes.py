@@ -105,6 +105,9 @@ class Routes:
     async def _methods(self, request: Request) -> Answer:
         return json_answer((await self._monitoring()[0].read())["busy"])
 
+    async def _problems(self, request: Request) -> Answer:
+        return json_answer(await self._monitoring()[0].problems())
+
     async def _entities(self, request: Request) -> Answer:
         query = parse_query(request, "type", "after", "limit", "failing")
         limit = parse_count("limit", query["limit"], PAGE_DEFAULT, range(1, PAGE_MAX + 1))
@@ -311,6 +314,7 @@ ROUTES: dict[str, tuple[str, Handler]] = {
     "/singletons": ("GET", Routes._singletons),
     "/shards": ("GET", Routes._shards),
     "/methods": ("GET", Routes._methods),
+    "/problems": ("GET", Routes._problems),
     "/entities": ("GET", Routes._entities),
     "/entities/find": ("GET", Routes._find),
     "/entities/inspect": ("GET", Routes._inspect),

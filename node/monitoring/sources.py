@@ -12,6 +12,8 @@ if TYPE_CHECKING:
     from node.cluster.api import Cluster
     from node.control.core import NodeCore
     from node.entities.router import Regions
+    from node.monitoring.stalls import Stalls
+    from node.monitoring.vacancies import Vacancies
     from node.persistence.service import Persistence
     from node.settings.model import Settings
     from node.singletons.leases import SingletonLeases
@@ -30,3 +32,5 @@ class Sources:
     ready: Callable[[], tuple[bool, str]]
     lease_store_problem: Callable[[], str]
     persistence: Callable[[], Persistence | None]  # it does not open the journal
+    stalls: Stalls
+    vacancies: Vacancies

@@ -34,6 +34,8 @@ from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.monitoring.monitor import Monitor
 from node.monitoring.reporter import Reporter
 from node.monitoring.sources import Sources
+from node.monitoring.stalls import Stalls
+from node.monitoring.vacancies import Vacancies
 from node.serialization.messages import report_unsupported
 from node.settings.loader import ignored_variables
 from node.settings.model import Settings, settings_from
@@ -174,6 +176,8 @@ class ActorSystem:
         async def close() -> None:
             if watchdog is not None:
                 watchdog.close()
+            if self.reporter is not None:
+                self.reporter.sources.stalls.close()
             await close_resources(environment, leases, persistence, self._node, before_close)
 
         try:
@@ -187,7 +191,14 @@ class ActorSystem:
                 parts = (node.core, node.cluster, node.singleton_leases, node.regions)
                 problem = partial(health.lease_store_problem, node, leases)
                 sources = Sources(
-                    settings, runtime, *parts, self.ready, problem, lambda: persistence.opened
+                    settings,
+                    runtime,
+                    *parts,
+                    self.ready,
+                    problem,
+                    lambda: persistence.opened,
+                    Stalls(runtime.loop, lambda: node.driver.counters["pauses"]),
+                    Vacancies(runtime.events, node.core, environment.clock),
                 )
                 self.reporter = Reporter(self._monitor, sources)
             self._shutdown = CoordinatedShutdown(

@@ -61,6 +61,7 @@ _HOUSEKEEPING = {
     "node.entities.passivation.Passivation._sweep": Timer.SWEEP,
     "node.feeds.host.markers.": Timer.POLL,
     "node.leases.": Timer.FROZEN,
+    "node.monitoring.stalls.": Timer.FROZEN,
     "node.persistence.commits.cleaning.": Timer.POLL,
     "node.persistence.hosting.database_watch.": Timer.FROZEN,
     "node.persistence.hosting.fitness_watch.": Timer.FROZEN,

@@ -403,6 +403,7 @@ class Served:
 async def served(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Served]:
     """A stand-in without a token file. Like a member of release 0.5, it has no figures."""
     monkeypatch.delitem(ROUTES, "/methods")
+    monkeypatch.delitem(ROUTES, "/problems")
     system = StandInSystem()
     management = await start_management(cast(ActorSystem, system), reserve("127.0.0.1", 0))
     yield Served(system, management.address)
