@@ -55,6 +55,8 @@ async def copy(source_url: str, target_url: str, *, retires: bool = False) -> di
         if identity != report.identity:
             _say(f"warning: the source lacks what has been stored in its earlier copy {location}")
     is_retired = retires and await _retire(source_url, target.location, report.identity)
+    is_refused = is_retired or bool(successors)
+    _say(_next_step(source, is_refused=is_refused))
     return {
         "source": source.location,
         "location": target.location,
@@ -63,7 +65,7 @@ async def copy(source_url: str, target_url: str, *, retires: bool = False) -> di
         "damaged_rows": report.damaged_rows,
         "positions_kept": report.keeps_positions,
         "not_copied": report.left,
-        "source_retired": is_retired or bool(successors),
+        "source_retired": is_refused,
     }
 
 
@@ -150,7 +152,25 @@ def _explain(report: Report) -> None:
     done = (
         "the target was already a complete copy" if report.was_complete else "the copy is complete"
     )
-    _say(f"{done}, and verified: start all members with it as their journal")
+    _say(f"{done}, and verified")
+
+
+def _next_step(source: RowStore, *, is_refused: bool) -> str:
+    start = "start all members with the copy as their journal"
+    if isinstance(source, PostgresRows):
+        # A retired journal's database still serves discovery and leases.
+        return (
+            "to complete a move, close the old database before any member starts, unless your "
+            "leases or read models stay there: a machine that has kept the old URL would start a "
+            f"second cluster (docs/database-copies.md#moving-to-another-database). Then {start}"
+        )
+    if is_refused:
+        return start
+    return (
+        "the source is still open, so a member that has kept the old URL would write to it: to "
+        "complete a move, close the old database by repeating this command on a writable source "
+        f"without --keep-source. Then {start}"
+    )
 
 
 def _say(text: str) -> None:
