@@ -1,11 +1,13 @@
 """The steps for backups, key rotation and debugging do what their pages say."""
 
+import re
+
 import pytest
 
 from node.testkit import World
 from node.transport.client_key import client_text
 from node.transport.cluster_key import ClusterKey, generate_file
-from tests.docs.pages import block, load
+from tests.docs.pages import block, load, page
 from tests.docs.test_state_page import DAY_S, OWED
 from tests.node.journal.support import run_documented
 
@@ -21,6 +23,16 @@ def test_other_pages_repeat_the_backup_commands_that_run_against_postgresql():
     login = block(BACKUPS, "postgresql-login")
     assert block("docs/production.md", "backup") == login + block(BACKUPS, "postgresql-backup")
     assert block("docs/database-copies.md", "postgresql-login") == login
+
+
+@pytest.mark.parametrize(
+    "name", ["production", "kubernetes", "postgresql", "journal-stores", "database-copies"]
+)
+def test_each_url_has_the_schema_that_the_backup_dumps(name):
+    (schema,) = re.findall(r"--(schema=\w+)", block(BACKUPS, "postgresql-backup"))
+    urls = re.findall(r"postgresql://app@\S+", page(f"docs/{name}.md"))
+    assert urls
+    assert [url for url in urls if f"?{schema}" not in url] == []
 
 
 @pytest.mark.parametrize(

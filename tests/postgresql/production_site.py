@@ -65,10 +65,11 @@ class Site:
         names |= {"127.0.0.1:8550": f"{host}:{self._http}"}
         names |= {
             "10.0.0.1": host,
-            "postgresql://app@db.example.com/app?": self._url + ("&" if "?" in self._url else "?"),
             "@db.example.com/": f"@{database.hostname}:{database.port}/",
             "PGHOST=db.example.com": f"PGHOST={database.hostname} PGPORT={database.port}",
         }
+        if database.query:  # Tests that share a server each have their own schema.
+            names["?schema=tenure"] = f"?{database.query}"
         text = re.sub("|".join(map(re.escape, names)), lambda m: names[m[0]], block(page, marker))
         assert not re.search(r"example\.com|10\.0\.0\.", text), "an address is not on loopback"
         return text

@@ -264,18 +264,17 @@ async def test_full_disk_loses_nothing(connect):
 
 @pytest.fixture(scope="module")
 def own_server():
-    """The manual's dump covers the whole database, which other tests must not share."""
+    """The manual's dump names its schema, which other tests must not share."""
     with Postgresql(tcp=True) as started:
         yield started
 
 
-@pytest.mark.parametrize("query", ["", "schema=journal"])
-async def test_documented_backup_and_restore(connect, own_server, tmp_path, query):
+async def test_documented_backup_and_restore(connect, own_server, tmp_path):
     def documented(marker):
         login = {"PGHOST": own_server.host, "PGPORT": str(own_server.port), "PGUSER": "app"}
         run_documented(marker, tmp_path, path=[str(find_programs())], **login)
 
-    url = own_server.url(query)
+    url = own_server.url("schema=tenure")
     journal = connect(url)
     head = await write(journal, await claim(journal), b"read", receipts={b"k": RECEIPT})
     identity, (seen,) = await journal.identity(), await read_all(journal)

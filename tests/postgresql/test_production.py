@@ -126,7 +126,8 @@ async def test_the_last_of_three_members_serves_again_without_an_operator(export
             assert await finish_exports(client) <= {1, 2}
 
 
-@pytest.mark.parametrize("has_own_schema", [pytest.param(False, marks=pytest.mark.core), True])
+@pytest.mark.core
+@pytest.mark.parametrize("has_own_schema", [False, True])
 async def test_the_manuals_restore_brings_back_the_backup_and_keeps_what_it_replaces(
     shell, capsys, monkeypatch, open_store, has_own_schema
 ):
@@ -138,25 +139,25 @@ async def test_the_manuals_restore_brings_back_the_backup_and_keeps_what_it_repl
         await journal.close()
         return events
 
-    def run(marker, flag=""):
-        script = site.shown("postgresql-login", page=BACKUPS) + block(BACKUPS, marker).strip()
-        assert shell(f"{script} {flag}").wait(PATIENCE_S) == 0
+    def run(marker):
+        script = site.shown("postgresql-login", page=BACKUPS) + block(BACKUPS, marker)
+        if not has_own_schema:
+            script = script.replace(quoted(BACKUPS, "--schema="), "")
+        assert shell(script).wait(PATIENCE_S) == 0
 
     monkeypatch.setenv("PATH", str(find_programs()), prepend=os.pathsep)
-    flag = ""
-    set_aside = block(BACKUPS, "postgresql-replace")
+    set_aside = block(BACKUPS, "postgresql-replace-database")
     kept = "\\connect app_replaced\nTABLE newer"
-    schema = "name" if has_own_schema else "public"  # SQL reads the placeholder NAME as that
+    schema = "tenure" if has_own_schema else "public"
     if has_own_schema:
-        flag = quoted(BACKUPS, "--schema=")
-        set_aside = f"\\connect app\n{quoted(BACKUPS, 'ALTER SCHEMA')}"
-        kept = "\\connect app\nTABLE replaced.newer"
+        set_aside = f"\\connect app\n{block(BACKUPS, 'postgresql-replace')}"
+        kept = "\\connect app\nTABLE tenure_replaced.newer"
     with Postgresql(tcp=True) as server:
-        site = Site(shell, server.url("schema=name" if has_own_schema else ""), capsys)
+        site = Site(shell, server.url("" if has_own_schema else "schema=public"), capsys)
         site.save_password()
         store = tomllib.loads(site.shown("settings"))["store"]
         await add(b"saved")
-        run("postgresql-backup", flag)
+        run("postgresql-backup")
         await add(b"lost")
         server.ask(f"\\connect app\nCREATE TABLE {schema}.newer AS SELECT 7")
         server.ask(set_aside)

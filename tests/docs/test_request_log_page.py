@@ -1,0 +1,164 @@
+"""The log and the script of the page bring back what a restore has lost, and nothing else."""
+
+import asyncio
+import contextlib
+import importlib
+import json
+import sys
+from datetime import UTC, datetime
+from pathlib import Path
+
+import httpx
+import pytest
+
+from bench.harness.ports import free_port
+from node import ActorSystem, DomainError, Entity, Run, Settings, command, job, query
+from node.cli import main
+from tests.docs.pages import block, load, type_check
+from tests.support.patience import patient_members
+from tests.support.waiting import until
+
+__all__ = ["patient_members"]
+
+pytestmark = pytest.mark.slow
+
+PAGE, TUTORIAL = "docs/request-log.md", "docs/fastapi.md"
+BANK_IS_DOWN = Path("outage")
+PURSE = "a b?é"
+ROUTES = f"""
+from {__name__} import Purse
+def routes(cluster):
+    return router(cluster, Purse, expose=[Purse.book, Purse.top_up, Purse.cents], user=signed_in)
+"""
+
+
+class Purse(Entity[int], name="logged-purse", shard_count=1):
+    @command
+    def book(self, cents: int, note: str = "") -> int:
+        if self.state + cents < 0:
+            raise DomainError("not enough money")
+        self.state += cents
+        return self.state
+
+    @command
+    def top_up(self, cents: int) -> None:
+        self.collect.start("collect", cents)
+
+    @query
+    def cents(self) -> int:
+        return self.state
+
+    @job
+    async def collect(self, run: Run, cents: int) -> None:
+        await run.step("charge", until, lambda: not BANK_IS_DOWN.exists())
+        await run.step("book", self.context.entities(Purse)[PURSE].book, cents)
+
+
+def web_source(routes=""):
+    """Return the tutorial's `web.py` with the log, and with other `routes` if they are given."""
+    tutorial = "".join(block(TUTORIAL, "web").splitlines(keepends=True)[:-1])
+    if routes:
+        tutorial = tutorial.replace("from carts import Cart\n", "")
+    return tutorial + routes + block(PAGE, "log")
+
+
+@pytest.fixture(autouse=True)
+def _project(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("web.py").write_text(web_source(ROUTES))
+    monkeypatch.syspath_prepend(tmp_path)
+    yield
+    sys.modules.pop("web", None)
+
+
+@contextlib.asynccontextmanager
+async def member(file, monkeypatch):
+    port = free_port()
+    monkeypatch.setenv("TENURE_SEEDS", f"127.0.0.1:{port}")
+    await asyncio.to_thread(Path("cluster.toml").touch)
+    settings = Settings(port=port, found=True, state_dir=f"{file}.state", journal=f"sqlite:{file}")
+    async with ActorSystem(settings) as system:
+        system.host(Purse)
+        await until(lambda: system.ready()[0], "the member is ready")
+        yield system.entities(Purse)[PURSE]
+
+
+def new_web():
+    """Each process of the page has its own client."""
+    sys.modules.pop("web", None)
+    return importlib.import_module("web")
+
+
+@contextlib.asynccontextmanager
+async def browser():
+    async def post(method, cents, key, more=""):
+        headers = {"Content-Type": "application/json", "Idempotency-Key": key}
+        body = f'{{ "cents":{cents}{more} }}'
+        return (await http.post(method, content=body, headers=headers)).status_code
+
+    web = new_web()
+    options = {"base_url": "http://app/logged-purse/a%20b%3Fé", "cookies": {"session": "secret"}}
+    http = httpx.AsyncClient(transport=httpx.ASGITransport(web.app), **options)
+    async with web.client, http:
+        assert (await http.get("cents")).status_code == 200
+        yield post
+
+
+def logged():
+    return Path("requests.jsonl").read_text().splitlines()
+
+
+async def resend(lines, since, **constants):
+    new_web()
+    script = load(PAGE, "resend")
+    vars(script).update(constants)
+    await script.resend(lines, since)
+
+
+@pytest.mark.core
+async def test_each_accepted_request_takes_effect_once(monkeypatch, capsys):
+    since = datetime.now(UTC)
+    async with member("journal.db", monkeypatch) as purse, browser() as post:
+        assert await post("book", 5, "") == 400
+        assert await post("book", -300, "refused") == 409
+        assert await post("book", 1000, "saved", ', "note": "é"') == 200
+        backup = ["journal", "backup", "backup.db", "--journal=sqlite:journal.db"]
+        assert await asyncio.to_thread(main, backup) == 0
+        assert await post("top_up", 500, "lost") == 200
+        await purse.collect.result("collect")
+        assert await post("book", -1400, "after the job") == 200
+    lines = logged()
+    await asyncio.to_thread(BANK_IS_DOWN.touch)
+    async with member("backup.db", monkeypatch) as purse:
+        assert await purse.cents() == 1000
+        sending = asyncio.create_task(resend(lines, since))
+        await until(lambda: "status 409" in capsys.readouterr().err, "a refusal before the job")
+        await asyncio.to_thread(BANK_IS_DOWN.unlink)
+        await sending
+        assert await purse.cents() == 100
+        await resend(lines, since)
+        assert await purse.cents() == 100
+    assert capsys.readouterr().out == ""
+    assert logged() == lines
+
+
+@pytest.mark.core
+async def test_the_script_reports_each_outcome_that_it_cannot_repeat(monkeypatch, capsys):
+    async with member("journal.db", monkeypatch), browser() as post:
+        for key, cents in {"old": 70, "unknown": 30, "other": 5, "stop": -50, "last": 1}.items():
+            assert await post("book", cents, key) == 200
+    entries = [json.loads(line) for line in logged()]
+    entries[1]["status"] = 504
+    since = datetime.fromisoformat(entries[1]["at"])
+    async with member("empty.db", monkeypatch) as purse:
+        with pytest.raises(RuntimeError, match=r"stopped at .*'stop'"):
+            await resend(map(json.dumps, entries), since, TRIES=2)
+        assert await purse.cents() == 5
+    reports = [line.partition(":")[0] for line in capsys.readouterr().out.splitlines()]
+    assert reports == ["unknown outcome, not sent", "different reply 5"]
+
+
+def test_the_examples_are_typed(tmp_path):
+    Path("carts.py").write_text(block(TUTORIAL, "carts"))
+    Path("web.py").write_text(web_source())
+    type_check(tmp_path, block(PAGE, "resend"), block("docs/postgresql.md", "alembic"))

@@ -1,0 +1,41 @@
+"""Continuous archiving and point-in-time recovery of a test server, with the manual's text."""
+
+from tests.docs.pages import block, quoted
+from tests.support.waiting import block_until
+
+PAGE = "docs/journal-stores.md"
+
+
+class Archive:
+    def __init__(self, server):
+        self._server = server
+        self._folder = server.folder / "backup"
+
+    def begin(self):
+        self._server.shell(f"mkdir -p {self._folder}/wal")
+        self._server.ask(self._shown("archive"))
+        self._server.restart()
+        self._server.shell(self._shown("base-backup"))
+
+    def now(self):
+        return self._server.ask("SELECT now()")[0]
+
+    def catch_up(self):
+        """Wait for all commits so far. Only the manual's `archive_timeout` ends their WAL file."""
+        (name,) = self._server.ask("SELECT pg_walfile_name(pg_current_wal_lsn())")
+        block_until((self._folder / f"wal/{name}.gz").exists, "the WAL is archived")
+
+    def recover(self, to):
+        """Follow steps 2 and 3 of "Restoring"."""
+        server = self._server
+        (base,) = self._folder.glob("base-*")
+        server.crash()
+        server.shell(self._shown("recover"), BASE=base, RECOVER_TO=to)
+        server.start()
+        query = quoted(PAGE, "SELECT pg_is_in_recovery")
+        block_until(lambda: server.ask(query) == ["f"], "the recovery ends", pause_min_s=0.1)
+        server.shell(f"grep '{quoted(PAGE, 'last completed')}' $PGDATA/log")
+        server.ask(quoted(PAGE, "ALTER SYSTEM RESET"))
+
+    def _shown(self, marker):
+        return block(PAGE, marker).replace("/backup", str(self._folder))
