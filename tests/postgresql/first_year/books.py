@@ -14,6 +14,16 @@ from tests.support.waiting import PATIENCE_S, block_until
 SHOPS = list("abcdef")
 PAUSE_S = 0.3
 REQUESTS_MAX = 5000
+ROUTES = """
+from app import Shop, Wallet
+def routes(cluster):
+    both = APIRouter()
+    exposed = {Wallet: [Wallet.deposit, Wallet.spend], Shop: [Shop.transfer, Shop.pay_out]}
+    for cls, methods in exposed.items():
+        both.include_router(router(cluster, cls, expose=methods, user=signed_in))
+    return both
+"""
+PARAMETERS = {"transfer": ["to", "cents"], "pay_out": ["purpose", "cents"]}
 
 
 def poll(condition, what):
@@ -23,6 +33,12 @@ def poll(condition, what):
 def call(client, method, name, *arguments, **options):
     entity = client.entities(Wallet if hasattr(Wallet, method) else Shop)[name]
     return getattr(entity, method).options(timeout_s=2 * PATIENCE_S, **options)(*arguments)
+
+
+def post(http, method, name, *arguments, key):
+    path = f"/year-{'wallet' if hasattr(Wallet, method) else 'shop'}/{name}/{method}"
+    body = dict(zip(PARAMETERS.get(method, ["cents"]), arguments, strict=True))
+    return http.post(path, json=body, headers={"Idempotency-Key": key})
 
 
 def read_all(client, query):
@@ -51,6 +67,8 @@ def expected(requests, nights):
         match request:
             case ("deposit", name, cents):
                 balances[name] += cents
+            case ("spend", name, cents):
+                balances[name] -= cents
             case ("transfer", name, to, cents):
                 balances[name] -= cents
                 balances[to] += cents
@@ -70,15 +88,27 @@ class Books:
 
     def __init__(self, client):
         self.client = client
+        # While the web server runs, all requests go through its router.
+        self.http = None
         # The index of a request is its idempotency key.
         self.log = []
-        self._turn = threading.RLock()
+        self.turn = threading.RLock()
         self._rng = random.Random(1)
 
     def send(self, *request):
-        with self._turn:
-            call(self.client, *request, key=str(len(self.log)))
+        with self.turn:
+            if self.http:
+                post(self.http, *request, key=str(len(self.log))).raise_for_status()
+            else:
+                call(self.client, *request, key=str(len(self.log)))
             self.log.append(request)
+
+    def overdraw(self, cents):
+        """Make each wallet refuse a request, which would succeed if it were sent again."""
+        for name in SHOPS:
+            assert post(self.http, "spend", name, cents, key=f"refused {cents}").status_code == 409
+            self.send("deposit", name, 2 * cents)
+            self.send("spend", name, cents)
 
     def send_again(self, first):
         for key, request in enumerate(self.log[first:], first):
@@ -124,7 +154,7 @@ class Books:
 
     def audit(self):
         """Return the discrepancies by kind. They are read once, when no money is under way."""
-        with self._turn:
+        with self.turn:
             nights, balances, payments = self._settled()
             due_balances, due_payments = expected(self.log, nights)
         billed = Counter((name, night) for name in SHOPS for night in nights[name])

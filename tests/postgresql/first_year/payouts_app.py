@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from pathlib import Path
 
-from node import Entity, JobEnded, Run, command, current_key, job, on, query
+from node import DomainError, Entity, JobEnded, Run, command, current_key, job, on, query
 
 FEE = 3
 
@@ -30,6 +30,12 @@ class Wallet(Entity[int], name="year-wallet", shard_count=6, history=timedelta(d
 
     @command
     def withdraw(self, cents: int) -> None:
+        self.state -= cents
+
+    @command
+    def spend(self, cents: int) -> None:
+        if cents > self.state:
+            raise DomainError("not enough money")
         self.state -= cents
 
     @command

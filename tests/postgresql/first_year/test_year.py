@@ -8,16 +8,21 @@ import contextlib
 import json
 import os
 import re
+import signal
 import time
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+import httpx
 import pytest
 
 from node import BlockingClient
 from tests.docs.pages import block, quoted
+from tests.docs.test_request_log_page import web_source
+from tests.postgresql.archive import Archive
 from tests.postgresql.first_year import payouts_app
 from tests.postgresql.first_year.books import (
+    ROUTES,
     SHOPS,
     Books,
     billed_nights,
@@ -41,6 +46,7 @@ pytestmark = [
 
 COPIES = "docs/database-copies.md"
 HISTORY = "docs/history.md"
+REQUESTS = "docs/request-log.md"
 RUNBOOK = "docs/runbook.md"
 DRILL_HOST = "127.0.0.4"
 NEW_PASSWORD = "an0ther $ecret"
@@ -64,8 +70,9 @@ def test_an_applications_first_year(year):
         with year.books.traffic():
             stage()
         year.verify()
-    year.restore()
-    year.verify()
+    for stage in (year.restore, year.recover_to_a_point_in_time):
+        stage()
+        year.verify()
     year.falsify_the_banks_records()
 
 
@@ -83,6 +90,7 @@ def year(own_server, shell, tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("PATH", str(find_programs()), prepend=os.pathsep)
     monkeypatch.delenv("PGCONNECT_TIMEOUT")  # the members have only the manual's settings
     monkeypatch.syspath_prepend(tmp_path)
+    Archive(own_server).begin()
     site = Site(shell, own_server.url(), capsys)
     site.install(payouts_app)
     site.run(site.shown("start").splitlines()[0])
@@ -221,7 +229,7 @@ class Year:
         books = self.books
         self.site.stop(*HOSTS)
         self.pooling.close()
-        self.server.ask(block(BACKUPS, "postgresql-replace"))
+        self.sql(block(BACKUPS, "postgresql-replace"))
         self.run_with_login("postgresql-restore")
         self.pooling.enter_context(self.pooler)
         self.site.start("start-held", BACKUPS)
@@ -233,6 +241,54 @@ class Year:
             self.roll()
             self.run(block(BACKUPS, "end-hold"), TYPE="year-shop")
             books.send_to_all("approve", "bonus")
+
+    def recover_to_a_point_in_time(self):
+        """The base backup is from the year's first day."""
+        books, archive, since = self.books, Archive(self.server), now()
+        with self.web_server():
+            with books.traffic():
+                books.overdraw(10_000_000)
+                Path("bank/outage").touch()
+                books.send_to_all("pay_out", "unfinished at the target", 40)
+            target, kept = archive.now(), list(books.log)
+            Path("bank/outage").unlink()
+            with books.traffic():
+                books.overdraw(100_000_000)
+                books.send_to_all("pay_out", "after the target", 60)
+                self.verify()
+        self.site.stop(*HOSTS)
+        self.pooling.close()
+        archive.catch_up()
+        archive.recover(target)
+        self.pooling.enter_context(self.pooler)
+        self.site.start("start-held", BACKUPS)
+        assert list(books.audit()) == ["wrong balances", "extra payments"]
+        assert read_all(books.client, "cents") == expected(kept, billed_nights(books.client))[0]
+        Path("resend.py").write_text(block(REQUESTS, "resend"))
+        assert self.output_of(f"SINCE={since}\n{block(REQUESTS, 'run')}") == ""
+        self.book_the_lost_nights()
+        with books.traffic():
+            self.roll()
+            self.run(block(BACKUPS, "end-hold"), TYPE="year-shop")
+
+    @contextlib.contextmanager
+    def web_server(self):
+        def is_up():
+            with contextlib.suppress(httpx.ConnectError):
+                return http.get("/docs").is_success
+
+        Path("web.py").write_text(web_source(ROUTES))
+        port = self.site.spare_port
+        server = self.shell(f"exec uvicorn web:app --port {port} --no-access-log")
+        options = {"cookies": {"session": "secret"}, "timeout": PATIENCE_S, "trust_env": False}
+        options["headers"] = {"Connection": "close"}  # uvicorn may close an idle one during a call
+        with httpx.Client(base_url=f"http://127.0.0.1:{port}", **options) as http:
+            poll(is_up, "the web server listens")
+            self.books.http = http
+            yield
+            self.books.http = None
+        server.send_signal(signal.SIGINT)
+        assert server.wait(PATIENCE_S) == 0
 
     def book_the_lost_nights(self):
         damage = self.books.audit()
@@ -257,13 +313,14 @@ class Year:
         """Audit the money and the bank, and check that the cluster and its schedules work."""
 
         def is_table_current():
-            rows = self.server.ask("\\connect app\nSELECT id, state FROM wallets ORDER BY id")
+            rows = self.sql("SELECT id, state FROM tenure.wallets ORDER BY id")
             balances = read_all(self.books.client, "cents")
             return rows == [f"{name}|{cents}" for name, cents in balances.items()]
 
         self.books.pass_a_night()
         assert self.books.audit() == {}
-        poll(is_table_current, "the SQL table has the balances")
+        with self.books.turn:  # On a slow machine, traffic would change a balance during each read.
+            poll(is_table_current, "the SQL table has the balances")
         self.site.settled_host()
         for command in self.site.verifications():
             self.site.run(command)
@@ -282,6 +339,13 @@ class Year:
         words = [placeholders.get(word, word) for word in command.split()]
         config = [] if "--config" in words else ["--config", "cluster.toml"]
         return self.site.run(" ".join(words + config))
+
+    def output_of(self, script):
+        assert self.shell(f"exec > output.txt\n{script}").wait(2 * PATIENCE_S) == 0
+        return Path("output.txt").read_text()
+
+    def sql(self, text):
+        return self.server.ask(f"\\connect app\n{text}")
 
     def login(self):
         return self.site.shown("postgresql-login", page=BACKUPS)
