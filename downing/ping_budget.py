@@ -1,7 +1,7 @@
 """Choose the few peers that a round pings and relays to, in a cluster with hubs.
 
 If every late reply caused another request, a slow cluster would keep itself slow. Peers that do not
-fit into a round take turns instead. Part of `downing.contact`.
+fit into a round take turns instead. Part of `downing.pings`.
 """
 
 from __future__ import annotations
