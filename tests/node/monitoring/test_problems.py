@@ -154,7 +154,7 @@ def test_a_member_that_keeps_stalling_is_reported_but_one_burst_is_not():
         world.pause("b", s=1)  # Its report is late too.
         assert problems(world) == {"stalls": [system.cluster.self_id.address]}
         assert system.ready()[0]
-        assert readiness(world).startswith(f"failed {system.cluster.self_id.address} (9 pauses)")
+        assert readiness(world).startswith(f"warning {system.cluster.self_id.address} (9 pauses)")
         world.run_for(s=60)
         assert readiness(world).startswith("ok")
 
