@@ -123,6 +123,8 @@ class DataLinks:
     def _checked(self, node: NodeId, works: bool | None) -> None:
         state = self._state
         member = state.table.live(node)
+        if works is False and node in state.unheard:
+            return  # a successor with another data port may have answered on the control port
         # A process that shuts down closes its data port first.
         if works is False and member is not None and member.status < Status.LEAVING:
             if node not in self._blocked and len(self._blocked) < RECHECKS_MAX:

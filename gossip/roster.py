@@ -74,6 +74,8 @@ class Roster:
     def _status_moved(self, member: Member, before: Member | None, now: float) -> None:
         state, node = self._state, member.id
         if node == state.self_id:
+            if member.status is Status.UP:
+                self._timers.promoted(node, now)
             return
         if member.status >= Status.LEAVING:
             self.apply_claims(self._corroborator.leaves(node), now)

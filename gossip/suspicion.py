@@ -66,6 +66,7 @@ class Suspicions:
         self._suspects: dict[NodeId, _Suspect] = {}
         self._reminded_at: dict[NodeId, float] = {}
         self._heard_any_at = -math.inf
+        self._paused_s = 0.0  # since then
         self._reported_isolation = False
         self.deadline = math.inf  # may be early
         self.version = 0  # grows when `suspects` or `unresponsive` may have changed
@@ -186,6 +187,7 @@ class Suspicions:
             suspect.asked_from += gap_s
             suspect.deadline += gap_s
         self.deadline += gap_s
+        self._paused_s += gap_s
 
     def expire(
         self,
@@ -306,6 +308,9 @@ class Suspicions:
         # last peer as isolation would postpone its suspicions forever.
         usual_s = SILENT_INTERVALS * self._health.factor * self._state.settings.probe_interval_s
         was_isolated = bool(self._suspects) and silent_s >= usual_s and self.is_isolated(now)
+        # A pause has already extended the earlier suspicions, and means nothing to the later ones.
+        isolated_s = max(0.0, silent_s - self._paused_s)
+        self._paused_s = 0.0
         self._heard_any_at = now
         self._reported_isolation = False
         if not was_isolated or silent_s == math.inf:
@@ -313,7 +318,7 @@ class Suspicions:
         self._state.counters["isolated"] += 1
         low_s = self._min_s()
         for suspect in self._suspects.values():
-            suspect.since += silent_s
+            suspect.since += isolated_s
             suspect.deadline = suspect.asked_at = suspect.asked_from = math.inf
             self._end_by(suspect, max(now, suspect.since) + low_s)
         return True

@@ -110,10 +110,20 @@ class ViewPublisher:
             return "waiting for the leader to acknowledge this view"
         undecided = [node.address for node in blocked_by if node in view.unreachable]
         if undecided:
-            downing = ", is downed" if self._state.settings.downing else ""
+            has_strategy = self._state.settings.downing
+            downing = ", is downed" if has_strategy else ""
+            advice = "" if has_strategy else _removal_advice(undecided)
             return (
                 f"convergence waits for {', '.join(undecided)}, unreachable until it returns, "
-                f"restarts{downing} or is proven to have exited"
+                f"restarts{downing} or is proven to have exited{advice}"
             )
         silent = ", ".join(node.address for node in blocked_by)
         return f"convergence waits for the report of {silent}"
+
+
+def _removal_advice(addresses: list[str]) -> str:
+    others = ", and do the same for the others" if addresses[1:] else ""
+    return (
+        f"; level none removes no lost member: make sure that its process has stopped, then run "
+        f"`tenure down {addresses[0]}`{others}"
+    )

@@ -195,3 +195,57 @@ def test_paused_host_exits_after_the_cluster_was_restarted(strategy):
         world.run_for(s=5)
         assert world["b"].view.cluster_id != cluster_id
         assert "two clusters" in world.check_exits("a", living="b c").reason
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("away", ["e", "d e"])
+def test_paused_members_are_not_ready_once_successors_have_their_peers_addresses(away):
+    """The successors answer dials, drop all frames, and have no reason to contact them."""
+    with Cluster("a b c d e", seeds="a b") as world:
+        world.ready()
+        rest = [name for name in "abcde" if name not in away]
+        for name in away.split():
+            world.send_away(name)
+        world.until_removed(by="a")
+        for name in rest:
+            world.replace(old=name, new="")
+            world.replace(old="", new=name)
+        world.let_a_day_pass(" ".join(rest))
+        world.run_for(s=world.back_at - world.now - 1)
+        world.heal_all()
+        world.run_for(s=1)
+        answers = []
+        for _ in range(60):
+            world.run_for(s=0.25)
+            if world["e"].running:
+                answers.append(world["e"].call(world.system("e").ready))
+        assert world.living == " ".join(rest)
+        assert not any("data port" in why for _, why in answers)
+        # Two such members confirm each other, so they search only after their first suspicion.
+        assert not any(is_ready for is_ready, _ in answers[5 if away == "e" else 16 :])
+        assert any("were replaced while this member was paused" in why for _, why in answers)
+
+
+def test_paused_member_stays_ready_if_its_peers_are_only_silent():
+    with Cluster("a b c d", "none") as world:
+        world.ready()
+        world.pause("d", s=2)
+        world.pause("a b c", s=6)
+        world.run_for(s=2)
+        for _ in range(30):
+            world.run_for(s=0.25)
+            assert world["d"].call(world.system("d").ready)[0]
+            assert not world["d"].view.unreachable
+
+
+def test_pause_of_an_isolated_member_does_not_extend_its_later_suspicions():
+    with Cluster("a b c d", "none") as world:
+        world.ready()
+        world.send_away("d")
+        world.crash("a b c", silent=True)
+        world.run_for(s=AWAY_S)
+        world.run_until(lambda: world["d"].view.suspects)
+        suspects = world["d"].view.suspects
+        suspicions = world.system("d").cluster._core.gossip._prober.suspicions
+        assert suspicions.frame_came(world["d"].loop.time())
+        world.run_until(lambda: suspects <= world["d"].view.unreachable, within_s=35)
