@@ -273,3 +273,40 @@ def test_skipped_time_evicts_no_member():
 def test_settings_that_cannot_work_are_refused(change, named):
     with pytest.raises(SettingsError, match=named):
         Settings(**STORE | change)
+
+
+def test_sole_member_stays_ready_during_an_outage():
+    with Stored(1, "a", DISCOVERED) as world:
+        world.settle()
+        world.cut_store("a")
+        world.run_for(s=20)
+        is_ready, why = world.ready("a")
+        assert is_ready
+        assert "suspended" in why
+        assert not world.acting
+
+
+@pytest.mark.parametrize(("names", "ttl_s"), [("a b", 15), ("a b c", 5)])
+def test_restart_of_all_has_one_founder_although_the_eviction_outlasts_the_ttl(names, ttl_s):
+    timings = {"contact_s": 12, "down_after_s": 15, "lease_ttl_s": ttl_s}
+    with Stored(1, names, DISCOVERED | timings) as world:
+        world.settle()
+        world.crash(names, silent=True)
+        world.start(names)
+        clusters = set()
+        world.every(0.5, lambda: clusters.update(v.cluster_id for v in world.views().values() if v))
+        world.until_takeover(within_s=60)
+        assert len(clusters) == 1
+        world.settle()
+        world.assert_whole(len(names.split()))
+
+
+def test_claim_of_a_founder_that_crashes_while_it_evicts_expires_after_one_ttl():
+    with Stored(1, "a b", DISCOVERED | {"contact_s": 12, "down_after_s": 15}) as world:
+        world.settle()
+        world.crash("a b", silent=True)
+        world.start("a b")
+        world.run_until(lambda: any(world.views().values()))
+        world.run_for(s=10)
+        world.crash([node for node in world.running if node.view], silent=True)
+        world.run_until(lambda: any(world.views().values()), within_s=17)
