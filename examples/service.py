@@ -31,6 +31,7 @@ async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         protection="downing+lease",
         downing="witness-majority",
         lease_ttl_s=5,
+        run_without_store_s=5,  # the TTL, for a quick restart; remove it once you host entities
     )
     async with embed(settings, setup=Scheduler, on_end=terminate_process) as system:
         app.state.scheduler = system.singleton(Scheduler)

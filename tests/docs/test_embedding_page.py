@@ -13,10 +13,11 @@ import httpx
 import pytest
 
 from bench.harness.ports import free_port
-from node import Entity, query
+from node import Entity, Settings, query
 from node.testkit import World
 from tests.docs.pages import block, load, markers
 from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
+from tests.scenarios.days.test_scheduler import RESTART_S, Service
 
 PAGE = "docs/embedding.md"
 
@@ -65,7 +66,7 @@ def is_ready(http):
 
 def test_every_example_is_covered():
     """`test_reference.py` checks the effect of the last one."""
-    assert markers(PAGE, "python") == ["service", "sources", "yields", "tuning"]
+    assert markers(PAGE, "python") == ["service", "testing", "sources", "yields", "tuning"]
 
 
 @pytest.mark.slow
@@ -85,7 +86,29 @@ def test_the_reports_continue_under_a_higher_token(tmp_path):
 
 def test_the_settings_for_several_machines_are_those_of_production():
     production = tomllib.loads(block("docs/production.md", "settings"))
-    assert tomllib.loads(block(PAGE, "production")).items() <= production.items()
+    shown = tomllib.loads(block(PAGE, "production"))
+    assert shown.pop("run_without_store_s") == Settings().lease_ttl_s
+    assert shown.items() <= production.items()
+
+
+@pytest.mark.parametrize("where", [(PAGE, "settings"), ("README.md", "service")])
+def test_a_killed_sole_replica_restarts_within_two_ttls(where):
+    timings = {key: int(value) for key, value in re.findall(r"(\w+_s) ?= ?(\d+)", block(*where))}
+    with Service(1, "a", **timings) as service:
+        service.run_for(s=10)
+        service.kill_all()
+        service.ticks.clear()
+        service.run_until(lambda: service.ticks, within_s=RESTART_S + 2 * timings["lease_ttl_s"])
+
+
+@pytest.mark.slow
+def test_the_shown_test_touches_no_data_of_the_development_server(tmp_path):
+    files = {"service.py": "service", "cluster.toml": "settings", "test_service.py": "testing"}
+    for name, marker in files.items():
+        (tmp_path / name).write_text(block(PAGE, marker))
+    command = [sys.executable, "-B", "-m", "pytest", "-p", "no:cacheprovider", "--basetemp=own"]
+    subprocess.run(command, cwd=tmp_path, check=True, timeout=300)
+    assert {path.name for path in tmp_path.iterdir()} == {*files, "own"}
 
 
 def test_only_merged_settings_read_the_file_and_the_variables(tmp_path, monkeypatch):

@@ -1,0 +1,130 @@
+"""How long each event stops a lone scheduler. The embedding page has the settings and bounds."""
+
+import asyncio
+import contextlib
+import itertools
+import re
+import tomllib
+
+import pytest
+
+from lease import Lease, LeaseLostError, LeaseSettings, LeaseUnavailableError
+from node import Singleton, command
+from tests.docs.pages import section
+from tests.scenarios.days.fleet import Fleet
+
+TICK_S = 0.5
+RESTART_S = 2.0
+TICKS_MAX = 1000
+BARE = "A bare `Lease`"
+REPLICAS = {BARE: "a b", "Two replicas": "a b", "Three or more": "a b c"}
+
+
+class Scheduler(Singleton[int], name="days-scheduler"):
+    def __init__(self, service):
+        self.state = 0
+        self.note_tick = lambda token: service.note_tick(token)  # state checks skip a function
+
+    def pre_start(self) -> None:
+        self.reminders.every("tick", TICK_S, self.tick.message())
+
+    @command(internal=True)
+    def tick(self) -> None:
+        self.note_tick(self.context.authority.token)
+
+
+class Service(Fleet):
+    """Each replica has its own container, so no crash is proven."""
+
+    def __init__(self, seed, names, **settings):
+        absent = " ".join(name for name in "abcdef" if name not in names)
+        super().__init__(seed, lambda system: system.host(Scheduler, self), absent, **settings)
+        self.ticks = []
+        self.tokens = []
+        self.host = None
+
+    def note_tick(self, token):
+        self.ticks.append(self.now)
+        self.tokens.append(token)
+        self.host = self.here().name
+
+    @property
+    def standby(self):
+        return next(node.name for node in self.running if node.name != self.host)
+
+    def kill_all(self):
+        for node in self.running:
+            self.kill_container(node.name)
+            node.host.boot()
+            node.state.save(())
+            self.restart(node, after_s=RESTART_S)
+
+
+class BareService(Service):
+    async def _run_system(self, node):
+        lease = Lease(
+            self._open_store(node, self.settings.lease),
+            LeaseSettings(name="scheduler", owner=node.name, ttl_s=self.settings.lease_ttl_s),
+            clock=node.loop.time,
+            wall_clock=node.environment.wall_clock,
+            nonce=f"{node.name}x{node.starts}",
+        )
+        for _ in range(TICKS_MAX):
+            with contextlib.suppress(LeaseLostError, LeaseUnavailableError):
+                async with lease:
+                    for _ in range(TICKS_MAX):
+                        if lease.check_alive():
+                            self.note_tick(lease.token)
+                        await asyncio.sleep(TICK_S)
+
+    def kill_container(self, name):
+        self.supervisors.pop(name, None)
+        self.crash(name)
+
+
+EVENTS = {
+    "Idle replica lost": lambda service: service.crash(service.standby, silent=True),
+    "Host lost": lambda service: service.crash(service.host, silent=True),
+    "All killed": Service.kill_all,
+    "Database away for 5 s": lambda service: service.lose_database(s=5),
+}
+
+
+def documented():
+    """The table's cells, by row and column."""
+    lines = section("docs/embedding.md", "Choosing the settings").splitlines()
+    head, _, *rows = (line.strip("| ").split(" | ") for line in lines if line.startswith("|"))
+    return {name: dict(zip(head[1:], cells, strict=True)) for name, *cells in rows}
+
+
+def delay_s(row, event, seed):
+    """Return by how much the event delays a tick at most."""
+    settings = tomllib.loads("\n".join(re.findall("`(.+?)`", documented()[row]["Settings"])))
+    if row == BARE:
+        service = BareService(seed, REPLICAS[row], lease_ttl_s=settings["ttl_s"])
+    else:
+        service = Service(seed, REPLICAS[row], **settings)
+    with service:
+        service.run_for(s=10 + service.rng.uniform(0, 5))  # any phase of the lease's renewals
+        del service.ticks[:-1]
+        EVENTS[event](service)
+        service.run_for(s=40 if event == "All killed" else 22)
+        assert service.tokens == sorted(service.tokens)
+        assert not service.exits
+        if row != BARE:
+            service.until_ready()
+        return max(b - a for a, b in itertools.pairwise([*service.ticks, service.now])) - TICK_S
+
+
+def test_each_cell_of_the_table_is_tested():
+    columns = {row: list(cells) for row, cells in documented().items()}
+    assert columns == {row: ["Settings", *EVENTS] for row in REPLICAS}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("event", EVENTS)
+@pytest.mark.parametrize("row", REPLICAS)
+def test_an_event_stops_the_scheduler_for_as_long_as_the_manual_says(row, event, how_many):
+    worst_s = max(delay_s(row, event, seed) for seed in range(how_many(short=1, long=10)))
+    bound_s = int(documented()[row][event].removesuffix(" s"))
+    assert bound_s / 2 <= round(worst_s) <= bound_s
