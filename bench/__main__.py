@@ -22,6 +22,7 @@ from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
 from bench.persistence import table_import
+from bench.persistence.capacity import command as capacity
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing, write_cost
 from bench.persistence.growth import command as growth
@@ -52,6 +53,7 @@ BENCHMARKS = {
     "persistence": (persistence, "persistent actors under faults, and their speed"),
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
     "sizing": (sizing, "CPU time, storage and WAL per call, memory per entity, and connections"),
+    "capacity": (capacity, "a sustained load on a large journal, and a cluster's ceilings"),
     "write-cost": (write_cost, "bytecodes and rows per write, against their budget"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),
     "table-import": (table_import, "the manual's import of a table, its clean-up and its export"),

@@ -109,6 +109,15 @@ def test_sizing_finds_the_resources_of_a_write_and_of_an_entity(tmp_path):
 
 
 @pytest.mark.postgresql
+def test_capacity_measures_a_sustained_load_and_each_ceiling(tmp_path):
+    medians = medians_of(tmp_path, "capacity")
+
+    assert 1000 * medians["wal"] > medians["state"] > 150
+    for rate in ("writes", "small_rows", "large_rows", "limited_steps", "full_writes", "swept"):
+        assert medians[rate] > 0
+
+
+@pytest.mark.postgresql
 @pytest.mark.skipif(sys.version_info[:2] != write_cost.PYTHON, reason="bytecodes differ by version")
 def test_a_write_stays_within_its_budget(tmp_path):
     result, log = tmp_path / "result.json", tmp_path / "log"

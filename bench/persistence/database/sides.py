@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
 import sys
 from contextlib import ExitStack, suppress
@@ -61,7 +62,7 @@ def start(name: str, store: Store, peers: Path, stack: ExitStack) -> Side:
         return Side(child("caller", *command, url), [], server)
     if name in ("sql", "transaction"):
         return Side(child("caller", *python, f"{PACKAGE}.sql", url, name), [], server)
-    cluster_key, client_key = _create_keys(store.directory)
+    cluster_key, client_key = create_keys(store.directory)
     if name == "embedded":
         return Side(child("caller", *python, f"{PACKAGE}.jobs", url, cluster_key), [], server)
     if name.startswith("release"):
@@ -86,7 +87,7 @@ def start(name: str, store: Store, peers: Path, stack: ExitStack) -> Side:
 
 
 @cache
-def _create_keys(directory: Path) -> tuple[str, str]:
+def create_keys(directory: Path) -> tuple[str, str]:
     """Return the paths of a cluster key and a client key, which all sides of a run share."""
     cluster_key = str(directory / "cluster.key")
     client_key = str(directory / "client.key")
@@ -102,6 +103,13 @@ def _on_release(directory: Path) -> list[str]:
     directory.mkdir()
     variables = release.environment(release.extract(directory, release.LATEST))
     return ["env", *(f"{name}={value}" for name, value in variables.items())]
+
+
+def server_cpu_s(server: int) -> float:
+    """Return PostgreSQL's CPU time, with that of ended processes such as vacuum workers."""
+    running_s = sum(_times(_children(server)).values())
+    ended = Path(f"/proc/{server}/stat").read_bytes().rpartition(b")")[2].split()[13:15]
+    return running_s + sum(map(int, ended)) / os.sysconf("SC_CLK_TCK")
 
 
 def _children(parent: int) -> list[int]:

@@ -14,13 +14,12 @@ CLUSTER = "tenure"
 ID_DIGITS = 9
 COPIES_PER_REQUEST = 100_000
 
-_TYPE = type_id(CLUSTER, TYPE_NAME)
 # A checksum covers the lowest 32 bits of its stream's number, so it is valid for these copies.
 _COPY = f"""
 CREATE TEMPORARY TABLE copies AS
 SELECT n, id AS original, id + (n::bigint << 32) AS copy, lpad(n::text, {ID_DIGITS}, '0') AS label
 FROM tenure_journal_streams, generate_series(:first, :last) n
-WHERE type = {_TYPE} AND entity_id = :'original';
+WHERE type = :type AND entity_id = :'original';
 INSERT INTO tenure_journal_streams
 SELECT copy, type, epoch, version, seq, erased, erased_by, label::bytea
 FROM copies JOIN tenure_journal_streams ON id = original;
@@ -31,8 +30,9 @@ FROM copies, LATERAL (SELECT * FROM tenure_journal_values WHERE stream = origina
 INSERT INTO tenure_journal_marks SELECT copy, superseded, released, 0, false, false
 FROM copies JOIN tenure_journal_marks ON stream = original;
 INSERT INTO tenure_journal_batches (type, position, count, streams, firsts, lasts)
-SELECT {_TYPE}, n, 1, ARRAY[copy], ARRAY[seq], ARRAY[seq]
-FROM copies JOIN tenure_journal_events ON stream = original;
+SELECT :type, n, 1, ARRAY[copy], ARRAY[seq], ARRAY[seq]
+FROM copies JOIN tenure_journal_events ON stream = original;"""
+_COPY_ROWS = f"""
 INSERT INTO {TABLE} SELECT label, seq, state, error FROM copies, {TABLE} WHERE id = :'original';
 INSERT INTO {TABLE}_map SELECT label, key, value FROM copies, {TABLE}_map WHERE id = :'original';
 INSERT INTO tenure_projections_marks
@@ -40,10 +40,10 @@ SELECT cluster, name, label::bytea, form, log, changes, has_moved
 FROM copies, tenure_projections_marks WHERE entity_id = :'original';"""
 
 # A compaction has just passed the copies, as it would have passed real orders.
-_SETTLE = f"""
+_SETTLE = """
 INSERT INTO tenure_journal_sweeps (type, garbage, at_us, horizon, reached, newest, kept, supersedes)
 SELECT id, 0, extract(epoch FROM now()) * 1e6, position, position, position, :count, true
-FROM tenure_journal_types WHERE id = {_TYPE}
+FROM tenure_journal_types WHERE id = :type
 ON CONFLICT (type) DO UPDATE SET kept = excluded.kept;
 VACUUM ANALYZE;"""
 
@@ -75,12 +75,16 @@ def count_statements(server: Postgresql) -> None:
 class GrownJournal:
     """A database for the orders 0 to `size - 1`. Leases have another, so they are not counted."""
 
-    def __init__(self, server: Postgresql, name: str, size: int) -> None:
+    def __init__(
+        self, server: Postgresql, name: str, size: int, type_name: str = TYPE_NAME
+    ) -> None:
         self.name = name
         self.size = size
         self.url = f"{server.url().removesuffix('app')}{name}?sslmode=disable"
         self.lease_url = self.url.replace("?", "_leases?")
         self._server = server
+        self._type_name = type_name
+        self._type = type_id(CLUSTER, type_name)
 
     def create(self) -> None:
         for database in (self.name, f"{self.name}_leases"):
@@ -88,7 +92,7 @@ class GrownJournal:
 
     def reserve_positions(self) -> None:
         """Leave room for the copies before the first order, so that the table has read them."""
-        row = f"{_TYPE}, '{CLUSTER}', '{TYPE_NAME}', {self.size}"
+        row = f"{self._type}, '{CLUSTER}', '{self._type_name}', {self.size}"
         self.ask(f"INSERT INTO tenure_journal_types VALUES ({row})")
 
     def shows_cents(self, entity_id: str, cents: int) -> bool:
@@ -98,12 +102,13 @@ class GrownJournal:
         found = self.ask(f"SELECT state ->> 'cents' FROM {TABLE} WHERE id = :'id'", id=entity_id)
         return found == [str(cents)]
 
-    def copy_first_order(self) -> None:
-        """Add the other orders while no member runs. They have no receipts, as after a day."""
+    def copy_first_order(self, *, with_table: bool = True) -> None:
+        """Add the other orders while none is in use. They have no receipts, as after a day."""
+        copy = _COPY + _COPY_ROWS if with_table else _COPY
         for first in range(1, self.size, COPIES_PER_REQUEST):
             last = min(first + COPIES_PER_REQUEST, self.size) - 1
-            self.ask(_COPY, original=order_id(0), first=first, last=last)
-        self.ask(_SETTLE, count=self.size)
+            self.ask(copy, type=self._type, original=order_id(0), first=first, last=last)
+        self.ask(_SETTLE, type=self._type, count=self.size)
 
     def cost(self) -> Cost:
         """Return the sum over all requests of members and commands so far."""
