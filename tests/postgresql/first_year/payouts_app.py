@@ -3,6 +3,7 @@
 A night lasts five seconds. The folder `BANK` stands for the credentials of an outside service.
 """
 
+import importlib
 import json
 import os
 from dataclasses import dataclass, field
@@ -133,5 +134,6 @@ class Shop(Entity[Account], name="year-shop", shard_count=6):
 
 
 def setup(system):
-    system.host(Wallet, table="wallets")
+    system.host(Wallet, table="balances")
     system.host(Shop)
+    importlib.import_module("vouchers_app").setup(system)

@@ -20,7 +20,7 @@ from node import BlockingClient
 from tests.docs.pages import block, quoted
 from tests.docs.test_request_log_page import web_source
 from tests.postgresql.archive import Archive
-from tests.postgresql.first_year import payouts_app
+from tests.postgresql.first_year import payouts_app, vouchers
 from tests.postgresql.first_year.books import (
     ROUTES,
     SHOPS,
@@ -57,10 +57,12 @@ FIELD = ("    under_way: int = 0\n", '    under_way: int = 0\n    last_paid: str
 USE_OF_FIELD = ("self.payment.start(", "self.state.last_paid = purpose; self.payment.start(")
 BUG = ("cents  # a sale", "cents * 100  # a sale")
 NEW_KEY = ('"nightly"', '"billing"')
+NO_VOUCHERS = ('    importlib.import_module("vouchers_app").setup(system)\n', "")
 
 
 def test_an_applications_first_year(year):
     for stage in (
+        year.vouchers.import_rows,
         year.add_a_field_and_roll_back,
         year.repair_a_bad_release,
         year.rename_a_schedule,
@@ -70,7 +72,7 @@ def test_an_applications_first_year(year):
         with year.books.traffic():
             stage()
         year.verify()
-    for stage in (year.restore, year.recover_to_a_point_in_time):
+    for stage in (year.restore, year.recover_to_a_point_in_time, year.retire_a_type, year.export):
         stage()
         year.verify()
     year.falsify_the_banks_records()
@@ -93,6 +95,7 @@ def year(own_server, shell, tmp_path, monkeypatch, capsys):
     Archive(own_server).begin()
     site = Site(shell, own_server.url(), capsys)
     site.install(payouts_app)
+    vouchers.install()
     site.run(site.shown("start").splitlines()[0])
     site.start()
     with contextlib.ExitStack() as pooling, site.client(BlockingClient) as client:
@@ -122,6 +125,7 @@ class Year:
         self.books = books
         self.pooling = pooling
         self.pooler = PgBouncer(server, NEW_PASSWORD)
+        self.vouchers = vouchers.Vouchers(self)
 
     def add_a_field_and_roll_back(self):
         assert re.search("(?i)warning.*last_paid", self.check(FIELD, USE_OF_FIELD))
@@ -299,6 +303,30 @@ class Year:
             for night in sorted(int(each.removeprefix("night ")) for each in paid)[1:]:
                 self.books.send("bill", name, night)
 
+    def retire_a_type(self):
+        """The vouchers' money goes to their owners."""
+        with self.books.traffic():
+            self.vouchers.import_again()
+            self.vouchers.end_the_work()
+            self.vouchers.audit()
+            for each in self.vouchers.export("wallets").values():
+                self.books.send("deposit", each["state"]["owner"], each["state"]["cents"])
+            assert "stored wallet" in self.check(FIELD, NEW_KEY, NO_VOUCHERS)
+            self.roll()
+            self.vouchers.erase()
+            assert "stored wallet" not in self.check(FIELD, NEW_KEY, NO_VOUCHERS)
+
+    def export(self):
+        """The callers have stopped, but the nightly fees go on."""
+        before = billed_nights(self.books.client)
+        assert self.books.audit() == {}
+        exported = self.vouchers.export("balances")
+        after = billed_nights(self.books.client)
+        most, least = (expected(self.books.log, nights)[0] for nights in (before, after))
+        assert list(exported) == SHOPS
+        for name, row in exported.items():
+            assert row["state"] in range(least[name], most[name] + 1, payouts_app.FEE)
+
     def falsify_the_banks_records(self):
         """No stage has lost or doubled a payout, so show that the audit would notice."""
         self.books.log.append(("pay_out", "a", "never sent", 1))
@@ -313,7 +341,7 @@ class Year:
         """Audit the money and the bank, and check that the cluster and its schedules work."""
 
         def is_table_current():
-            rows = self.sql("SELECT id, state FROM tenure.wallets ORDER BY id")
+            rows = self.sql("SELECT id, state FROM tenure.balances ORDER BY id")
             balances = read_all(self.books.client, "cents")
             return rows == [f"{name}|{cents}" for name, cents in balances.items()]
 
@@ -321,6 +349,7 @@ class Year:
         assert self.books.audit() == {}
         with self.books.turn:  # On a slow machine, traffic would change a balance during each read.
             poll(is_table_current, "the SQL table has the balances")
+        self.vouchers.audit()
         self.site.settled_host()
         for command in self.site.verifications():
             self.site.run(command)
