@@ -56,7 +56,7 @@ BENCHMARKS = {
     "capacity": (capacity, "a sustained load on a large journal, and a cluster's ceilings"),
     "write-cost": (write_cost, "bytecodes and rows per write, against their budget"),
     "migration": (migration, "`tenure migrate` under load, with a crash"),
-    "table-import": (table_import, "the manual's import of a table, its clean-up and its export"),
+    "table-import": (table_import, "the manual's import of a table, and the clean-up after it"),
     "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
     "limits": (limits, "limited steps: use of permits, commits, CPU, and speed beside DBOS"),

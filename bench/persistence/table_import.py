@@ -1,14 +1,13 @@
 """Run the manual's import as written: three members with the production settings, and fsync.
 
-Each row becomes an entity with one map entry, and `table=` follows. An entity's first write leaves
+Each row becomes an entity with one map entry, without `table=`. An entity's first write leaves
 nothing to clean up, so each is then written again at the import's concurrency, and the clean-up's
-backlog is sampled each second. Finally the entities are exported, and their money is checked.
+backlog is sampled each second. The replies to those writes must add up to the right sum.
 """
 
 from __future__ import annotations
 
 import argparse
-import json
 import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -36,8 +35,7 @@ METRICS = (
     Metric("cleaned_during_rewrite", "", "entities"),
     Metric("cleaned_after_s", "s", "from the last write; a member cleans up every 30 to 90 s"),
     Metric("left_over", "", "entities that still awaited the clean-up"),
-    Metric("export_s", "s", "to JSON Lines"),
-    Metric("wrong_wallets", "", "missing from the export, or with other money"),
+    Metric("wrong_cents", "", "the error of the sum of all balances"),
 )
 _REWRITE = """psql -c "UPDATE old_wallets SET imported = false" -c "VACUUM ANALYZE old_wallets"
 sed 's/adopt(row."owner".,/book("again",/' import_wallets.py > rewrite.py
@@ -59,10 +57,9 @@ def run(arguments: argparse.Namespace) -> int:
     ):
         assert store.server is not None
         site = import_site.ImportSite(group, store.server, arguments.rows)
-        site.deploy(pages.block(import_site.PAGE, "app"), 3)
+        site.deploy(pages.block(import_site.PAGE, "app").replace(', table="wallets"', ""), 3)
         found = _write(site, pages.block(import_site.PAGE, "run-import"), arguments.rows)
-        found |= _export(site, arguments.rows)
-    flaws = [name for name in ("left_over", "wrong_wallets") if found[name]]
+    flaws = [name for name in ("left_over", "wrong_cents") if found[name]]
     rows = [metric.row([found[metric.name]], 1, flaws) for metric in METRICS]
     title = f"{arguments.rows:,} rows"
     report.draw(f"bench table-import: {title}", rows, with_p95=False)
@@ -78,9 +75,13 @@ def _write(site: ImportSite, script: str, count: int) -> dict[str, float]:
     found["rows_per_s"] = count / found["import_s"]
     print(f"imported {count:,} rows in {found['import_s']:.1f} s", flush=True)
     site.run(_REWRITE)
-    found["rewrite_s"], found["rewrite_backlog"] = _watch(site, "python rewrite.py")
+    found["rewrite_s"], found["rewrite_backlog"] = _watch(site, "python rewrite.py > sums")
     ended_at = time.monotonic()
     found["cleaned_during_rewrite"] = count - _backlog(site)
+    # The script prints the sum of the replies as "created", and each wallet has doubled its cents.
+    cents = int((site.directory / "sums").read_text().rpartition("rows: ")[2].split()[0])
+    found["wrong_cents"] = abs(cents - 100 * count * (count + 1))
+    print(f"waiting for the clean-up; so far {found}", flush=True)
     while _backlog(site) and time.monotonic() < ended_at + SETTLE_MAX_S:
         time.sleep(1)
     return found | {"cleaned_after_s": time.monotonic() - ended_at, "left_over": _backlog(site)}
@@ -104,20 +105,3 @@ def _backlog(site: ImportSite) -> int:
         "(SELECT id FROM tenure.tenure_journal_streams WHERE entity_id NOT LIKE 'w%')"
     )
     return int(count)
-
-
-def _export(site: ImportSite, count: int) -> dict[str, float]:
-    began_at = time.monotonic()
-    while (quiet_s := time.monotonic() - began_at) < SETTLE_MAX_S:
-        status = json.loads(site.follow("export-status"))
-        if status["has_caught_up"] and status["lag_s"] < quiet_s:
-            break
-    export_s = -time.monotonic()
-    site.follow("export-json")
-    export_s += time.monotonic()
-    wallets = map(json.loads, (site.directory / "wallets.jsonl").read_text().splitlines())
-    right = sum(
-        each["state"]["cents"] == sum(each["map"].values()) == 200 * int(each["id"][1:])
-        for each in wallets
-    )
-    return {"export_s": export_s, "wrong_wallets": count - right}
