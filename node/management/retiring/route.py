@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 PAGE_STREAMS = 1000
+BATCH_STREAMS = 50
 STEP_S = 0.5
 _USAGE = '{"type": "TYPE", "part": "streams" or "limits", "after": null, "dry_run": true}'
 _ERASE_SINGLY = "erase single streams with `tenure journal erase`"
@@ -88,11 +89,12 @@ class _Step:
         heads = await self._journal.streams(cluster, walked, after=start, limit=PAGE_STREAMS)
         if not of_limits:
             await self._check_streams(heads, is_first=after is None)
-        visit = self._visit_ledger if of_limits else self._visit_stream
+        visit = self._visit_ledgers if of_limits else self._visit_streams
         last = None
-        for head in heads:
-            await visit(head)
-            last = head.name.entity_id.hex()
+        for first in range(0, len(heads), BATCH_STREAMS):
+            batch = heads[first : first + BATCH_STREAMS]
+            await visit(batch)
+            last = batch[-1].name.entity_id.hex()
             if clock() >= until:
                 break
         location = self._journal.location
@@ -106,12 +108,19 @@ class _Step:
             what = f"{name} seems to be of a spawned actor, which any process may be running"
             raise RequestError(409, what, _ERASE_SINGLY)
 
-    async def _visit_stream(self, head: Head) -> None:
-        has_work = await streams.has_work(self._journal, head)
-        if has_work or await streams.has_data(self._journal, head):
-            self._counts.update(streams=1, with_work=int(has_work))
-            if not self._is_dry:
-                await streams.erase(self._journal, head.name)
+    async def _visit_streams(self, heads: list[Head]) -> None:
+        names = []
+        for head in heads:
+            has_work = await streams.has_work(self._journal, head)
+            if has_work or await streams.has_data(self._journal, head):
+                self._counts.update(streams=1, with_work=int(has_work))
+                names.append(head.name)
+        if names and not self._is_dry:
+            await streams.erase(self._journal, names)
+
+    async def _visit_ledgers(self, heads: list[Head]) -> None:
+        for head in heads:
+            await self._visit_ledger(head)
 
     async def _visit_ledger(self, head: Head) -> None:
         found = await tickets.find(self._journal, head, self._type_name)

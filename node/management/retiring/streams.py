@@ -6,10 +6,11 @@ from collections.abc import Sequence
 
 from node.feeds.host import markers
 from node.journal.errors import JournalDamagedError
-from node.journal.store import KEPT_PREFIX, Head, Journal, Name, Range
+from node.journal.store import KEPT_PREFIX, Commit, Head, Journal, Name, Outcome, Range
+from node.persistence.formats.cuts import cut_values
 from node.persistence.hosting import catalog
 from node.persistence.hosting.event_samples import record_key
-from node.persistence.reader import erase_stream
+from node.persistence.reader import ERASE_COMPACT_ROWS, erase_stream
 from node.persistence.work.due import wait_markers
 from node.persistence.work.stored_rows import END
 
@@ -45,10 +46,30 @@ async def has_data(journal: Journal, head: Head) -> bool:
     return journal.revision >= 2 and any(await journal.values(ranges))
 
 
-async def erase(journal: Journal, name: Name) -> None:
-    """Remove a stream's markers before its data, because a repeat skips an erased stream."""
+async def erase(journal: Journal, names: Sequence[Name]) -> None:
+    """Do what `erase_stream` does, but with one claim, commit and compaction for all streams."""
+    # The markers go first, because a repeat skips an erased stream.
     prefixes = markers.TYPE_PREFIX, wait_markers.TYPE_PREFIX
-    names = [name._replace(type_name=prefix + name.type_name) for prefix in prefixes]
-    if found := list(filter(None, await journal.heads(names))):
+    marked = [name._replace(type_name=each + name.type_name) for name in names for each in prefixes]
+    if found := list(filter(None, await journal.heads(marked))):
         await journal.discard(found)
-    await erase_stream(journal, name)
+    left = dict.fromkeys(names)
+    for head in await _claim_and_cut(journal, names):
+        if await journal.erase(head) is Outcome.DONE:
+            del left[head.name]
+    for name in left:
+        await erase_stream(journal, name)
+    await journal.compact(ERASE_COMPACT_ROWS)
+
+
+async def _claim_and_cut(journal: Journal, names: Sequence[Name]) -> list[Head]:
+    """Return the streams that are ready for their erasure. Busy and unusual ones are left out."""
+    heads = [head for head in await journal.claim(names) if head and head.seq]
+    if not heads or journal.revision < 2:
+        return []
+    cuts = [Commit(h.id, h.epoch, h.version, h.seq, values=cut_values(h)) for h in heads]
+    return [
+        head._replace(version=head.version + 1)
+        for head, outcome in zip(heads, await journal.append(cuts), strict=True)
+        if outcome is Outcome.DONE
+    ]

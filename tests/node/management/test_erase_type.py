@@ -79,6 +79,7 @@ class Single(Singleton[int], name="retired-single"):
 @pytest.fixture
 def world(monkeypatch):
     monkeypatch.setattr(route, "PAGE_STREAMS", 2)
+    monkeypatch.setattr(route, "BATCH_STREAMS", 2)
     monkeypatch.setattr(admin, "PAGE_RETRY_S", 0)
     with World(seed=1, nodes="a b", setup=[Old, Kept, Single]) as made:
         made.until_all_up()
@@ -124,9 +125,10 @@ def test_only_a_confirmed_command_erases_and_only_its_type(world, tenure, monkey
     world.run(entity(world, Old, "1").remind())
     world.run(entity(world, Old, "2").delete.options(key="leaves a receipt")())
     world.deploy([Kept])
+    world.run(world.journal.claim([Name(world.settings.cluster_name, "retired", b"only read")]))
     world.run(world.journal.claim([Name(world.settings.cluster_name, "failing/retired", b"1")]))
     before = heads(world)
-    assert counts(tenure("erase-type retired --dry-run --yes")) == (5, 1, 0)
+    assert counts(tenure("erase-type retired --dry-run --yes")) == (6, 1, 0)
     assert "pass --yes" in tenure("erase-type retired", code=2)
     assert "token" in tenure("erase-type retired --yes", code=1, token=False)
     assert "invalid type" in tenure("erase-type retired/1 --yes", code=2)
@@ -137,7 +139,7 @@ def test_only_a_confirmed_command_erases_and_only_its_type(world, tenure, monkey
         assert "the member would erase in" in tenure(f"erase-type retired --yes {flag}", code=2)
     assert heads(world) == before
     monkeypatch.setattr("node.cli.erase_type.PROGRESS_EVERY_S", 0)
-    assert "4 of 5 streams erased" in tenure("erase-type retired --yes")
+    assert "4 of 6 streams erased" in tenure("erase-type retired --yes")
     assert counts(tenure("erase-type retired --yes")) == (0, 0, 0)
     assert not heads(world, "failing/retired")
     world.deploy([Old, Kept])
