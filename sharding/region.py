@@ -232,7 +232,8 @@ class RegionMachine:
             for member in view.members
             if member.status is Status.UP and member.id not in view.unreachable
         ) - {self.self_id}
-        gone = tuple(shard for shard, home in self._homes.items() if home not in present)
+        absent = set(self._homes.values()) - present
+        gone = tuple(s for s, home in self._homes.items() if home in absent) if absent else ()
         for shard in gone:
             del self._homes[shard]
         if gone:

@@ -42,6 +42,7 @@ class Candidates:
         self._rivals: set[NodeId] = set()  # sent a claim while they were unreachable
         self._withdrawn: dict[NodeId, float] = {}  # sent `WITHDRAWN`; valid until this time
         self._resigned: set[NodeId] = set()  # removed the type from their records
+        self._election: tuple[object, NodeId | None] = (None, None)  # the last inputs and result
 
     def view_changed(self, view: MembershipView) -> frozenset[NodeId]:
         """Apply a new view. Return the members that became reachable."""
@@ -153,8 +154,13 @@ class Candidates:
     def elected(self, *, is_host: bool, is_withdrawn: bool) -> NodeId | None:
         """The member that should host. The arguments describe this member."""
         holders = {*self.claims, self._context.self_id} if is_host else self.claims.keys()
-        member = elected(self._eligible(self._members_and_rivals(), holders, is_withdrawn), holders)
-        return None if member is None else member.id
+        members = self._members_and_rivals()
+        # The manager asks several times per event, and few events change the result.
+        inputs = (members, self._context.self_id, {*holders}, {*self._withdrawn}, is_withdrawn)
+        if inputs != self._election[0]:
+            member = elected(self._eligible(members, holders, is_withdrawn), holders)
+            self._election = (inputs, None if member is None else member.id)
+        return self._election[1]
 
     def movable(self, *, is_withdrawn: bool) -> list[NodeId]:
         """The reachable members that may host, oldest first."""
@@ -189,7 +195,7 @@ class Candidates:
         """Publish whether the configuration of this member, if it waits to host, excludes it."""
         name = self._context.type_name
         differs: tuple[NodeId | None, str] = (None, "")
-        if is_waiting:
+        if is_waiting and {*self.terms.values()} != {self._context.settings.terms}:
             other = referee(self._members, name, holders=self.claims, withdrawn=self._withdrawn)
             if other and other.id != self._context.self_id and (record := hosted(other, name)):
                 text = differing(self._context.settings.terms, record.terms)

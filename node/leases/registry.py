@@ -191,12 +191,8 @@ class Leases:
     def silent_stores(self) -> tuple[str, ...]:
         """Return the stores that are unavailable to at least one lease of this node."""
         self._forget_closed()
-        silent = {
-            redact_text(lease.store.identity)
-            for lease in self._leases
-            if lease.store_answers is False
-        }
-        return tuple(sorted(silent))
+        silent = {lease.store.identity for lease in self._leases if lease.store_answers is False}
+        return tuple(sorted(set(map(redact_text, silent))))
 
     def counters(self) -> Counter[str]:
         """Return the counters summed over all leases."""

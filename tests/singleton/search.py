@@ -321,7 +321,7 @@ _PARTS = (
 _IGNORED = {
     "ignored", "deadline", "host", "type_name", "self_id", "started_at", "_context", "view",
     "_view", "up_number", "_members", "reachable", "_peers", "_shown", "terms", "is_mixed",
-    "_preference", "_labels",
+    "_preference", "_labels", "_election",
 }  # fmt: skip
 """Attributes that follow from the view variant, or are only for display or the member record."""
 

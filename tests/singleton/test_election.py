@@ -256,6 +256,13 @@ def test_record_change_affects_only_its_types(types: tuple[str, ...], names: set
         assert concerned(before, more) is None
 
 
+def test_convergence_affects_no_type_while_all_members_are_reachable() -> None:
+    healthy = view("a", "a b")
+    assert concerned(healthy, replace(healthy, converged=not healthy.converged)) == set()
+    split = replace(healthy, unreachable=frozenset({B}))
+    assert concerned(split, replace(split, converged=not split.converged)) is None
+
+
 def test_hand_over_asks_joiners_only_under_the_strategy_store():
     """There a member can have contact while this view still lacks its promotion."""
     me, joiner = NodeId("h", 1, 1), NodeId("h", 2, 2)
