@@ -22,9 +22,10 @@ class StartRequested:
 
 @frozen
 class StopRequested:
-    """The user called `stop`, so this node does not host until the next `start`."""
+    """This node does not host until the next `StartRequested`."""
 
     type_name: str
+    is_by_user: bool = True  # otherwise persistence withholds the type, and may offer it again
 
 
 @frozen

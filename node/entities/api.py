@@ -340,7 +340,7 @@ class Sharding:
         if started := self._started.pop(type_name, None):
             if is_persistent(started["actor"]) and self._regions.by_type[type_name].settings.hosts:
                 self._runtime.persistence().withdraw(COORDINATOR_PREFIX + type_name)
-            self._evacuate(type_name)
+            self._evacuate(type_name, is_by_user=True)
 
     @by_keyword('rebalance(type_name="name")')
     def rebalance(self, *, type_name: str) -> str:
@@ -474,7 +474,7 @@ class Sharding:
         def stop() -> None:
             if type_name in cast("Persistence", persistence).types.given_up:
                 region.lifecycle.stop_waiting_for_store()
-            self._evacuate(type_name)
+            self._evacuate(type_name, is_by_user=False)
 
         persistence.host(key, type_name, actor, start, stop)
 
@@ -483,8 +483,8 @@ class Sharding:
         self._feed(RegionRequested(type_name, settings))
         self._singletons.follow(COORDINATOR_PREFIX + type_name, settings.role)
 
-    def _evacuate(self, type_name: str) -> None:
-        self._singletons.stop(type_name=COORDINATOR_PREFIX + type_name)
+    def _evacuate(self, type_name: str, *, is_by_user: bool) -> None:
+        self._singletons._stop(COORDINATOR_PREFIX + type_name, is_by_user=is_by_user)
         self._feed(EvacuateRequested(type_name))
 
     def _check_count(self, type_name: str, settings: ShardingSettings) -> None:

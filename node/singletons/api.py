@@ -230,7 +230,7 @@ class Singletons:
         persistence = self._runtime.persistence()
         if not persistence.is_hosting(type_name):
             self.follow(type_name, kind.role)
-        stop = functools.partial(self._feed, StopRequested(type_name))
+        stop = functools.partial(self._feed, StopRequested(type_name, is_by_user=False))
         persistence.host(type_name, type_name, kind.actor, start, stop)
 
     def _needs_journal(self, kind: SingletonKind) -> bool:
@@ -440,11 +440,14 @@ class Singletons:
         another member takes over. An unknown name is ignored.
         """
         self._runtime.check_thread()
+        self._stop(type_name, is_by_user=True)
+
+    def _stop(self, type_name: str, *, is_by_user: bool) -> None:
         self.store_names.restarts.pop(type_name, None)
         if kind := self._host.kinds.pop(type_name, None):
             if self._needs_journal(kind):
                 self._runtime.persistence().withdraw(type_name)
-            self._feed(StopRequested(type_name))
+            self._feed(StopRequested(type_name, is_by_user))
 
 
 def _check_actor(

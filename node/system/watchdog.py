@@ -65,7 +65,10 @@ class Watchdog:
     def _report(self, blocked_s: float) -> None:
         stack = interpreter.running_in(self._loop_thread, FRAMES_MAX)
         fields = {} if self.runtime is None else _describe_actor(self.runtime)
-        text = "the event loop is blocked, so this member may be downed; await, or use a thread"
+        text = (
+            "the event loop is blocked, so this member may be downed; await, or use a thread, "
+            "or give it more CPU"
+        )
         extra = {**fields, "blocked_s": round(blocked_s, 3)}
         if logger.isEnabledFor(logging.ERROR):  # `logger.error` can only attach its own stack
             where = (logger.name, logging.ERROR, __file__, 0)

@@ -48,7 +48,7 @@ class FitnessWatch:
         why = self._error or f"the journal {self._client.journal.location} does not reply"
         return (
             "this member leaves its persistent actors to others, which could commit while it "
-            f"could not; check its route and credentials: {why}"
+            f"could not; check its CPU, route and credentials: {why}"
         )
 
     async def run(self, membership: Membership, is_admitted: Callable[[], bool]) -> None:

@@ -100,12 +100,23 @@ def test_an_idle_member_among_idle_peers_gives_up_and_reports_it(caplog):
         assert not is_ready
         assert "leaves its persistent actors" in why
         assert "injected fault" in why
+        assert "CPU" in why
         heal(world, "c")
         world.run_for(s=2)
         assert "can commit again" in world.system("c").ready()[1]
         world.run_for(s=10)
         assert (world.ready(), gauge()) == ("abc", 0)
         assert "hosts persistent actors again" in caplog.text
+
+
+def test_a_member_that_cannot_commit_does_not_blame_the_user():
+    with Tallies() as world:
+        cut(world, "c", leases=False)
+        world.run_for(s=10)
+        rows = world["c"].call(world.system("c").cluster.singletons_state)
+        assert len(rows) == 2  # the singleton and the coordinator
+        for row in rows:
+            assert row["explain"].startswith("not hosted here for now: this member leaves the")
 
 
 @pytest.mark.parametrize("fault", ["refused", "black hole", "read-only", "no appends"])
