@@ -31,6 +31,7 @@ from bench.persistence.limits import command as limits
 from bench.persistence.migration import command as migration
 from bench.persistence.waits import command as waits
 from bench.persistence.waits import gathering
+from bench.recovery import command as recovery
 from bench.scale import command as scale
 from bench.sharding import command as sharding
 from bench.size import command as size
@@ -49,6 +50,7 @@ BENCHMARKS = {
     "sharding": (sharding, "entity overhead, rolling restarts, crashes and lease loss"),
     "scale": (scale, "join, rebalance, leave and crash with many entities and shards"),
     "size": (size, "the cost of a member, of joins and of a crash as the cluster grows"),
+    "recovery": (recovery, "recovery from faults with many entity types and a CPU limit"),
     "overload": (overload, "goodput, latency and fairness beyond the capacity"),
     "persistence": (persistence, "persistent actors under faults, and their speed"),
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),

@@ -110,3 +110,13 @@ def test_the_store_load_benchmark_counts_a_commit_for_each_read(tmp_path):
     assert values["idle_commits"] == pytest.approx(values["idle_requests"], rel=0.5)
     assert min(values["idle_wal_bytes"], values["idle_server_cpu_ms"], values["loss_writes"]) > 0
     assert values["healthy_exited"] == 0
+
+
+@pytest.mark.linux("reads the CPU clock of another process")
+def test_the_recovery_benchmark_sees_the_coordinators_move(tmp_path):
+    result = tmp_path / "result.json"
+    flags = ["--quick", "--faults", "lost-member", "--json", result]
+    command = [sys.executable, "-m", "bench", "recovery", *flags]
+    subprocess.run(command, cwd=ROOT, check=True, timeout=500)
+    values = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
+    assert values["lost-member.coordinators"] > 0

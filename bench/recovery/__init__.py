@@ -1,0 +1,1 @@
+"""Recovery from a fault with many entity types and little CPU."""
