@@ -44,5 +44,8 @@ def test_a_stuck_deadline_fails_the_run_and_names_the_machine(machine, monkeypat
         world.run_for(s=3)
         stuck = property(lambda self: 0.0, lambda self, value: None)
         monkeypatch.setattr(machine, "deadline", stuck, raising=False)
+        # The core reads a region's deadline after an event, and an idle region has none.
+        sharding = world.system("a").cluster.sharding
+        world.after(1, world["a"].call, lambda: sharding.start(type_name="many", actor=Idle))
         with pytest.raises(WorldError, match=f"{machine.__name__} left a deadline in the past"):
             world.run_for(s=10)
