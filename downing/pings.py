@@ -1,7 +1,7 @@
 """Decide whom to ask for grants, and when. Part of `downing.contact`.
 
-Nothing here affects safety. A wrong choice is like a lost or delayed message, which can only
-shorten contact. Grants are given, dated and counted by `Contact` alone.
+No choice that is made here affects safety. A wrong one is like a lost or delayed message, which
+can only shorten contact. `Contact` and `Hubs` date the grants, so `now` must reach them unchanged.
 
 A *round* pings some peers, and later relays the unanswered pings through those that did answer.
 In a large cluster the grants arrive through `downing.hubs`. A round then has a fixed number of

@@ -93,7 +93,7 @@ class DowningState:
 
     @property
     def has_unreachable(self) -> bool:
-        """Unlike `_lost`, this includes members that are down and only await removal."""
+        """Unlike `lost`, this includes members that are down and only await removal."""
         return self.strategy is not None and bool(self.view.unreachable - {self.self_id})
 
     @property
