@@ -23,6 +23,7 @@ from node.serialization.numpy_kinds import array_bytes
 from node.serialization.numpy_scalars import is_equal, without_numpy
 
 SPELLINGS_MAX = 256
+_EXPONENT_LIMIT = 1000  # the ratio of a `Decimal` has about as many digits as its exponent says
 
 Spell = Callable[[type, str], str]  # the name to use for a field or a member of a class
 
@@ -76,7 +77,10 @@ def has_digest(message: object, digest: bytes) -> bool:
 
 
 def canonical(value: Any, spell: Spell = _current_name) -> object:
-    """Return a form of a value that leaves out what serialization may change."""
+    """Return a form of a value that leaves out what serialization may change.
+
+    Stored digests and derived keys are hashes of this form, so no case may ever change.
+    """
     cls: Any = type(value)
     if value is None or cls in (str, int, bool, bytes):
         return value
@@ -85,12 +89,10 @@ def canonical(value: Any, spell: Spell = _current_name) -> object:
     if isinstance(value, float):
         return int(value) if value.is_integer() else value.hex()  # a float field accepts an int
     if dataclasses.is_dataclass(value):
-        pairs = [(each, getattr(value, each.name)) for each in dataclasses.fields(value)]
-        given = [(each.name, v) for each, v in pairs if not is_default(each, v)]
+        given = _given_in_dataclass(value)
         return sorted((spell(cls, name), canonical(item, spell)) for name, item in given)
     if is_model(cls):
-        defaults = {name: info.default for name, info in cls.model_fields.items()}
-        given = [(k, v) for k, v in value if k in value.model_fields_set or v != defaults.get(k)]
+        given = _given_in_model(value)
         return sorted((spell(cls, name), canonical(item, spell)) for name, item in given)
     if isinstance(value, dict | MappingProxyType):
         return sorted(ascii((canonical(k, spell), canonical(v, spell))) for k, v in value.items())
@@ -98,12 +100,33 @@ def canonical(value: Any, spell: Spell = _current_name) -> object:
         return sorted(ascii(canonical(item, spell)) for item in value)
     if isinstance(value, list | tuple):
         return [canonical(item, spell) for item in value]
+    return _canonical_leaf(value, spell)
+
+
+def _given_in_dataclass(record: Any) -> list[tuple[str, object]]:
+    """Return the names and values of the fields that differ from their defaults."""
+    given = []
+    for field in dataclasses.fields(record):
+        value = getattr(record, field.name)
+        if not is_default(field, value):
+            given.append((field.name, value))
+    return given
+
+
+def _given_in_model(model: Any) -> list[tuple[str, object]]:
+    """Like `_given_in_dataclass`, but a pydantic field also counts if it was set to its default."""
+    defaults = {name: info.default for name, info in type(model).model_fields.items()}
+    return [(k, v) for k, v in model if k in model.model_fields_set or v != defaults.get(k)]
+
+
+def _canonical_leaf(value: Any, spell: Spell) -> object:
+    """Return a value's text, or another form if the text does not identify the value."""
     if isinstance(value, datetime.datetime) and value.utcoffset() is not None:
         return value.astimezone(datetime.UTC).isoformat()
     if isinstance(value, decimal.Decimal) and value.is_finite():
-        return value.as_integer_ratio() if abs(value.adjusted()) < 1000 else str(value)
+        return value.as_integer_ratio() if abs(value.adjusted()) < _EXPONENT_LIMIT else str(value)
     if (numpy := sys.modules.get("numpy")) is not None:
-        if cls is numpy.ndarray:  # its text leaves out items
+        if type(value) is numpy.ndarray:  # its text leaves out items
             return blake2b(array_bytes(value)).hexdigest()
         if not isinstance(value, str | bytes) and (plain := without_numpy(value)) is not value:
             return canonical(plain, spell)
