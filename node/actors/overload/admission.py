@@ -67,6 +67,8 @@ class AdmissionControl:
         asker, cls, queues = delivery.asker, type(delivery.message), self.queues
         assert asker is not None
         now, caller = self._clock(), asker.ticket >> SERIES_BITS
+
+        # Calls that need no journal have a limit of their own, so that they go on in an outage.
         executor = None if cell is None else cell.executor
         if executor is None:
             is_stored = is_persistent(actor)
@@ -76,53 +78,56 @@ class AdmissionControl:
         count = len(shared.calls)
         if count >= shared.probed_from and not queues.is_probing:
             queues.start_round()
+
+        # No limit can refuse the call while few are pending, its mailbox is short, no recipient or
+        # method has a limit, and no series was refused. Most calls therefore skip `_check`.
         is_crowded = count >= shared.checked_from or now < shared.overloaded_until
         is_queued = cell is not None and cell.mailbox and len(cell.mailbox) >= BURST
         is_doubtful = is_crowded or is_queued or self._recipients or self._refused or self._methods
         if is_doubtful and (refusal := self._check(delivery, shared, cell, now)):
             asker.fail(refusal)
             return False
-        asker.ticket = 0
+        asker.ticket = 0  # no host may refuse this copy from now on
         shared.add(asker, caller, cls, now)
         return True
 
     def _check(
         self, delivery: Delivery, shared: ConcurrencyLimit, cell: Cell | None, now: float
     ) -> NotAdmittedError | None:
-        """Return the refusal of a call, or else count it for its recipient."""
-        asker, cls, queues = delivery.asker, type(delivery.message), self.queues
+        """Return the refusal of a call, or else count it for its recipient and its method."""
+        asker, cls = delivery.asker, type(delivery.message)
         assert asker is not None
         caller, life_s = asker.ticket >> SERIES_BITS, time_left_s(asker, now)
         recipient = delivery.path, cls in READ_ONLY
-        depth = 0 if cell is None else cell.waiting_count
         own, method = self._recipients.get(recipient), self._methods.get(cls)
+
+        # A recipient gets its own limit once its mailbox alone would fill the smallest shared one.
+        depth = 0 if cell is None else cell.waiting_count
         is_long = depth >= (CALLS_MIN if now < shared.overloaded_until else BURST)
         if own is None and cell is not None and is_long:
             own = self._limit_for(recipient, cell, shared, now)
+        # That limit applies only while calls wait in the mailbox. The 1 is the running call.
         is_queued = own is not None and (depth >= CALLS_MIN or depth + 1 >= own.fitting(life_s))
+
+        # The rest of a refused series is refused too, so that no call overtakes an earlier one.
+        # For any other call, the narrowest limit that is full gives the cause.
         is_ordered = asker.ticket & SERIES_MASK != UNORDERED
         earlier = self._refused.pop((caller, recipient), None) if is_ordered else None
         if earlier is not None and earlier.ticket == asker.ticket:
             refusal, cause = earlier.refusal, earlier.cause
         elif own is not None and is_queued and not own.has_room(caller, cls, life_s, now):
-            is_overload = self._refuse(own, shared, caller, now)
-            cause = "recipient" if is_overload else ""
-            refusal = self._refusal(f"{delivery.path} {cls in READ_ONLY}", cause, delivery.path)
+            refusal, cause = self._refuse(delivery, own, shared, caller, now)
         elif method is not None and not method.has_room(caller, cls, life_s, now):
-            cause = "inner calls" if self._refuse(method, shared, caller, now) else ""
-            refusal = self._refusal(f"{self._runtime.here.address} {cls.__qualname__}", cause, "")
+            refusal, cause = self._refuse(delivery, method, shared, caller, now)
         elif not shared.has_room(caller, cls, life_s, now):
-            is_overload = self._refuse(shared, shared, caller, now)
-            cause = queues.cause(shared, now) if is_overload else ""
-            refusal = self._refusal(
-                f"{self._runtime.here.address} {shared is queues.stored}", cause, ""
-            )
+            refusal, cause = self._refuse(delivery, shared, shared, caller, now)
         else:
             if own is not None:
                 own.add(asker, caller, cls, now)
             if method is not None:
                 method.add(asker, caller, cls, now)
             return None
+
         if is_ordered:
             self._refused[caller, recipient] = _Refused(asker.ticket, refusal, cause, now)
             self._runtime.sweeper.watch(self)
@@ -130,10 +135,34 @@ class AdmissionControl:
         return refusal
 
     def _refuse(
-        self, limit: ConcurrencyLimit, shared: ConcurrencyLimit, caller: int, now: float
-    ) -> bool:
-        excused_until = self.queues.excused_until(shared, now)
-        return limit.refuse(caller, now, self.queues.outage_since(shared, now), excused_until)
+        self,
+        delivery: Delivery,
+        full: ConcurrencyLimit,
+        shared: ConcurrencyLimit,
+        caller: int,
+        now: float,
+    ) -> tuple[NotAdmittedError, str]:
+        """Count a refusal by the limit `full`, and return it with its cause.
+
+        The cause is empty for a burst or an outage. The *scope* names the limit to callers, which
+        keep one retry budget for each.
+        """
+        queues, cls, path = self.queues, type(delivery.message), ""
+        excused_until = queues.excused_until(shared, now)
+        is_overload = full.refuse(caller, now, queues.outage_since(shared, now), excused_until)
+        if full is shared:
+            scope = f"{self._runtime.here.address} {shared is queues.stored}"
+            cause = queues.cause(shared, now)
+        elif isinstance(full, MethodLimit):
+            scope = f"{self._runtime.here.address} {cls.__qualname__}"
+            cause = "inner calls"
+        else:
+            path = delivery.path
+            scope = f"{path} {cls in READ_ONLY}"
+            cause = "recipient"
+        if not is_overload:
+            cause = ""
+        return self._refusal(scope, cause, path), cause
 
     def expired(self, delivery: Delivery, cell: Cell) -> None:
         """Learn from a call that has expired in a mailbox, for the queue that has held it up."""

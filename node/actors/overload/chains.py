@@ -11,7 +11,7 @@ from __future__ import annotations
 from math import exp, inf
 
 from node.actors.calls.ask import Asker
-from node.actors.overload.limit import CALLS_MAX, FITTING_MIN, ConcurrencyLimit
+from node.actors.overload.limit import CALLS_MAX, EXCESS_MAX, FITTING_MIN, ConcurrencyLimit
 
 QUEUED_MIN = 4  # with fewer messages behind it, a late call has waited for one slow handler
 FIRST_WAIT_S = 1.5  # a shorter wait lowers a limit, but does not begin one
@@ -54,6 +54,7 @@ class MethodLimit(ConcurrencyLimit):
         return self.size(now) < CALLS_MAX or now < self._noticed_at + COUNTED_S
 
     def size(self, now: float, life_s: float = inf) -> float:
+        # The growth ends at 16 doublings, far above `CALLS_MAX`, so the power cannot overflow.
         doublings = min((now - self._cut_at) / DOUBLING_S, 4.0) ** 2
         return float(self._cut_to * 2**doublings)
 
@@ -64,4 +65,4 @@ class MethodLimit(ConcurrencyLimit):
             self.dismiss(now - COUNTED_S, len(self.calls))
         size, own = self.size(now), len(self._callers[caller])
         is_light = own < size / len(self._callers) / 2
-        return len(self.calls) + 1 <= (2 * size if is_light else size)
+        return len(self.calls) + 1 <= (EXCESS_MAX * size if is_light else size)

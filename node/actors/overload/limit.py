@@ -21,6 +21,10 @@ CALLS_MIN = 8  # the same during an overload
 FITTING_MIN = 2  # one call runs, and the next is ready
 FITTING_KEPT_S = 10.0  # from the last refusal or measurement
 CALLS_MAX = 1024  # more fill no batch, and would be too many if calls suddenly cost more
+GROWTH = 2  # a caller or a method may have this many calls pending for each that ended recently
+# Callers below their share may exceed a limit, but many of them must not make it void.
+EXCESS_MAX = 2  # times the limit, or times `BURST` if that is more
+EXPIRING_EXCESS_MAX = 1.5  # times the calls that end in half a timeout, which leaves a quarter
 LASTING_S = 0.25  # refusals for this long are an overload, or for `CALM_S` if calls are quick
 CALM_S, CALM_MAX_S = 1.0, 3.0  # which ends after this long without one
 STALL_S = 1.5  # a longer wait for the journal is an outage
@@ -111,6 +115,8 @@ class ConcurrencyLimit:
     def size(self, now: float, life_s: float = inf) -> float:
         """Return how many calls may be pending for one with `life_s` left to be admitted."""
         floor = min(CALLS_MIN if now < self.overloaded_until else BURST, self.fitting(life_s))
+        # `ended` is the throughput of `wait_s`. Only a part of it counts if this call must end
+        # sooner, in half of its life, or if the pending calls have in fact waited longer.
         part = min(self.wait_s, life_s / 2) / max(self.wait_s, self._waited_s)
         return min(CALLS_MAX, max(floor, self.calls.ended * part))
 
@@ -120,23 +126,35 @@ class ConcurrencyLimit:
         return self._classes[cls].ended
 
     def has_room(self, caller: int, cls: type, life_s: float, now: float) -> bool:
-        """Return whether a call may be admitted."""
+        """Return whether a call may be admitted, by its caller, its method and all calls."""
         self.age(now)
         own, alike = self._callers[caller], self._classes[cls]
         # The speed of other callers and methods says nothing about the cost of this one.
-        if len(own) >= max(BURST, 2 * own.ended):
+        if len(own) >= max(BURST, GROWTH * own.ended):
             return False
-        count, size = len(alike), max(BURST, 2 * alike.ended)
-        if count < size:
-            count, size = len(self.calls), self.size(now, life_s)
-        if count < size:
-            return True
-        # A caller that has or asks for less than its share may exceed the limit, so others yield.
-        callers, reserve = len(self._callers), max(size, BURST)
+        method_size = max(BURST, GROWTH * alike.ended)
+        if len(alike) >= method_size:
+            return self._may_exceed(own, len(alike), method_size, life_s)
+        total_size = self.size(now, life_s)
+        if len(self.calls) >= total_size:
+            return self._may_exceed(own, len(self.calls), total_size, life_s)
+        return True
+
+    def _may_exceed(self, own: Tally, count: int, size: float, life_s: float) -> bool:
+        """Return whether a caller may add to the `count` calls that have filled a limit of `size`.
+
+        It may if it has or asks for less than its share. The other callers then have to yield.
+        """
+        callers = len(self._callers)
+        share = size / callers
+        is_within_share = len(own) + 1 <= share
+        # A share of a small limit can be less than one call, so "few" is a share of a burst. It is
+        # also less than half of the pending calls, so that a lone caller never counts as light.
+        reserve = max(size, BURST)
         has_few = len(own) < min(reserve / callers, count / 2)
-        is_light = has_few and own.ended + own.refused < size / callers
-        most = min(2 * reserve, 1.5 * max(size, self.fitting(life_s)))
-        return (is_light or len(own) + 1 <= size / callers) and count < most
+        is_light = has_few and own.ended + own.refused < share
+        most = min(EXCESS_MAX * reserve, EXPIRING_EXCESS_MAX * max(size, self.fitting(life_s)))
+        return (is_light or is_within_share) and count < most
 
     def add(self, asker: Asker, caller: int, cls: type, now: float) -> None:
         """Count an admitted call."""

@@ -153,9 +153,10 @@ class SharedQueues:
     def _probed(self) -> None:
         now = self._runtime.clock()
         took_s = self._round_s = now - self._probed_at
-        is_busy = took_s > PAUSE_S + LAG_S
+        busy_part = 1.0 if took_s > PAUSE_S + LAG_S else 0.0  # of this round
+        # The average weighs each round by its length, and the past by at most `WAIT_S`.
         self._sampled_s = min(self._sampled_s, WAIT_S) + took_s
-        self._busy_part += (is_busy - self._busy_part) * took_s / self._sampled_s
+        self._busy_part += (busy_part - self._busy_part) * took_s / self._sampled_s
         self._pace(took_s, now)
         for limit, ends in self._rounds.items():
             limit.age(now)
