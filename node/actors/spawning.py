@@ -67,7 +67,8 @@ def _arity(cls: type[Actor]) -> tuple[int, float]:
             if is_required:
                 return 1, 0.0  # no call with positional arguments can succeed
         elif parameter.kind is not parameter.VAR_KEYWORD:
-            least += is_required
+            if is_required:
+                least += 1
             most += 1
     return least, most
 

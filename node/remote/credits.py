@@ -77,7 +77,8 @@ class RemoteCredits:
         The number is negative if the credit is not exempt from `mailbox_max`.
         """
         if type(credit) is OwnCredit:
-            credit.number = next(self._links.numbers) * (1 if credit.is_exempt else -1)
+            number = next(self._links.numbers)
+            credit.number = number if credit.is_exempt else -number
             return credit.number
         if type(credit) is HeldCredit:
             return self._ref(credit.origin), credit.number

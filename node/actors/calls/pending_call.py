@@ -45,6 +45,7 @@ from node.serialization.messages import READ_ONLY
 from node.serialization.schema import ANSWERS, CHECKS
 
 if TYPE_CHECKING:
+    from node.actors.cell import Cell
     from node.actors.ref import ActorRef
     from node.actors.runtime import Runtime
 
@@ -223,31 +224,28 @@ async def ask_with_retries(
         is_bounded = False
     if not is_bounded:
         raise invalid_timeout(timeout_s)
-    if execution is None:
+
+    if execution is None:  # otherwise the call has been here before
         if get_ident() != runtime._thread and (output := runtime.check_thread(True)):
             output.before_await(ref)
         if getattr(message, KEY_FIELD, None) is UNASSIGNED:
+            # A dated key expires, so a call that could outlast it gets a key without a date.
             now_s = runtime.key_time_s() if timeout_s <= dated_keys.TIMEOUT_MAX_S else None
             object.__setattr__(message, KEY_FIELD, new_key(runtime.rng, now_s))
         if not request and (current := EXECUTION.get()) is not None:
             return await _ask_through(current, runtime, ref, message, timeout_s)
+
     future, schema = runtime.loop.create_future(), ANSWERS[type(message)]
     call = ref._call_class(future, schema, ref, timeout_s)
     cell: Any = GATED_CELL.get()
-    # Work in progress goes before new work, so an actor's calls can wait only if they are a bulk.
-    if execution is not None:
-        call.execution = execution
-        execution.pending_calls += 1
-        call.series = FIRST_SERIES if execution.pending_calls > BURST else 0
-        call.is_background = not call.series and execution.background_key is not None
-    elif cell is None:
+    if execution is None and cell is None:  # new work, which its host may refuse
         call.series = UNORDERED if FAILS_FAST.get() else FIRST_SERIES
-    is_inner = cell is not None and type(cell.current) is Delivery
-    if is_inner and (execution is None or execution.is_first_call(ref.path)):
-        call.outer = cell.current
+    else:
+        _mark_as_inner(call, ref.path, execution, cell)
     if runtime.tracer is not None:
         runtime.tracer.ask(call, message)
         call.own_trace = call.trace
+
     try:
         call.start(runtime, message, request)
         await future
@@ -255,8 +253,10 @@ async def ask_with_retries(
         call.close()
         if execution is not None:
             execution.pending_calls -= 1
+
     if call.is_measured:
         asks = runtime.meters.local_asks if call.node is None else runtime.meters.remote_asks
+        # The latency includes the time for which the first copy was held back, if it was.
         asks.observe(runtime.clock() - call.sent_at + max(call.held_s, 0.0))
     if call.error is not None:
         runtime.meters.ask_failed(call.error)
@@ -264,6 +264,27 @@ async def ask_with_retries(
             await asyncio.sleep(0)  # a local host refuses at once, and a retry loop must not spin
         raise call.error
     return call.value
+
+
+def _mark_as_inner(
+    call: PendingCall, path: str, execution: Execution | None, cell: Cell | None
+) -> None:
+    """Set how admission control treats a call that an actor's code makes to `path`.
+
+    Work in progress goes before new work, so the call keeps series 0, which no host may refuse.
+    Only a bulk can wait: the calls of one execution beyond `BURST` at a time.
+    """
+    if execution is not None:
+        call.execution = execution
+        execution.pending_calls += 1
+        is_bulk = execution.pending_calls > BURST
+        call.series = FIRST_SERIES if is_bulk else 0
+        call.is_background = not is_bulk and execution.background_key is not None
+    if cell is None or type(cell.current) is not Delivery:
+        return
+    # A further call to one actor may wait behind the handler's own, which is no sign of load.
+    if execution is None or execution.is_first_call(path):
+        call.outer = cell.current
 
 
 def _ask_through(
