@@ -117,3 +117,18 @@ def test_at_level_none_a_replacement_names_the_member_to_remove(lost):
         assert f"`tenure down {world[lost].address}`" in why
         world.run(world.system("c").cluster.down(world[lost].address), node="c")
         world.run_until(lambda: world.system("c").ready()[0], within_s=5)
+
+
+def test_a_joiner_that_never_reaches_the_store_delays_no_rolling_restart():
+    with Service("store", "ab", "c") as world:
+        world.admit_busy("c")
+        world.lease_store.cut_off.add("c")
+        world.run_for(s=10)
+        for name in "aba":
+            world.stop_all(name, within_s=2)
+            world.restart(name)
+            world.run(world.system(name).cluster.up(), node=name)
+            world.run_for(s=1)
+        assert not world["c"].call(world.system("c").ready)[0]
+        world.lease_store.heal()
+        world.until_all_up().assert_serve("abc")
