@@ -15,7 +15,7 @@ from node.persistence.work.job.entry import FailedJob, JobEntry
 from node.persistence.work.job.queues import QueueEntry, waiting_behind
 from node.persistence.work.job.watcher_rows import WatcherEntry
 from node.persistence.work.life_cycle import Status
-from node.persistence.work.outbox import OutboxEntry, RefusedEntry, queues_of
+from node.persistence.work.outbox import OutboxEntry, OutboxQueue, RefusedEntry, queues_of
 from node.persistence.work.pending import PendingWork, WorkItem, prefix_of
 from node.persistence.work.reminders import ReminderEntry
 
@@ -123,41 +123,60 @@ def summarize(works: Iterable[PendingWork]) -> dict[str, Any]:
     failing: list[dict[str, Any]] = []
     for work in works:
         failed = [each for each in work.failing.values() if not isinstance(each, FailedJob)]
-        outbox, now = queues_of(work), work.now()
-        queues = {} if outbox is None else outbox.by_path
+        now = work.now()
         for prefix, (_, kind) in _CLASSES.items():
-            if kind not in totals:
-                continue
-            rows = (
-                work.rows(prefix).values()
-                if prefix
-                else [e for e in failed if not prefix_of(e.key)]
-            )
-            if prefix == JobEntry.PREFIX:
-                rows = [each for each in rows if not isinstance(each, FailedJob)]
-            total = totals[kind]
-            if prefix == QueueEntry.PREFIX:
-                total["pending"] += sum(cast(QueueEntry, each).count for each in rows)
-            else:
-                total["pending"] += len(rows)
-            if prefix == OutboxEntry.PREFIX:
-                rows = [queue.entries[0] for queue in queues.values() if queue.entries]
-            total["oldest_s"] = max([total["oldest_s"], *(now - each.due for each in rows)])
-        for entry in failed:
-            kind, status = kind_of(entry.key), entry.status
             if kind in totals:
-                failing_s = work.runtime.wall_clock() - status.since
+                count, rows = _pending(work, prefix, failed)
+                total = totals[kind]
+                total["pending"] += count
+                total["oldest_s"] = max([total["oldest_s"], *(now - each.due for each in rows)])
+        for entry in failed:
+            if (kind := kind_of(entry.key)) in totals:
+                failing_s = work.runtime.wall_clock() - entry.status.since
                 totals[kind]["failing"] += 1
                 totals[kind]["oldest_s"] = max(totals[kind]["oldest_s"], failing_s)
             if len(failing) < FAILING_LISTED_MAX:
-                queue = queues.get(entry.label) if isinstance(entry, OutboxEntry) else None
-                pending = len(queue.entries) if queue else 1
-                if isinstance(entry, JobEntry | EndedEntry):
-                    pending += waiting_behind(entry)
-                failing.append(
-                    {"path": work.cell.path, "kind": kind, "key": entry.label}
-                    | {"pending": pending}
-                    | {"failures": status.failures + status.lost, "error": status.error}
-                    | {"status": status_name(status)}
-                )
+                failing.append(_describe_failing(work, entry))
     return {"totals": totals, "failing": failing}
+
+
+def _pending(
+    work: PendingWork, prefix: bytes, failed: list[WorkItem]
+) -> tuple[int, Iterable[WorkItem]]:
+    """Return how many items are pending under a prefix, and the rows that may be the oldest."""
+    if prefix == ReminderEntry.PREFIX:
+        reminders = [each for each in failed if prefix_of(each.key) == prefix]
+        return len(reminders), reminders
+    rows = work.rows(prefix).values()
+    if prefix == JobEntry.PREFIX:
+        jobs = [each for each in rows if not isinstance(each, FailedJob)]
+        return len(jobs), jobs
+    if prefix == QueueEntry.PREFIX:
+        return sum(cast(QueueEntry, each).count for each in rows), rows
+    if prefix == OutboxEntry.PREFIX:
+        queues = _outbox_queues(work).values()
+        return len(rows), [queue.entries[0] for queue in queues if queue.entries]
+    return len(rows), rows
+
+
+def _describe_failing(work: PendingWork, entry: WorkItem) -> dict[str, Any]:
+    """Describe a failing row. `pending` counts the row itself and the items that it holds up."""
+    pending, status = 1, entry.status
+    if isinstance(entry, JobEntry | EndedEntry):
+        pending += waiting_behind(entry)
+    elif isinstance(entry, OutboxEntry) and (queue := _outbox_queues(work).get(entry.label)):
+        pending = len(queue.entries)
+    return {
+        "path": work.cell.path,
+        "kind": kind_of(entry.key),
+        "key": entry.label,
+        "pending": pending,
+        "failures": status.failures + status.lost,
+        "error": status.error,
+        "status": status_name(status),
+    }
+
+
+def _outbox_queues(work: PendingWork) -> Mapping[str, OutboxQueue]:
+    outbox = queues_of(work)
+    return {} if outbox is None else outbox.by_path

@@ -16,7 +16,7 @@ import asyncio
 import contextlib
 import functools
 import math
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -306,22 +306,32 @@ class DuePoller:
 
     async def _rows_of(self, source: PolledType, listed: list[Due]) -> list[DueRow]:
         """Return the rows of the actors that are not running, and the jobs that wait for a slot."""
-        names = dict.fromkeys(due.name for due in listed)
-        jobs = {name: each.waiting_jobs() for name in names if (each := self._executors.get(name))}
+        running = self._waiting_jobs_of_running(listed)
         startable = (due for due in listed if due.name.entity_id or source.screen)
-        wanted = [due for due in startable if due.name not in jobs or jobs[due.name]]
+        wanted = [due for due in startable if due.name not in running or running[due.name]]
         if not wanted:
             return []
-        found = await self._client.journal._due_kinds(wanted)
-        self.knows_kinds = found is not None
-        if found and self._runtime.held_s():  # a reminder would start its entity in vain
-            found = [[kind for kind in kinds if kind.prefix] for kinds in found]
         return [
             DueRow(due, kind)
-            for due, kinds in zip(wanted, found or [[_ANY_KIND]] * len(wanted), strict=True)
+            for due, kinds in zip(wanted, await self._kinds_of(wanted), strict=True)
             for kind in kinds
-            if due.name not in jobs or kind in jobs[due.name]
+            if due.name not in running or kind in running[due.name]
         ]
+
+    def _waiting_jobs_of_running(self, listed: list[Due]) -> dict[Name, Collection[RowKind]]:
+        """Return, for each listed actor that runs here, the kinds of its jobs that await a slot."""
+        names = dict.fromkeys(due.name for due in listed)
+        return {name: each.waiting_jobs() for name in names if (each := self._executors.get(name))}
+
+    async def _kinds_of(self, listed: list[Due]) -> Sequence[Sequence[RowKind]]:
+        """Read which kinds of work are due for each item, if the journal can tell them apart."""
+        found = await self._client.journal._due_kinds(listed)
+        self.knows_kinds = found is not None
+        if not found:
+            return [[_ANY_KIND]] * len(listed)
+        if self._runtime.held_s():  # a reminder, which has no prefix, would start an entity in vain
+            return [[kind for kind in kinds if kind.prefix] for kinds in found]
+        return found
 
     async def _offer(self, source: PolledType, page: _Page) -> None:
         """Wake the running actors on a page of due rows, and queue the entities to start."""
