@@ -14,8 +14,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from node.actors.calls.execution import EXECUTION
-from node.persistence.work.job.executions import Attempt, Step
+from node.persistence.work.job.executions import Attempt
 from node.persistence.work.job.step_log import StepLog, steps_around
+from node.persistence.work.job.steps import Step
 from node.persistence.work.pending import MessageEntry, WorkItem
 
 if TYPE_CHECKING:

@@ -11,9 +11,10 @@ from node.actors.supervision import describe, failure_for_asker, failure_text
 from node.errors import AuthorityLostError, MessageError, TenureError
 from node.persistence.work import payloads
 from node.persistence.work.job import excuses, results
-from node.persistence.work.job.executions import Attempt, sole_refusal
+from node.persistence.work.job.executions import Attempt
 from node.persistence.work.job.result_queries import schema_of_job
 from node.persistence.work.job.runs import JobOutcome
+from node.persistence.work.job.steps import sole_refusal
 from node.persistence.work.life_cycle import EXCUSED, Phase
 from node.serialization.domain_errors import DomainError
 

@@ -10,9 +10,9 @@ from __future__ import annotations
 from math import inf
 from typing import TYPE_CHECKING
 
+from node.persistence.work.job.deadlines import SAME_TIME_S
 from node.persistence.work.job.executions import Attempt, Fate
 from node.persistence.work.job.step_log import steps_around
-from node.persistence.work.job.waits import SAME_TIME_S
 
 if TYPE_CHECKING:
     from node.persistence.work.job.entry import JobEntry

@@ -3,6 +3,12 @@
 Each run of a step's function asks first, so a permit can safely be taken back whenever that
 function is not running. The log has only the time of the next request, and no outcome. A limited
 step is therefore stored like any other, and waiting does not count as an advance of its job.
+
+The *issuer* is the limit's ledger, an entity that stores the permits and the *places* in its queue.
+Both outlive a crash of the job's member. A step that gets only a place waits, and its job may rest.
+The issuer sends `NeedsPermit` to wake that step, and to find permits that no job will return.
+
+`Permit` is the step's side. `serve_needs_permit` answers the issuer, also without an attempt.
 """
 
 from __future__ import annotations
@@ -19,16 +25,19 @@ from node.actors.supervision import describe
 from node.errors import TenureError
 from node.persistence.commits.transaction import Transaction
 from node.persistence.formats.job_rows import WITH_WAITS, Waiting
+from node.persistence.work.job.order import Asked, Begun
+from node.persistence.work.job.rest_review import LISTED_MAX
 from node.persistence.work.job.run_result import PAUSE_MAX_S, PAUSE_PART, PAUSE_S, serve_with_log
 from node.persistence.work.job.step_log import LOST, QUEUED, WATCHED, WITHIN, steps_around
-from node.persistence.work.job.waits import LISTED_MAX, REPLAY_S
+from node.persistence.work.job.waits import REPLAY_S
 from node.persistence.work.life_cycle import Phase
 from node.persistence.work.pending import PendingWork
 from node.serialization.messages import Ask, message
 
 if TYPE_CHECKING:
     from node.persistence.work.job.entry import JobEntry
-    from node.persistence.work.job.executions import Step
+    from node.persistence.work.job.executions import Attempt
+    from node.persistence.work.job.steps import Step
 
 ASK_AGAIN_S = 600.0  # at first; a deploy may have removed the limit, which then wakes no step
 RETURN_S = 5.0  # for which a permit is kept for an attempt that is on its way to the step
@@ -74,9 +83,17 @@ class Issuer(Protocol):
 class _Queued(NamedTuple):
     """The Unix times of a wait for a permit. They are part of the journal's format."""
 
-    since: float = 0.0
-    asked_at: float = 0.0
-    ask_at: float = 0.0  # or 0 once the step was woken, or has lost its place
+    since: float = 0.0  # the first request, or 0 if the step has never had to wait
+    asked_at: float = 0.0  # the latest request
+    ask_at: float = 0.0  # the next request, or 0 once the step was woken or has lost its place
+
+    @property
+    def has_place(self) -> bool:
+        return self.ask_at > 0
+
+    @property
+    def was_woken(self) -> bool:
+        return self.since > 0 and not self.has_place
 
     @classmethod
     def read(cls, job: JobEntry, wait: str) -> _Queued:
@@ -85,6 +102,11 @@ class _Queued(NamedTuple):
 
     def write(self, job: JobEntry, wait: str, transaction: Transaction) -> None:
         job.log.set(transaction, QUEUED + wait.encode(), msgpack.packb(self))
+
+
+def _step_of(wait: str) -> str:
+    """Return the label of the limited step that a wait for a permit belongs to."""
+    return next(steps_around(wait))
 
 
 class Permit:
@@ -97,7 +119,7 @@ class Permit:
         self._runtime = self._job.work.runtime
         self._wait = f"{step.label} {WITHIN} {issuer.name}"
         self._task = cast("asyncio.Task[Any]", asyncio.current_task())
-        self._is_woken = False
+        self._is_woken = False  # the issuer has woken the step since its latest request
 
     async def run(self, function: Callable[[], Awaitable[bytes]]) -> bytes:
         """Wait for the permit, call the step's function, and free the permit unless that raises."""
@@ -172,40 +194,62 @@ class Permit:
         """Have the issuer check a failed step's permit now, unless a retry will use it."""
         work = self._job.work
         question = NeedsPermit(self._job.key, self._wait, is_granted=not self._step.is_queued)
-        if not work.cell.closed and (not _is_needed(work, question) or _is_idle(work, question)):
+        if work.cell.closed:
+            return
+        if not _is_needed(work, question) or _would_stay_unused(work, question):
             self._issuer.leave(self._job.key, self._wait, is_done=False)
 
     async def _await_permit(self) -> None:
-        step, attempt, job = self._step, self._step.attempt, self._job
+        """Alternate between asking and waiting, until the step may call its function."""
+        step, attempt = self._step, self._step.attempt
         step.is_queued = True
         while True:
-            since, asked_at, ask_at = _Queued.read(job, self._wait)
-            is_due = ask_at <= self._runtime.wall_clock() + REACTION_S or asked_at < job.retried_at
-            if not is_due:
-                self._leave_lane()
-                attempt.waits.enclose(step.label)
-                await attempt.waits.pause(Waiting(self._wait, False, since, None), ask_at)
-                continue
-            await attempt.ending.hold_new_step()
-            self._enter_lane(HOLDING_LANE if since and not ask_at else ASKING_LANE)
-            with attempt.waits.asking():
-                is_granted = await self._ask(since or self._runtime.wall_clock())
-                if is_granted and attempt.timers.has_expiries:  # one may be cancelling this step
-                    await attempt.order.hold(step.label)
-            if is_granted and not attempt.ending.has_begun:
+            queued = _Queued.read(self._job, self._wait)
+            if not self._is_time_to_ask(queued):
+                await self._pause(queued)
+            elif await self._take_permit(queued):
                 break
-            if is_granted:
-                self._issuer.leave(job.key, self._wait, is_done=False)
-            if not attempt.is_current:  # nothing would wake it
+            elif not attempt.is_current:  # nothing would wake the step
                 await cancel_caller()
         if attempt.is_superseded:
             await cancel_caller()
-        attempt.order.begun[step.label] = False  # it is no longer a wait
+        self._begin_work()
+
+    def _is_time_to_ask(self, queued: _Queued) -> bool:
+        is_retried_by_operator = queued.asked_at < self._job.retried_at
+        return queued.ask_at <= self._runtime.wall_clock() + REACTION_S or is_retried_by_operator
+
+    async def _pause(self, queued: _Queued) -> None:
+        waits = self._step.attempt.waits
+        self._leave_lane()
+        waits.enclose(self._step.label)
+        await waits.pause(Waiting(self._wait, False, queued.since, None), queued.ask_at)
+
+    async def _take_permit(self, queued: _Queued) -> bool:
+        """Ask once, and return whether the step has its permit and may use it."""
+        attempt = self._step.attempt
+        await attempt.ending.hold_new_step()
+        self._enter_lane(HOLDING_LANE if queued.was_woken else ASKING_LANE)
+        with attempt.waits.asking():
+            is_granted = await self._ask(queued.since or self._runtime.wall_clock())
+            # A stored timeout may be about to cancel the step. A job that has then turned to
+            # another provider must not also call this one.
+            if is_granted and attempt.timers.has_expiries:
+                await attempt.order.hold(self._step.label)
+        if is_granted and attempt.ending.has_begun:  # the attempt may begin no further step
+            self._issuer.leave(self._job.key, self._wait, is_done=False)
+            return False
+        return is_granted
+
+    def _begin_work(self) -> None:
+        """Note that the step is no longer a wait, so that the job's `timeout_s` counts from now."""
+        step, attempt = self._step, self._step.attempt
+        attempt.order.begun[step.label] = Begun.WORK
         attempt.waits.end_wait(step.label)
         attempt.timers.permits.granted(step.label)
         self._enter_lane(HOLDING_LANE)
         step.is_queued = False
-        step.began_at = job.work.now()
+        step.began_at = self._job.work.now()
 
     async def _ask(self, since: float) -> bool:
         """Ask for the permit, and return whether it is granted. If not, store when to ask again."""
@@ -217,10 +261,9 @@ class Permit:
         now = self._runtime.wall_clock()
         pause_s = min(max(ASK_AGAIN_S, now - since), REPLAY_S)
         try:
+            # A step that has rested at a wait within it still has its permit.
             is_resumed = attempt.is_replay and attempt.waits.is_outer(label)
-            queued = _Queued.read(job, self._wait)
-            was_woken = queued.since > 0 and not queued.ask_at
-            is_new = not (is_resumed or was_woken)
+            is_new = not (is_resumed or _Queued.read(job, self._wait).was_woken)
             if await self._issuer.enter(job.key, self._wait, is_resumed=is_resumed, is_new=is_new):
                 return True
         except TenureError as error:
@@ -238,53 +281,109 @@ class Permit:
         return False
 
 
+# The issuer's question
+
+
+def serve_needs_permit(work: PendingWork, question: NeedsPermit, asker: Asker) -> None:
+    """Answer an issuer. A step that gets its permit or loses its place has to ask again."""
+
+    def answer(job: JobEntry | None, transaction: Transaction) -> bool | None:
+        is_needed = _is_needed(work, question)
+        if job is not None and question.unless_blocked:
+            return is_needed and not _is_blocked(job, _step_of(question.wait))
+        if job is not None and (question.is_granted or not is_needed):
+            _wake_step(job, question.wait, transaction)
+        if is_needed and _would_stay_unused(work, question):
+            return None if question.may_defer else False
+        return is_needed
+
+    serve_with_log(work, question.row_key, asker, answer)
+
+
+def _wake_step(job: JobEntry, wait: str, transaction: Transaction) -> None:
+    """Make a step ask again. That is stored with the reply, so a crash loses no wake-up."""
+    if (queued := _Queued.read(job, wait)).has_place:
+        queued._replace(ask_at=0.0).write(job, wait, transaction)
+        job.rest.rouse(transaction)
+    if permit := job.work.persistence.permits.get((job.key, wait)):
+        permit.wake()
+
+
 def _is_needed(work: PendingWork, question: NeedsPermit) -> bool:
     """Return whether a step is running or waiting, or is expected to ask again."""
     permit = work.persistence.permits.get((question.row_key, question.wait))
     if permit is not None and permit.is_in_use():
         return True
     job = cast("JobEntry | None", work.get(question.row_key, None))
-    label = next(steps_around(question.wait))
-    if job is not None and question.is_fresh and _fails_before_its_steps(job):
-        return True
-    if job is None or not job.IS_ACTIVE or job.status.phase is Phase.PARKED or job.log.get(label):
+    label = _step_of(question.wait)
+    if job is None:
         return False
-    attempt, now = job.attempt, work.now()
-    if attempt is not None and attempt.ending.has_raised:  # the backoff is not known yet
+    if question.is_fresh and _fails_before_its_steps(job):
         return True
-    if attempt is not None and not (attempt.has_ended or attempt.is_catching_up):
-        is_on_its_way = attempt.order.asked.get(label, True) and now < job.started_at + RETURN_S
-        return label in attempt.order.storing or (is_on_its_way and not attempt.waits.is_resting)
-    is_queued = _Queued.read(job, question.wait).ask_at > 0
-    if job.next_at <= now + (0 if job.rest.waiting else RETURN_S):
-        return True
-    if not (waiting := job.rest.waiting):
-        # A long backoff keeps a place, but no permit. However, a retry skips the stored inner
-        # steps, so no other job's step may come between those and the rest.
-        return job.log.has_steps_within(label) or (is_queued and not question.is_granted)
-    may_be_unlisted = len(waiting) == LISTED_MAX and label in job.log.outer_steps
-    return is_queued or may_be_unlisted or any(label in steps_around(w.step) for w in waiting)
-
-
-def _is_idle(work: PendingWork, question: NeedsPermit) -> bool:
-    """Return whether a permit would stay unused, because its step is held back and has no begun
-    work to protect."""
-    job = cast("JobEntry | None", work.get(question.row_key, None))
-    if job is None or not question.is_granted or not job.is_held_back:
-        return False
-    permit = work.persistence.permits.get((question.row_key, question.wait))
-    if permit is not None and permit.is_in_use() and not permit.is_awaited:
-        return False
-    if permit is None and job.attempt is not None and job.attempt.ending.has_raised:
-        return False  # a failed step keeps its permit until its retry
-    label = next(steps_around(question.wait))
-    queued = (next(steps_around(each)) for each in job.log.waits(QUEUED))
-    return not (label in job.log.outer_steps or any(label in steps_around(each) for each in queued))
+    if not job.IS_ACTIVE or job.status.phase is Phase.PARKED or job.log.get(label):
+        return False  # the job cannot run, or the step is done
+    return _will_ask_again(job, label, question)
 
 
 def _fails_before_its_steps(job: JobEntry) -> bool:
     is_failing = not job.IS_ACTIVE or job.status.phase in (Phase.BACKING_OFF, Phase.PARKED)
     return is_failing and job.log.has_missed_permits
+
+
+def _will_ask_again(job: JobEntry, label: str, question: NeedsPermit) -> bool:
+    """Judge an unfinished step that no task runs now, by what its job is doing."""
+    if (attempt := job.attempt) is not None:
+        if attempt.ending.has_raised:
+            return True  # the backoff is not known yet
+        if not (attempt.has_ended or attempt.is_catching_up):
+            return _is_needed_by_attempt(attempt, label)
+    if job.rest.waiting:
+        return _is_needed_at_rest(job, label, question)
+    return _is_needed_by_next_attempt(job, label, question)
+
+
+def _is_needed_by_attempt(attempt: Attempt, label: str) -> bool:
+    if label in attempt.order.storing:
+        return True  # the step has failed, and the job may try it again once it knows that
+    if attempt.order.asked.get(label) is Asked.ENDED or attempt.waits.is_resting:
+        return False  # the job has gone on without the step
+    return attempt.work.now() < attempt.entry.started_at + RETURN_S
+
+
+def _is_needed_at_rest(job: JobEntry, label: str, question: NeedsPermit) -> bool:
+    if job.next_at <= job.work.now() or _Queued.read(job, question.wait).has_place:
+        return True
+    # A step keeps its permit through a wait within it, such as a `run.sleep`.
+    listed = job.rest.waiting
+    may_be_unlisted = len(listed) == LISTED_MAX and label in job.log.outer_steps
+    return may_be_unlisted or any(label in steps_around(each.step) for each in listed)
+
+
+def _is_needed_by_next_attempt(job: JobEntry, label: str, question: NeedsPermit) -> bool:
+    if job.next_at <= job.work.now() + RETURN_S:
+        return True  # the job is due, as after a crash, or its backoff is short
+    # A long backoff keeps a place, but no permit. However, a retry skips the stored inner steps,
+    # so no other job's step may come between those and the rest.
+    has_only_place = _Queued.read(job, question.wait).has_place and not question.is_granted
+    return job.log.has_steps_within(label) or has_only_place
+
+
+def _would_stay_unused(work: PendingWork, question: NeedsPermit) -> bool:
+    """Return whether a granted permit's step is held back, and has no begun work to protect."""
+    job = cast("JobEntry | None", work.get(question.row_key, None))
+    if job is None or not question.is_granted or not job.is_held_back:
+        return False
+    permit = work.persistence.permits.get((question.row_key, question.wait))
+    if permit is not None and permit.is_in_use() and not permit.is_awaited:
+        return False  # the step's function is running
+    if permit is None and job.attempt is not None and job.attempt.ending.has_raised:
+        return False  # a failed step keeps its permit until its retry
+    return not _has_begun_inner_step(job, _step_of(question.wait))
+
+
+def _has_begun_inner_step(job: JobEntry, label: str) -> bool:
+    queued = map(_step_of, job.log.waits(QUEUED))
+    return label in job.log.outer_steps or any(label in steps_around(each) for each in queued)
 
 
 def _is_blocked(job: JobEntry, label: str) -> bool:
@@ -294,26 +393,6 @@ def _is_blocked(job: JobEntry, label: str) -> bool:
         return False  # this spares a job with many plain steps the scan of its log
     within = f"{label} {WITHIN} "
     waits = (each for each in log.waits(QUEUED) if each.startswith(within))
-    queued = (next(steps_around(each)) for each in waits if _Queued.read(job, each).ask_at)
+    queued = (_step_of(each) for each in waits if _Queued.read(job, each).has_place)
     inner = (each for each in (*queued, *log.waits(WATCHED)) if each.startswith(within))
     return any(not (log.get(each) or log.get(LOST + each.encode())) for each in inner)
-
-
-def serve_needs_permit(work: PendingWork, question: NeedsPermit, asker: Asker) -> None:
-    """Answer an issuer. A step that gets its permit or loses its place has to ask again."""
-
-    def answer(job: JobEntry | None, transaction: Transaction) -> bool | None:
-        is_needed = _is_needed(work, question)
-        if job is not None and question.unless_blocked:
-            return is_needed and not _is_blocked(job, next(steps_around(question.wait)))
-        if job is not None and (question.is_granted or not is_needed):
-            if (queued := _Queued.read(job, question.wait)).ask_at:
-                queued._replace(ask_at=0.0).write(job, question.wait, transaction)
-                job.rest.rouse(transaction)
-            if permit := work.persistence.permits.get((job.key, question.wait)):
-                permit.wake()
-        if is_needed and _is_idle(work, question):
-            return None if question.may_defer else False
-        return is_needed
-
-    serve_with_log(work, question.row_key, asker, answer)

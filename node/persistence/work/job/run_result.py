@@ -35,8 +35,9 @@ from node.serialization.messages import Ask, message
 
 if TYPE_CHECKING:
     from node.persistence.work.job.entry import JobEntry
-    from node.persistence.work.job.executions import Attempt, Step
+    from node.persistence.work.job.executions import Attempt
     from node.persistence.work.job.order import Order
+    from node.persistence.work.job.steps import Step
 
 WATCHERS_MAX = 10_000  # per actor
 ASK_S = 10.0

@@ -20,9 +20,10 @@ from node.persistence.errors import PersistError
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.job.conclusion import attempt_ended, is_last_attempt
 from node.persistence.work.job.excuses import is_excused
-from node.persistence.work.job.executions import Attempt, Fate, sole_refusal
+from node.persistence.work.job.executions import Attempt, Fate
 from node.persistence.work.job.runs import Declared, Run
 from node.persistence.work.job.state_watch import StateOwner, WatchedPipe
+from node.persistence.work.job.steps import sole_refusal
 from node.persistence.work.job.timers import note_timers
 from node.serialization.domain_errors import DomainError
 
@@ -57,7 +58,7 @@ def start_attempt(
     cell.ensure_dependents().pipes[job.pipe] = None
     job.pipe.is_resting = is_resting
     if attempt.is_replay:
-        attempt.waits.review_soon()
+        attempt.review.soon()
     if not is_resting:
         cell.runtime.count("jobs: attempts")
         job.rest.end()
@@ -83,10 +84,7 @@ async def _run_method(job: JobEntry, method: Any, request: object, attempt: Atte
     begin, end = functools.partial(_take_slot, job, attempt), attempt.release_slot
     try:
         if not job.log.is_loaded:
-            await job.log.load(job.work)
-            # A later instance may have ended the job, and deleted its steps.
-            if job.form and not attempt.waits.is_resting:
-                await attempt.store(lambda _: None)
+            await _load_log(job, attempt)
         try:
             if needs_thread:
                 result = await persistence.threads.run(call, begin, end, job.work.cell.path)
@@ -105,18 +103,15 @@ async def _run_method(job: JobEntry, method: Any, request: object, attempt: Atte
     except (asyncio.CancelledError, KeyboardInterrupt):
         raise
     except BaseException as error:
-        cell, pipe = job.work.cell, job.pipe
+        pipe = job.pipe
         if attempt is not job.attempt or pipe is None or attempt.outcome is not None:
-            return
-        if pipe.driven is None:  # it ignored its cancellation, and its pipe reports no end
-            if cell.state is State.RUNNING:
-                attempt_ended(job, attempt, None)
+            return  # the attempt was over before its code raised
+        if pipe.driven is None:
+            _end_abandoned(job, attempt)
         elif pipe.is_lost and is_loss(error):
-            raise
-        elif cell.authority is None or cell.authority.is_open:
-            attempt.outcome = None, error
-            if _may_be_retried(job, error):
-                await attempt.ending.finish_steps()
+            raise  # the pipe reports the loss of authority, which uses no attempt
+        else:
+            await _note_failure(job, attempt, error)
     finally:
         attempt.decide(Fate.SUPERSEDED)
         attempt.has_ended = True
@@ -124,6 +119,31 @@ async def _run_method(job: JobEntry, method: Any, request: object, attempt: Atte
         attempt.ending.release_steps()
         if not needs_thread:
             end()
+
+
+async def _load_log(job: JobEntry, attempt: Attempt) -> None:
+    """Read the steps that earlier instances have stored."""
+    await job.log.load(job.work)
+    # A later instance may have ended the job and deleted its steps, which would then all run
+    # again. An empty commit proves that this instance still had the stream after the read.
+    if job.form and not attempt.waits.is_resting:
+        await attempt.store(lambda _: None)
+
+
+def _end_abandoned(job: JobEntry, attempt: Attempt) -> None:
+    """End an attempt whose code has ignored its cancellation, so that its pipe reports no end."""
+    if job.work.cell.state is State.RUNNING:
+        attempt_ended(job, attempt, None)
+
+
+async def _note_failure(job: JobEntry, attempt: Attempt, error: BaseException) -> None:
+    """Make the method's exception the outcome, and let the steps of its other tasks finish."""
+    authority = job.work.cell.authority
+    if authority is not None and not authority.is_open:
+        return  # the lack of authority may be the cause, so the attempt counts as interrupted
+    attempt.outcome = None, error
+    if _may_be_retried(job, error):
+        await attempt.ending.finish_steps()
 
 
 def _may_be_retried(job: JobEntry, error: BaseException) -> bool:

@@ -235,7 +235,7 @@ def test_a_job_that_waits_for_a_slot_is_not_told_that_it_stays_in_memory(monkeyp
             return await asyncio.gather(run.sleep("pause", 0.5), approval(desk, run))
         return await asyncio.sleep(2)
 
-    monkeypatch.setattr("node.persistence.work.job.waits.WARN_AFTER_S", 1.0)
+    monkeypatch.setattr("node.persistence.work.job.rest_review.WARN_AFTER_S", 1.0)
     with desks(script) as rig:
         rig.begin("limited")
         rig.call(rig.of("y").begin("limited"))
