@@ -35,6 +35,12 @@ async def against_a_result(desk, run):
     return await first_of(loser=loser, winner=run.sleep("winner", 10))
 
 
+async def against_plain_code(desk, run):
+    loser = asyncio.ensure_future(run.wait("loser", lambda: len(desk.state)))
+    await asyncio.sleep(0.5)  # too short to be stored, so the order of outcomes cannot decide
+    return "winner" if loser.cancel() else "loser"
+
+
 async def in_a_timeout(desk, run):
     try:
         await asyncio.wait_for(run.wait("loser", lambda: len(desk.state)), 10)
@@ -44,7 +50,8 @@ async def in_a_timeout(desk, run):
 
 
 @pytest.mark.parametrize(
-    "race", [against_a_sleep, against_a_condition, against_a_result, in_a_timeout]
+    "race",
+    [against_a_sleep, against_a_condition, against_a_result, against_plain_code, in_a_timeout],
 )
 def test_leaving_memory_does_not_change_the_winner(race):
     async def script(desk, run):
