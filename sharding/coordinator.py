@@ -20,7 +20,7 @@ from __future__ import annotations
 import enum
 import math
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 
 from gossip.effects import PeerMessage
@@ -568,26 +568,9 @@ class CoordinatorMachine:
             if requested:
                 self.counters["sharding: rebalance put off"] += 1
             return
-        settings = self._settings
         owned = self._planned.applied_to(self._review_plan(now))
-        limit = allocation.round_limit(
-            settings.shard_count,
-            relative=settings.rebalance_relative_limit,
-            absolute=settings.rebalance_absolute_limit,
-        )
-        hints = [each.busy for each in self._regions.values() if now < each.busy_until]
-        busy = {shard: hint.drain_s for hint in filter(None, hints) for shard in hint.shards}
-        if settings.allocation == "rendezvous":
-            idle = (
-                {node: set(shards) - busy.keys() for node, shards in owned.items()}
-                if busy
-                else owned
-            )
-            moves = self._rendezvous.moves(idle, limit)
-            if busy and not moves:
-                moves = self._rendezvous.moves(owned, limit)
-        else:
-            moves = allocation.evening_moves(owned, limit, busy)
+        busy = self._busy_shards(now)
+        moves = self._choose_moves(owned, busy)
         self._spared_at = min(self._spared_at, now) if moves.keys() & busy else math.inf
         for shard, to in moves.items():
             if shard in self._planned:
@@ -600,6 +583,29 @@ class CoordinatorMachine:
                 self._begin_move(shard, to, now)
         if moves:
             self._request_drains(now)
+
+    def _busy_shards(self, now: float) -> dict[int, float]:
+        """Return the shards in which jobs run, each with the time that its jobs get to drain."""
+        hints = [each.busy for each in self._regions.values() if now < each.busy_until]
+        return {shard: hint.drain_s for hint in filter(None, hints) for shard in hint.shards}
+
+    def _choose_moves(
+        self, owned: Mapping[NodeId, Collection[int]], busy: dict[int, float]
+    ) -> dict[int, NodeId]:
+        """Return one round of moves, as shard → destination. Idle shards go before busy ones."""
+        settings = self._settings
+        limit = allocation.round_limit(
+            settings.shard_count,
+            relative=settings.rebalance_relative_limit,
+            absolute=settings.rebalance_absolute_limit,
+        )
+        if settings.allocation != "rendezvous":
+            return allocation.evening_moves(owned, limit, busy)
+        if busy:
+            idle = {node: set(shards) - busy.keys() for node, shards in owned.items()}
+            if moves := self._rendezvous.moves(idle, limit):
+                return moves
+        return self._rendezvous.moves(owned, limit)
 
     def _review_plan(self, now: float) -> dict[NodeId, Collection[int]]:
         """Drop the planned moves that are outdated, and return each eligible node's shards."""

@@ -17,7 +17,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from gossip.effects import Send
-from gossip.membership import Cause, MembershipView, NodeId, Status
+from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 from singleton.candidates import Candidates
 from singleton.election import has_role, hosted, may_ask, peers_to_ask
 from singleton.events import HandOverStalled
@@ -59,10 +59,9 @@ class AskSet:
         for peer in sorted(gone.keys() - self._gone_seen):
             if self._is_final(gone[peer]) or gone[peer] is Cause.NEVER_UP:
                 continue
-            if member := view.by_id.get(peer) or before.get(peer):
-                offers = has_role(member, settings.role) or hosted(member, self._context.type_name)
-                if member.up_number <= 0 or not (offers or peer in self._promised):
-                    continue
+            member = view.by_id.get(peer) or before.get(peer)
+            if member is not None and not self._may_have_hosted(member):
+                continue
             if len(self._former) >= settings.former_max:
                 self._context.ignored["too many former members"] += 1
             else:
@@ -70,6 +69,12 @@ class AskSet:
         self._gone_seen = set(gone)
         self._promised = {peer for peer in self._promised if may_ask(view.by_id.get(peer))}
         self._find_peers(now)
+
+    def _may_have_hosted(self, member: Member) -> bool:
+        """True if the member has been up, and had the role, the type or our `NONE`."""
+        context = self._context
+        offers = has_role(member, context.settings.role) or hosted(member, context.type_name)
+        return member.up_number > 0 and bool(offers or member.id in self._promised)
 
     def _is_final(self, cause: Cause) -> bool:
         # A member that a strategy downed had already lost contact.

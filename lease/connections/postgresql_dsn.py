@@ -176,6 +176,26 @@ def _parse_uri(url: str) -> dict[str, str]:
             "percent-encode / and : in the name"
         )
     user, _, password = credentials.partition(":")
+    hosts, ports = _split_addresses(addresses)
+    values = {"user": user, "password": password, "dbname": database, "host": ",".join(hosts)}
+    values["port"] = ",".join(ports) if any(ports) else ""
+    is_sqlalchemy = "+" in scheme
+    listed: list[str] = []  # the values of `host`
+    for pair in filter(None, query.split("&")):
+        name, value = _split_parameter(pair, query, is_sqlalchemy=is_sqlalchemy)
+        values[name] = value
+        if name == "host":
+            listed.append(_decode(name, value))
+    if values.pop("requiressl", "").startswith("1"):
+        values["sslmode"] = _sslmode("require", values.get("sslmode"))
+    if "ssl" in values:
+        values["sslmode"] = _sslmode(values.pop("ssl"), values.get("sslmode"))
+    values = {name: _decode(name, value) for name, value in values.items()}
+    return values | _listed_hosts(listed, values["port"], is_sqlalchemy=is_sqlalchemy)
+
+
+def _split_addresses(addresses: str) -> tuple[list[str], list[str]]:
+    """Return the hosts and ports of a list such as `a:5432,[::1]`. A missing port is empty."""
     hosts, ports = [], []
     for address in addresses.split(","):
         match = re.fullmatch(r"(?:\[([^\]]+)\]|([^:\[\]]*))(?::([0-9]*))?", address)
@@ -183,26 +203,19 @@ def _parse_uri(url: str) -> dict[str, str]:
             raise ValueError(f"invalid address: expected host, host:port or [IPv6]:port; {_ENCODE}")
         hosts.append(match[1] or match[2])
         ports.append(match[3] or "")
-    values = {"user": user, "password": password, "dbname": database, "host": ",".join(hosts)}
-    values["port"] = ",".join(ports) if any(ports) else ""
-    listed: list[str] = []  # the values of `host`
-    for pair in filter(None, query.split("&")):
-        name, equals, value = pair.partition("=")
-        if name not in KNOWN or not equals:
-            # After an unencoded ? or & in a password, the rest of it looks like a parameter.
-            is_safe = name.isidentifier() and "@" not in query and "password=" not in query
-            raise _unknown(f"parameter {name!r}" if is_safe else f"parameter ({_ENCODE})")
-        # SQLAlchemy writes a space as +. For libpq that is a plus sign, which starts no option.
-        is_form = "+" in scheme or (name == "options" and re.match(r"-c\+|--\S*\+-", value))
-        values[name] = value.replace("+", " ") if is_form else value
-        if name == "host":
-            listed.append(_decode(name, values[name]))
-    if values.pop("requiressl", "").startswith("1"):
-        values["sslmode"] = _sslmode("require", values.get("sslmode"))
-    if "ssl" in values:
-        values["sslmode"] = _sslmode(values.pop("ssl"), values.get("sslmode"))
-    values = {name: _decode(name, value) for name, value in values.items()}
-    return values | _listed_hosts(listed, values["port"], is_sqlalchemy="+" in scheme)
+    return hosts, ports
+
+
+def _split_parameter(pair: str, query: str, *, is_sqlalchemy: bool) -> tuple[str, str]:
+    """Return the name of one parameter of `query`, and its value, still percent-encoded."""
+    name, equals, value = pair.partition("=")
+    if name not in KNOWN or not equals:
+        # After an unencoded ? or & in a password, the rest of it looks like a parameter.
+        is_safe = name.isidentifier() and "@" not in query and "password=" not in query
+        raise _unknown(f"parameter {name!r}" if is_safe else f"parameter ({_ENCODE})")
+    # SQLAlchemy writes a space as +. For libpq that is a plus sign, which starts no option.
+    is_form = is_sqlalchemy or (name == "options" and re.match(r"-c\+|--\S*\+-", value))
+    return name, value.replace("+", " ") if is_form else value
 
 
 def _listed_hosts(listed: list[str], port: str, *, is_sqlalchemy: bool) -> dict[str, str]:

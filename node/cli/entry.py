@@ -40,42 +40,52 @@ from node.logs import configure_logging
 def main(argv: Sequence[str] | None = None) -> int:
     """Run the command line and return the exit code. argparse may raise `SystemExit`."""
     arguments = list(sys.argv[1:] if argv is None else argv)
-    if arguments and arguments[0] == "help":
-        return _help(arguments[1:])
-    if arguments and arguments[0] in COMMANDS:
-        return run_command(arguments[0], arguments[1:], os.environ)
-    if arguments and arguments[0] == KEYGEN:
-        return make_keys(arguments[1:])
-    if arguments and arguments[0] == ASK:
+    if not arguments or arguments[0].startswith("-"):
+        return _run_member(arguments)
+    return _dispatch(arguments[0], arguments[1:])
+
+
+def _dispatch(command: str, arguments: list[str]) -> int:
+    """Run a command. Most are imported only here, so that a member does not load them."""
+    if command == "help":
+        return _help(arguments)
+    if command in COMMANDS:
+        return run_command(command, arguments, os.environ)
+    if command == KEYGEN:
+        return make_keys(arguments)
+    if command == ASK:
         from node.cli.ask import main as ask
 
-        return ask(arguments[1:], os.environ)
-    if arguments and arguments[0] == CHECK:
+        return ask(arguments, os.environ)
+    if command == CHECK:
         from node.cli.check import main as check
 
-        return check(arguments[1:], os.environ)
-    if arguments and arguments[0] == DEMO:
+        return check(arguments, os.environ)
+    if command == DEMO:
         from node.cli.demo import main as demo
 
-        return demo(arguments[1:])
-    if arguments and arguments[0] == DEV:
+        return demo(arguments)
+    if command == DEV:
         from node.cli.dev import main as dev
 
-        return dev(arguments[1:])
-    if arguments and arguments[0] == FAILOVER:
+        return dev(arguments)
+    if command == FAILOVER:
         from node.cli.failover import main as failover
 
-        return failover(arguments[1:], os.environ)
-    if arguments and arguments[0] == JOURNAL:
+        return failover(arguments, os.environ)
+    if command == JOURNAL:
         from node.cli.journal import main as journal
 
-        return journal(arguments[1:], os.environ)
-    if arguments and arguments[0] == SIMULATE:
+        return journal(arguments, os.environ)
+    if command == SIMULATE:
         from node.simulation.command import main as simulate
 
-        return simulate(arguments[1:])
-    if arguments and not arguments[0].startswith("-"):
-        return unknown_command(arguments[0])
+        return simulate(arguments)
+    return unknown_command(command)
+
+
+def _run_member(arguments: list[str]) -> int:
+    """Run one member, or with `--processes` the supervisor of several."""
     parsed, unknown = member_parser().parse_known_args(arguments)
     if unknown:
         return unknown_flag(unknown[0])

@@ -10,7 +10,7 @@ import asyncio
 import contextlib
 import json
 from abc import abstractmethod
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import accumulate, islice
 from typing import TypeVar
 
@@ -424,7 +424,15 @@ class SqliteOperations(Journal):
         fenced.update(stream for stream in is_repeat if not is_repeat[stream])
         if len(is_repeat) == len(batch.heads):
             return fenced
-        now = (self._db.now_us(),)
+        self._write_rows(batch, heads, skipped=is_repeat)
+        return fenced
+
+    def _write_rows(
+        self, batch: rows.Batch, heads: Sequence[rows.Row], skipped: Collection[int]
+    ) -> None:
+        """Advance `heads` and write the batch. The `skipped` streams are fenced, or repeats."""
+        db = self._db
+        now = (db.now_us(),)
         db.for_rows(sql.ADD_KINDS, batch.kind_rows())
         changes: list[tuple[str, Sequence[rows.Row], tuple[int, ...]]] = [
             (sql.ADVANCE, heads, ()),
@@ -444,18 +452,17 @@ class SqliteOperations(Journal):
                 (sql.SUPERSEDE, more.marks, ()),
             ]
         for statement, values, first in changes:
-            fresh = [row for row in values if row[0] not in is_repeat] if is_repeat else values
+            fresh = [row for row in values if row[0] not in skipped] if skipped else values
             if fresh:
                 db.for_rows(statement, fresh, *first)
         for (stream,) in batch.erasures:
-            if stream not in is_repeat:
+            if stream not in skipped:
                 db.execute(KEEP_POSITION)
                 for statement in sql.ERASE_EVENTS:
                     db.execute(statement, stream)
                 first_step(Deletion(db).erase_events(stream))
-        if not is_repeat:
+        if not skipped:
             db.newest += len(batch.events)
-        return fenced
 
     def _load(self, span: Span) -> Loaded | JournalDamagedError | None:
         db, head = self._db, span.head

@@ -269,7 +269,6 @@ def _run_one(
 def summary(runs: Sequence[Run], arguments: argparse.Namespace, took_s: float) -> dict[str, Any]:
     """Summarize the runs as the object that `--json` writes."""
     bad = [run for run in runs if run.violations]
-    covered = Counter(what for run in runs for what in run.covered)
     takeovers = [at_s for run in runs for at_s in run.takeovers_s[:1]]
     has_stand_ins = getattr(arguments, "stand_ins", False)
     result: dict[str, Any] = {
@@ -299,11 +298,17 @@ def summary(runs: Sequence[Run], arguments: argparse.Namespace, took_s: float) -
         "kinds": dict(sorted(Counter(run.kind for run in runs).items())),
         "took_s": round(took_s, 1),
     }
-    for what in stand_ins.COVERED if has_stand_ins else _to_cover(arguments):
-        result[f"coverage_{what.replace(' ', '_').replace('-', '_')}"] = (
-            covered[what] / len(runs) if runs else 0.0
-        )
-    return result
+    return result | _coverage(runs, stand_ins.COVERED if has_stand_ins else _to_cover(arguments))
+
+
+def _coverage(runs: Sequence[Run], situations: Sequence[str]) -> dict[str, float]:
+    """Return the share of the runs that reached each situation, by its key in the summary."""
+    covered = Counter(what for run in runs for what in run.covered)
+    shares = {}
+    for what in situations:
+        key = f"coverage_{what.replace(' ', '_').replace('-', '_')}"
+        shares[key] = covered[what] / len(runs) if runs else 0.0
+    return shares
 
 
 def _to_cover(arguments: argparse.Namespace) -> Sequence[str]:

@@ -17,7 +17,7 @@ import functools
 import random
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import pairwise
-from typing import Any
+from typing import Any, NamedTuple
 
 from downing.strategies import DownAll, KeepReferee, StaticQuorum
 from downing.verdict import EXITING
@@ -90,6 +90,43 @@ class _Forgetting(Settings):
         return dataclasses.replace(super().gossip(), tombstone_ttl_s=TOMBSTONE_TTL_S)
 
 
+class _Layout(NamedTuple):
+    """Where the members of a run are, and how their hosts and network behave."""
+
+    kind: str  # the drawn scenario, or one that needs a proof of crashes
+    one_host: bool
+    is_supervised: bool
+    is_moving: bool  # members restart at new addresses
+    rejects: bool  # a cut refuses connections
+    prefers_plain: bool  # the singleton runs no coroutine, if the scenario allows that
+
+
+def _draw_layout(
+    seed: int, settings: Settings, kind: str, attrition: str | None, operation: str | None
+) -> _Layout:
+    layout = random.Random(f"layout {seed}")
+    one_host = layout.random() < ONE_HOST_SHARE and not (attrition or operation)
+    if one_host and layout.random() < 0.5:
+        kind = layout.choice(ONE_HOST_KINDS)
+    has_referee = isinstance(settings.strategy(), KeepReferee)  # its address is fixed
+    is_moving = not one_host and layout.random() < MOVING_SHARE and not (has_referee or operation)
+
+    hosts = random.Random(f"hosts {seed}")
+    is_supervised = seed % 20 in SUPERVISED_SEEDS and not one_host
+    if is_supervised and hosts.random() < 0.5:
+        kind = hosts.choice(ONE_HOST_KINDS)
+    rejects = seed % 20 in REJECTING_SEEDS and not one_host
+    prefers_plain = rejects and hosts.random() < 0.5
+    return _Layout(kind, one_host, is_supervised, is_moving, rejects, prefers_plain)
+
+
+def _fit_quorum(count: int, settings: Settings) -> int:
+    """Return the nearest number of members with which a static quorum lets anything run."""
+    if isinstance(quorum := settings.strategy(), StaticQuorum):
+        return min(max(count, quorum.quorum_size), quorum.members_max)
+    return count
+
+
 def _is_exiting(node: SimNode) -> bool:
     return bool(node.call(node.system.cluster.state)["downing"]["verdict"] == EXITING)
 
@@ -114,34 +151,21 @@ class PartitionWorld(ScenarioWorld):
         self, seed: int, settings: Settings, nodes: int | None = None, *, leased: bool = False
     ) -> None:
         dice = self.dice = random.Random(f"partition {seed}")
-        attrition = ATTRITION_SEEDS.get(seed % 20) if settings.strategy() else None
-        is_operated = operations.tolerates_restarts(settings) and not attrition
-        operation = self.operation_seeds.get(seed % OPERATIONS_EVERY) if is_operated else None
-        count = nodes or _draw_size(dice, seed, is_attrition=attrition is not None)
-        if not nodes and isinstance(quorum := settings.strategy(), StaticQuorum):
-            count = min(max(count, quorum.quorum_size), quorum.members_max)  # or nothing runs
-        kind = dice.choice(self.kinds)
-        layout = random.Random(f"layout {seed}")
-        one_host = layout.random() < ONE_HOST_SHARE and not (attrition or operation)
-        if one_host and layout.random() < 0.5:
-            kind = layout.choice(ONE_HOST_KINDS)
-        hosts = random.Random(f"hosts {seed}")
-        is_supervised = seed % 20 in SUPERVISED_SEEDS and not one_host
-        if is_supervised and hosts.random() < 0.5:
-            kind = hosts.choice(ONE_HOST_KINDS)
+        attrition, operation = self._reserved_kinds(seed, settings)
+        count = nodes or _fit_quorum(
+            _draw_size(dice, seed, is_attrition=attrition is not None), settings
+        )
+        layout = _draw_layout(seed, settings, dice.choice(self.kinds), attrition, operation)
         self.store_faults = faults = StoreFaults(self, seed, settings) if settings.lease else None
-        kind = operation or (faults and faults.kind) or attrition or kind
-        self._rejects = seed % 20 in REJECTING_SEEDS and not one_host
-        self._is_plain = self._rejects and hosts.random() < 0.5 and not leased and kind != "move"
-        has_referee = isinstance(settings.strategy(), KeepReferee)  # its address is fixed
-        is_moving = not one_host and layout.random() < MOVING_SHARE and not has_referee
-        is_moving &= not operation
+        kind = operation or (faults and faults.kind) or attrition or layout.kind
+        self._rejects = layout.rejects
+        self._is_plain = layout.prefers_plain and not leased and kind != "move"
         seeds = dice.randint(1, min(3, count))
         spare = " ".join(NAMES[count : count + 2])
         self.told = Run(seed, kind, count)
-        if one_host:
+        if layout.one_host:
             self.told.covered.add("one host")
-        if is_supervised:
+        if layout.is_supervised:
             self.told.covered.add("supervised")
         self._strategy = settings.strategy()
         self.core = list(NAMES[:count])
@@ -153,9 +177,10 @@ class PartitionWorld(ScenarioWorld):
         self._role_holders: tuple[str, ...] = ()
         self.extra_seeds = ()  # used once the first seeds are replaced
         self.store = SimStore(self, seed) if leased else None
-        self._ttl_s = settings.lease_ttl_s if leased or faults else 0.0
+        has_store = leased or faults is not None
+        self._ttl_s = settings.lease_ttl_s if has_store else 0.0
         # An outage lasts up to 25 s; a write may be 20 s late and then pin the lease for a TTL.
-        self.store_delay_s = 25.0 + 20.0 + self._ttl_s if leased or faults else 0.0
+        self.store_delay_s = 25.0 + 20.0 + self._ttl_s if has_store else 0.0
         self._discovers = settings.discovery == "lease"
         self.tokens: dict[int, int] = {}  # by instance number
         self._leases: dict[ActorSystem, Lease] = {}
@@ -164,13 +189,7 @@ class PartitionWorld(ScenarioWorld):
         self._lease_exceeded = False
         self._healed_at = self._started_at = 0.0
         self.survivors = {}  # processes that must not be downed: name -> start
-        if kind == "promotion cut" and settings.downing == "keep-majority":
-            settings = dataclasses.replace(settings, downing=f"{settings.downing}:role={ROLE}")
-            self._role_holders = (self.core[0], self.core[-1])
-        if kind in FORGETTING_KINDS and seed % 2:
-            self.told.covered.add("early pruning")
-            fields = dataclasses.fields(settings)
-            settings = _Forgetting(**{each.name: getattr(settings, each.name) for each in fields})
+        settings = self._adapt_to_kind(kind, seed, settings)
         within_s = RUNS_AGAIN_WITHIN_S * self._slower + self._ttl_s
         self.liveness = Liveness(self, settings.strategy(), within_s)  # with the role, if any
         super().__init__(
@@ -179,10 +198,10 @@ class PartitionWorld(ScenarioWorld):
             settings=dataclasses.replace(settings, hand_over_timeout_s=10.0),
             setup=self._set_up,
             seeds=" ".join(NAMES[:seeds]),
-            seeds_by_name=is_moving,
+            seeds_by_name=layout.is_moving,
             absent=spare,
-            one_host=one_host,
-            supervised=is_supervised,
+            one_host=layout.one_host,
+            supervised=layout.is_supervised,
             into_cut="lost" if kind == "move" else dice.choice(["held", "lost"]),
         )
         self.log = StepLog(self)
@@ -191,6 +210,24 @@ class PartitionWorld(ScenarioWorld):
         if leased and faults:
             self.store = self.lease_store
         self.spare = [node.name for node in self.nodes[count:]]
+
+    def _reserved_kinds(self, seed: int, settings: Settings) -> tuple[str | None, str | None]:
+        """Return the attrition and the operation that the seed is reserved for: at most one."""
+        attrition = ATTRITION_SEEDS.get(seed % 20) if settings.strategy() else None
+        is_operated = operations.tolerates_restarts(settings) and not attrition
+        operation = self.operation_seeds.get(seed % OPERATIONS_EVERY) if is_operated else None
+        return attrition, operation
+
+    def _adapt_to_kind(self, kind: str, seed: int, settings: Settings) -> Settings:
+        """Set up the role or the early pruning that a scenario needs, and return its settings."""
+        if kind == "promotion cut" and settings.downing == "keep-majority":
+            settings = dataclasses.replace(settings, downing=f"{settings.downing}:role={ROLE}")
+            self._role_holders = (self.core[0], self.core[-1])
+        if kind in FORGETTING_KINDS and seed % 2:
+            self.told.covered.add("early pruning")
+            fields = dataclasses.fields(settings)
+            settings = _Forgetting(**{each.name: getattr(settings, each.name) for each in fields})
+        return settings
 
     def settings_of(self, where: Where) -> Settings:
         """Return a node's settings, with the scenario's role and extra seeds."""

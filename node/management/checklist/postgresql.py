@@ -91,11 +91,8 @@ async def try_tables(dsn: Dsn, schema: Schema, privileges: Sequence[str]) -> Fin
         formats = await server.rows(_TABLES, dsn.schema, [_FORMATS], ["SELECT"])
         tables = await server.rows(_TABLES, dsn.schema, names, privileges)
         procedures = await server.rows(_PROCEDURES, dsn.schema, wanted)
-        lacking = [f"{t['lacks']} on {t['name']}" for t in (*formats, *tables) if t["lacks"]]
-        lacking += [f"EXECUTE on {each['name']}" for each in procedures if not each["may_call"]]
-        if lacking:
-            more = f" ({len(lacking) - 1} more objects lack a grant)" if lacking[1:] else ""
-            return Finding("failed", f"gives {who} no {lacking[0]}{more}: {_GRANTS}")
+        if grant := _missing_grant([*formats, *tables], procedures):
+            return Finding("failed", f"gives {who} no {grant}: {_GRANTS}")
         version = await _version(server, dsn, schema) if formats else None
         if version not in (None, schema.version):
             return Finding(
@@ -129,6 +126,15 @@ async def has_tables(dsn: Dsn, schema: Schema) -> bool:
             and len(await server.rows(_PROCEDURES, dsn.schema, wanted)) == len(wanted)
             and await _version(server, dsn, schema) is not None
         )
+
+
+def _missing_grant(tables: Sequence[Any], procedures: Sequence[Any]) -> str:
+    """Name the first grant that the role lacks, and count the others. Empty if it has all."""
+    lacking = [f"{each['lacks']} on {each['name']}" for each in tables if each["lacks"]]
+    lacking += [f"EXECUTE on {each['name']}" for each in procedures if not each["may_call"]]
+    if len(lacking) > 1:
+        return f"{lacking[0]} ({len(lacking) - 1} more objects lack a grant)"
+    return lacking[0] if lacking else ""
 
 
 async def _version(server: Session, dsn: Dsn, schema: Schema) -> int | None:

@@ -205,11 +205,8 @@ class _Reader(ShapeReader):
             if is_whole and version > 1:
                 raise _lacks_migrations(stamp)
             return ()
-        if not is_whole and cls not in history.last:
+        if _is_unrelated(cls, stamp, history):
             return ()
-        origin = get_origin(cls)
-        if origin and cls not in history.last and origin in set(map(get_origin, history.last)):
-            return ()  # the same generic class, with other type arguments
         stored = f"{name} was stored in version {version} of {owner}"
         if version > history.form.version:
             raise UnknownVersionError(f"{stored}, which this code lacks; run the code that has it")
@@ -261,6 +258,17 @@ def _instance(value: object, cls: Any) -> object:
             f"a migration turns a stored {cls.__name__} into a {type(value).__name__}; {_KEEP_OLD}"
         )
     return value
+
+
+def _is_unrelated(cls: type, stamp: Stamp, history: ClassHistory) -> bool:
+    """Return whether the history says nothing about reading the stamped value as `cls`."""
+    if cls in history.last:
+        return False
+    if not stamp.is_whole:
+        return True
+    # The history may have the same generic class, with other type arguments.
+    origin = get_origin(cls)
+    return origin is not None and origin in set(map(get_origin, history.last))
 
 
 def _lacks_migrations(stamp: Stamp) -> UnknownVersionError:

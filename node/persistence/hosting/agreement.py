@@ -56,34 +56,41 @@ class JournalAgreement:
         if me is None:
             return
         others = [
-            (_rank(member, label), label, member)
+            (member, label)
             for member in view.members
             for label in member.types
             if member is not me and label.startswith(_STAGES) and not self._is_void(member, label)
         ]
         if others:
-            rank, label, member = min(others, key=lambda each: each[0])
-            identity = label[len(PROPOSED) :]
-            if identity != self.identity and rank < _rank(me, self.label):
-                self.conflict = self.conflict or (
-                    f"the cluster uses the journal with id {identity} according to "
-                    f"{member.id.address}, and this member's has id {self.identity}"
-                )
-                self.is_abandoned = label.startswith(WITNESSED)
-                self._stage = WITNESSED
-                self.identity = identity
-        is_contested = any(
-            not label.startswith(WITNESSED)
-            and label[len(PROPOSED) :] != self.identity
-            and member.status < Status.DOWN
-            and member.id not in view.unreachable
-            for _, label, member in others
-        )
+            member, label = min(others, key=lambda each: _rank(*each))
+            self._yield_if_outranked(me, member, label)
+        is_contested = any(self._contests(member, label, view) for member, label in others)
         is_shown = me.status is Status.UP and self.label in me.types
         if self._stage == PROPOSED and is_shown and not is_contested:
             self._proposed_at = min(self._proposed_at, now)
             if view.converged or now >= self._proposed_at + CONVERGE_S:
                 self._stage = ESTABLISHED
+
+    def _yield_if_outranked(self, me: Member, member: Member, label: str) -> None:
+        """Become a witness of the id in a member's label, if it differs and takes precedence."""
+        identity = label[len(PROPOSED) :]
+        if identity != self.identity and _rank(member, label) < _rank(me, self.label):
+            self.conflict = self.conflict or (
+                f"the cluster uses the journal with id {identity} according to "
+                f"{member.id.address}, and this member's has id {self.identity}"
+            )
+            self.is_abandoned = label.startswith(WITNESSED)
+            self._stage = WITNESSED
+            self.identity = identity
+
+    def _contests(self, member: Member, label: str, view: MembershipView) -> bool:
+        """Return whether a reachable member has proposed or established another id."""
+        return (
+            not label.startswith(WITNESSED)
+            and label[len(PROPOSED) :] != self.identity
+            and member.status < Status.DOWN
+            and member.id not in view.unreachable
+        )
 
     def _is_void(self, member: Member, label: str) -> bool:
         """A replaced journal counts only while a member may still host with it."""
