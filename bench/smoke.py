@@ -70,7 +70,7 @@ def run(arguments: argparse.Namespace) -> int:
     rows = measure(quick=arguments.quick)
     report.draw("bench smoke", rows)
     if arguments.results is not None:
-        command = "python -m bench smoke" + " --quick" * arguments.quick
+        command = "python -m bench smoke" + flags.spelled(arguments, "quick")
         PAGE.write(arguments.results, "Results", command, rows)
     settings = {"quick": arguments.quick, "loop": "uvloop", "protection": "none", "preset": "lan"}
     return report.publish(arguments.json, "smoke", settings, rows)

@@ -74,7 +74,9 @@ def run(arguments: argparse.Namespace) -> int:
     )
     draw("bench web", rows, with_p95=False)
     if arguments.results is not None:
-        line = f"python -m bench web --rounds {rounds}" + " --quick" * arguments.quick
+        line = f"python -m bench web --rounds {rounds}"
+        if arguments.quick:
+            line += " --quick"
         PAGE.write(arguments.results, "Results", line, rows)
     return publish(arguments.json, "web", {"rounds": rounds, "calls": calls * CALLERS}, rows)
 

@@ -25,6 +25,9 @@ def describe_membership(record: LeaseRecord | None) -> list[str]:
             counts = f"{len(members)} listed, {len(marked)} marked for eviction"
             return [
                 f"membership record, revision {found['revision']}: {counts}",
-                *(f"  member   {uid:016x}{' (marked)' * (uid in marked)}" for uid in members),
+                *(
+                    f"  member   {uid:016x}{' (marked)' if uid in marked else ''}"
+                    for uid in members
+                ),
             ]
     return []

@@ -71,7 +71,9 @@ def run(arguments: argparse.Namespace) -> int:
                 rows.append(metric.row(ratios, rounds))
     draw("bench client", rows, with_p95=False)
     if arguments.results is not None:
-        command = f"python -m bench client --rounds {rounds}" + " --quick" * arguments.quick
+        command = f"python -m bench client --rounds {rounds}"
+        if arguments.quick:
+            command += " --quick"
         PAGE.write(arguments.results, "Results", command, rows)
     return publish(arguments.json, "client", {"rounds": rounds, "asks": asks}, rows)
 

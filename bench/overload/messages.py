@@ -39,7 +39,9 @@ def run(arguments: argparse.Namespace, page: Page) -> list[Row]:
     for note in notes:
         print(note)
     if arguments.results is not None:
-        command = f"python -m bench overload --for-s {plan.for_s:g}" + " --quick" * arguments.quick
+        command = f"python -m bench overload --for-s {plan.for_s:g}"
+        if arguments.quick:
+            command += " --quick"
         page.write(arguments.results, title, command, rows, notes)
     return rows
 

@@ -75,7 +75,8 @@ class Hosts(Members):
 
     def launch(self, slot: str) -> None:
         flags = ["--protection", PROTECTION, "--role", member.HOST, *self._flags]
-        flags += ["--role", member.ROLLING] * (slot != "steady")
+        if slot != "steady":
+            flags += ["--role", member.ROLLING]
         started = self.current[slot] = self.start(
             f"{slot}-{len(self.members)}",
             port=self.ports[slot],

@@ -305,12 +305,20 @@ def _command(arguments: argparse.Namespace, rounds: int) -> str:
     match arguments.experiment:
         case "faults":
             words.append(f"--rounds {rounds} --faults {','.join(arguments.faults)}")
-            words += ["--heal-sweep"] * arguments.heal_sweep
+            if arguments.heal_sweep:
+                words.append("--heal-sweep")
         case "flap":
             words.append(f"--experiment flap --minutes {arguments.minutes:g}")
-            words += [f"--loss {arguments.loss:g}"] * bool(arguments.loss)
-            words += [f"--delay-ms {arguments.delay_ms:g}"] * bool(arguments.delay_ms)
-            words += ["--stall"] * arguments.stall + ["--joins"] * arguments.joins
+            if arguments.loss:
+                words.append(f"--loss {arguments.loss:g}")
+            if arguments.delay_ms:
+                words.append(f"--delay-ms {arguments.delay_ms:g}")
+            if arguments.stall:
+                words.append("--stall")
+            if arguments.joins:
+                words.append("--joins")
         case other:
             words.append(f"--experiment {other}")
-    return " ".join(words + ["--quick"] * arguments.quick)
+    if arguments.quick:
+        words.append("--quick")
+    return " ".join(words)

@@ -102,7 +102,8 @@ def run(arguments: argparse.Namespace) -> int:
     everything: list[Row] = []
     sabotage = getattr(arguments, "sabotage", None)
     has_failovers = arguments.part == "faults" and not sabotage
-    for kind in arguments.stores or KINDS + failovers.KINDS * has_failovers:
+    kinds = KINDS + failovers.KINDS if has_failovers else KINDS
+    for kind in arguments.stores or kinds:
         with tempfile.TemporaryDirectory(prefix="tenure-bench-") as directory:
             rows = _rows_of(kind, Path(directory), plan)
         title = f"{arguments.part.title()} on {kind}" + (f" with {sabotage}" if sabotage else "")

@@ -99,12 +99,13 @@ def metrics(plan: Plan, *, is_sqlite: bool) -> list[Metric]:
 
 def _ratio(name: str, guard: float | None) -> Metric:
     ours, theirs, _, target = RATIOS[name]
-    note = _note(ours, TENURE) + (", against saves batched by hand" * (theirs == "batched"))
+    note = _note(ours, TENURE) + (", against saves batched by hand" if theirs == "batched" else "")
     return Metric(name, "×", note, guard or target, at_least=True, is_guard=guard is not None)
 
 
 def _note(rate: str, who: str) -> str:
-    return "keyed " * (rate in ("one", "many") and who in (TENURE, RESTATE)) + RATES[rate][0]
+    is_keyed = rate in ("one", "many") and who in (TENURE, RESTATE)
+    return ("keyed " if is_keyed else "") + RATES[rate][0]
 
 
 def run(store: Store, plan: Plan) -> list[Row]:

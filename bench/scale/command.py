@@ -72,7 +72,7 @@ def run(arguments: argparse.Namespace) -> int:
         entities, shards, factor = QUICK_ENTITIES, QUICK_SHARDS, QUICK_FACTOR
     command = (
         f"python -m bench scale --entities {entities} --shards {shards} --factor {factor} "
-        f"--asks-per-s {arguments.asks_per_s}{' --quick' * arguments.quick}"
+        f"--asks-per-s {arguments.asks_per_s}{flags.spelled(arguments, 'quick')}"
     )
     sizes = {
         times: _measure(entities * times, shards * times, arguments.asks_per_s)

@@ -108,7 +108,7 @@ def run(arguments: argparse.Namespace) -> int:
     if arguments.out is not None:
         report.publish(arguments.out / "sharding.json", "sharding", settings, rows)
         more = f" --rounds {arguments.rounds}" if arguments.rounds else ""
-        more += " --quick" * arguments.quick
+        more += flags.spelled(arguments, "quick")
         command = (
             f"python -m bench sharding --parts {','.join(wanted)} --nodes {arguments.nodes} "
             f"--entities {entities} --asks-per-s {per_s:g}{more} --out DIR"

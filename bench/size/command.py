@@ -93,7 +93,7 @@ def run(arguments: argparse.Namespace) -> int:
         if part == "kill" and arguments.preset != DEFAULT_PRESET:
             title += f", preset {arguments.preset}"
         report.draw(f"bench size: {title}", rows, with_p95=False)
-        command = f"python -m bench size --parts {part}{' --quick' * arguments.quick}"
+        command = f"python -m bench size --parts {part}{flags.spelled(arguments, 'quick')}"
         for name in FLAGS_OF_PART[part]:
             value = settings[name] = getattr(arguments, name)
             text = ",".join(map(str, value)) if isinstance(value, tuple) else value

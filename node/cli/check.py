@@ -103,7 +103,7 @@ def _report(found: Mapping[str, Finding], arguments: argparse.Namespace) -> int:
             show(f"{row['status']:<8} {row['check']:<13} {row['explain']}")
         counts = [f"{statuses.count(each)} {each}" for each in ("ok", "failed", "skipped")]
         if warnings := sum(status == "warning" for status in statuses):
-            counts.append(f"{warnings} warning{'s' * (warnings > 1)}")
+            counts.append(f"{warnings} warning{'s' if warnings > 1 else ''}")
         print(", ".join(counts))
     return FAILED if "failed" in statuses else OK
 

@@ -180,7 +180,7 @@ class _Session:
             await asyncio.wait([changes, ended], return_when=asyncio.FIRST_COMPLETED)
             if changes.done():
                 _forget_bytecode(files := changes.result())
-                more = f" and {len(files) - 1} more" * (len(files) > 1)
+                more = f" and {len(files) - 1} more" if len(files) > 1 else ""
                 _say(f"{files[0].removeprefix(os.curdir + os.sep)}{more} changed. Restarting.")
             else:
                 changes.cancel()

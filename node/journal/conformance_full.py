@@ -358,7 +358,7 @@ class FullJournalContract(JournalContract):
             journal, position, seq = await self.another(), 0, 0
             while seq < 2 * self.rounds:
                 try:
-                    entries, position = await journal.read(*TYPE, position, 1 + 2 * is_stored)
+                    entries, position = await journal.read(*TYPE, position, 3 if is_stored else 1)
                 except JournalTrimmedError:
                     assert not is_stored
                     return

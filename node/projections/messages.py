@@ -97,4 +97,5 @@ class Skip(Ask[str]):
 
 def describe_item(entity_id: str, seq: int, is_erasure: bool) -> str:
     """Name an entry or an erasure in a log line or an error."""
-    return f"{'the erasure up to ' * is_erasure}seq {seq} of entity {entity_id!r}"
+    entry = f"seq {seq} of entity {entity_id!r}"
+    return f"the erasure up to {entry}" if is_erasure else entry

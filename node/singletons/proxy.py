@@ -235,7 +235,7 @@ class SingletonProxy:
         if 0 in self._markers:
             return f"{host.address} hosts it, but messages to the former host are still in flight"
         if self._is_here:
-            return "the former host is still sending its backlog" * self._awaits_backlog
+            return "the former host is still sending its backlog" if self._awaits_backlog else ""
         return f"its host {host.address} is unreachable"
 
     def send(self, delivery: Delivery) -> None:

@@ -52,7 +52,9 @@ async def goodput(rig: Rig, scale: float, *, is_database: bool) -> Figures:
     yield CAPACITY, capacity
     for load in LOADS:
         target = GOODPUT_MIN if load > 1 else None
-        phases = [(for_s, load * capacity)] + [(8 * scale, capacity / 2)] * (load > 1)
+        phases = [(for_s, load * capacity)]
+        if load > 1:
+            phases.append((8 * scale, capacity / 2))
         with fail_fast():
             found = await open_loop(call, *phases)
         rate = found.goodput(for_s / 4, for_s)

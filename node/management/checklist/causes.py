@@ -56,7 +56,9 @@ class Causes:
             merged = _Cause(found[0].example, sum(each.count for each in found))
             causes += [merged] if len(found) > TEXTS_MAX else found
         listed = sorted(causes, key=lambda each: -each.count)[:LISTED_MAX]
-        parts = [f"({each.count} time{'s' * (each.count > 1)}) {each.example}" for each in listed]
+        parts = [
+            f"({each.count} time{'s' if each.count > 1 else ''}) {each.example}" for each in listed
+        ]
         if rest := self.count - sum(each.count for each in listed):
             parts.append(f"and {rest} with other causes")
         return "; ".join(parts)

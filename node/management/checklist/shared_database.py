@@ -115,12 +115,14 @@ async def _count(stores: dict[str, int], members: int) -> Finding:
         return missing > 0 and not limit.is_pooled, missing
 
     tightest = max(needed, key=urgency)
+    noun = "members" if members > 1 else "member"
     text = (
-        f"{members} member{'s' * (members > 1)} and one more need {needed[tightest]} connections, "
+        f"{members} {noun} and one more need {needed[tightest]} connections, "
         f"and {tightest.name} allows {tightest.connections}"
     )
     if needed[tightest] <= tightest.connections:
-        return Finding("ok", text + "; the pooler's own limits are unknown" * tightest.is_pooled)
+        caveat = "; the pooler's own limits are unknown" if tightest.is_pooled else ""
+        return Finding("ok", text + caveat)
     if tightest.is_pooled:
         return Finding("skipped", f"{text}, but a pooler may share them: check its limits")
     return Finding("failed", f"{text}: raise that limit, or use a pooler in transaction mode")

@@ -28,7 +28,7 @@ def key_of(kind: str) -> str:
 
 def label_of(kind: str, *, is_host: bool) -> str:
     """Return a kind's label for the member record."""
-    return STAND_IN_LABEL + kind + _HOSTS * is_host
+    return STAND_IN_LABEL + kind + (_HOSTS if is_host else "")
 
 
 def _has_opted_in(member: Member, kind: str) -> bool:
