@@ -40,7 +40,7 @@ class Briefing:
         self._asks: Counter[str] = Counter()
 
     def request(self, kind: str) -> None:
-        """Ask another host of a kind in `Offers.promoting`. This member knows no last host."""
+        """Ask another host of a kind in `Offers.able`. This member knows no last host."""
         runtime, offers = self._runtime, self._offers
         peers = offers.able[kind] & offers.reachable - {runtime.here}
         is_routed = kind.startswith(SINGLETON) or shards_of(runtime, kind) is not None

@@ -73,7 +73,7 @@ class Lookout:
         silent, kind = self.silences.silent, kind_of(path)
         if host not in silent:
             return None
-        if for_work and not (host in self.silences.lasting and kind in self._offers.promoting):
+        if for_work and not (host in self.silences.lasting and kind in self._offers.able):
             return None
         deputies = self._offers.deputies(kind, host)
         alive = [node for node in deputies if node in silent[host] and node not in silent]
@@ -154,7 +154,7 @@ class Lookout:
         if runtime.gate.until - runtime.gate.clock() < runtime.gate.longest_s / 2:
             others |= offers.live  # any of them may be why contact is running out
         nodes: set[NodeId] = set()
-        for kind in offers.promoting:
+        for kind in offers.able:
             hosts = set(filter(None, last_hosts(runtime, offers, kind)))
             if not hosts:
                 self.briefing.request(kind)

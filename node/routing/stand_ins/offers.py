@@ -16,7 +16,7 @@ from singleton.election import hosted
 SINGLETON = "/singleton/"
 DEPUTIES_MAX = 8
 LEAVES_LABEL = "stand-ins:ended"  # of a leaving member, which stays up while it forwards messages
-PROMOTES_LABEL = "stand-ins:work"  # release 0.4 lacks it, and its stand-ins only answer calls
+PROMOTES_LABEL = "stand-ins:work"  # without it, members of 0.8 give stand-ins only calls
 _HOSTS = " hosts"
 
 
@@ -58,22 +58,12 @@ def offered_by(view: MembershipView) -> dict[str, set[NodeId]]:
     return found
 
 
-def promoted_by(view: MembershipView) -> list[str]:
-    """Return the kinds whose stand-ins also do stored work and serve subscribers."""
-    return [
-        kind
-        for kind, able in offered_by(view).items()
-        if all(PROMOTES_LABEL in view.by_id[node].types for node in able)
-    ]
-
-
 class Offers:
     """What the latest view says about stand-ins."""
 
     def __init__(self) -> None:
         self.kinds: list[str] = []  # those for which any member has opted in
         self.able: dict[str, set[NodeId]] = {}  # see `offered_by`
-        self.promoting: list[str] = []  # see `promoted_by`
         self.live: frozenset[NodeId] = frozenset()  # empty while `kinds` is
         self.reachable: frozenset[NodeId] = frozenset()
         self._failing: set[NodeId] = set()  # those that cannot commit
@@ -87,7 +77,6 @@ class Offers:
         self._view = view
         self.kinds = _labelled_kinds(view)
         self.able = offered_by(view) if self.kinds else {}
-        self.promoting = promoted_by(view) if self.able else []
         live = [m for m in view.members if m.status < Status.DOWN] if self.kinds else []
         self.live = frozenset(member.id for member in live)
         self.reachable = self.live - view.unreachable

@@ -64,7 +64,7 @@ class StandIns(PathRouter):
 
     def watch_poll(self, node: NodeId, poll: LocalAsk) -> None:
         """Fail a subscriber's poll with `HostLostError` when stand-ins take over from `node`."""
-        if self._offers.promoting:
+        if self._offers.able:
             self._lookout.watch_poll(node, poll)
 
     def disconnected(self, node: NodeId) -> None:
