@@ -226,18 +226,31 @@ class RegionMachine:
             self._send(to, ShardsStopped(self.type_name, term, tuple(those), number=number))
 
     def _on_view(self, view: MembershipView, now: float) -> None:
-        present = {member.id for member in view.members if member.status < Status.DOWN}
         self._others = frozenset(
             member.id
             for member in view.members
             if member.status is Status.UP and member.id not in view.unreachable
         ) - {self.self_id}
+        gone = self._forget_absent_homes(view)
+        self._follow_reachability(view)
+        if gone and self._wanted:
+            self._ask_soon(now)
+        if self._leaving and not self._others and self._running():
+            self._close(self._running())  # no other node can take them
+
+    def _forget_absent_homes(self, view: MembershipView) -> tuple[int, ...]:
+        """Drop the routes to members that are down or removed, and return their shards."""
+        present = {member.id for member in view.members if member.status < Status.DOWN}
         absent = set(self._homes.values()) - present
         gone = tuple(s for s, home in self._homes.items() if home in absent) if absent else ()
         for shard in gone:
             del self._homes[shard]
         if gone:
             self._route(gone, None)
+        return gone
+
+    def _follow_reachability(self, view: MembershipView) -> None:
+        """Buffer for each home that has become unreachable, and send to each that has returned."""
         changed = self._unreachable ^ view.unreachable
         self._unreachable = view.unreachable
         for node in sorted(changed):
@@ -247,10 +260,6 @@ class RegionMachine:
                 self._route(hosted, node)
             if node not in self._unreachable:
                 self._wanted.difference_update(hosted)
-        if gone and self._wanted:
-            self._ask_soon(now)
-        if self._leaving and not self._others and self._running():
-            self._close(self._running())  # no other node can take them
 
     def _on_coordinator(self, host: NodeId | None, now: float) -> None:
         if host == self.coordinator:

@@ -487,8 +487,9 @@ def check_actor(actor: type[Actor], args: tuple[object, ...], *, takes_id: bool 
     if not isinstance(args, tuple | list):
         raise TypeError(f"args={args!r} must be a tuple: write args=(…,)")
     note_started(actor)
+    arguments = ("an-id", *args) if takes_id else args
     try:
-        signature_of(actor).bind(*["an-id"] * takes_id, *args)
+        signature_of(actor).bind(*arguments)
     except TypeError as error:
         name = actor.__qualname__
         how = f" is built as {name}(entity_id, *args) with" if takes_id else ","
