@@ -103,8 +103,10 @@ class ViewPublisher:
         if self._suspicions.is_isolated(now):
             silent_s = self._suspicions.silent_s(now)
             return f"no messages from any member for {silent_s:.0f} s; this node may be isolated"
-        if view is None or view.converged:
+        if view is None:
             return "converged"
+        if view.converged:
+            return f"converged{self._advice_for_joiner(view)}"
         blocked_by = self.blocked_by
         if not blocked_by:
             return "waiting for the leader to acknowledge this view"
@@ -119,6 +121,13 @@ class ViewPublisher:
             )
         silent = ", ".join(node.address for node in blocked_by)
         return f"convergence waits for the report of {silent}"
+
+    def _advice_for_joiner(self, view: MembershipView) -> str:
+        """A joiner that has missed the end of the last full members has nobody to promote it."""
+        full = [member.id for member in view.members if member.counts]
+        if self._state.settings.downing or not full or not view.unreachable.issuperset(full):
+            return ""
+        return _removal_advice([node.address for node in full])
 
 
 def _removal_advice(addresses: list[str]) -> str:

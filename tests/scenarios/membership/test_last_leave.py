@@ -119,6 +119,17 @@ def test_at_level_none_a_replacement_names_the_member_to_remove(lost):
         world.run_until(lambda: world.system("c").ready()[0], within_s=5)
 
 
+def test_at_level_none_a_joiner_that_missed_the_last_leave_names_the_leaver():
+    with Service("none", "a", "b") as world:
+        world.admit_busy("b")
+        world.pause("b", s=7)
+        world.stop_all("a", within_s=10)
+        world.run_for(s=60)
+        assert f"`tenure down {world['a'].address}`" in world["b"].call(world.system("b").ready)[1]
+        world.run(world.system("b").cluster.down(world["a"].address), node="b")
+        assert world.add("b", within_s=30) == 2
+
+
 def test_a_joiner_that_never_reaches_the_store_delays_no_rolling_restart():
     with Service("store", "ab", "c") as world:
         world.admit_busy("c")
