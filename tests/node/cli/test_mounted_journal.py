@@ -63,3 +63,10 @@ def test_a_real_mount_is_found_behind_a_link(point, code, tmp_path):
     line = [*mount, tmp_path / point, sys.executable, "-m", "node", *flags]
     done = subprocess.run(line, cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE_S)
     assert (done.returncode, done.stdout.count(TEXT)) == (code, code), done
+
+
+def test_a_link_does_not_hide_the_mount(tmp_path, monkeypatch):
+    file = tmp_path.resolve() / "j.db"
+    (tmp_path / "link.db").symlink_to(file)
+    monkeypatch.setattr(sqlite_file, "_mounts", lambda: {str(file): "ext4"})
+    assert sqlite_file.is_mounted_alone(tmp_path / "link.db")

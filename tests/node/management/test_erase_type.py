@@ -255,3 +255,28 @@ def test_the_work_that_other_types_have_for_it_can_be_ended(world, tenure):
     for item in items:
         tenure(f"work {actions[item['kind']]} {item['name']} {item['item']}")
     assert "retired-not/" not in tenure("work list") + tenure("work list --status waiting")
+
+
+def test_a_member_that_still_waits_to_host_a_singleton_is_a_host(world, tenure):
+    world.run(world.system().singleton(Single).add())
+    world.deploy([Kept])
+    world.journal_faults("b").unavailable = True
+    world["b"].call(world.system("b").host, Single)
+    assert "is still hosted" in tenure("erase-type retired-single --yes", code=1)
+    assert stored(world, "retired-single") == 1
+
+
+def test_a_type_with_the_same_ending_keeps_its_permit(world, tenure):
+    world.run(entity(world, Old, "1").begin(1e6))
+    world.run_for(s=2)
+    world.run(world.journal.claim([Name(world.settings.cluster_name, "tired", b"1")]))
+    assert counts(tenure("erase-type tired --yes")) == (1, 0, 0)
+    assert stored(world) == 5
+
+
+def test_a_step_that_runs_out_of_time_skips_no_stream(world, tenure, monkeypatch):
+    monkeypatch.setattr(route, "PAGE_STREAMS", 4)
+    monkeypatch.setattr(route, "STEP_S", 0)
+    world.deploy([Kept])
+    assert counts(tenure("erase-type retired --yes")) == (5, 0, 0)
+    assert stored(world) == 0
