@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from node import DomainError
 from node.testkit import World
 from tests.docs.import_site import PAGE
 from tests.docs.pages import block
@@ -72,6 +73,14 @@ def test_a_row_changes_nothing_when_it_comes_again_weeks_later(world, deploy):
     assert world.run(wallet.book("tip", 1)) == 601
 
 
+def test_no_early_command_makes_the_import_skip_a_row(world, deploy):
+    wallet = deploy(APP)["w1"]
+    for call in (wallet.promise_bonus, lambda: wallet.book("tip", 1)):
+        with pytest.raises(DomainError):
+            world.run(call())
+    assert world.run(wallet.adopt("Ada", 100))
+
+
 def test_a_new_table_exports_a_dormant_entity_in_the_current_form(world, deploy):
     world.run(deploy(APP.replace(', table="wallets"', ""))["w1"].adopt("Ada", 150))
     deploy(MIGRATED)
@@ -104,6 +113,7 @@ def test_retiring_ends_a_job_in_any_status(
     wallets = deploy(source)
     names = ["w1", "w2", "w3"]
     for name in names:
+        world.run(wallets[name].adopt("Ada", 100))
         world.run(wallets[name].promise_bonus())
     world.run_for(s=5)
     operator = Operator(world, "a", tmp_path, monkeypatch, capsys)

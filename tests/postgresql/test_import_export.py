@@ -33,6 +33,7 @@ def test_rows_are_imported_exported_and_erased(server, tmp_path):
         site.deploy(block(PAGE, "app"), 1)
         import_twice(site)
         export(site)
+        import_integer_ids_after_an_error(site)
         retire(site)
 
 
@@ -67,10 +68,20 @@ def export(site):
     site.follow("export-sql")
 
 
+def import_integer_ids_after_an_error(site):
+    site.sql(
+        "TRUNCATE old_wallets; ALTER TABLE old_wallets ALTER id TYPE int USING 0;"
+        "INSERT INTO old_wallets VALUES (-1, NULL, 100)"
+    )
+    assert "expected str" in site.run("! python import_wallets.py 2>&1")
+    site.sql("UPDATE old_wallets SET owner = 'Ada'")
+    assert "1 of 1 rows: 1 created" in site.follow("run-import")
+
+
 def retire(site):
     site.deploy("def setup(system):\n    pass\n", 1)
     counted, erased = map(json.loads, site.follow("erase-type").splitlines())
-    assert (counted["streams"], counted["with_work"]) == (29, 1)
+    assert (counted["streams"], counted["with_work"]) == (30, 1)
     assert erased == counted | {"dry_run": False}
     assert not json.loads(site.run(block(PAGE, "erase-type").splitlines()[-1]))["streams"]
     wallets = "SELECT id FROM tenure.tenure_journal_streams WHERE entity_id LIKE 'w%'"
