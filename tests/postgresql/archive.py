@@ -25,17 +25,19 @@ class Archive:
         (name,) = self._server.ask("SELECT pg_walfile_name(pg_current_wal_lsn())")
         block_until((self._folder / f"wal/{name}.gz").exists, "the WAL is archived")
 
-    def recover(self, to):
+    def recover(self, to, setting=""):
         """Follow steps 2 and 3 of "Restoring"."""
         server = self._server
         (base,) = self._folder.glob("base-*")
         server.crash()
-        server.shell(self._shown("recover"), BASE=base, RECOVER_TO=to)
+        script = self._shown("recover").replace("\nEND\n", f"\n{setting}\nEND\n")
+        server.shell(script, BASE=base, RECOVER_TO=to)
         server.start()
         query = quoted(PAGE, "SELECT pg_is_in_recovery")
         block_until(lambda: server.ask(query) == ["f"], "the recovery ends", pause_min_s=0.1)
         server.shell(f"grep '{quoted(PAGE, 'last completed')}' $PGDATA/log")
         server.ask(quoted(PAGE, "ALTER SYSTEM RESET"))
+        server.ask(quoted(PAGE, "CHECKPOINT"))
 
     def _shown(self, marker):
         return block(PAGE, marker).replace("/backup", str(self._folder))

@@ -92,6 +92,22 @@ async def test_a_recovery_repeats_only_the_steps_of_the_lost_time(has_target):
         assert calls_and_keys == dict.fromkeys(recovered, (1, 1))
 
 
+def test_a_second_recovery_reaches_a_later_time():
+    with Postgresql(tcp=True) as server:
+        archive, times = Archive(server), []
+        archive.begin()
+        server.ask("CREATE TABLE numbers (n int)")
+        for number in range(3):
+            server.ask(f"INSERT INTO numbers VALUES ({number})")
+            times.append(archive.now())
+        archive.catch_up()
+        archive.recover(times[0])
+        server.ask("INSERT INTO numbers VALUES (9)")
+        archive.catch_up()
+        archive.recover(times[1], quoted("docs/journal-stores.md", "recovery_target_timeline"))
+        assert server.ask("SELECT n FROM numbers ORDER BY n") == ["0", "1"]
+
+
 @pytest.mark.core
 @pytest.mark.parametrize("is_shared", [False, True])
 async def test_a_closed_database_refuses_even_a_superuser_behind_a_pooler(open_store, is_shared):
