@@ -61,6 +61,10 @@ running steps may finish (`ending.py`), and a *retry* follows after a backoff. A
 the above in that it calls a failed step again. It replays a failure only if the job has not passed
 that on, and has stored a step that began after it.
 
+Two files have the exceptions. `timers.py` also stores a long sleep that ended during a wait, and
+stores no expiry in a long polling loop. `conclusion.py` does not retry a misuse of the API, such as
+a repeated step name, and parks a job whose result cannot be stored.
+
 Counting attempts
 -----------------
 
