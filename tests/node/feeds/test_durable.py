@@ -138,6 +138,7 @@ def test_an_erasure_drops_the_items_of_a_non_durable_feed(is_local: bool, wait_s
         world, listener = room.world, room.listen(feed=Room.marks)
         room.say("stored")
         room.ask(Type(["1", "2"]))
+        listener.until(2)  # the reply can overtake the items
         world.run_for(s=wait_s)  # the subscriber keeps the items of the passivated entity
         node = room.host() if is_local else room.other()
         world.run(world.system(node).journal.erase("room", "r"), node=node)
