@@ -53,8 +53,8 @@ class _Spans:
             from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
         except ImportError as error:
             raise SettingsError(
-                "tracing needs OpenTelemetry, which is not installed: install tenure with the "
-                "extra `otel`, and an SDK such as opentelemetry-sdk"
+                "tracing needs OpenTelemetry, which is not installed: "
+                "run `pip install opentelemetry-sdk`"
             ) from error
         self._runtime = runtime
         self._api = trace

@@ -1,5 +1,6 @@
 """`constraints.txt` pins what the Makefile installs, and works with any package index."""
 
+import re
 import tomllib
 from pathlib import Path
 
@@ -26,3 +27,10 @@ def test_each_dependency_is_pinned_within_its_range():
         pins = [pin for pin in PINS if pin.name == canonicalize_name(wanted.name)]
         fits = [each.version in wanted.specifier for pin in pins for each in pin.specifier]
         assert set(fits) == {True}, f"{line} has no pin that fits: run `make constraints`"
+
+
+def test_each_upper_bound_has_a_reason_beside_it():
+    lines = (ROOT / "pyproject.toml").read_text().splitlines()
+    bounded = [line for line in lines if re.search(r'"[^" ]+(<=?|~=|==)\d', line)]
+    assert bounded
+    assert [line for line in bounded if "  # " not in line] == []

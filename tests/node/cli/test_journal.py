@@ -223,7 +223,7 @@ def test_postgresql_without_asyncpg_says_what_to_install(run, monkeypatch, capsy
     flags = ["--journal", "postgresql://app:SECRET@127.0.0.1:1/db"]
     assert cli.main(flags) == 2  # a member
     for error in (capsys.readouterr().err, run("info", *flags)[2]):
-        assert "pip install 'tenure[postgresql]'" in error
+        assert "pip install asyncpg" in error
         assert "SECRET" not in error
 
 

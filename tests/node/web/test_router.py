@@ -421,4 +421,4 @@ def test_the_document_has_the_docstrings_and_no_filled_parameter(site):
 def test_fastapi_is_needed_only_for_the_router():
     code = "import sys; sys.modules['fastapi'] = None; import node; import node.web"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=120)
-    assert done.stderr.endswith("install tenure[fastapi]\n")
+    assert done.stderr.endswith("run `pip install fastapi`\n")
