@@ -186,6 +186,8 @@ class Postgresql:
 
 def find_programs() -> Path | None:
     """Return the directory of the server programs. Debian keeps them off PATH."""
+    if chosen := os.environ.get("POSTGRESQL_BIN"):
+        return Path(chosen).resolve()
     found = sorted(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
     initdb = found[-1] if found else shutil.which("initdb")
     return None if initdb is None else Path(initdb).resolve().parent
