@@ -1,4 +1,4 @@
-"""Only the upgrade page describes past releases, and it has the versions that the code uses."""
+"""Guides describe no past release, and the upgrade page has the versions that the code uses."""
 
 import re
 
@@ -12,7 +12,7 @@ from tests.compat.release import COMMITS
 from tests.docs.pages import section
 from tests.style.sources import ROOT
 
-HISTORICAL = ("upgrading.md", "changelog-archive.md", "benchmarks.md", "decisions")
+HISTORICAL = ("upgrading.md", "changelog-archive.md", "support.md", "benchmarks.md", "decisions")
 # The number of a release, unless it is part of an address, a value in code or a quantity.
 NUMBER = "|".join(map(re.escape, COMMITS))
 MENTION = re.compile(
