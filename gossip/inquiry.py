@@ -21,6 +21,7 @@ from gossip.membership import Cause, NodeId
 from gossip.messages import Ping, PingRequest
 from gossip.state import GossipState
 
+# A larger cluster is judged by a sample, so a large minority may take itself for the majority.
 PANEL_MAX = 12
 OPEN_MAX = 64
 UNIT_MIN_S = 0.25  # the steps are measured in ack timeouts, but in no shorter ones than this

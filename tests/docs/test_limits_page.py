@@ -142,7 +142,7 @@ def test_the_limits_of_a_member_are_those_of_the_code():
         "node.persistence.receipts.known_keys:KEYS_MAX",
         "node.persistence.service:RECOVERIES_MAX",
     )
-    table = section("docs/internals/persistence.md", "Limits of a member")
+    table = section(PAGE, "Persistent actors of a member")
     assert numbers(table) == [pkgutil.resolve_name(name) for name in names]
 
 

@@ -10,7 +10,6 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, page, type_check
 
 PAGE = "docs/projections.md"
-DETAILS = "docs/internals/projections.md"
 MARKERS = ("balances", "index", "maps", "status", "world")
 
 
@@ -44,7 +43,7 @@ def test_the_test_passes(program):
 def test_the_stated_limits_are_those_of_the_code():
     text = " ".join(page(PAGE).split())
     assert f"after {runner.RETRY_S:g} s at first and {runner.RETRY_MAX_S:g} s at most" in text
-    assert f"`page_size` entries ({api.PAGE_SIZE_MAX:,}, which" in page(DETAILS)
+    assert f"{api.PAGE_SIZE_MAX:,} (`page_size=` can lower it)" in page("docs/limits.md")
 
 
 @pytest.mark.slow

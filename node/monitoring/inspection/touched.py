@@ -11,6 +11,7 @@ from node.monitoring.inspection.state_inquiries import IdsReply
 from node.persistence.formats import history
 from node.persistence.state.stored_states import PAGE_STREAMS
 
+# The built-in journals check this many entities with two requests, and load none of them.
 SCANNED_STREAMS = 4000
 
 

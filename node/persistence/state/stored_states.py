@@ -23,6 +23,7 @@ from node.serialization.json_edits import check_times, packed_from_json
 from node.serialization.json_form import json_form
 from node.serialization.shapes import strict_shape
 
+# `tenure migrate` pauses after each page of this size, which leaves the journal to callers.
 PAGE_STREAMS = 512
 STATES_TOGETHER = 128  # each may have 1 MiB
 TRIALS_TOGETHER = 32  # each may have long feeds

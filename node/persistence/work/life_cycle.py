@@ -34,6 +34,7 @@ DELAYS_S = (1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 60.0)
 JITTER = 0.25  # the largest part of a delay that is left out
 FAILURES_PER_DELAY = 4  # attempts that advance move on to the next delay after this many failures
 COMMITS_KEPT = 16  # of the first and of the latest: a next attempt repeats one or the other
+# The backoff and the count of crashes start again only if an attempt advances after this long.
 STEADY_S = 60.0
 IDLE_LOSSES_MAX = 5  # in quick succession; beyond them, a job that seems idle is the likely cause
 POSTPONED_S, POSTPONED_MAX_S = 120.0, 1800.0

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 ARRIVAL_S = 1.0  # for which commands wait while a job is replayed
 IDLE_AFTER_S = 1.0
+# The member warns when anything but a step has kept a waiting job in memory for this long.
 WARN_AFTER_S = 30.0
 REVIEW_S, REVIEW_MAX_S = 0.001, 10.0  # the first and the longest interval
 LISTED_MAX = 8  # how many waits the row of a resting job lists
