@@ -41,8 +41,8 @@ effects, and the API in `lease.py` and `guarded_block.py`. The rest can be read 
 - `backend.py` and `adapter.py` let an application's own lock take the place of a lease.
 - `cli.py` is `python -m lease`.
 
-`docs/internals/leases.md` has the rare rules of the API, and `docs/internals/stores.md` the
-formats. Names are imported on first use, so a member without a lease loads no store.
+`docs/leases.md` has the rules of the API, and `docs/internals/stores.md` the formats.
+Names are imported on first use, so a member without a lease loads no store.
 """
 
 from __future__ import annotations

@@ -12,7 +12,7 @@ from gossip.membership import Cause, MembershipView, NodeId, Status
 
 FORMING_S = 5.0  # members that appear this soon after the first view have started with this one
 YOUNG_S = 120.0  # a later death is no sign of a crash loop
-PROBATION_MIN_S = 30.0
+PROBATION_MIN_S = 30.0  # Above this, probation lasts twice as long as the dead member had run.
 FORGET_S = 360.0  # longer than Kubernetes waits before it restarts a container
 
 

@@ -55,16 +55,27 @@ class Sources:
             for caption, links in re.findall(r"(?m)^\| (.+?) \| (.*\]\(.*) \|$", index)
         }
         listed = {INDEX, *(path for paths in groups.values() for path in paths)}
+        for path in sorted(listed - {INDEX, README}):
+            if path.name == INDEX.name:
+                listed.update(self._nest_pages(path))
         manual = [path.relative_to(self.root) for path in sorted(self.root.glob("docs/**/*.md"))]
         groups["More"] = [path for path in manual if listed.isdisjoint((path, *path.parents))]
         home = self.add(README)
         for caption, paths in groups.items():
             if paths:
-                self.append(home, _toctree([self.add(path) for path in paths], caption))
+                places = [self.add(path) for path in paths]
+                self.append(home, _toctree(places, f":caption: {caption}\n:hidden:"))
 
     def append(self, place: Path, text: str) -> None:
         """Extend a page that was added."""
         self.files[place] = f"{self.files[place]!s}\n{text}"
+
+    def _nest_pages(self, index: Path) -> list[Path]:
+        """Put the pages of a directory below its index in the sidebar, in that index's order."""
+        names = re.findall(r"\]\(([^)#/]+\.md)\)", (self.root / index).read_text())
+        pages = [index.with_name(name) for name in names]
+        self.append(self.add(index), _toctree([self.add(page) for page in pages], ":hidden:"))
+        return pages
 
     def _place_of(self, path: Path) -> Path:
         if (self.root / path).is_dir():
@@ -106,11 +117,10 @@ def _source_page(path: Path, text: str) -> str:
     return f"# `{path}`\n\n{code}\n"
 
 
-def _toctree(places: list[Path], caption: str = "") -> str:
-    """A list of pages in the sidebar. Without a caption, it is shown on its own page too."""
-    options = f":caption: {caption}\n:hidden:\n" if caption else ":maxdepth: 1\n"
+def _toctree(places: list[Path], options: str = ":maxdepth: 1") -> str:
+    """A list of pages in the sidebar. Unless it is hidden, it is shown on its own page too."""
     entries = "".join(f"/{place.with_suffix('')}\n" for place in places)
-    return f"```{{toctree}}\n{options}\n{entries}```\n"
+    return f"```{{toctree}}\n{options}\n\n{entries}```\n"
 
 
 def collect(root: Path) -> dict[Path, str | bytes]:

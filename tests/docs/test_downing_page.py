@@ -17,7 +17,7 @@ PRESETS = ["local", "lan", "wan", "fast"]
 
 
 def test_strategy_table_lists_every_strategy_in_valid_syntax() -> None:
-    table = section("docs/internals/strategies.md", "Which side survives")
+    table = section("docs/downing-reference.md", "Which side survives")
     shown = re.findall(r"^\| `([^`]+)`", table, re.MULTILINE)
     assert [text.partition(":")[0] for text in shown] == list(STRATEGIES)
     for text in shown:
@@ -46,9 +46,7 @@ def test_the_guide_names_every_strategy() -> None:
     assert [name for name in STRATEGIES if f"`{name}`" not in page(PAGE)] == []
 
 
-@pytest.mark.parametrize(
-    "name", ["downing", "protection-levels", "bootstrap", "internals/strategies"]
-)
+@pytest.mark.parametrize("name", ["downing", "protection-levels", "bootstrap", "downing-reference"])
 def test_the_settings_that_are_shown_can_be_added_to_the_recommended_ones(name: str) -> None:
     recommended = tomllib.loads(blocks(PAGE, "toml")[0])
     shown = blocks(f"docs/{name}.md", "toml")

@@ -14,10 +14,7 @@ from tests.docs.pages import page
 from tests.style.sources import ROOT
 
 PAGE = page("docs/metrics.md")
-CONTINUED = {
-    "Counters": "docs/internals/protocol-counters.md",
-    "History files": "docs/internals/history-files.md",
-}
+CONTINUED = {"Counters": "docs/protocol-counters.md"}
 PACKAGES = ("node", "gossip", "downing", "singleton", "sharding", "lease")
 FILES = [path for name in PACKAGES for path in (ROOT / name).rglob("*.py")]
 # `tenure journal copy` counts rows, and does not run in a member.
@@ -94,4 +91,4 @@ def test_history_keys_and_events_are_documented(tmp_path, expect_warning):
     written = {line["event"] for line in lines} | {key for line in lines for key in line}
     in_source = re.findall(r'(?:(?:self|log)\.write\(|_both\(\w+, )"(\w+)"', SOURCE)
     assert in_source
-    assert {*written, *in_source} - listed("History files") == set()
+    assert {*written, *in_source} - listed("The event log") == set()

@@ -77,7 +77,7 @@ def test_documented_routes_are_those_served() -> None:
 
 
 def test_released_gauges_and_history_events_are_documented() -> None:
-    text = page("docs/metrics.md") + page("docs/internals/history-files.md")
+    text = page("docs/metrics.md")
     documented = set(re.findall(r"`(\w+)`", "".join(first_cells(text))))
     metrics = json.loads(api.RECORDS["0.1"].read_text())["metrics"]
     gauges = {name for name, metric in metrics.items() if metric["type"] != "counter"}

@@ -66,7 +66,7 @@ def test_leased_counter_holds_the_documented_record(page):
 
 
 def test_option_table_lists_the_arguments_of_start():
-    table = section("docs/internals/singletons.md", "Starting a plain actor")
+    table = section(PAGE, "Starting a plain actor")
     with World(1, "a b") as world:
         world.until_all_up()
         arguments = inspect.signature(world.system("a").cluster.singleton.start).parameters

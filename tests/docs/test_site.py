@@ -32,6 +32,15 @@ def test_a_page_that_the_index_omits_is_in_the_navigation(tmp_path: Path) -> Non
     assert "/docs/new/b\n" in more
 
 
+def test_the_index_of_a_directory_orders_its_pages(tmp_path: Path) -> None:
+    pages = {f"docs/inner/{name}.md": f"# {name}\n" for name in ("a", "b", "omitted")}
+    pages["docs/README.md"] = "| Project | [Inner](inner/README.md) |\n"
+    pages["docs/inner/README.md"] = "[home](../../README.md)\n\n1. [b](b.md)\n2. [a](a.md)\n"
+    files = sources_of(tmp_path, pages)
+    assert files["docs/inner/README.md"].endswith(":hidden:\n\n/docs/inner/b\n/docs/inner/a\n```\n")
+    assert files["index.md"].endswith("More\n:hidden:\n\n/docs/inner/omitted\n```\n")
+
+
 def test_links_that_leave_the_manual_get_pages(tmp_path: Path) -> None:
     text = "[app](../examples/app), [home](../README.md#x) and `Feed[int](keep)`"
     files = sources_of(tmp_path, {"docs/a.md": text, "examples/app/web.py": "'```'\n"})
