@@ -25,6 +25,9 @@ MAPPED_BYTES_MIN = 16 * 1024 * 1024
 PAUSE_S = 0.1
 GROWTH_MAX = 2.0
 SLOW_S = 0.5
+# An application that calls `gc.collect()` in every handler must not stall its member.
+REQUESTED_S = 5.0  # the CPU time of the requested full collections in one burst
+REQUESTED_SHARE = 0.1  # their share of the time after that
 
 _M_TRIM_THRESHOLD, _M_MMAP_THRESHOLD = -1, -3  # from glibc's malloc.h
 
@@ -62,7 +65,8 @@ def limit_collection_pauses(runtime: _Runtime) -> Callable[[], None]:
     0.1 s, the survivors of young collections are therefore frozen, which hides them from the
     collector. Reference counting still frees them, unless they are part of a cycle. To reclaim
     those, a full collection runs when the heap is twice as large as the number of actors explains.
-    A call of `gc.collect()` also reclaims them, and takes as long.
+    A call of `gc.collect()` also reclaims them, and takes as long. After 5 s in a row, such calls
+    get a tenth of the time, and the others skip frozen objects.
 
     Returns a function that ends this.
     """
@@ -100,6 +104,8 @@ class _Freezer:
         # Young collections have taken this long since the last full one.
         self._young_s = 0.0
         self._is_due = False
+        self._requested_at: float | None = None  # in the CPU time of the collecting thread
+        self._repaid_at = self._begun_at  # when requested collections are back within their share
         gc.callbacks.append(self._on_collection)
 
     def close(self) -> None:
@@ -115,16 +121,29 @@ class _Freezer:
             # Each freeze resets the count that starts an automatic full collection, so this one was
             # requested. The interpreter's own request at exit would only delay that exit.
             if info["generation"] == 2 and not sys.is_finalizing():
-                self._unfreeze()
+                self._begin_requested()
             self._begun_at = time.monotonic()
             return
         took_s = time.monotonic() - self._begun_at
+        self._end_requested()
         if self._expected is not None:
             self._freeze_survivors(self._expected)
         elif info["generation"] == 1:
             self._after_young_collection(took_s)
         else:
             self._after_full_collection(took_s)
+
+    def _begin_requested(self) -> None:
+        owed_s = (self._repaid_at - time.monotonic()) * REQUESTED_SHARE
+        if self._expected is not None and owed_s < REQUESTED_S:
+            self._requested_at = time.thread_time()
+            self._unfreeze()
+
+    def _end_requested(self) -> None:
+        requested_at, self._requested_at = self._requested_at, None
+        if requested_at is not None:
+            took_s = time.thread_time() - requested_at
+            self._repaid_at = max(self._repaid_at, self._begun_at) + took_s / REQUESTED_SHARE
 
     def _after_young_collection(self, took_s: float) -> None:
         # A full collection visits these survivors again. CPython's own may come so late that it
@@ -163,6 +182,7 @@ class _Freezer:
 
     def _collect_all(self) -> None:
         begun_at = time.monotonic()
+        self._unfreeze()
         freed = gc.collect()
         self._is_due = False
         took_s = time.monotonic() - begun_at

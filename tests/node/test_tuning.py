@@ -69,6 +69,18 @@ async def requested_collection():
     await grow(300, 1000)
     assert not full_pauses, full_pauses
 
+async def collection_in_every_handler():
+    global now
+    await grow(200, 1000)
+    full_pauses.clear()
+    for _ in range(30):
+        gc.collect()
+    assert 5 <= sum(full_pauses) < 7, full_pauses
+    now += 10
+    garbage = weakref.ref(actors.pop(0)[0])
+    gc.collect()
+    assert garbage() is None, "the calls got no share of the time"
+
 async def exit_of_the_interpreter():
     def fail_if_slow(phase, info):
         if max(full_pauses) >= 0.3:
@@ -89,7 +101,7 @@ async def main():
     runtime.loop = asyncio.get_running_loop()
     gc.freeze()
     gc.set_threshold(700, 10, 20)
-    tuning.time = types.SimpleNamespace(monotonic=lambda: now)
+    tuning.time = types.SimpleNamespace(monotonic=lambda: now, thread_time=lambda: now)
     tuning.limit_collection_pauses(runtime)
     gc.callbacks.append(advance_clock)
     await globals()[sys.argv[1]]()
@@ -106,6 +118,7 @@ asyncio.run(main())
         "small_actors_after_a_large_one",
         "small_heap",
         "requested_collection",
+        "collection_in_every_handler",
         "exit_of_the_interpreter",
     ],
 )
