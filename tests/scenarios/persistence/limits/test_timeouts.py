@@ -132,3 +132,33 @@ def test_a_timeout_beside_a_queued_step_is_not_stored_and_is_reported(caplog):
         scene.finish(1)
         assert Counter(scene.names) == {"slow": 2, "log": 2, "queued": 1}
         assert "cancelled a step" in caplog.text
+
+
+async def raises_for_unsent_items(scene, run, task):
+    unsent = []
+    for name in "ab":
+        try:
+            await timeout(scene.step(run, name))
+        except TimeoutError:
+            unsent.append(name)
+    if unsent:
+        raise ConnectionError(unsent)
+
+
+@pytest.mark.parametrize(
+    ("body", "failing", "calls"),
+    [
+        (raises_for_unsent_items, "", ["b", "a"]),
+        (with_fallback(timeout), "x fallback", ["x fallback", "x fallback", "x primary", "x log"]),
+        (with_fallback(timeout), "x log", ["x fallback", "x log", "x log", "x log"]),
+    ],
+)
+def test_a_second_retry_waits_again_if_the_timeout_may_cause_the_failures(body, failing, calls):
+    with Scene(body, running=1) as scene:
+        scene.failures[failing] = 2
+        scene.change("pause")
+        scene.send("begin", "x")
+        scene.world.run_for(s=4.5)
+        scene.change("resume")
+        scene.finish(1)
+        assert (scene.ends, scene.names) == ({"x": None}, calls)
