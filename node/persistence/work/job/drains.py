@@ -16,6 +16,7 @@ import contextlib
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, NamedTuple, cast
 
+from node.actors.calls.ask import time_left_s
 from node.actors.runtime import Runtime
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work.job.watcher_rows import is_watched
@@ -27,6 +28,8 @@ if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt
 
 REVIEW_S = 0.05
+URGENT_S = 30.0  # what is left of a caller's timeout when its job begins after all
+HAND_OFF_S = 5.0  # what a caller needs beyond the drain's end, to get a result from the next host
 REQUEST_HOLDS_S = 4.0  # after which a move counts as called off; longer than a hand-off's beginning
 
 
@@ -43,6 +46,7 @@ class Drain:
         self._until = now  # the last of those deadlines
         self._attempts: dict[Attempt, None] = {}  # the current ones that have worked in this drain
         self._stopped: set[bytes] = set()  # the rows of the jobs whose attempts have had to end
+        self._urgent: set[JobEntry] = set()  # held back until their callers were about to time out
         for job in jobs:
             self.wait_for(job, now)
         self.review(now)
@@ -64,7 +68,7 @@ class Drain:
             return False
         drain_s = job.drain_s
         fits = now + drain_s < self._until and now + 2 * drain_s <= self._latest_end
-        if fits or _blocks_a_job(job):
+        if fits or self._cannot_wait(job):
             return True
         if now >= self._began_at + max(drain_s, self._longest_s):
             return False
@@ -80,13 +84,16 @@ class Drain:
             return
         self._forget_finished(now)
         for job in list(self.held_back):
+            if job not in self._urgent and self._caller_would_time_out(job, now):
+                self._urgent.add(job)
+                self._stopped.discard(job.key)
             if not _is_due(job):
                 del self.held_back[job]
             elif self.admits(job, now):
                 del self.held_back[job]
                 job.work.hurry(job)
         for job in self._deadlines:
-            has_had_time = now >= self._began_at + job.drain_s and not _blocks_a_job(job)
+            has_had_time = now >= self._began_at + job.drain_s and not self._cannot_wait(job)
             if has_had_time and now + job.drain_s >= self._latest_end:
                 self._stop(job, now)
         # Until here, a job that has had its time goes on, because the drain lasts anyway.
@@ -94,6 +101,13 @@ class Drain:
             for job in self._deadlines:
                 self._stop(job, now)
         self.is_over = now >= min(self._until, self._latest_end)
+
+    def _cannot_wait(self, job: JobEntry) -> bool:
+        return job in self._urgent or _blocks_a_job(job)
+
+    def _caller_would_time_out(self, job: JobEntry, now: float) -> bool:
+        needed_s = min(URGENT_S, self._latest_end - now + HAND_OFF_S)
+        return any(time_left_s(each, job.work.runtime.clock()) < needed_s for each in job.callers)
 
     def _forget_finished(self, now: float) -> None:
         deadlines = self._deadlines.items()

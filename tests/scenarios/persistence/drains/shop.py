@@ -12,8 +12,8 @@ IDS = "4051"  # one in each shard
 _NUMBERS = itertools.count()
 
 
-def actor_class(shop, base, options, **declared):
-    class Worker(base[int], name=f"drained-{next(_NUMBERS)}", **declared):
+def actor_class(shop, base, options, name=None, **declared):
+    class Worker(base[int], name=name or f"drained-{next(_NUMBERS)}", **declared):
         @command
         def begin(self, key: str) -> None:
             (self.mail if key.startswith("mail") else self.work).start(key, key)
@@ -50,13 +50,13 @@ def actor_class(shop, base, options, **declared):
 class Shop(World):
     """Member `a` starts alone, and so hosts everything. Each job runs `body`."""
 
-    def __init__(self, body, *, shutdown_timeout_s=20, hosting=None, **options):
+    def __init__(self, body, *, shutdown_timeout_s=20, hosting=None, name=None, **options):
         self.body = body
         self.attempts = []  # with the job's key, its host and `run.attempt`
         self.calls = Counter()
         self.began_at = {}
         self.ends = {}
-        self.entity = actor_class(self, Entity, options, shard_count=SHARDS)
+        self.entity = actor_class(self, Entity, options, name, shard_count=SHARDS)
         self.single = actor_class(self, Singleton, options)
 
         def setup(system):

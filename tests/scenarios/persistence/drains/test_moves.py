@@ -74,7 +74,9 @@ def test_jobs_that_keep_arriving_repeat_no_step(body, event):
 @pytest.mark.parametrize("allocation", slow_after_first(["least-shard", "rendezvous"]))
 @pytest.mark.parametrize("body", BODIES)
 def test_a_rebalance_repeats_no_step_and_is_not_starved(body, allocation):
-    with Shop(body, hosting={"allocation": allocation}) as shop:
+    # Rendezvous hashes the type's name, so that must not depend on which tests have run before.
+    name = f"rebalanced-{allocation}-{body.__name__}"
+    with Shop(body, hosting={"allocation": allocation}, name=name) as shop:
         for number in range(36):
             shop.begin(str(number), on=IDS[number % len(IDS)])
             if number == 4:
@@ -337,3 +339,18 @@ def test_a_job_that_a_caller_awaits_begins_if_the_shutdown_timeout_allows(drain_
         shop.begin("y")
         shop.run(shop.chief.work.result("y"), node="web")
         assert (shop.hosts("y"), shop.repeated) == (host, [])
+
+
+@pytest.mark.parametrize("after_s", [79.5, 85], ids=["stopped", "held back"])
+def test_a_long_drain_does_not_make_the_caller_of_a_short_job_time_out(after_s):
+    async def body(shop, run, actor, key):
+        await (steps(1, 1000) if key == "x" else steps(3, 1))(shop, run, actor, key)
+
+    with Shop(body, drain_s=80, shutdown_timeout_s=180) as shop:
+        shop.add_member()
+        shop.begin("x")
+        shop.begin_leave()
+        shop.run_for(s=after_s)
+        shop.begin("y")
+        shop.run(shop.chief.work.result("y"), node="web", within_s=40)
+        assert not shop.repeated
