@@ -93,7 +93,8 @@ class Location(NamedTuple):
         return (self.module, self.function) == ("asyncio.tasks", "sleep")
 
 
-def _location(frame: FrameType) -> Location:
+def location(frame: FrameType) -> Location:
+    """Return the line that a frame has reached."""
     code = frame.f_code
     return Location(_module_of(frame), code.co_qualname, code.co_filename, frame.f_lineno)
 
@@ -121,7 +122,7 @@ def _self_of(frame: FrameType | None) -> object:
 
 def caller(depth: int) -> Location:
     """Return the line from which the asking function was called, `depth` calls up."""
-    return _location(sys._getframe(depth + 1))
+    return location(sys._getframe(depth + 1))
 
 
 def variables_of_caller() -> Mapping[str, Any]:
@@ -257,7 +258,7 @@ def _frames_of(stack: list[Call]) -> list[FrameType]:
 
 def suspended_at(coroutine: object) -> list[Location]:
     """Return the line at which each call on a coroutine's stack waits, outermost first."""
-    return list(map(_location, _frames_of(stack_of(coroutine))))
+    return list(map(location, _frames_of(stack_of(coroutine))))
 
 
 def arguments_of(coroutine: object) -> Mapping[str, Any]:
@@ -290,7 +291,7 @@ def blocked_on(coroutine: object) -> tuple[Literal["semaphore", "tasks", "signal
     frames = _frames_of(stack_of(coroutine))
     if frames and _module_of(frames[-1]) == "asyncio.futures":
         frames.pop()  # nest_asyncio installs the futures that are written in Python
-    if not frames or (at := _location(frames[-1])).is_sleep:
+    if not frames or (at := location(frames[-1])).is_sleep:
         return "other", None
     if (at.module, at.function) == ("asyncio.locks", "Semaphore.acquire"):
         return "semaphore", _self_of(frames[-1])

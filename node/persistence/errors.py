@@ -38,7 +38,7 @@ class IdempotencyKeyError(TenureError):
     """An idempotency key is invalid, or was already used for a different call.
 
     Only the host raises this. The caller gets an `ActorFailedError` with this `type_name`, and the
-    command has not taken effect::
+    command has not taken effect, unless the text says that it did before::
 
         deposit = client.entities(Account)["ann"].deposit.options(key="form-7")
         await deposit(500)

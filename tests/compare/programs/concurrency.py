@@ -136,3 +136,30 @@ async def failure_beside_a_heartbeat(client):
     video = client.entities(Video)["ann"]
     await video.begin()
     return await outcome_of(video.encode, "encode")
+
+
+class Album(Entity[None], name="compare.album", shard_count=3):
+    @command
+    def begin(self) -> None:
+        self.publish.start("publish")
+
+    @job(backoff_s=[0.2])
+    async def publish(self, run: Run) -> int:
+        async def upload() -> int:
+            await outside.call("upload", s=2)
+            return len(files)
+
+        files = ["a", "b", "c"]
+        try:
+            count, _ = await asyncio.gather(run.step("upload", upload), send(run, "bob", 1))
+        finally:
+            files.clear()
+        return count
+
+
+@program(Album, during="upload")
+async def clean_up_beside_a_step(client):
+    """A failure deletes the files that another step is uploading, so that step must run again."""
+    album = client.entities(Album)["ann"]
+    await album.begin()
+    return await outcome_of(album.publish, "publish")

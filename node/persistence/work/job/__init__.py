@@ -112,7 +112,7 @@ group below can be read by itself, beginning with its first file.
 - Waits: `waits.py`, `deadlines.py` and `open_waits.py`. `rest_review.py` decides on a rest with
   `idle_tasks.py`, and `resting_row.py` stores it.
 - Limits: `permits.py` and `permit_timeouts.py`.
-- Moves: `drains.py`, `ending.py` and `surveys.py`.
+- Moves: `drains.py`, `ending.py`, `clean_up.py` and `surveys.py`.
 - Starting and ending: `keys.py`, `queues.py`, `declarations.py`, `threads.py` and `ended.py`.
 - Awaiting a job: `outcomes.py`, then `result_queries.py` for a caller, or `run_result.py` and
   `watcher_rows.py` for another job.

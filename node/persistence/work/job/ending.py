@@ -4,6 +4,8 @@ The rule: the attempt begins no new step, and its running steps get `drain_s` to
 stored. It applies once the job's method has raised, and when a drain (`drains.py`) has given the
 job its time. A new step is *held*: it waits, and is cancelled together with its attempt. If it
 raised instead, `gather(return_exceptions=True)` would take that for the step's outcome.
+
+The rule does not apply after an exception that may have run clean-up code (`clean_up.py`).
 """
 
 from __future__ import annotations
@@ -14,6 +16,7 @@ from math import inf
 from typing import TYPE_CHECKING, cast
 
 from node.actors.calls.execution import cancel_caller
+from node.persistence.work.job.clean_up import may_have_cleaned_up
 
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt
@@ -77,10 +80,16 @@ class Ending:
         self.is_drained = False
         self.release_steps()
 
-    async def finish_steps(self) -> None:
+    async def finish_steps(self, error: BaseException) -> None:
         """Apply the rule to an attempt whose method has raised."""
         attempt = self._attempt
-        if not (attempt.is_running() and self.has_working_step):
+        steps = [each for each in attempt.running.values() if each.is_working]
+        if not (attempt.is_running() and steps):
+            return
+        if may_have_cleaned_up(error, steps):
+            # A job that has cancelled its own steps expects them to run again.
+            if left := [each for each in steps if not (each.task and each.task.cancelling())]:
+                attempt.warnings.cleaned_up(left[0].label)
             return
         runtime, drain_s = attempt.work.runtime, attempt.entry.drain_s
         self.has_raised = True

@@ -143,7 +143,7 @@ async def _note_failure(job: JobEntry, attempt: Attempt, error: BaseException) -
         return  # the lack of authority may be the cause, so the attempt counts as interrupted
     attempt.outcome = None, error
     if _may_be_retried(job, error):
-        await attempt.ending.finish_steps()
+        await attempt.ending.finish_steps(error)
 
 
 def _may_be_retried(job: JobEntry, error: BaseException) -> bool:

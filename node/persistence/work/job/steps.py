@@ -8,10 +8,12 @@ recipient and arguments, so a call with other arguments is a new call.
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import enum
 import functools
 import inspect
+import weakref
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, cast
@@ -55,6 +57,7 @@ class Step(Execution):
     """One run of a step's function. It counts while its attempt does."""
 
     __slots__ = (
+        "_task",
         "attempt",
         "began_at",
         "call_key",
@@ -76,6 +79,8 @@ class Step(Execution):
         self.since = attempt.work.runtime.wall_clock()  # for operators
         self.began_at = attempt.work.now()  # or when it got its permit; for `timeout_s`
         self.has_begun = False  # it has called its function, or has asked for its permit
+        task = asyncio.current_task()
+        self._task = None if task is None else weakref.ref(task)  # the task refers to the step
         self.tasks: set[Task] = set()  # the running tasks that its function has started
         self.inner = Scope()  # the steps directly within it
         self.call_key: str | None = None  # of the one call that it consists of
@@ -91,6 +96,11 @@ class Step(Execution):
     @property
     def background_key(self) -> BackgroundKey:
         return self.attempt.background_key
+
+    @property
+    def task(self) -> Task | None:
+        """The task in which the job awaits the step."""
+        return None if self._task is None else self._task()
 
     @property
     def timers(self) -> Timers:

@@ -1,6 +1,8 @@
 """A job that raises beside running steps lets those finish before its retry."""
 
 import asyncio
+import contextlib
+import inspect
 import itertools
 import math
 
@@ -176,3 +178,121 @@ def test_a_begun_step_keeps_its_permit_while_its_siblings_finish():
         shop.run_until(lambda: len(shop.ends) == 2)
         assert shop.calls["test x"] == 2
         assert shop.began_at["test x"] < shop.began_at["install y"]
+
+
+class Folder(list):
+    """Files that one step counts, while another step fails once."""
+
+    def __init__(self, shop, run):
+        super().__init__("abc")
+        self.shop, self.run = shop, run
+
+    def close(self):
+        self.clear()
+
+    async def count(self):
+        await self.shop.service("count", 3)
+        return len(self)
+
+    async def fail_once(self):
+        with contextlib.nullcontext():  # as in any client library
+            await self.shop.service("bad", 1, not self.shop.calls["bad"])
+
+    def steps(self):
+        return self.run.step("count", self.count), self.run.step("bad", self.fail_once)
+
+
+async def closed_by_with(folder):
+    with contextlib.closing(folder):
+
+        async def defined_within(step):
+            return await step
+
+        return await asyncio.gather(*map(defined_within, folder.steps()))
+
+
+async def closed_by_finally(folder):
+    try:
+        return await asyncio.gather(*folder.steps())
+    finally:
+        folder.close()
+
+
+async def closed_by_except(folder):
+    try:
+        return await asyncio.gather(*folder.steps())
+    except ConnectionError as error:
+        folder.close()
+        raise RuntimeError from error
+
+
+async def closed_beside_a_task(folder):
+    count, bad = folder.steps()
+    async with contextlib.AsyncExitStack() as stack:
+        stack.callback(folder.close)
+        counting = asyncio.create_task(count)
+        await bad
+        return [await counting]
+
+
+async def closed_in_an_outer_step(folder):
+    return await folder.run.step("outer", closed_by_with, folder)
+
+
+async def closed_without_source(folder):
+    names = {"asyncio": asyncio}
+    exec(inspect.getsource(closed_by_finally), names)
+    return await names["closed_by_finally"](folder)
+
+
+async def open_under_a_semaphore(folder):
+    async def bounded(step):
+        async with semaphore:
+            return await step
+
+    with contextlib.nullcontext():
+        semaphore = asyncio.Semaphore(2)
+    return await asyncio.gather(*map(bounded, folder.steps()))
+
+
+async def open_in_an_outer_step(folder):
+    return await folder.run.step("outer", open_under_a_semaphore, folder)
+
+
+@pytest.mark.parametrize(
+    ("use", "counts"),
+    [
+        (closed_by_with, 2),
+        (closed_by_finally, 2),
+        (closed_by_except, 2),
+        (closed_beside_a_task, 2),
+        (closed_in_an_outer_step, 2),
+        (closed_without_source, 2),
+        (open_under_a_semaphore, 1),
+        (open_in_an_outer_step, 1),
+    ],
+)
+def test_a_result_from_after_the_jobs_clean_up_is_not_stored(use, counts, caplog):
+    found = []
+
+    async def body(shop, run, actor, key):
+        found.append((await use(Folder(shop, run)))[0])
+
+    with Shop(body) as shop:
+        shop.begin("x")
+        shop.run_until(lambda: shop.ends)
+        assert (found, shop.calls["count"]) == ([3], counts)
+        assert ("`with` or `try`" in caplog.text) == (counts == 2)
+
+
+def test_a_step_that_the_clean_up_cancels_is_not_reported(caplog):
+    async def body(shop, run, actor, key):
+        beating = asyncio.create_task(run.step("beat", asyncio.sleep, 60))
+        try:
+            await run.step("bad", shop.service, "bad", 1, 1)
+        finally:
+            beating.cancel()
+
+    with Shop(body, attempts=1) as shop:
+        assert failure_s(shop) < 1.5
+        assert "will run again" not in caplog.text

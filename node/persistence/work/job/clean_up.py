@@ -1,0 +1,79 @@
+"""Find out whether a job's exception may have run clean-up code under its running steps.
+
+An exception that leaves a `with` or `try` statement can close a client or delete a directory that
+another step still uses. That step may then return a wrong result, which must not be stored. What
+the statement does is unknown, so every one counts, with two exceptions:
+
+- One within the failed step's own function, which encloses no other step.
+- One that each running step has entered itself, such as a semaphore's around every step.
+"""
+
+from __future__ import annotations
+
+import ast
+import functools
+import linecache
+import sys
+import traceback
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from node import interpreter
+from node.persistence.work.job.step_log import steps_around
+from node.persistence.work.job.step_path import run_step
+
+if TYPE_CHECKING:
+    from node.persistence.work.job.steps import Step
+
+_STATEMENTS = (ast.With, ast.AsyncWith, ast.Try, ast.TryStar)
+_FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
+_UNKNOWN = range(sys.maxsize)  # stands for the statements of code without source text
+
+
+def may_have_cleaned_up(error: BaseException, steps: list[Step]) -> bool:
+    """Return whether `error` has left a statement that may have enclosed one of `steps`."""
+    outer_steps = max(map(_ended_outer_steps, steps))
+    for place in _lines_left(error, outer_steps):
+        for lines in _statements_around(place.file, place.line):
+            if lines is _UNKNOWN or not all(_is_within(each, place, lines) for each in steps):
+                return True
+    return False
+
+
+def _ended_outer_steps(step: Step) -> int:
+    return sum(label not in step.attempt.running for label in steps_around(step.label))
+
+
+def _lines_left(error: BaseException, outer_steps: int) -> Iterator[interpreter.Location]:
+    """Yield the application's lines in a traceback, down through that many steps' functions."""
+    for frame, line in traceback.walk_tb(error.__traceback__):
+        place = interpreter.location(frame)
+        if (place.module, place.function) == (run_step.__module__, run_step.__qualname__):
+            if not outer_steps:
+                return
+            outer_steps -= 1
+        if not place.module.startswith(("node.", "asyncio.")):
+            yield place._replace(line=line)
+
+
+@functools.lru_cache(maxsize=1024)
+def _statements_around(file: str, line: int) -> list[range]:
+    """Return the lines of each `with` and `try` statement around a line, within its function."""
+    try:
+        tree = ast.parse("".join(linecache.getlines(file)))
+    except (SyntaxError, ValueError):
+        return [_UNKNOWN]
+    found = [_UNKNOWN]
+    for node in ast.walk(tree):  # a node comes before those within it
+        if isinstance(node, _FUNCTIONS + _STATEMENTS):
+            lines = range(node.lineno, (node.end_lineno or node.lineno) + 1)
+            if line in lines:
+                found = [] if isinstance(node, _FUNCTIONS) else [*found, lines]
+    return found
+
+
+def _is_within(step: Step, place: interpreter.Location, lines: range) -> bool:
+    """Return whether a step's own task has entered those lines of the function at `place`."""
+    task = step.task
+    places = [] if task is None else interpreter.suspended_at(task.get_coro())
+    return any(each.line in lines and each._replace(line=place.line) == place for each in places)
