@@ -4,6 +4,8 @@ import re
 import shlex
 import tomllib
 
+from packaging.requirements import Requirement
+
 from node.journal.sqlite_database import VERSION_MIN
 from tests.docs.pages import page, section
 from tests.style.sources import ROOT, WHEEL_PACKAGES, files
@@ -32,6 +34,22 @@ def test_the_versions_are_those_that_are_declared_and_tested():
     assert re.findall(r"3\.\d+", listed) == tested == re.findall(r"3\.\d+", classifiers)
     assert re.findall("Operating System :: (.+)", classifiers) == ["POSIX :: Linux"]
     assert "| SQLite | {}.{} or later".format(*VERSION_MIN) in page(PAGE)
+
+
+def test_the_required_kubernetes_is_that_of_the_chart():
+    least = re.search(r"\| Kubernetes \| (\S+) or later", page(PAGE))[1]
+    assert f'kubeVersion: ">={least}.0-0"' in page("examples/helm/tenure/Chart.yaml")
+
+
+def test_each_page_installs_an_optional_library_with_its_bounds():
+    """Without a bound, pip keeps an installed version that is too old."""
+    extras = PROJECT["optional-dependencies"]
+    wanted = {Requirement(line).name: line for line in extras["test"] + extras["otel"]}
+    del wanted["uvicorn"]  # Only the tests need its minimum.
+    for path in ROOT.glob("docs/*.md"):
+        for command in re.findall(r"`pip install ([^`]+)`", path.read_text()):
+            for word in shlex.split(command):
+                assert word == wanted.get(re.split("[<>=]", word)[0], word), path.name
 
 
 def test_no_page_or_error_installs_tenure_by_its_name():

@@ -141,9 +141,9 @@ def test_repr_has_no_password():
     assert "SECRET" not in repr([parse_dsn(url), vars(from_url(url)), vars(entity_store_of(url))])
 
 
-def test_missing_asyncpg_names_the_extra(monkeypatch):
+def test_missing_asyncpg_says_what_to_install(monkeypatch):
     monkeypatch.setitem(sys.modules, "asyncpg", None)
-    with pytest.raises(ValueError, match=r"pip install 'tenure\[postgresql\]'"):
+    with pytest.raises(ValueError, match="`pip install asyncpg`"):
         from_url("postgresql://db/app")
 
 

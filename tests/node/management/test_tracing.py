@@ -287,7 +287,7 @@ def test_failing_span_processor_fails_no_message(recorder, hook):
 
 def test_missing_extra_is_named(monkeypatch):
     monkeypatch.setitem(sys.modules, "opentelemetry", None)
-    with World(seed=1) as world, pytest.raises(SettingsError, match="install opentelemetry"):
+    with World(seed=1) as world, pytest.raises(SettingsError, match="install opentelemetry-sdk`"):
         enable_tracing(world.system())
 
 
