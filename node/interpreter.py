@@ -125,6 +125,17 @@ def caller(depth: int) -> Location:
     return location(sys._getframe(depth + 1))
 
 
+def running_coroutines() -> list[Location]:
+    """Return the line of each coroutine among the asking function's callers."""
+    found = []
+    frame: FrameType | None = sys._getframe(1)
+    while frame is not None:
+        if frame.f_code.co_flags & _ASYNC:
+            found.append(location(frame))
+        frame = frame.f_back
+    return found
+
+
 def variables_of_caller() -> Mapping[str, Any]:
     """Return the local variables of the code that called the asking function."""
     return sys._getframe(2).f_locals

@@ -2,23 +2,27 @@
 
 An exception that leaves a `with` or `try` statement can close a client or delete a directory that
 another step still uses. That step may then return a wrong result, which must not be stored. What
-the statement does is unknown, so every one counts, with two exceptions:
+the statement does is unknown, so any one counts in these two cases:
 
-- One within the failed step's own function, which encloses no other step.
-- One that each running step has entered itself, such as a semaphore's around every step.
+- The step's task was started within it, directly or through other tasks.
+- The exception has left it. That excludes one within the failed step's own function, and one that
+  each running step has entered itself, such as a semaphore's around every step.
 """
 
 from __future__ import annotations
 
 import ast
+import asyncio
 import functools
 import linecache
 import sys
 import traceback
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
+from weakref import WeakKeyDictionary
 
 from node import interpreter
+from node.persistence.work.job.idle_tasks import Task
 from node.persistence.work.job.step_log import steps_around
 from node.persistence.work.job.step_path import run_step
 
@@ -27,10 +31,31 @@ if TYPE_CHECKING:
 
 _STATEMENTS = (ast.With, ast.AsyncWith, ast.Try, ast.TryStar)
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef)
+_NOT_APPLICATION = ("node.", "asyncio.")
 _UNKNOWN = range(sys.maxsize)  # stands for the statements of code without source text
 
 
-def may_have_cleaned_up(error: BaseException, steps: list[Step]) -> bool:
+class TaskOrigins:
+    """The application's lines that have led to the start of each task of one attempt."""
+
+    def __init__(self) -> None:
+        self._places: WeakKeyDictionary[Task, set[interpreter.Location]] = WeakKeyDictionary()
+
+    def add(self, task: Task) -> None:
+        """Note a task that the running code has just started."""
+        places = interpreter.running_coroutines()
+        own = {each for each in places if not each.module.startswith(_NOT_APPLICATION)}
+        self._places[task] = own | self._of(asyncio.current_task())
+
+    def is_enclosed(self, step: Step) -> bool:
+        """Return whether a step's task was started within a `with` or `try` statement."""
+        return any(_statements_around(each.file, each.line) for each in self._of(step.task))
+
+    def _of(self, task: Task | None) -> set[interpreter.Location]:
+        return set() if task is None else self._places.get(task, set())
+
+
+def has_left_statement(error: BaseException, steps: list[Step]) -> bool:
     """Return whether `error` has left a statement that may have enclosed one of `steps`."""
     outer_steps = max(map(_ended_outer_steps, steps))
     for place in _lines_left(error, outer_steps):
@@ -52,7 +77,7 @@ def _lines_left(error: BaseException, outer_steps: int) -> Iterator[interpreter.
             if not outer_steps:
                 return
             outer_steps -= 1
-        if not place.module.startswith(("node.", "asyncio.")):
+        if not place.module.startswith(_NOT_APPLICATION):
             yield place._replace(line=line)
 
 

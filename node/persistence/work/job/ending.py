@@ -16,7 +16,7 @@ from math import inf
 from typing import TYPE_CHECKING, cast
 
 from node.actors.calls.execution import cancel_caller
-from node.persistence.work.job.clean_up import may_have_cleaned_up
+from node.persistence.work.job.clean_up import TaskOrigins, has_left_statement
 
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt
@@ -27,11 +27,12 @@ ENDLESS_S = 300.0  # replaces an infinite `drain_s`, or an endless step would pr
 class Ending:
     """Whether one attempt must end, and the steps that are held for that reason."""
 
-    __slots__ = ("_held", "_owner", "_steps_ended", "has_raised", "is_drained")
+    __slots__ = ("_held", "_owner", "_steps_ended", "has_raised", "is_drained", "origins")
 
     def __init__(self, attempt: Attempt) -> None:
         self.has_raised = False  # the job's method has raised beside running steps
         self.is_drained = False  # the job is about to move
+        self.origins = TaskOrigins()
         self._owner = weakref.ref(attempt)  # a cycle would keep a passivated actor in memory
         self._held: dict[asyncio.Future[None], None] = {}
         self._steps_ended: asyncio.Future[None] | None = None  # what `finish_steps` awaits
@@ -86,7 +87,7 @@ class Ending:
         steps = [each for each in attempt.running.values() if each.is_working]
         if not (attempt.is_running() and steps):
             return
-        if may_have_cleaned_up(error, steps):
+        if any(map(self.origins.is_enclosed, steps)) or has_left_statement(error, steps):
             # A job that has cancelled its own steps expects them to run again.
             if left := [each for each in steps if not (each.task and each.task.cancelling())]:
                 attempt.warnings.cleaned_up(left[0].label)

@@ -228,15 +228,29 @@ async def closed_by_except(folder):
 
 async def closed_beside_a_task(folder):
     count, bad = folder.steps()
+    counting = asyncio.create_task(count)
     async with contextlib.AsyncExitStack() as stack:
         stack.callback(folder.close)
-        counting = asyncio.create_task(count)
         await bad
         return [await counting]
 
 
 async def closed_in_an_outer_step(folder):
-    return await folder.run.step("outer", closed_by_with, folder)
+    return await folder.run.step("outer", closed_beside_a_task, folder)
+
+
+async def closed_before_another_error(folder):
+    [outcome] = await asyncio.gather(closed_by_with(folder), return_exceptions=True)
+    if isinstance(outcome, Exception):
+        raise RuntimeError
+    return outcome
+
+
+async def closed_around_an_ended_task(folder):
+    with contextlib.closing(folder):
+        task = asyncio.create_task(open_under_a_semaphore(folder))
+        await asyncio.wait([task])
+    return task.result()
 
 
 async def closed_without_source(folder):
@@ -267,6 +281,8 @@ async def open_in_an_outer_step(folder):
         (closed_by_except, 2),
         (closed_beside_a_task, 2),
         (closed_in_an_outer_step, 2),
+        (closed_before_another_error, 2),
+        (closed_around_an_ended_task, 2),
         (closed_without_source, 2),
         (open_under_a_semaphore, 1),
         (open_in_an_outer_step, 1),
