@@ -6,12 +6,14 @@ import fcntl
 import os
 import platform
 import re
+import sysconfig
 import time
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from bench.reporting.report import Row, shown, target_of, version_of, write
+from bench.reporting.report import Row, shown, target_of, write
+from lease.version import VERSION
 
 TABLE_HEAD = (
     "| Metric | Median | Range | Samples | Guard | Result | Note |\n"
@@ -79,10 +81,12 @@ def machine() -> str:
     """Describe the machine, the versions and the date in one line."""
     cpus = Path("/proc/cpuinfo")
     model = re.search(r"(?m)^model name\s*: (.+)", cpus.read_text()) if cpus.exists() else None
+    is_optimized = "--enable-optimizations" in (sysconfig.get_config_var("CONFIG_ARGS") or "")
     return (
         f"{model[1] if model else platform.machine()}, "
-        f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}; tenure {version_of('tenure')} on "
-        f"Python {platform.python_version()}. Measured on {time.strftime('%Y-%m-%d')}."
+        f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}; tenure {VERSION} on "
+        f"Python {platform.python_version()}, built {'with' if is_optimized else 'without'} "
+        f"`--enable-optimizations`. Measured on {time.strftime('%Y-%m-%d')}."
     )
 
 

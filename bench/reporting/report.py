@@ -20,6 +20,8 @@ from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from lease.version import VERSION
+
 if TYPE_CHECKING:
     from rich.console import Console
 
@@ -135,7 +137,7 @@ def report(bench: str, settings: Mapping[str, object], rows: Sequence[Row]) -> d
     """Build the JSON object of a run. `load` is the one-minute load average."""
     return {
         "bench": bench,
-        "version": version_of("tenure"),
+        "version": VERSION,
         "settings": dict(settings),
         "machine": {
             "cores": os.cpu_count(),

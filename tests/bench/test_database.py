@@ -30,7 +30,9 @@ def test_each_ratio_divides_the_rates_of_its_two_sides(tmp_path):
 
     for other in ("sql", "transaction", "messages"):
         for workload in COMPARISONS[other].targets:
-            theirs = medians[f"{workload.replace('memory', 'read')}_{other}"]
+            forms = ("", "_4", "_16") if other == "sql" and "_one" not in workload else ("",)
+            name = workload.replace("memory", "read")
+            theirs = max(medians[f"{name}{form}_{other}"] for form in forms)
             expected = medians[f"{workload}_methods"] / theirs
             assert medians[f"{workload}_vs_{other}"] == pytest.approx(expected, rel=0.02)
     assert medians["python_calls"] > medians["cold_requests"] >= 2

@@ -14,7 +14,6 @@ A run fails if a call fails, or if the replies show a lost or doubled write.
 from __future__ import annotations
 
 import argparse
-import sysconfig
 import tempfile
 from collections import defaultdict
 from pathlib import Path
@@ -71,17 +70,13 @@ def run(arguments: argparse.Namespace) -> int:
 
 
 def _configure(store: Store) -> str:
-    """Apply the server's settings. Returns a description of the server and of Python's build."""
+    """Apply the server's settings. Returns a description of the server."""
     assert store.server is not None
     for setting in SERVER_SETTINGS:
         store.server.ask(f"ALTER SYSTEM SET {setting}")
     store.server.restart()
     version = store.server.ask("SHOW server_version")[0].split()[0]
-    is_optimized = "--enable-optimizations" in (sysconfig.get_config_var("CONFIG_ARGS") or "")
-    return (
-        f"PostgreSQL {version} with `{' '.join(SERVER_SETTINGS)}`. "
-        f"Python was built {'with' if is_optimized else 'without'} `--enable-optimizations`."
-    )
+    return f"PostgreSQL {version} with `{' '.join(SERVER_SETTINGS)}`."
 
 
 async def _measure(part: str, store: Store, sizes: dict[str, Any]) -> list[Sample]:

@@ -20,12 +20,17 @@ from bench.harness.child import NotMeasuredError
 from bench.harness.databases import open_store
 from bench.harness.environments import CACHE, NotAvailableError
 from bench.persistence.database import sides
-from bench.persistence.database.workloads import WORKLOADS
+from bench.persistence.database.workloads import FEWER_CALLERS, NARROWED, WORKLOADS
 from bench.persistence.timing import TIMEOUT_S
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, draw, publish
 
-PAGE = Page("database.md", "Beside PostgreSQL", "Request rates on one server, with fsync on.")
+PAGE = Page(
+    "database.md",
+    "Beside PostgreSQL",
+    "Request rates on one server, with fsync on. SQL runs the workloads of 64 callers on 64 "
+    "connections, and on 4 and 16 in the rows with those numbers. A ratio uses each run's fastest.",
+)
 SIZES = {
     "runs": (3, 1, "runs, each with a new server and new processes"),
     "rounds": (5, 1, "rounds per run"),
@@ -38,6 +43,7 @@ METHOD = (
 WRITES = ("write_one", "write_hot", "write_many")
 JSONB_WRITES = ("state_one", "state_hot", "state_many", "map_one", "map_hot", "map_many")
 JOBS = ("job_one", "job_many", "warm_one", "warm_many")
+CONNECTIONS_MAX = 300  # for all sides together
 
 Case = tuple[str, str]  # a workload and a side
 
@@ -122,7 +128,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     sizes = flags.chosen_sizes(arguments, SIZES)
     pairs = [pair for other in arguments.against for pair in _pairs(other)]
-    cases = sorted({each for pair in pairs for each in pair}, key=_order)
+    cases = sorted({each for pair in pairs for case in pair for each in _forms(case)}, key=_order)
     counted = {COMPARISONS[other].ours for other in arguments.against if COMPARISONS[other].counts}
     try:
         runs = [
@@ -155,6 +161,18 @@ def _counterpart(workload: str) -> str:
     return workload.replace("memory", "read").replace("warm", "job")
 
 
+def _forms(case: Case) -> list[Case]:
+    """Return the case, and for SQL also its workload on fewer connections."""
+    workload, side = case
+    names = [f"{workload}_{callers}" for callers in FEWER_CALLERS if side == "sql"]
+    return [case, *((name, side) for name in names if name in NARROWED)]
+
+
+def _best_rates(found: Run, case: Case) -> list[float]:
+    """Choose one form for the whole run, because the best of each round would select noise."""
+    return max((found.rates[form] for form in _forms(case)), key=statistics.median)
+
+
 def _order(case: Case) -> tuple[str, str]:
     return _counterpart(case[0]), " ".join(case)
 
@@ -164,6 +182,9 @@ def _measure(cases: list[Case], counted: set[str], peers: Path, rounds: int, for
     with ExitStack() as stack:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         store = stack.enter_context(open_store("postgresql", directory))
+        assert store.server is not None
+        store.server.ask(f"ALTER SYSTEM SET max_connections = {CONNECTIONS_MAX}")
+        store.server.restart()
         names = sorted({name for _, name in cases})
         started = {name: sides.start(name, store, peers, stack) for name in names}
         for side in started.values():
@@ -192,10 +213,10 @@ def rows_of(other: str, runs: list[Run]) -> list[Row]:
         text = WORKLOADS[workload].text
         metric = Metric(f"{workload}_vs_{other}", "×", text, target, at_least=True)
         rounds[metric] = [
-            [a / b for a, b in zip(each.rates[ours], each.rates[theirs], strict=True)]
+            [a / b for a, b in zip(each.rates[ours], _best_rates(each, theirs), strict=True)]
             for each in runs
         ]
-    for case in dict.fromkeys(case for pair in pairs for case in pair):
+    for case in dict.fromkeys(form for pair in pairs for each in pair for form in _forms(each)):
         used = [us for each in runs for us in each.used_us[case]]
         parts = (f"{part} {statistics.median(us[part] for us in used):.0f}" for part in used[0])
         metric = Metric("_".join(case), "/s", f"µs of CPU each: {', '.join(parts)}")

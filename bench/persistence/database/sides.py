@@ -16,7 +16,7 @@ from bench.harness.databases import Store
 from bench.harness.facts import cpu_s
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT
-from bench.persistence.database.workloads import PRODUCTION_MEMBERS, RECOMMENDED
+from bench.persistence.database.workloads import NARROWED, PRODUCTION_MEMBERS, RECOMMENDED
 
 DBOS = environments.Peer(name="dbos", requirement="dbos>=3.9,<3.10")
 PACKAGE = "bench.persistence.database"
@@ -32,7 +32,8 @@ class Side:
 
     def measure(self, workload: str, for_s: float) -> tuple[float, dict[str, float]]:
         """Return the rate, and the µs of CPU that each part used per request."""
-        self.caller.ask("prepare", workload=workload)
+        if workload not in NARROWED:  # the warm-up of the full workload has created its rows
+            self.caller.ask("prepare", workload=workload)
         parts = {"caller": [self.caller.process.pid], "database": _children(self.server)}
         if self.members:
             parts["member"] = [member.process.pid for member in self.members]

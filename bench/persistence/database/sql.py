@@ -19,7 +19,7 @@ import uvloop
 from bench.persistence.database.orders import MAP_ITEMS, STATE_ITEMS, new_order, next_place
 from bench.persistence.database.workloads import ACCOUNTS, Calls, new_key, serve
 
-CONNECTIONS = 16
+CONNECTIONS = {"sql": 64, "transaction": 16}
 TABLES = f"""
 CREATE TABLE accounts (id int PRIMARY KEY, cents bigint);
 CREATE TABLE orders (id int PRIMARY KEY, body jsonb);
@@ -72,7 +72,7 @@ def _jsonb_calls(pool: asyncpg.Pool) -> Calls:
 
 
 async def main(url: str, side: str) -> None:
-    sizes = {"min_size": CONNECTIONS, "max_size": CONNECTIONS}
+    sizes = {"min_size": CONNECTIONS[side], "max_size": CONNECTIONS[side]}
     async with asyncpg.create_pool(url, reset=_keep_session, **sizes) as pool:
         await pool.execute(TABLES)
 

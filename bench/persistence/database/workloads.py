@@ -70,6 +70,14 @@ WORKLOADS = {
     "warm_one": Workload("warm", 1, 1, "jobs on a running entity, one caller"),
     "warm_many": Workload("warm", 64, 64, "jobs on 64 running entities, 64 callers"),
 }
+FEWER_CALLERS = (4, 16)
+"""SQL also runs with these, as behind a smaller pool, because waiting for a row lock costs CPU."""
+NARROWED = {
+    f"{name}_{callers}": workload._replace(callers=callers)
+    for name, workload in WORKLOADS.items()
+    for callers in FEWER_CALLERS
+    if callers < workload.callers
+}
 
 
 def new_key() -> str:
@@ -110,7 +118,7 @@ async def serve(
                 await _verify(calls[TOTALS[kind]], kind, made[kind])
             say(verified=True)
         else:
-            workload = WORKLOADS[request["row"]]
+            workload = (WORKLOADS | NARROWED)[request["row"]]
             rate, done = await _measure(calls, workload, request["for_s"])
             made[workload.kind].update(_account(turn, workload) for turn in range(done))
             say(rate=rate, count=done)
