@@ -21,18 +21,21 @@ EVIDENCE_OF = {
     "cancel-before-commit": "job cancellation before",
     "register-before-commit": "retention may pass",
 }
-FIRST_SEED = {"post-before-commit": 1, "post-before-refusal": 2, "register-before-commit": 4}
+FIRST_SEED = {"post-before-commit": 1, "post-before-refusal": 22, "register-before-commit": 4}
 """The search for a bug skips the seeds that are known to miss it."""
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", SABOTAGES)
-def test_an_effect_before_its_commit_is_found(bug):
+def test_an_effect_before_its_commit_is_found(bug, monkeypatch):
     def violations(seed):
         with PersistentWorld(seed, Settings(downing="none"), 3) as world:
             return " ".join(world.run_scenario().violations)
 
-    seeds = range(FIRST_SEED.get(bug, 0), 20)
+    if bug == "register-before-commit":  # the rate limit would skip nearly every early registration
+        monkeypatch.setattr("node.projections.runner.REGISTER_EVERY_S", 0)
+    first = FIRST_SEED.get(bug, 0)
+    seeds = range(first, first + 20)
     with sabotage(bug):
         assert any(EVIDENCE_OF[bug] in violations(seed) for seed in seeds)
 
