@@ -12,6 +12,7 @@ from node.persistence.commits.transaction import Transaction
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.outbox import OutboxEntry, OutboxQueue, OutboxQueues
 from node.persistence.work.pending import PendingWork
+from node.projections import runner
 from node.projections.positions import Progress
 from node.projections.runner import Runner
 from node.projections.source import Batch
@@ -63,7 +64,8 @@ def _register_before_page() -> Patches:
         await self._register(batch.position)
         return await handle(self, old, batch)
 
-    return [(Runner, "_handle", registered_first)]
+    # The rate limit would skip nearly every early registration.
+    return [(Runner, "_handle", registered_first), (runner, "REGISTER_EVERY_S", 0.0)]
 
 
 SABOTAGES: dict[str, tuple[str, Callable[[], Patches]]] = {

@@ -27,13 +27,11 @@ FIRST_SEED = {"post-before-commit": 1, "post-before-refusal": 22, "register-befo
 
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", SABOTAGES)
-def test_an_effect_before_its_commit_is_found(bug, monkeypatch):
+def test_an_effect_before_its_commit_is_found(bug):
     def violations(seed):
         with PersistentWorld(seed, Settings(downing="none"), 3) as world:
             return " ".join(world.run_scenario().violations)
 
-    if bug == "register-before-commit":  # the rate limit would skip nearly every early registration
-        monkeypatch.setattr("node.projections.runner.REGISTER_EVERY_S", 0)
     first = FIRST_SEED.get(bug, 0)
     seeds = range(first, first + 20)
     with sabotage(bug):
