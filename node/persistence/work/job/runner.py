@@ -142,7 +142,9 @@ async def _note_failure(job: JobEntry, attempt: Attempt, error: BaseException) -
     if authority is not None and not authority.is_open:
         return  # the lack of authority may be the cause, so the attempt counts as interrupted
     attempt.outcome = None, error
-    if _may_be_retried(job, error):
+    # A coroutine that is closed with its loop runs outside its task, and must not await.
+    is_in_task = asyncio.current_task(job.work.loop) in attempt.waits.root
+    if is_in_task and _may_be_retried(job, error):
         await attempt.ending.finish_steps(error)
 
 

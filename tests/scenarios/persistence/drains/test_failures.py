@@ -2,13 +2,15 @@
 
 import asyncio
 import contextlib
+import gc
 import inspect
 import itertools
 import math
 
 import pytest
 
-from node import DomainError, Limit
+from node import DomainError, Entity, Limit, Run, command, job
+from node.testkit import World
 from tests.scenarios.persistence.drains.shop import Shop
 
 
@@ -312,3 +314,29 @@ def test_a_step_that_the_clean_up_cancels_is_not_reported(caplog):
     with Shop(body, attempts=1) as shop:
         assert failure_s(shop) < 1.5
         assert "will run again" not in caplog.text
+
+
+class Lock(Entity[None], name="drained-lock"):
+    @command
+    def begin(self) -> None:
+        self.hold.start("hold")
+
+    @job
+    async def hold(self, run: Run) -> None:
+        await run.step("take", str)
+        try:
+            await asyncio.sleep(30)
+        finally:
+            await run.step("release", asyncio.sleep, 1)  # so closing the job raises RuntimeError
+
+
+def test_a_job_that_is_destroyed_with_its_loop_waits_for_no_step(monkeypatch):
+    gc.collect()
+    ignored = []
+    monkeypatch.setattr("sys.unraisablehook", lambda found: ignored.append(repr(found.exc_value)))
+    with World(1, "a", setup=[Lock]) as world:
+        world.run(world.until_all_up().client("web").entities(Lock)["x"].begin(), node="web")
+        world.run_for(s=1)
+    del world
+    gc.collect()
+    assert ignored == []
