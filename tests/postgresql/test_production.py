@@ -142,7 +142,7 @@ async def test_the_manuals_restore_brings_back_the_backup_and_keeps_what_it_repl
     def run(marker):
         script = site.shown("postgresql-login", page=BACKUPS) + block(BACKUPS, marker)
         if not has_own_schema:
-            script = script.replace(quoted(BACKUPS, "--schema="), "")
+            script = script.replace(quoted(BACKUPS, "--schema=tenure"), "")
         assert shell(script).wait(PATIENCE_S) == 0
 
     monkeypatch.setenv("PATH", str(find_programs()), prepend=os.pathsep)
