@@ -14,8 +14,12 @@ class Archive:
     def begin(self):
         self._server.shell(f"mkdir -p {self._folder}/wal")
         self._server.ask(self._shown("archive"))
-        self._server.restart()
+        self.restart_server()
         self._server.shell(self._shown("base-backup"))
+
+    def restart_server(self):
+        self._server.restart()
+        self._server.ask(self._shown("resume-archiving"))
 
     def now(self):
         return self._server.ask("SELECT now()")[0]
@@ -37,7 +41,7 @@ class Archive:
         block_until(lambda: server.ask(query) == ["f"], "the recovery ends", pause_min_s=0.1)
         server.shell(f"grep '{quoted(PAGE, 'last completed')}' $PGDATA/log")
         server.ask(quoted(PAGE, "ALTER SYSTEM RESET"))
-        server.ask(quoted(PAGE, "CHECKPOINT"))
+        server.ask(quoted(PAGE, "CHECKPOINT(?=`)"))
 
     def _shown(self, marker):
         return block(PAGE, marker).replace("/backup", str(self._folder))

@@ -73,6 +73,7 @@ async def test_a_recovery_repeats_only_the_steps_of_the_lost_time(has_target):
     with Postgresql(tcp=True) as server:
         url, archive = server.url("schema=tenure"), Archive(server)
         archive.begin()
+        archive.restart_server()  # the base backup's checkpoint would hide a stalled archive
         async with member(url) as orders:
             await complete(orders, "done")
             await orders.place.options(key="place begun")("begun")

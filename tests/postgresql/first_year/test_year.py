@@ -122,6 +122,7 @@ class Year:
         self.site = site
         self.shell = shell
         self.server = server
+        self.archive = Archive(server)
         self.books = books
         self.pooling = pooling
         self.pooler = PgBouncer(server, NEW_PASSWORD)
@@ -176,12 +177,12 @@ class Year:
     def maintain_the_database(self):
         _, check = self.site.verifications()
         pids = self.site.member_pids()
-        self.server.restart()
+        self.archive.restart_server()
         self.books.go_on()
         self.server.ask("ALTER ROLE app PASSWORD :'password'", password=NEW_PASSWORD)
         assert "password" in self.site.run(check, code=1)
         self.site.save_password(NEW_PASSWORD)
-        self.server.restart()  # no connection with the old password remains
+        self.archive.restart_server()  # no connection with the old password remains
         # A member reports the outage until each of its leases has tried again, after a backoff.
         poll(lambda: " 0 failed" in self.site.run(check, code=None), "the members have recovered")
         self.verify()
@@ -248,7 +249,7 @@ class Year:
 
     def recover_to_a_point_in_time(self):
         """The base backup is from the year's first day."""
-        books, archive, since = self.books, Archive(self.server), now()
+        books, archive, since = self.books, self.archive, now()
         with self.web_server():
             with books.traffic():
                 books.overdraw(10_000_000)
