@@ -96,6 +96,18 @@ class Account(Entity[int], name="typed-account"):
         both_steps = asyncio.gather(run.step("c", hex, 1), run.sleep("d", 1))
         assert_type(await both_steps, tuple[str, None])
         assert_type(await asyncio.create_task(run.result("e", bob.move, "key")), float)
+        assert_type(await run.gather(run.step("f", hex, 1)), tuple[str])
+        pair = run.gather(run.wait("g", self.note), run.result("h", bob.move, "key"))
+        nested = await run.gather(pair, run.sleep("i", 1))
+        assert_type(nested, tuple[tuple[str | None, float], None])
+        text, size = asyncio.create_task(run.step("j", hex, 1)), run.step("k", len, "")
+        six = await run.gather(text, size, text, size, text, size)
+        assert_type(six, tuple[str, int, str, int, str, int])
+        assert_type(await run.gather(text, text, text, text, text, text, text), list[str])
+        assert_type(await run.gather(*(run.step(each, hex, 1) for each in "lm")), list[str])
+        assert_type(await asyncio.create_task(run.gather(text, size)), tuple[str, int])
+        await run.gather([text, text])  # error
+        await run.gather(text, return_exceptions=True)  # error
         return []
 
 

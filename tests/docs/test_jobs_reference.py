@@ -216,6 +216,34 @@ def test_the_order_of_the_guide_survives_an_outage_of_ten_minutes(expect_warning
         assert world.run(order.status()) == "paid"
 
 
+def test_the_invitation_of_the_guide_repeats_only_the_failed_mail(expect_warning):
+    expect_warning("ConnectionError")
+    guide, mailed = load("docs/jobs.md", "order", "steps", "parallel"), []
+
+    async def send_mail(to, text, key):
+        mailed.append((to, key))
+        if len(mailed) == 1:
+            raise ConnectionError
+        await asyncio.sleep(8)
+
+    class Party(Entity[None], name="guide.party"):
+        @command
+        def begin(self) -> None:
+            self.invite.start("mails")
+
+        @job
+        async def invite(self, run: Run) -> None:
+            await guide.invite(run, ["ann", "bob"])
+
+    guide.send_mail = send_mail
+    with World(1, "a", setup=[Party]) as world:
+        party = world.until_all_up().system("a").entities(Party)["7"]
+        world.run(party.begin())
+        world.run(party.invite.result("mails"))
+    assert [to for to, _ in mailed] == ["ann", "bob", "ann"]
+    assert mailed[0] == mailed[2]
+
+
 def test_the_guide_and_the_reference_show_every_member():
     text = page("docs/jobs.md") + page(PAGE)
     for owner, cls in (("jobs", Jobs), ("outbox", Outbox), ("run", Run)):

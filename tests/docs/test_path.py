@@ -32,6 +32,7 @@ FILES = {
         "order",
         "checkout",
         "steps",
+        "parallel",
         "outbox",
         "saga",
         "waits",

@@ -38,7 +38,8 @@ class Block:
         """The error that the blamed item gets."""
         return (
             f"it blocked the event loop for {self.took_s:.1f} s, so its member lost authority; "
-            f"make the blocking call with asyncio.to_thread, or in a job that is a plain def"
+            f"make the blocking call with asyncio.to_thread, or in a job that is a plain def. "
+            f"If it makes no such call, the whole process may have been paused"
         )
 
     def is_stored(self, log: StepLog) -> bool:

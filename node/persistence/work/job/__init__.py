@@ -108,6 +108,7 @@ group below can be read by itself, beginning with its first file.
 
 - Inside a step: `steps.py`. `progress.py` and `net_changes.py` serve `run.commit`.
 - Failures: `failures.py`. `excuses.py` keeps a faulty release from failing a job that only waits.
+- Parallel steps: `gathering.py`.
 - Races: `order.py`, then `patience.py`, `losers.py`, `timers.py` and `overdue.py`.
 - Waits: `waits.py`, `deadlines.py` and `open_waits.py`. `rest_review.py` decides on a rest with
   `idle_tasks.py`, and `resting_row.py` stores it.

@@ -226,6 +226,8 @@ class _Path:
 
             def add(transaction: Transaction) -> None:
                 attempt.warnings.used.add(label)  # also if the step is cancelled now
+                if attempt.ending.has_raised:
+                    attempt.warnings.stored_after_failure(label)
                 attempt.failures.succeeded(transaction, label, earlier_failures)
                 entry.log.add(transaction, label, outcome)
                 if self._may_have_won_after_sleep:

@@ -6,12 +6,15 @@ import gc
 import inspect
 import itertools
 import math
+import runpy
 
 import pytest
 
 from node import DomainError, Entity, Limit, Run, command, job
 from node.testkit import World
 from tests.scenarios.persistence.drains.shop import Shop
+
+pytestmark = pytest.mark.asyncio_versions
 
 
 def beside(sibling):
@@ -64,6 +67,9 @@ def test_a_running_step_is_stored_and_the_job_keeps_its_attempts(sibling, caplog
         failure_s(shop)
         assert (shop.calls["mail"], shop.calls["bad"], shop.repeated) == (1, 3, ["bad"])
         assert "will run again" not in caplog.text
+        [warning] = [each for each in caplog.messages if "after the job had raised" in each]
+        assert "Worker.work" in warning
+        assert "run.gather" in warning
 
 
 def test_a_later_failure_does_not_replace_the_error_and_is_retried():
@@ -121,7 +127,7 @@ def test_a_step_that_outlasts_drain_s_is_reported_once(caplog):
         assert 6 < failure_s(shop) < 7.5
         [warning] = [each for each in caplog.messages if "will run again" in each]
         assert "drain_s" in warning
-        assert "return_exceptions=True" in warning
+        assert "run.gather" in warning
 
 
 def test_timeout_s_still_ends_the_attempt(caplog):
@@ -200,6 +206,14 @@ class Folder(list):
         with contextlib.nullcontext():  # as in any client library
             await self.shop.service("bad", 1, not self.shop.calls["bad"])
 
+    def opened(self):
+        with contextlib.closing(self):
+            yield
+
+    async def connected(self):
+        with contextlib.closing(self):
+            yield
+
     def steps(self):
         return self.run.step("count", self.count), self.run.step("bad", self.fail_once)
 
@@ -261,6 +275,39 @@ async def closed_without_source(folder):
     return await names["closed_by_finally"](folder)
 
 
+async def closed_by_a_generator(folder):
+    for _ in folder.opened():
+        return await asyncio.gather(*folder.steps())
+    return None
+
+
+async def closed_by_a_wrapped_generator(folder):
+    for _ in enumerate(zip("a", map(str, (each for each in folder.opened())), strict=True)):
+        return await asyncio.create_task(open_under_a_semaphore(folder))
+    return None
+
+
+async def closed_by_an_async_generator(folder):
+    async for _ in folder.connected():
+        return await asyncio.gather(*folder.steps())
+    return None
+
+
+async def open_without_source(folder):
+    names = {"asyncio": asyncio, "contextlib": contextlib}
+    exec(inspect.getsource(open_under_a_semaphore), names)
+    return await names["open_under_a_semaphore"](folder)
+
+
+async def open_in_loops_over_generators(folder):
+    async def pages():
+        yield (each for each in "a")
+
+    async for page in pages():
+        return [each for _ in page for each in await asyncio.gather(*folder.steps())]
+    return None
+
+
 async def open_under_a_semaphore(folder):
     async def bounded(step):
         async with semaphore:
@@ -286,11 +333,22 @@ async def open_in_an_outer_step(folder):
         (closed_before_another_error, 2),
         (closed_around_an_ended_task, 2),
         (closed_without_source, 2),
+        (closed_by_a_generator, 2),
+        (closed_by_a_wrapped_generator, 2),
+        (closed_by_an_async_generator, 2),
+        (open_without_source, 1),
+        (open_in_loops_over_generators, 1),
         (open_under_a_semaphore, 1),
         (open_in_an_outer_step, 1),
     ],
 )
 def test_a_result_from_after_the_jobs_clean_up_is_not_stored(use, counts, caplog):
+    assert files_and_counts(use) == ([3], counts)
+    assert ("`with` or `try`" in caplog.text) == (counts == 2)
+    assert ("after the job had raised" in caplog.text) == (counts == 1)
+
+
+def files_and_counts(use):
     found = []
 
     async def body(shop, run, actor, key):
@@ -299,8 +357,80 @@ def test_a_result_from_after_the_jobs_clean_up_is_not_stored(use, counts, caplog
     with Shop(body) as shop:
         shop.begin("x")
         shop.run_until(lambda: shop.ends)
-        assert (found, shop.calls["count"]) == ([3], counts)
-        assert ("`with` or `try`" in caplog.text) == (counts == 2)
+        return found, shop.calls["count"]
+
+
+def test_a_replaced_source_file_changes_nothing(tmp_path):
+    path = tmp_path / "albums.py"
+    path.write_text("import asyncio\n" + inspect.getsource(closed_by_finally))
+    use = runpy.run_path(str(path))["closed_by_finally"]
+    path.write_text("import json\nimport os\n" + path.read_text())
+    assert files_and_counts(use) == ([3], 2)
+
+
+async def closed_after_a_wait(folder):
+    count, bad = map(asyncio.create_task, folder.steps())
+    await asyncio.wait([count, bad], return_when=asyncio.FIRST_EXCEPTION)
+    folder.close()
+    bad.result()
+    return [count.result()]
+
+
+async def closed_by_each_branch(folder):
+    async def branch(step):
+        try:
+            return await step
+        except ConnectionError:
+            folder.close()
+            raise
+
+    return await asyncio.gather(*map(branch, folder.steps()))
+
+
+async def closed_by_a_finalizer(folder):
+    class Cursor(itertools.repeat):
+        def __del__(self):
+            folder.close()
+
+    for _ in Cursor(None):
+        return await asyncio.gather(*folder.steps())
+    return None
+
+
+@pytest.mark.parametrize("use", [closed_after_a_wait, closed_by_each_branch, closed_by_a_finalizer])
+def test_a_wrong_result_from_unseen_clean_up_is_not_silent(use, caplog):
+    assert files_and_counts(use) == ([0], 1)
+    assert "after the job had raised" in caplog.text
+
+
+def test_a_job_ends_although_each_attempt_would_meet_another_failure():
+    async def body(shop, run, actor, key):
+        def send(number):
+            fails = number == len(shop.attempts)
+            return run.step(str(number), shop.service, number, 0.05 if fails else 1, fails)
+
+        await asyncio.gather(*map(send, range(10)))
+
+    with Shop(body) as shop:
+        shop.begin("x")
+        shop.run_until(lambda: shop.ends)
+        assert (shop.ends["x"].outcome, shop.repeated) == ("done", [1])
+
+
+def test_a_step_of_an_ended_attempt_does_not_park_the_job():
+    async def body(shop, run, actor, key):
+        async def upload():
+            steps = (run.step(each, shop.service, each, 0.5) for each in "abc")
+            return await asyncio.gather(*steps, return_exceptions=True)
+
+        bad = run.step("bad", shop.service, "bad", 0.2, not shop.calls["bad"])
+        with contextlib.nullcontext():
+            await asyncio.gather(run.step("upload", upload), bad)
+
+    with Shop(body) as shop:
+        shop.begin("x")
+        shop.run_until(lambda: shop.ends, within_s=20)
+        assert shop.ends["x"].outcome == "done"
 
 
 def test_a_step_that_the_clean_up_cancels_is_not_reported(caplog):
