@@ -91,3 +91,24 @@ async def long_jobs_keep_arriving(client):
         await chat.ask(question)
         await asyncio.sleep(5)
     return [await outcome_of(chat.answer, question) for question in "123"]
+
+
+class Image(Entity[None], name="compare.image", shard_count=3):
+    @command
+    def upload(self, key: str) -> None:
+        self.scale.start(key, f"{self.context.entity_id}/{key}")
+
+    @job(running_max=1, drain_s=2)
+    async def scale(self, run: Run, title: str) -> str:
+        return await run.step("scale", outside.call, f"scale {title}", s=1)
+
+
+@program([Chat, Image], during="model", settings=PATIENT)
+async def throttled_jobs_beside_a_long_drain(client):
+    """Quick jobs need the `running_max` slots of all members, including one that drains."""
+    chat, images = client.entities(Chat)["ann"], [client.entities(Image)[each] for each in IDS]
+    await chat.ask("why")
+    await asyncio.sleep(9)
+    for image in images:
+        await image.upload("cover")
+    return [await outcome_of(image.scale, "cover") for image in images]
