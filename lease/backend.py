@@ -13,8 +13,11 @@ METHODS = ("acquire", "release", "check_alive", "on_lost")
 class LeaseBackend(Protocol):
     """One contender for one lease. The backend renews the lease itself while it holds it.
 
-    All methods are called on the event loop and must not block it. A backend has no fencing token
-    and no deadline that tenure can see, so safety depends entirely on `check_alive`.
+    The methods are called on the event loop and must not block it. `check_alive` is also called on
+    any thread that checks its authority, so it must be thread-safe and must not need the loop.
+
+    A backend has no fencing token and no deadline that tenure can see, so safety depends entirely
+    on `check_alive`.
     """
 
     def acquire(self) -> Awaitable[bool] | bool:

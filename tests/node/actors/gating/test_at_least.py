@@ -15,6 +15,7 @@ from node import (
     ActorRef,
     ActorSystem,
     Ask,
+    AuthorityLost,
     AuthorityTooShortError,
     message,
     on,
@@ -116,7 +117,7 @@ async def test_cancelled_waiter_is_removed() -> None:
 
 
 async def test_prove_renews_the_lease_in_its_store() -> None:
-    """The block does not run if the store is unavailable."""
+    """A proof that finds the lease lost says so, and no later one acquires it again."""
     store = MemoryStore()
     lease = Lease(store, LeaseSettings(name="x", owner="me", ttl_s=15.0))
     assert await lease.acquire()
@@ -130,9 +131,11 @@ async def test_prove_renews_the_lease_in_its_store() -> None:
     await authority.prove()
     assert lease.valid_until > before
     store.delete("x")
-    with pytest.raises(AuthorityTooShortError, match="lease cannot be renewed"):
-        await authority.prove()
-    assert math.isinf(authority.valid_until)
+    for _ in range(2):
+        with pytest.raises(AuthorityLost):
+            await authority.prove()
+        assert math.isinf(authority.valid_until)
+        assert lease.token is None
     await lease.close()
 
 
