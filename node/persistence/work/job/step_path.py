@@ -237,7 +237,8 @@ class _Path:
                 entry.rest.rouse(transaction)
                 attempt.work.runtime.count("jobs: steps")
 
-            await attempt.store(add)
+            # A function that has seen `run.is_cancelled` may have returned a partial result.
+            await attempt.store(add if attempt.is_running() else lambda _: None)
             await attempt.waits.continued()
         finally:
             del attempt.running[label]
