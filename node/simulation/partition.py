@@ -4,6 +4,7 @@ A run starts the cluster, plays one fault scenario, restarts downed members and 
 checks the recorded steps and the published views for these properties:
 
 - Two instances never act at once, and none acts after its lease could have been taken.
+- The threads of an ended instance would be told to stop (`node.simulation.signals`).
 - A member that has been written off never has contact (`node.testkit.write_offs`).
 - A fully connected side that the strategy keeps loses no member.
 - A healthy majority gets replies during the faults (`node.simulation.liveness`).
@@ -36,6 +37,7 @@ from node.simulation.outcome import Run
 from node.simulation.probes import ASK_S, Probe, Probes
 from node.simulation.scenario_world import ScenarioWorld
 from node.simulation.scenarios import KINDS, ONE_HOST_KINDS, SCENARIOS, inject_store_faults
+from node.simulation.signals import Signals
 from node.simulation.store_faults import REPLACED_WITHIN_S, StoreFaults
 from node.simulation.workloads import SUBJECT, Customer, Leased
 from node.system.actor_system import ActorSystem
@@ -196,7 +198,7 @@ class PartitionWorld(ScenarioWorld):
             seed,
             nodes=" ".join(NAMES[: count + 2]),
             settings=dataclasses.replace(settings, hand_over_timeout_s=10.0),
-            setup=self._set_up,
+            setup=self._set_up_member,
             seeds=" ".join(NAMES[:seeds]),
             seeds_by_name=layout.is_moving,
             absent=spare,
@@ -205,6 +207,7 @@ class PartitionWorld(ScenarioWorld):
             into_cut="lost" if kind == "move" else dice.choice(["held", "lost"]),
         )
         self.log = StepLog(self)
+        self._signals = Signals(self, is_exclusive=self._strategy is not None)
         self.probes = Probes(self, self._probes_of)
         self._operations = operations.Operations(self, self._expect_replies)
         if leased and faults:
@@ -285,6 +288,10 @@ class PartitionWorld(ScenarioWorld):
     def _names(self, where: Where | Iterable[Where]) -> list[str]:
         return [node.name for node in self._group(where)]
 
+    def _set_up_member(self, system: ActorSystem) -> None:
+        self._signals.follow(system)
+        self._set_up(system)
+
     def _set_up(self, system: ActorSystem) -> None:
         ref = self.start_subject(system)
         self.takes_toil = not self._is_plain
@@ -319,6 +326,7 @@ class PartitionWorld(ScenarioWorld):
             problems = " ".join(str(error).partition("; the last steps:")[0].split())
             run.violations.append(f"{type(error).__name__}: {problems[:ERROR_CHARS_MAX]}")
         self._check_log()
+        run.violations += self._signals.violations
         return run
 
     def _check_log(self) -> None:

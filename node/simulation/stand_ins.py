@@ -37,6 +37,7 @@ from node.simulation.persistence_repeats import SHOP, Counters, Shop, check_repe
 from node.simulation.persistence_streams import stored_streams
 from node.simulation.persistence_transfer_checker import check_transfers
 from node.simulation.persistence_witness import read_now
+from node.simulation.signals import Signals
 from node.simulation.urls import STORE_URL
 from node.simulation.workloads import IDS, TYPE
 from node.system.actor_system import ActorSystem
@@ -141,6 +142,7 @@ class StandInWorld(World):
             settings = dataclasses.replace(settings, protection=LEASED_LEVEL, lease=store)
         super().__init__(seed, nodes=count, settings=settings, setup=self._set_up)
         self._store = self.journal
+        self._signals = Signals(self, is_exclusive=False)
         self._numbers = itertools.count()
         self._refs: dict[str, Refs] = {}  # by node
         self._probes = probes.Probes(self, self._probes_of)
@@ -154,6 +156,7 @@ class StandInWorld(World):
         def changed(_event: ReachabilityChanged) -> None:
             self.has_lost_member = True
 
+        self._signals.follow(system)
         system.events.subscribe(ReachabilityChanged, changed)
         self.participate(system, f"{self.here().name}{self.here().starts}-{self.seed}")
 
@@ -206,6 +209,7 @@ class StandInWorld(World):
             self.told.violations += self._drain()
         except (WorldError, TenureError) as error:
             self.told.violations.append(f"{type(error).__name__}: {str(error)[:ERROR_CHARS_MAX]}")
+        self.told.violations += self._signals.violations
         for node in self.running:
             counters = node.system.runtime.counters if node.opened else {}
             self.told.covered.update(_COUNTED[name] for name in _COUNTED if counters.get(name))
