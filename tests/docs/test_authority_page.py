@@ -1,10 +1,12 @@
 """The examples of docs/authority.md pass a token on, and gate only the actor's own tasks."""
 
 import asyncio
+import threading
 
-from node import Settings
+from node import ActorSystem, Settings
 from node.testkit import World
 from tests.docs.pages import load
+from tests.support.waiting import until
 
 PAGE = "docs/authority.md"
 SETTINGS = Settings(protection="downing+lease", lease="sqlite:leases.db")
@@ -16,6 +18,10 @@ class Device:
         self.polls = 0
 
     async def open(self, token):
+        self.tokens.append(token)
+
+    def pulse(self, token):
+        self.thread = threading.current_thread()
         self.tokens.append(token)
 
     def start(self):
@@ -55,3 +61,13 @@ def test_only_the_detached_task_runs_on_an_isolated_member(expect_warning):
         own.polls = shared.polls = 0
         world.run_for(s=1)
         assert own.polls == 0 < shared.polls
+
+
+async def test_thread_of_the_pump_passes_its_token_and_ends_with_the_instance(tmp_path):
+    device = Device()
+    stores = {"lease": f"sqlite://{tmp_path}/leases.db", "journal": f"sqlite://{tmp_path}/j.db"}
+    async with ActorSystem(port=0, found=True, protection="downing+lease", **stores) as system:
+        system.host(load(PAGE, "threads").Pump, device)
+        await until(lambda: device.tokens)
+    await until(lambda: not device.thread.is_alive())
+    assert device.tokens[0] >= 1
