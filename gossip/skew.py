@@ -1,4 +1,4 @@
-"""Keep this release apart from members that are more than one release older, and say why.
+"""Keep this release apart from members whose protocol it no longer speaks, and say why.
 
 Every release reads the same control lane, so such a process gets a refusal that it understands.
 Left without a reply, it could take the cluster for lost and bootstrap another.
@@ -11,17 +11,20 @@ from gossip.membership import NodeId, Status
 from gossip.messages import JoinRefused, JoinRequest, RefusalKind, Welcome
 from gossip.state import GossipState, Throttle
 
-RELEASE = "0.9"
-PREVIOUS_RELEASE = "0.8"
+RELEASE = "0.10"
+# The earlier releases that share a protocol with this one, oldest first. Only the last is supported
+# beside it, so an upgrade goes through each of them.
+ADMITTED_RELEASES = ("0.8", "0.9")
 REPORT_EVERY_S = 60.0  # for each address, because a refused process is usually restarted
 _OLD_REFUSAL = "upgrade the older side"  # how earlier releases end the refusal of a protocol
 
 
 def too_old_text(node: NodeId) -> str:
-    """Say why a process cannot run beside this one, and which release to go through."""
+    """Say why a process cannot run beside this one, and which releases to go through."""
+    route = " and then ".join(ADMITTED_RELEASES)
     return (
-        f"{node.address} runs a release before {PREVIOUS_RELEASE}, which cannot run beside "
-        f"{RELEASE}: go through {PREVIOUS_RELEASE} on all members, or stop all of them first"
+        f"{node.address} runs a release before {ADMITTED_RELEASES[0]}, which cannot run beside "
+        f"{RELEASE}: go through {route} on all members, or stop all of them first"
     )
 
 
@@ -53,7 +56,7 @@ class Skew:
     def why_unfit(self, welcome: Welcome) -> str:
         """Return why this process must leave the cluster that has admitted it, or "".
 
-        A member of the previous release admits it whichever releases the others run.
+        A member of an earlier release may admit it beside members that are too old for it.
         """
         for member in welcome.view.members:
             if member.status < Status.DOWN and member.protocol_max < self._state.me.protocol_min:

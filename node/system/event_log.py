@@ -102,7 +102,7 @@ class EventLog:
             )
 
     def _check_release(self, member: Member) -> None:
-        """A member of the previous release may have admitted one that this member would refuse."""
+        """A member of an earlier release may have admitted one that this member would refuse."""
         if member.protocol_max < DATA_VERSION_MIN and member.status < Status.DOWN:
             _log(ERROR, "a member's release is too old", explain=too_old_text(member.id))
 

@@ -40,6 +40,5 @@ def test_both_releases_show_a_status_and_read_the_reports_of_the_other(tmp_path,
             busy = json.loads(status(member, "--json"))["busy"]
             assert busy["omitted"] == []
             assert "packet.scan" in status(member)
-        assert json.loads(status(old, "--json"))["problems"] is None
-        problems = json.loads(status(new, "--json"))["problems"]
-        assert {row["kind"] for row in problems} <= {"stalls"}  # The machine may be busy.
+            problems = json.loads(status(member, "--json"))["problems"]
+            assert {row["kind"] for row in problems} <= {"stalls"}  # The machine may be busy.

@@ -35,31 +35,51 @@ APPLICATIONS = {
     "0.5": methods_app,
     "0.6": methods_app,
     "0.7": methods_app,
+    "0.8": methods_app,
 }
-ADVICE = f"go through {release.LATEST} on all members"
+REFUSED = [version for version in APPLICATIONS if version not in skew.ADMITTED_RELEASES]
+ADVICE = "go through 0.8 and then 0.9 on all members"
 
 
-def test_the_advice_names_this_release_and_the_latest():
-    assert VERSION.startswith(f"{skew.RELEASE}.")
-    assert skew.PREVIOUS_RELEASE == release.LATEST
-    assert [*APPLICATIONS, release.LATEST] == list(release.COMMITS)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("old_source", APPLICATIONS, indirect=True)
-@pytest.mark.parametrize("is_joiner_old", [False, True])
-def test_a_joiner_exits_with_the_release_to_go_through(old_source, is_joiner_old, tmp_path):
+def start_pair(members, old_source, is_joiner_old):
     def start(name, is_old, **options):
         with mock.patch.dict(os.environ, release.environment(old_source) if is_old else {}):
             return members.start(name, port=free_port(), **options)
 
+    seed = start("seed", not is_joiner_old)
+    members.wait("the seed is up", seed.up_members, TIMEOUT_S)
+    return seed, start("joiner", is_joiner_old, seeds=[seed.port])
+
+
+def test_the_advice_names_this_release_and_the_latest():
+    assert VERSION.startswith(f"{skew.RELEASE}.")
+    assert [*REFUSED, *skew.ADMITTED_RELEASES] == list(release.COMMITS)
+    assert [*APPLICATIONS, release.LATEST] == list(release.COMMITS)
+
+
+def test_releases_are_listed_in_numeric_order():
+    """Tests select releases by their position, because as text 0.10 comes before 0.2."""
+    numbers = [tuple(map(int, each.split("."))) for each in (*release.COMMITS, skew.RELEASE)]
+    assert numbers == sorted(set(numbers))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("old_source", skew.ADMITTED_RELEASES, indirect=True)
+@pytest.mark.parametrize("is_joiner_old", [False, True])
+def test_a_release_with_a_common_protocol_is_admitted(old_source, is_joiner_old, tmp_path):
     with Members(tmp_path) as members:
-        seed = start("seed", not is_joiner_old)
-        members.wait("the seed is up", seed.up_members, TIMEOUT_S)
-        joiner = start("joiner", is_joiner_old, seeds=[seed.port])
+        members.wait_all_up(start_pair(members, old_source, is_joiner_old))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("old_source", REFUSED, indirect=True)
+@pytest.mark.parametrize("is_joiner_old", [False, True])
+def test_a_joiner_exits_with_the_release_to_go_through(old_source, is_joiner_old, tmp_path):
+    with Members(tmp_path) as members:
+        seed, joiner = start_pair(members, old_source, is_joiner_old)
         assert members.wait_end(joiner, TIMEOUT_S) == 3
         old = joiner if is_joiner_old else seed
-        assert f"{old.address} runs a release before {release.LATEST}" in joiner.log()
+        assert f"{old.address} runs a release before {skew.ADMITTED_RELEASES[0]}," in joiner.log()
         assert ADVICE in joiner.log()
         if is_joiner_old:
             members.wait("the member logs it", lambda: ADVICE in seed.log(), TIMEOUT_S)

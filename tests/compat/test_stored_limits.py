@@ -11,6 +11,7 @@ import pytest
 import pytest_asyncio
 
 from tests.compat import auctions_app as app
+from tests.compat import letters_app
 from tests.compat.auctions_app import Deposit, Lot
 from tests.compat.claims_app import member, tenure
 from tests.compat.record import FOLDERS
@@ -61,6 +62,19 @@ async def test_a_limit_keeps_its_holder_its_queue_its_override_and_its_pause(sys
     assert (row["is_paused"], row["waiting"], row["bounds"]["running"]) == (True, 1, 1)
     await run("limits", "resume", f"{app.LIMIT}/paused")
     assert await lots["paused"].paused.result("job") == "scanned"
+
+
+@pytest.mark.parametrize("folder", list(FOLDERS)[8:], indirect=True)
+async def test_a_job_that_has_given_up_on_a_permit_does_not_take_it_later(stored, folder, tmp_path):
+    """`record_letters.py` wrote this data."""
+    clock = clock_after_sleep(folder)
+    async with member(stored.journal, tmp_path, host=letters_app.host, wall_clock=clock) as system:
+        assert await tenure(system, "limits", "resume", letters_app.LIMIT) == 0
+        letters = system.entities(letters_app.Letter)
+        for name in letters_app.LETTERS:
+            await letters[name].deliver.result("job")
+        carriers = {name: await letters[name].look() for name in letters_app.LETTERS}
+    assert carriers == {"posted": ["post"], "expired": ["post"], "patient": ["courier"]}
 
 
 @nothing_is_due

@@ -28,6 +28,11 @@ def test_the_pattern_tells_releases_from_quantities():
         assert not MENTION.search(text), text
 
 
+def test_the_pattern_does_not_take_0_10_for_0_1():
+    found = MENTION.search("since 0.10")
+    assert found is None or found[0] == "since 0.10"
+
+
 def test_no_other_page_mentions_a_past_release():
     docs = ROOT / "docs"
     pages = [path.relative_to(docs) for path in sorted(docs.rglob("*.md"))]
@@ -42,7 +47,7 @@ def test_no_other_page_mentions_a_past_release():
 def test_the_last_column_has_the_current_versions():
     table = section("docs/upgrading.md", "Protocol and format versions")
     shown = dict(re.findall(r"(?m)^\| ([^|]+) \|.*\| ([\d.]+(?: to \d+)?)[^|]*\|$", table))
-    assert VERSION.startswith(shown.pop("Protocol or format"))
+    assert VERSION.startswith(shown.pop("Protocol or format") + ".")
     assert shown.pop("Data lane") == f"{wire.DATA_VERSION_MIN} to {wire.DATA_VERSION_MAX}"
     current = {
         "Control lane": wire.WIRE_VERSION,

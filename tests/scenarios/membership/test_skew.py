@@ -1,4 +1,4 @@
-"""A member runs beside those of the previous release, and says why it does not beside older ones.
+"""A member runs beside those of the previous protocol, and says why it does not beside older ones.
 
 The nodes differ only in the protocols that they announce. tests/compat has the real releases.
 """
@@ -11,7 +11,7 @@ from node.testkit import World
 from node.transport.wire import DATA_VERSION_MIN
 
 VERSIONS = {"older": (1, DATA_VERSION_MIN - 1), "previous": (1, DATA_VERSION_MIN)}
-ADVICE = "go through 0.8 on all members"
+ADVICE = "go through 0.8 and then 0.9 on all members"
 
 pytestmark = pytest.mark.parametrize("level", ["none", "downing"])
 

@@ -1,0 +1,25 @@
+"""Write the data of `letters_app` into the journal of `record_work.py`, and then crash."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+
+from tests.compat import letters_app as app
+from tests.compat.billing_app import hanging
+from tests.compat.claims_app import tenure
+from tests.compat.record_claims import run_and_crash
+from tests.support.waiting import until
+
+
+async def write(system):
+    await until(lambda: system.ready()[0])
+    assert await tenure(system, "limits", "pause", app.LIMIT) == 0
+    for name in app.LETTERS:
+        await system.entities(app.Letter)[name].begin()
+    await until(lambda: hanging == {"posted", "expired"})
+    await asyncio.sleep(2)  # for the commits that store each step and status
+
+
+if __name__ == "__main__":
+    asyncio.run(run_and_crash(sys.argv[1], app.host, write))
