@@ -158,11 +158,13 @@ class Deployment:
         self.drain(self.running[slot])
         self.terminate(slot)
 
-    def terminate(self, slot):
-        member = self.running.pop(slot)
-        self.members.end(member, signal.SIGTERM)
-        self.wait(f"{member.name} exits", lambda: not member.running)
-        assert member.process.returncode == 0, self.members.logs()
+    def terminate(self, *slots):
+        leavers = [self.running.pop(slot) for slot in slots]
+        for member in leavers:
+            self.members.end(member, signal.SIGTERM)
+        for member in leavers:
+            self.wait(f"{member.name} exits", lambda member=member: not member.running)
+            assert member.process.returncode == 0, self.members.logs()
 
     def wait_for_answers(self):
         """Wait until every member and client has new answers from each actor that it calls."""
@@ -228,6 +230,32 @@ def test_rolling_upgrade_and_rollback_under_load(level, old_source, tmp_path):
         for slot in "abc":
             cluster.stop(slot)
     check_roll(cluster, level)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("strategy", ["witness-majority", pytest.param("store", marks=LONG)])
+@pytest.mark.parametrize(("blue", "green"), [("old", "new"), ("new", "old")])
+def test_blue_green_deploy_under_load(blue, green, strategy, old_source, tmp_path):
+    store = f"sqlite://{tmp_path}/store.db"
+    flags = ["--protection=downing+lease", f"--downing={strategy}", f"--store={store}"]
+    with Members(tmp_path) as members:
+        cluster = Deployment(members, old_source, flags, has_seeds=False, slots="abcdef")
+        for slot in "abcdef":
+            cluster.start(slot, blue if slot in "abc" else green)
+        cluster.wait_for_answers()
+        for slot in "abc":
+            cluster.drain(cluster.running[slot])
+        if (blue, release.LATEST) == ("old", "0.9"):
+            # Members of 0.9 that leave together stay elected, and can exit with an ask.
+            for slot in "cba":
+                cluster.terminate(slot)
+        else:
+            cluster.terminate(*"cba")
+        cluster.wait_for_answers()
+        for member in cluster.running.values():
+            cluster.drain(member)
+        cluster.terminate(*"def")
+    check_answers(cluster)
 
 
 @pytest.mark.slow
@@ -462,7 +490,7 @@ def check_relays(cluster, journal, relay_type, sink_type):
     cluster.wait("all stored work finishes", lambda: asyncio.run(is_finished()))
 
 
-def check_roll(cluster, level):
+def check_answers(cluster):
     """One cluster answered every ask once, with one instance of each actor at a time."""
     members = cluster.members
     assert {each["member"]: each["sources"] for each in cluster.named("exited")} == {
@@ -478,6 +506,10 @@ def check_roll(cluster, level):
     for each in members.members[1:]:
         assert [line.detail.split()[0] for line in each.seen("joined")] == [founded.detail]
 
+
+def check_roll(cluster, level):
+    """The answers are right, and the singleton and the asks passed between both versions."""
+    check_answers(cluster)
     starts = [each for each in cluster.named("started") if each["subject"] == "singleton"]
     hosts = [version_of(each["member"]) for each in starts]
     assert hosts[:6] == ["old", "old", "old", "new", "old", "new"]
@@ -486,7 +518,7 @@ def check_roll(cluster, level):
         assert tokens == sorted(set(tokens))
     routes = {
         (each["subject"].partition("/")[0], version_of(each["member"]), version_of(each["host"]))
-        for each in answered
+        for each in cluster.named("answered")
     }
     for kind in ("singleton", "cart", "device"):
         assert {(kind, "old", "new"), (kind, "new", "old")} <= routes

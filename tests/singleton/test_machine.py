@@ -814,6 +814,23 @@ def test_host_without_restart_withdraws_and_notifies_its_successor() -> None:
     assert "its instance terminated by itself: done" in made.explain(0.0)
 
 
+@pytest.mark.parametrize("me", ["a", "c"], ids=["candidate", "standby"])
+def test_leaver_without_an_instance_notifies_all_members_before_they_forget(me: str) -> None:
+    made, _ = machine(me, view(me, "a b c d e"))
+    others = [node(name) for name in "abcde" if name != me]
+    assert notices(made.handle(LeaveStarted(), 0.0), NoticeKind.WITHDRAWN) == others
+    for due_at in (7.5, 15.0):
+        assert made.deadline == due_at
+        assert made.tick(due_at - 1) == []
+        assert notices(made.tick(due_at), NoticeKind.WITHDRAWN) == others
+
+
+def test_standby_that_stops_a_type_notifies_only_the_next_two() -> None:
+    made, _ = machine("b", view("b", "a b c d e"))
+    assert notices(made.handle(STOP, 0.0), NoticeKind.WITHDRAWN) == [A, C]
+    assert made.deadline == float("inf")
+
+
 def test_starting_instance_can_be_stopped() -> None:
     made = in_state(S.STARTING)
     effects = made.handle(LeaveStarted(), 0.0)

@@ -1,5 +1,9 @@
 """The events of the manual's table. Each hits the oldest member first, which costs the most."""
 
+import asyncio
+
+from tests.scenarios.days.fleet import GRACE_PERIOD_S
+
 
 def rolling_update(fleet):
     for name in fleet.by_age():
@@ -11,6 +15,14 @@ def surge(fleet):
     for old, new in zip(fleet.by_age(), "def", strict=True):
         fleet.launch(new)
         fleet.terminate(old)
+
+
+def blue_green(fleet):
+    old = [fleet[name] for name in fleet.by_age()]
+    fleet.launch("d e f")
+    for node in old:
+        node.call(asyncio.ensure_future, node.system.leave())
+    fleet.run_until(lambda: not any(node.running for node in old), within_s=GRACE_PERIOD_S)
 
 
 def scale_down(fleet):
@@ -60,6 +72,7 @@ def power_loss(fleet):
 EVENTS = {
     "Rolling update": rolling_update,
     "Surge: each replacement starts first": surge,
+    "Blue-green: three start, then three leave together": blue_green,
     "Scale-down to one member": scale_down,
     "Crash loop: a container is killed three times": crash_loop,
     "Database away for 5 s": lambda fleet: fleet.lose_database(s=5),

@@ -16,7 +16,7 @@ def documented():
     lines = section("docs/protection-levels.md", "What to expect").splitlines()
     rows = [line.strip("| ").split(" | ") for line in lines if line.startswith("|")][2:]
     return {
-        (event, strategy): Cost(*(int(cell.split("/")[place]) for cell in cells))
+        (event, strategy): Cost(*(float(cell.split("/")[place]) for cell in cells))
         for event, *cells in rows
         for strategy, place in zip(STRATEGIES, (0, -1), strict=True)
     }

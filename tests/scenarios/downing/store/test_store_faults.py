@@ -286,6 +286,19 @@ def test_sole_member_stays_ready_during_an_outage():
         assert not world.acting
 
 
+def test_replaced_sole_member_stays_ready_until_it_reaches_the_store():
+    with Stored(1, "a b", DISCOVERED, absent="b") as world:
+        world.settle()
+        world.cut("a")
+        world.cut_store("a")
+        world.start("b")
+        world.run_for(s=60)
+        assert set(world.acting) == {"b"}
+        assert world.ready("a")[0]
+        world.lease_store.cut_off.clear()
+        world.run_until(lambda: not world["a"].running)
+
+
 @pytest.mark.parametrize(("names", "ttl_s"), [("a b", 15), ("a b c", 5)])
 def test_restart_of_all_has_one_founder_although_the_eviction_outlasts_the_ttl(names, ttl_s):
     timings = {"contact_s": 12, "down_after_s": 15, "lease_ttl_s": ttl_s}
