@@ -9,6 +9,7 @@ import itertools
 import pytest
 
 from node import Actor, Ask, Settings, message, on
+from node.routing.table import RETRY_S
 from node.testkit import World
 
 STORE = "sqlite:leases.db"
@@ -118,7 +119,7 @@ class Service:
             node.call(asyncio.ensure_future, node.system.leave())
             self.world.run_for(s=apart_s)
 
-    def check(self, leavers):
+    def check(self, leavers, pause_s=0.0):
         world = self.world
         world.run_until(lambda: not any(world[name].running for name in leavers))
         calls = list(self.calls)
@@ -128,17 +129,17 @@ class Service:
         assert events == ("started", "stopped") * (len(events) // 2) + ("started",)
         moves = zip(times[1::2], times[2::2], strict=True)
         assert max(started_at - stopped_at for stopped_at, started_at in moves) < GAP_MAX_S
-        assert max(call.result() for call in calls) < GAP_MAX_S
+        assert max(call.result() for call in calls) < GAP_MAX_S + pause_s
 
 
-def deploy(seed, level, leavers, stayers, apart_s):
+def deploy(seed, level, leavers, stayers, apart_s, pause_s=0.0):
     names = sorted(leavers + stayers)
     service = Service(seed, names, level)
     with service.world:
         service.grow(names[1:])
         service.call_from(stayers[-1])
         service.terminate(leavers, apart_s)
-        service.check(leavers)
+        service.check(leavers, pause_s)
 
 
 @pytest.mark.slow
@@ -160,7 +161,9 @@ def test_singleton_and_coordinator_move_at_once(level, leavers, stayers, apart_s
 def test_any_order_and_spacing_of_the_signals(level):
     cases = itertools.product(itertools.permutations("abc"), (0.0, 0.002, 0.3))
     for seed, (order, apart_s) in enumerate(cases):
-        deploy(seed, level, "".join(order), "def", apart_s)
+        # A message that meets each leaver in turn reaches the hop limit, and pauses once.
+        pause_s = RETRY_S if order == ("a", "b", "c") else 0.0
+        deploy(seed, level, "".join(order), "def", apart_s, pause_s)
 
 
 @pytest.mark.slow
