@@ -9,12 +9,13 @@ ASPECTS = {
     "at_once": ("fewer", "more"),
     "attempts": ("fewer", "more"),
     "end_s": ("earlier", "later"),
+    "delay_s": ("shorter", "longer"),
     "warnings": ("gone", "new"),
     "exits": ("fewer", "more"),
 }
 """The directions of each aspect. `intended.toml` says what the aspects mean."""
-ITEMIZED = ("calls", "effects", "at_once", "warnings")
-"""These have a number for each service or text."""
+ITEMIZED = ("calls", "effects", "at_once", "delay_s", "warnings")
+"""These have a number for each service, request or text."""
 TOLERANCE_S = {"undisturbed": 1.5, "crash": 5.0, "deploy": 3.0, "outage": 5.0}
 """An end time depends on the phase of polls, and after a fault also on that of lease renewals."""
 
@@ -53,6 +54,6 @@ def differences_between(program, event, old, new):
 
 
 def _is_noticeable(difference, tolerance_s):
-    if difference.aspect == "end_s":
+    if difference.aspect in ("end_s", "delay_s"):
         return abs(difference.new - difference.old) > tolerance_s
     return difference.old != difference.new

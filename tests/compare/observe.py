@@ -40,6 +40,7 @@ def observe(program, event, seed):
             **summary_of(record.calls),
             "attempts": record.attempt_max,
             "end_s": round(took_s, 1),
+            "delay_s": record.delays_s,
             "jitter_s": program.jitter_s,
             "warnings": dict.fromkeys(sorted(warnings), 1),
             "exits": len(fleet.exits),

@@ -29,6 +29,7 @@ class Record:
     world: object
     calls: list = field(default_factory=list)
     marks: list = field(default_factory=list)
+    delays_s: dict = field(default_factory=dict)
     attempt_max: int = 0
 
     def new_call(self, label, s):
@@ -89,6 +90,15 @@ async def until(holds):
 def select(statement):
     """Read the journal's database, as a report would."""
     return _records[-1].world.database().execute(statement).fetchall()
+
+
+@contextlib.contextmanager
+def waiting_for(name):
+    """Time one request, whose delay the program's slowest work would hide."""
+    record = _records[-1]
+    began_at = record.world.now
+    yield
+    record.delays_s[name] = round(record.world.now - began_at, 1)
 
 
 def note_attempt(run):

@@ -14,6 +14,7 @@ OLD = {
     "at_once": {"mail": 1},
     "attempts": 1,
     "end_s": 20.0,
+    "delay_s": {"mail": 2.0},
     "jitter_s": 0.0,
     "warnings": {"a job failed": 1},
     "exits": 0,
@@ -34,7 +35,7 @@ def read_entry(directory, entry, reason="reason"):
 
 
 def test_an_end_time_within_the_tolerance_is_no_difference():
-    report = report_of(end_s=21.5)
+    report = report_of(end_s=21.5, delay_s={"mail": 3.5})
     assert report.has_passed
     assert "No program makes more outside calls than before." in report.lines()
 
@@ -43,6 +44,7 @@ def test_an_end_time_within_the_tolerance_is_no_difference():
     ("aspect", "value", "direction"),
     [
         ("replies", "'lost'", ""),
+        ("delay_s", {"mail": 9.0}, "longer"),
         ("calls", {"mail": 3}, "more"),
         ("calls", {"mail": 2, "sms": 1}, "more"),
         ("effects", {}, "fewer"),
