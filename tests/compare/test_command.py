@@ -42,3 +42,19 @@ def test_it_reports_that_0_8_lets_another_job_into_a_begun_step(capsys):
     assert main(["backoff_in_a_begun_step", "undisturbed", *options]) == 1
     difference = "replies: {'ann': 'ann', 'bob': 'bob'} -> {'ann': 'bob', 'bob': 'bob'}"
     assert difference in capsys.readouterr().out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("run", "difference"),
+    [
+        pytest.param(
+            "drawn_failures undisturbed", "'generator/gathered': 0", marks=pytest.mark.core
+        ),
+        ("drawn_arrivals deploy", 'aspect = "delay_s", direction = "longer", of = "quick/'),
+    ],
+    ids=["wrong result", "delay"],
+)
+def test_drawn_jobs_show_the_regressions_of_0_9(run, difference, capsys):
+    assert main(f"{run} --old 0.8 --new 0.9 --no-cache".split()) == 1
+    assert difference in capsys.readouterr().out

@@ -37,10 +37,10 @@ async def _until_ended(tasks: list[asyncio.Future[Any]]) -> None:
     """Wait for all tasks, even after a cancellation, which is passed on to them."""
     try:
         await asyncio.gather(*tasks, return_exceptions=True)
-    except asyncio.CancelledError:
+    except asyncio.CancelledError as error:
         # asyncio takes this exception from the last task, and makes a blank one if that was not
         # cancelled. An anyio scope and `permit_timeouts.py` recognize only the original.
         cancelled = [each for each in tasks if each.cancelled()]
-        if cancelled and cancelled[-1] is not tasks[-1]:
+        if not error.args and cancelled and cancelled[-1] is not tasks[-1]:
             cancelled[-1].result()
         raise
