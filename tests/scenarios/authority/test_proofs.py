@@ -2,6 +2,8 @@
 
 import asyncio
 import contextlib
+import gc
+import weakref
 
 import pytest
 
@@ -105,3 +107,11 @@ def test_proof_that_awaits_contact_during_a_move_ends(settings):
         move(world, "b")
         world.run_until(task.done, within_s=10)
         assert task.result() is AuthorityLost
+
+
+def test_finished_proof_does_not_keep_its_task_in_memory():
+    with sending(settings=Settings()) as (world, (first,)):
+        task = weakref.ref(world["a"].call(asyncio.ensure_future, first.prove()))
+        world.run_for(s=1)
+        gc.collect()
+        assert task() is None

@@ -254,10 +254,14 @@ def test_signals_are_those_of_the_manual(event, level):
 
 
 class Child(Actor):
-    def __init__(self, seen):
-        seen["child"] = self.context.authority
+    def __init__(self, seen, role="child"):
+        self.seen = seen
+        seen[role] = self.context.authority
 
-    def pre_start(self):
+    async def pre_start(self):
+        if "grandchild" not in self.seen:
+            self.context.spawn(Child, self.seen, "grandchild")
+            await asyncio.sleep(0.1)
         self.context.stop(self.context.self)
 
 
@@ -282,6 +286,7 @@ def test_authority_of_a_child_ends_with_its_entity_and_keeps_no_memory(idle_s):
         world.run(world.until_all_up().client("web").entities(Closer)["1"].wake(), node="web")
         world.run_for(s=1)
         assert seen["child"].held
+        assert seen["grandchild"].held
         world.run_for(s=60)
         gc.collect()
         is_awake = idle_s is None

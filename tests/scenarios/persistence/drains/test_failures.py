@@ -293,6 +293,26 @@ async def closed_by_an_async_generator(folder):
     return None
 
 
+async def closed_by_a_generator_after_the_first_task(folder):
+    count, bad = folder.steps()
+    for _ in folder.opened():
+        return (await asyncio.gather(bad, count))[1:]
+    return None
+
+
+async def closed_by_some_branches(folder):
+    async def closing(step):
+        try:
+            await step
+        except ConnectionError:
+            folder.close()
+            raise
+
+    count, bad = folder.steps()
+    other = folder.run.step("other", asyncio.sleep, 3)
+    return await asyncio.gather(count, closing(bad), closing(other))
+
+
 async def open_without_source(folder):
     names = {"asyncio": asyncio, "contextlib": contextlib}
     exec(inspect.getsource(open_under_a_semaphore), names)
@@ -336,6 +356,8 @@ async def open_in_an_outer_step(folder):
         (closed_by_a_generator, 2),
         (closed_by_a_wrapped_generator, 2),
         (closed_by_an_async_generator, 2),
+        (closed_by_a_generator_after_the_first_task, 2),
+        (closed_by_some_branches, 2),
         (open_without_source, 1),
         (open_in_loops_over_generators, 1),
         (open_under_a_semaphore, 1),
