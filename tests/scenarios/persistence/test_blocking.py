@@ -183,7 +183,7 @@ async def in_a_step_whose_failure_is_caught(run):
     ("body", "error"),
     [
         (in_the_method, "blocked the event loop for 6.0 s"),
-        (in_a_step, "blocked"),
+        (in_a_step, "may have been paused"),
         (in_a_gathered_step, "blocked"),
         (in_a_task_that_is_not_yet_awaited, "blocked"),
         (in_a_task_group, "blocked"),
