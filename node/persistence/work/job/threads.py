@@ -9,6 +9,7 @@ import logging
 import threading
 from collections.abc import Callable
 
+from node import django_connections
 from node.actors.driving import Failed
 from node.actors.runtime import Runtime
 
@@ -57,6 +58,7 @@ class JobThreads:
                 result = function()
             except BaseException as error:  # noqa: BLE001 - the job's attempt fails with it
                 result = Failed(error)
+            django_connections.close()
             with contextlib.suppress(RuntimeError):  # the loop is closed
                 loop.call_soon_threadsafe(ended, result)
 
