@@ -1,0 +1,69 @@
+"""When, where and in which order the tasks run."""
+
+import asyncio
+import logging
+from datetime import date, timedelta
+
+from billing import tasks
+from billing.models import Due
+from node import Entity, Run, Singleton, command, job
+from node.django import to_thread
+
+
+class Statement(Entity[None], name="statement"):  # one per customer
+    @command
+    def begin(self, task_id: str, customer: int) -> None:
+        self.add_up.start(task_id, customer)  # a key that names the job, and its arguments
+
+    @job(attempts=5, backoff_s=2, timeout_s=60, running_max=4)
+    def add_up(self, run: Run, customer: int) -> int:  # a plain `def` runs in a thread
+        return tasks.total(order__customer=customer)
+
+
+class Billing(Entity[None], name="billing"):  # one per customer
+    @command
+    def submit(self, order_id: int) -> None:
+        self.bill.enqueue("orders", order_id)
+
+    @job(attempts=None, running_max=10)
+    def bill(self, run: Run, order_id: int) -> None:
+        tasks.bill(order_id)
+
+
+class Relay(Singleton[None], name="relay"):
+    def pre_start(self) -> None:
+        self.context.create_task(self.poll())
+
+    async def poll(self) -> None:
+        while True:
+            try:
+                await self.submit_due()
+            except Exception:
+                logging.getLogger(__name__).exception("the relay will try again")
+            await asyncio.sleep(0.5)
+
+    async def submit_due(self) -> None:
+        due = Due.objects.select_related("order").order_by("id")
+        while rows := await to_thread(list, due[:100]):
+            for row in rows:
+                billing = self.context.entities(Billing)[str(row.order.customer)]
+                await billing.submit.options(key=str(row.key))(row.order_id)
+            await to_thread(Due.objects.filter(id__in=[row.id for row in rows]).delete)
+
+
+class Nightly(Singleton[None], name="nightly"):
+    def pre_start(self) -> None:
+        self.reminders.cron("report", "0 2 * * *", self.due.message(), zone="Europe/Berlin")
+
+    @command(internal=True)
+    def due(self) -> None:
+        self.report.enqueue("days", self.reminders.due_at.date() - timedelta(days=1))
+
+    @command
+    def run_now(self, day: date) -> None:
+        self.report.enqueue("days", day)
+
+    @job(attempts=20)
+    async def report(self, run: Run, day: date) -> None:
+        token = self.context.authority.token
+        await run.step("write", to_thread, tasks.write_report, day, token)

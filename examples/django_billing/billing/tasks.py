@@ -1,0 +1,25 @@
+"""The work itself: plain Django code, which is safe to run twice."""
+
+from django.db import transaction
+from django.db.models import Sum
+
+from billing.models import Fence, Invoice, Order, Report
+
+
+def total(**filters):
+    invoices = Invoice.objects.filter(**filters)
+    return invoices.aggregate(cents=Sum("order__cents", default=0))["cents"]
+
+
+@transaction.atomic
+def bill(order_id):
+    if Order.objects.filter(id=order_id, is_billed=False).update(is_billed=True):
+        Invoice.objects.create(order_id=order_id)
+
+
+@transaction.atomic
+def write_report(day, token):
+    Fence.objects.get_or_create(name="nightly")
+    if not Fence.objects.filter(name="nightly", token__lte=token).update(token=token):
+        raise RuntimeError(f"token {token} is stale: a later host has written")
+    Report.objects.update_or_create(day=day, defaults={"cents": total(day=day)})
