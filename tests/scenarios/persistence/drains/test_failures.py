@@ -313,6 +313,40 @@ async def closed_by_some_branches(folder):
     return await asyncio.gather(count, closing(bad), closing(other))
 
 
+async def closed_by_finally_that_raises(folder):
+    count, bad = map(asyncio.create_task, folder.steps())
+    try:
+        await asyncio.wait([count, bad], return_when=asyncio.FIRST_EXCEPTION)
+    finally:
+        folder.close()
+        bad.result()
+    return [count.result()]
+
+
+async def open_in_the_except_of_a_branch(folder):
+    async def branch(steps, fallback):
+        try:
+            return await steps[0]
+        except IndexError:
+            return await fallback
+
+    count, bad = folder.steps()
+    return await asyncio.gather(branch([], count), branch([bad], None))
+
+
+async def open_in_the_else_of_a_branch(folder):
+    async def branch(first, second):
+        try:
+            await first
+        except DomainError:
+            return None
+        else:
+            return second and await second
+
+    count, bad = folder.steps()
+    return await asyncio.gather(branch(asyncio.sleep(0), count), branch(bad, None))
+
+
 async def open_without_source(folder):
     names = {"asyncio": asyncio, "contextlib": contextlib}
     exec(inspect.getsource(open_under_a_semaphore), names)
@@ -358,6 +392,9 @@ async def open_in_an_outer_step(folder):
         (closed_by_an_async_generator, 2),
         (closed_by_a_generator_after_the_first_task, 2),
         (closed_by_some_branches, 2),
+        (closed_by_finally_that_raises, 2),
+        (open_in_the_except_of_a_branch, 1),
+        (open_in_the_else_of_a_branch, 1),
         (open_without_source, 1),
         (open_in_loops_over_generators, 1),
         (open_under_a_semaphore, 1),
