@@ -14,9 +14,10 @@ DEVICES = 8
 
 def drive(what, may_act):
     name = uuid.uuid4().hex
+    give_up_at = time.monotonic() + 600
     with open(os.environ["EFFECTS"], "a", buffering=1) as effects:
-        for _ in range(6000):
-            asked_at = time.monotonic()  # a stall after the question must not count against it
+        # The time is read first, because a stall after the question must not count against it.
+        while (asked_at := time.monotonic()) < give_up_at:
             if may_act():
                 effects.write(f"{what} {name} {asked_at}\n")
             time.sleep(0.05)
