@@ -1,0 +1,54 @@
+"""Jobs, steps and handlers that query with Django. No retry hides a failure."""
+
+import gc
+import os
+
+from node import DomainError, Entity, Run, command, job
+from node.django import to_thread
+
+
+def query(fails: bool = False) -> None:
+    from django.db import connection
+
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT 1")
+    if fails:
+        raise DomainError("refused after the query")
+
+
+class Querier(Entity[None], name="django-querier"):
+    @command
+    def submit(self, count: int) -> None:
+        for number in range(count):
+            self.blocking.start(str(number), number % 2 == 1)
+
+    @job(attempts=1, running_max=8)
+    def blocking(self, run: Run, fails: bool) -> None:
+        query(fails)
+
+    @command
+    async def begin(self) -> None:
+        await to_thread(query)
+        self.stepping.enqueue("steps")
+
+    @job(attempts=1)
+    async def stepping(self, run: Run) -> None:
+        await run.step("query", to_thread, query)
+
+
+def setup(system):
+    import django
+    from django.conf import settings
+
+    is_pooled = os.environ["POOL"] == "pool"
+    database = {
+        "ENGINE": "django.db.backends.postgresql",
+        "NAME": "app",
+        "CONN_HEALTH_CHECKS": True,
+        "CONN_MAX_AGE": 0 if is_pooled else None,
+        "OPTIONS": {"application_name": "django", "pool": is_pooled and {"min_size": 2}},
+    }
+    settings.configure(DATABASES={"default": database})
+    django.setup()
+    gc.disable()  # a collection would close the leaked connections
+    system.host(Querier)
