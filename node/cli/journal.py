@@ -15,7 +15,14 @@ import random
 from collections.abc import Mapping, Sequence
 
 from node.cli.erase_type import add_erase_arguments, erase_type
-from node.cli.journal_access import check_type, exit_code_of, journal_settings, journal_url, missing
+from node.cli.journal_access import (
+    check_not_renamed,
+    check_type,
+    exit_code_of,
+    journal_settings,
+    journal_url,
+    missing,
+)
 from node.cli.parser import JOURNAL, JOURNAL_TEXT
 from node.cli.usage import Parser
 from node.errors import MessageError, SettingsError
@@ -160,6 +167,7 @@ def _number(text: str) -> int:
 
 
 async def _run(arguments: argparse.Namespace, settings: Settings) -> None:
+    await check_not_renamed(settings.journal)
     journal = journal_from_url(settings.journal, read_only=True)
     try:
         await arguments.run(journal, settings, arguments)

@@ -6,6 +6,7 @@ import math
 import random
 import time
 
+from node.cli.journal_access import check_not_renamed
 from node.cli.journal_contents import has_actor_data
 from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
@@ -35,6 +36,8 @@ async def copy(source_url: str, target_url: str, *, retires: bool = False) -> di
     Raises `JournalError`, or ValueError for an unusable URL.
     """
     source, target = _store_at(source_url, read_only=True), _store_at(target_url, read_only=False)
+    await check_not_renamed(source_url)
+    await check_not_renamed(target_url)
     successors = await successors_of(source_url)
     copier = Copier(
         source,

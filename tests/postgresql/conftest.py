@@ -13,6 +13,7 @@ import pytest_asyncio
 from lease import from_url
 from lease.connections import postgresql_schema
 from node.journal.postgresql import PostgresJournal
+from node.journal.postgresql_tables import SCHEMA
 from tests.support.servers.pgbouncer import PgBouncer
 from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S
@@ -74,6 +75,27 @@ def sql(server, schema):
     return lambda text, **variables: server.ask(
         f"\\connect app\nSET search_path = {schema};\n{text}", **variables
     )
+
+
+@pytest.fixture
+def other_journal(schema, sql):
+    """Another schema has a journal, whichever tests have used the database before."""
+    sql(SCHEMA.script(f"{schema}_other"))
+
+
+@pytest.fixture
+def new_database(server, schema):
+    """Create a database without other tests' journals, and return its URL for the test's schema."""
+    created = []
+
+    def create(suffix=""):
+        server.ask(f"CREATE DATABASE {schema}{suffix} OWNER app")
+        created.append(schema + suffix)
+        return server.url(f"schema={schema}").replace("/app?", f"/{schema}{suffix}?")
+
+    yield create
+    for name in created:
+        server.ask(f"DROP DATABASE {name} WITH (FORCE)")
 
 
 @pytest_asyncio.fixture

@@ -47,6 +47,12 @@ def both_show(rows, status, text):
     return all(shows(rows[name], status, text) for name in STORES)
 
 
+def both_can_be_created(rows):
+    """The journal's row also warns of the fixture `other_journal`."""
+    has_warning = shows(rows["journal"], "warning", "create the tables; the cluster starts empty")
+    return has_warning and shows(rows["lease-store"], "ok", "create the tables")
+
+
 def objects_in(sql, schema):
     where = f"IN (SELECT oid FROM pg_namespace WHERE nspname = '{schema}')"
     return sql(
@@ -55,18 +61,20 @@ def objects_in(sql, schema):
     )
 
 
+@pytest.mark.usefixtures("other_journal")
 def test_creating_the_tables_is_tried_and_undone(role_url, schema, sql, capsys):
     assert both_show(check(capsys, "--store", role_url), "failed", "no USAGE")
     sql(f"GRANT USAGE ON SCHEMA {schema} TO {schema}")
     assert both_show(check(capsys, "--store", role_url), "failed", "permission denied")
     sql(f"GRANT CREATE ON SCHEMA {schema} TO {schema}")
-    assert both_show(check(capsys, "--store", role_url), "ok", "create the tables")
+    assert both_can_be_created(check(capsys, "--store", role_url))
     assert objects_in(sql, schema) == []
 
 
+@pytest.mark.usefixtures("other_journal")
 def test_a_new_schema_and_fsync_are_tried_through_a_pooler(pooled_url, schema, sql, capsys):
     rows = check(capsys, "--store", pooled_url)
-    assert both_show(rows, "ok", "create the tables")
+    assert both_can_be_created(rows)
     assert shows(rows["replication"], "failed", "fsync=off")
     assert sql(f"SELECT count(*) FROM pg_namespace WHERE nspname = '{schema}'") == ["0"]
 

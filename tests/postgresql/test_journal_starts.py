@@ -9,9 +9,9 @@ pytestmark = pytest.mark.postgresql
 
 class TestPostgresql(StartContract):
     @pytest.fixture
-    def first(self, server, schema):
-        return server.url(f"schema={schema}_first")
+    def first(self, new_database):
+        return new_database("_first")
 
     @pytest.fixture
-    def second(self, url):
-        return url
+    def second(self, new_database):
+        return new_database("_second")

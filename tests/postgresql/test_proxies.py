@@ -105,13 +105,20 @@ async def test_a_copy_uses_only_the_primary(url, tmp_path, monkeypatch):
     assert back["rows"]["events"] == there["rows"]["events"]
 
 
+@pytest.mark.usefixtures("other_journal")
 async def test_the_checklist_uses_only_the_primary(url, connect, open_store, capsys):
-    for verb in ("create", "use"):
+    for verb, status in (("create", "warning"), ("use", "ok")):
         rows = await asyncio.to_thread(check, capsys, "--store", url, "--members", 3)
-        assert shows(rows["journal"], "ok", f"{verb} the tables"), rows
+        assert shows(rows["journal"], status, f"{verb} the tables"), rows
         assert shows(rows["lease-store"], "ok", f"{verb} the tables"), rows
         await connect().identity()
         await acquire(open_store(url), verb)
+
+
+async def test_a_renamed_schema_is_found_on_the_primary(url, schema, sql, connect):
+    await connect(url.replace(schema, f"{schema}_old")).identity()
+    sql(f"ALTER SCHEMA {schema}_old RENAME TO {schema}")
+    assert f"renamed from '{schema}_old'" in await connect()._why_renamed()
 
 
 async def test_an_abandoned_request_is_ended_on_the_primary(server, url, connect):

@@ -12,6 +12,7 @@ from lease.connections.postgresql_client import PostgresqlClient
 from lease.connections.postgresql_dsn import Dsn
 from lease.connections.postgresql_routing import on_primary
 from lease.connections.postgresql_schema import Schema
+from node.journal.postgresql_schemas import why_misplaced, why_renamed
 from node.management.checklist.rules import TIMEOUT_S, Finding
 
 _NO_TABLES = Schema(component="check", version=1, tables="", procedures={})
@@ -79,6 +80,9 @@ async def session(dsn: Dsn) -> AsyncIterator[Session]:
 
 async def try_tables(dsn: Dsn, schema: Schema, privileges: Sequence[str]) -> Finding:
     """Try whether the role has `privileges` on the tables, or can create those that are missing."""
+    renamed, misplaced = await _doubts(dsn, schema)
+    if renamed:
+        return Finding("failed", f"cannot be used, because {renamed}")
     names = _TABLE.findall(schema.tables)
     wanted = [schema.procedure_name(each) for each in schema.procedures]
     async with session(dsn) as server:
@@ -113,7 +117,22 @@ async def try_tables(dsn: Dsn, schema: Schema, privileges: Sequence[str]) -> Fin
             )
     if guarded := [each["name"] for each in tables if each["has_policies"]]:
         return Finding("skipped", f"has row-level security on {guarded[0]}, which is not tried")
+    if misplaced and not tables:
+        return Finding("warning", f"lets {who} {verb} the tables; {misplaced}")
     return Finding("ok", f"lets {who} {verb} the tables")
+
+
+async def _doubts(dsn: Dsn, schema: Schema) -> tuple[str, str]:
+    """Use a connection of their own, because a query that fails may take it along."""
+    client = PostgresqlClient(dsn, _NO_TABLES, ConnectionError)
+    try:
+        async with asyncio.timeout(TIMEOUT_S):
+            await client.connect()
+        renamed = await why_renamed(client, dsn.schema, schema.component)
+        misplaced = await why_misplaced(client, dsn.schema) if schema.component == "journal" else ""
+    finally:
+        await client.close()
+    return renamed, misplaced
 
 
 async def has_tables(dsn: Dsn, schema: Schema) -> bool:

@@ -59,7 +59,8 @@ class Deployment:
 
 def worst(findings: Sequence[Finding]) -> Finding:
     """Combine the parts of one check."""
-    status = min((each.status for each in findings), key=("failed", "skipped", "ok").index)
+    order = ("failed", "warning", "skipped", "ok")
+    status = min((each.status for each in findings), key=order.index)
     return Finding(status, "; ".join(dict.fromkeys(each.explain for each in findings)))
 
 

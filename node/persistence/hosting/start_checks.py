@@ -53,6 +53,7 @@ class StartChecks:
         if self._is_in_memory:
             return
         found = self._found = await self._survey()
+        await self._report_schema(found)
         self.has_passed = not found.retired
         self._is_done.set()
         if found.is_empty:
@@ -109,6 +110,13 @@ class StartChecks:
     async def _survey(self) -> Survey:
         client = self._client
         return await client.insist("survey", lambda: survey(client.journal, self._cluster))
+
+    async def _report_schema(self, found: Survey) -> None:
+        journal = self._client.journal
+        if why := await journal._why_renamed():
+            self._warn("the journal's schema was renamed, and acts on another schema", why)
+        elif found.is_empty and not found.elsewhere and (why := await journal._why_misplaced()):
+            self._warn("the journal is empty, and another schema has one", why)
 
     def _report_change(self, found: Survey, last: LastJournal | None) -> None:
         if why := found.why_changed(last):

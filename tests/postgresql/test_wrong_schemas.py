@@ -1,0 +1,146 @@
+"""Commands and members notice a renamed schema, and an empty one beside a journal."""
+
+import asyncio
+
+import pytest
+
+from lease import postgresql_tables as lease_tables
+from node.cli import main
+from node.entity_stores import postgresql as entity_tables
+from node.journal import postgresql_schemas
+from node.journal import postgresql_tables as journal_tables
+from node.management.server import reserve, start_management
+from tests.compat import record_journal
+from tests.compat.record import FOLDERS
+from tests.node.journal.starts import ask_spawned, member, warnings
+from tests.node.persistence.accounts import Balance, Deposit
+from tests.support.checklist import check, shows
+from tests.support.servers.postgresql import PASSWORD
+from tests.support.waiting import PATIENCE_S, until
+
+pytestmark = [pytest.mark.postgresql, pytest.mark.core]
+REMEDY = "run the three setup scripts"
+
+
+def scripts(schema):
+    modules = (lease_tables, entity_tables, journal_tables)
+    return "SET ROLE app;" + "".join(each.SCHEMA.script(schema) for each in modules)
+
+
+async def run(*arguments):
+    return await asyncio.to_thread(main, ["journal", *arguments])
+
+
+async def rows_of(capsys, url):
+    return await asyncio.to_thread(check, capsys, "--store", url)
+
+
+@pytest.fixture
+async def aside(url, pooled_url, schema, sql):
+    """The pooled URL of a renamed schema with a balance of 7. Its successor at `url` has 1."""
+    sql(scripts(schema))
+    await ask_spawned(url, Deposit(7))
+    sql(f"ALTER SCHEMA {schema} RENAME TO {schema}_aside; {scripts(schema)}")
+    await ask_spawned(url, Deposit(1))
+    return pooled_url.replace(schema, f"{schema}_aside")
+
+
+async def test_commands_refuse_a_renamed_schema_until_its_setup(
+    aside, url, schema, sql, tmp_path, capsys
+):
+    commands = (
+        *("info", "streams", "events account/1", "entries account/1", "read account"),
+        *("readers account", "forget-reader account a --yes", "erase account/1 --yes"),
+        "adopt --yes",
+    )
+    copies = ["copy", aside, f"sqlite://{tmp_path}/copy.db"], ["copy", url, aside]
+    for arguments in (*([*each.split(), "--journal", aside] for each in commands), *copies):
+        assert await run(*arguments) == 1, arguments
+        output, error = capsys.readouterr()
+        assert output == ""
+        assert f"was renamed from '{schema}'" in error
+        assert f"{REMEDY} for '{schema}_aside'" in error
+    rows = await rows_of(capsys, aside)
+    assert shows(rows["journal"], "failed", REMEDY)
+    assert shows(rows["lease-store"], "failed", REMEDY)
+
+    sql(scripts(f"{schema}_aside"))
+    rows = await rows_of(capsys, aside)
+    assert rows["journal"]["status"] == rows["lease-store"]["status"] == "ok"
+    assert await ask_spawned(aside, Balance()) == 7
+    assert await run("erase", "account/1", "--yes", "--journal", aside) == 0
+    assert await ask_spawned(url, Balance()) == 1
+
+
+async def test_a_member_on_a_renamed_schema_warns_and_erases_no_type(
+    aside, tmp_path, caplog, capsys
+):
+    token = tmp_path / "token"
+    token.touch(0o600)
+    token.write_text("0123456789abcdef" * 2)
+    async with member(aside) as system:
+        await until(lambda: system.ready()[0])
+        assert sum(REMEDY in each for each in warnings(caplog)) == 1
+        http = await start_management(system, reserve("127.0.0.1", 0), token_file=str(token))
+        flags = f"--http={http.address}", f"--token-file={token}", f"--timeout-s={PATIENCE_S}"
+        try:
+            assert await run("erase-type", "account", "--yes", *flags) == 1
+        finally:
+            await http.close()
+    assert REMEDY in capsys.readouterr().err
+
+
+async def test_unused_procedures_of_another_store_refuse_no_journal(url, schema, sql):
+    """While no schema has the former name, a store defines its own procedures again."""
+    sql(f"{scripts(f'{schema}_old')}; ALTER SCHEMA {schema}_old RENAME TO {schema}")
+    assert await ask_spawned(url, Deposit(1)) == 1
+    assert await run("info", "--journal", url) == 0
+
+
+@pytest.mark.parametrize("version", sorted(FOLDERS.keys() - {"0.1"}))  # which had no journal
+async def test_a_role_without_rights_judges_the_schema_of_each_release(
+    version, server, schema, sql, connect
+):
+    def why(name):
+        return connect(server.url(f"schema={name}", user=schema))._why_renamed()
+
+    sql(f"CREATE ROLE {schema} LOGIN PASSWORD :'it'", it=PASSWORD)
+    sql((FOLDERS[version] / "postgresql.sql").read_text().replace(record_journal.SCHEMA, schema))
+    assert await why(schema) == ""
+    for name in (schema.upper(), f"1-{schema}".ljust(63, "-"), schema[1:]):
+        sql(f'ALTER SCHEMA {schema} RENAME TO "{name}"')
+        assert REMEDY in await why(name)
+        sql(scripts(name))
+        assert await why(name) == ""
+        sql(f'ALTER SCHEMA "{name}" RENAME TO {schema}')
+
+
+async def test_an_empty_schema_beside_a_journal_is_a_warning(new_database, schema, caplog, capsys):
+    first = new_database()
+    second = first.partition("?")[0]
+    assert shows((await rows_of(capsys, first))["journal"], "ok", "create the tables")
+    assert (await ask_spawned(first, Deposit(1)), warnings(caplog)) == (1, [])
+
+    named = f"in another schema ('{schema}')"
+    assert shows((await rows_of(capsys, second))["journal"], "warning", named)
+    flags = ["check", "--store", second, "--ignore=replication"]  # the server has no fsync
+    assert await asyncio.to_thread(main, flags) == 0
+    assert await ask_spawned(second, Deposit(1)) == 1
+    (warning,) = warnings(caplog)
+    assert named in warning
+
+    for each in (first, second):
+        assert shows((await rows_of(capsys, each))["journal"], "ok", "use the tables")
+        assert (await ask_spawned(each, Deposit(1)), warnings(caplog)) == (2, [])
+
+
+@pytest.mark.parametrize(
+    "query",
+    ["SELECT 1 FROM pg_authid", "SELECT 1 / 0", "SELECT pg_terminate_backend(pg_backend_pid())"],
+)
+async def test_a_query_that_fails_stops_nothing(url, query, monkeypatch, caplog, capsys):
+    monkeypatch.setattr(postgresql_schemas, "_FORMER_NAME", query)
+    monkeypatch.setattr(postgresql_schemas, "_OTHER_JOURNALS", query)
+    assert shows((await rows_of(capsys, url))["journal"], "ok", "create the tables")
+    assert (await ask_spawned(url, Deposit(1)), warnings(caplog)) == (1, [])
+    assert await run("info", "--journal", url) == 0
