@@ -147,7 +147,7 @@ def check_installation(release: Release) -> None:
         "the token is missing" in member.execute("env", "TENURE_HTTP_TOKEN_FILE=", *command).stderr
     )
 
-    keygen = re.search(r"tenure keygen [^|]+", block("docs/kubernetes.md", "client-key"))[0]
+    keygen = re.search(r"tenure keygen [^)]+", block("docs/kubernetes.md", "client-key"))[0]
     ask = "python -m node ask --seed $TENURE_HOST:25520 --timeout-s 60 echo/client ledger.add"
     done = member.execute("sh", "-c", f"umask 77; {keygen} >/tmp/key; {ask} --client-key /tmp/key")
     assert done.stdout == "0\n", done.stderr

@@ -2,6 +2,7 @@
 
 import os
 import re
+import shlex
 import signal
 import subprocess
 import sys
@@ -45,3 +46,9 @@ def paste(script: str, directory: Path) -> str:
     logs = sorted([*directory.glob("*.log"), *directory.glob("*.txt")])
     assert shell.returncode == 0, "\n".join(f"{log.name}:\n{log.read_text()}" for log in logs)
     return (directory / "terminal.log").read_text()
+
+
+def attempt(script: str, directory: Path, **variables: str) -> str:
+    """Return all output. As in a terminal, a command that fails does not stop the next."""
+    settings = "".join(f"export {name}={shlex.quote(each)}\n" for name, each in variables.items())
+    return paste(f"set +e; exec 2>&1\n{settings}{script}\ntrue", directory)

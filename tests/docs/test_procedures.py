@@ -7,9 +7,11 @@ import pytest
 from node.testkit import World
 from node.transport.client_key import client_text
 from node.transport.cluster_key import ClusterKey, generate_file
-from tests.docs.pages import block, load, page
+from tests.docs.pages import block, load, page, quoted
+from tests.docs.terminal import attempt
 from tests.docs.test_state_page import DAY_S, OWED
 from tests.node.journal.support import run_documented
+from tests.style.sources import ROOT
 
 BACKUPS = "docs/journal-stores.md"
 ACTIVE = """
@@ -46,7 +48,7 @@ def test_a_member_starts_on_a_restored_database_with_its_timers_held(path, marke
 @pytest.mark.slow
 def test_a_rotation_accepts_and_prefers_the_new_secret_before_it_revokes_the_old(tmp_path):
     def secrets_after(step):
-        run_documented(step, tmp_path, page="docs/security.md")
+        attempt(block("docs/security.md", step) * 2, tmp_path)
         keys = ClusterKey(tmp_path / "cluster.key").keys
         assert (tmp_path / "client.key").read_text() == client_text(keys)
         return [key.secret for key in keys]
@@ -55,9 +57,49 @@ def test_a_rotation_accepts_and_prefers_the_new_secret_before_it_revokes_the_old
     run_documented("rotate-prepare", tmp_path, page="docs/security.md")
     new = (tmp_path / "new.secret").read_text().strip()
     assert secrets_after("rotate-accept") == [old, new]
+    assert secrets_after("rotate-prepare") == [old, new]
     assert secrets_after("rotate-prefer") == [new, old]
     assert secrets_after("rotate-revoke") == [new]
-    assert {path.name for path in tmp_path.iterdir()} == {"cluster.key", "client.key"}
+    assert {path.name for path in tmp_path.iterdir()} == {
+        "cluster.key",
+        "client.key",
+        "terminal.log",
+    }
+
+
+@pytest.mark.parametrize(
+    ("name", "marker", "failing", "later"),
+    [
+        ("import-export", "erase-type", "tenure", "tenure"),
+        ("import-export", "drop-tables", "psql", "tenure"),
+        ("kubernetes", "client-key", "kubectl", "kubectl"),
+        ("request-log", "run", "sort", "python"),
+        ("security", "rotate-prepare", "grep", "tenure"),
+    ],
+)
+def test_a_block_stops_when_its_first_command_fails(tmp_path, name, marker, failing, later):
+    programs = "".join(f"{each}() {{ echo {each} >&2; false; }}\n" for each in (failing, later))
+    assert attempt(programs + block(f"docs/{name}.md", marker), tmp_path).split() == [failing]
+
+
+@pytest.mark.parametrize(
+    ("command", "file"),
+    [
+        (quoted("docs/production.md", r"\(umask"), "http.token"),
+        (quoted("docs/operations.md", r"\$ \(umask").removeprefix("$"), "http.token"),
+        (block("docs/operations.md", "systemd").splitlines()[2], "tenure.env"),
+        (block("docs/security.md", "rotate-prepare"), "new.secret"),
+    ],
+    ids=["token", "systemd token", "systemd settings", "rotation"],
+)
+def test_a_repeated_step_keeps_a_file_that_members_use(tmp_path, command, file):
+    (tmp_path / "examples").symlink_to(ROOT / "examples")
+    generate_file(tmp_path / "cluster.key")
+    attempt(command.replace("/etc/tenure", "."), tmp_path)
+    assert (tmp_path / file).read_text()
+    (tmp_path / file).write_text("in use")
+    attempt(command.replace("/etc/tenure", "."), tmp_path)
+    assert (tmp_path / file).read_text() == "in use"
 
 
 @pytest.mark.parametrize("is_listed", [True, False])

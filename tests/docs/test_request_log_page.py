@@ -28,7 +28,8 @@ PURSE = "a b?é"
 ROUTES = f"""
 from {__name__} import Purse
 def routes(cluster):
-    return router(cluster, Purse, expose=[Purse.book, Purse.top_up, Purse.cents], user=signed_in)
+    exposed = [Purse.book, Purse.top_up, Purse.cents, Purse.collect]
+    return router(cluster, Purse, expose=exposed, user=signed_in)
 """
 
 
@@ -41,8 +42,8 @@ class Purse(Entity[int], name="logged-purse", shard_count=1):
         return self.state
 
     @command
-    def top_up(self, cents: int) -> None:
-        self.collect.start("collect", cents)
+    def top_up(self, cents: int, name: str = "collect") -> None:
+        self.collect.start(name, cents)
 
     @query
     def cents(self) -> int:
@@ -50,7 +51,8 @@ class Purse(Entity[int], name="logged-purse", shard_count=1):
 
     @job
     async def collect(self, run: Run, cents: int) -> None:
-        await run.step("charge", until, lambda: not BANK_IS_DOWN.exists())
+        if cents > 0:
+            await run.step("charge", until, lambda: not BANK_IS_DOWN.exists())
         await run.step("book", self.context.entities(Purse)[PURSE].book, cents)
 
 
@@ -90,17 +92,23 @@ def new_web():
 
 
 @contextlib.asynccontextmanager
+async def session():
+    web = new_web()
+    options = {"base_url": "http://app/logged-purse/a%20b%3Fé", "cookies": {"session": "secret"}}
+    http = httpx.AsyncClient(transport=httpx.ASGITransport(web.app), **options)
+    async with web.client, http:
+        assert (await http.get("cents")).status_code == 200
+        yield http
+
+
+@contextlib.asynccontextmanager
 async def browser():
     async def post(method, cents, key, more=""):
         headers = {"Content-Type": "application/json", "Idempotency-Key": key}
         body = f'{{ "cents":{cents}{more} }}'
         return (await http.post(method, content=body, headers=headers)).status_code
 
-    web = new_web()
-    options = {"base_url": "http://app/logged-purse/a%20b%3Fé", "cookies": {"session": "secret"}}
-    http = httpx.AsyncClient(transport=httpx.ASGITransport(web.app), **options)
-    async with web.client, http:
-        assert (await http.get("cents")).status_code == 200
+    async with session() as http:
         yield post
 
 
@@ -156,6 +164,36 @@ async def test_the_script_reports_each_outcome_that_it_cannot_repeat(monkeypatch
         assert await purse.cents() == 5
     reports = [line.partition(":")[0] for line in capsys.readouterr().out.splitlines()]
     assert reports == ["unknown outcome, not sent", "different reply 5"]
+
+
+@pytest.mark.core
+async def test_a_job_ends_before_the_requests_that_followed_its_result(
+    monkeypatch, capsys, expect_warning
+):
+    async def result_status(name):
+        for _ in range(10):
+            if (status := (await http.get(f"collect?key={name}")).status_code) != 202:
+                break
+        return status
+
+    expect_warning("a job was refused")
+    since = datetime.now(UTC)
+    async with member("journal.db", monkeypatch), session() as http:
+        assert await result_status("funding") == 409  # This wait precedes its job.
+        for name, cents, status in ("early", -1, 409), ("funding", 500, 200), ("paying", -400, 200):
+            body = {"cents": cents, "name": name}
+            await http.post("top_up", json=body, headers={"Idempotency-Key": name})
+            assert await result_status(name) == status
+    await asyncio.to_thread(BANK_IS_DOWN.touch)
+    async with member("empty.db", monkeypatch) as purse:
+        sending = asyncio.create_task(resend(logged(), since))
+        await asyncio.wait([sending], timeout=1)  # A script without waits overtakes the funding.
+        await asyncio.to_thread(BANK_IS_DOWN.unlink)
+        await sending
+        await purse.collect.result("paying")
+        await resend(logged(), since)
+        assert await purse.cents() == 100
+    assert capsys.readouterr().out == ""
 
 
 def test_the_examples_are_typed(tmp_path):

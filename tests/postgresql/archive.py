@@ -44,4 +44,4 @@ class Archive:
         server.ask(quoted(PAGE, "CHECKPOINT(?=`)"))
 
     def _shown(self, marker):
-        return block(PAGE, marker).replace("/backup", str(self._folder))
+        return block(PAGE, marker).replace("/backup/", f"{self._folder}/")

@@ -7,7 +7,7 @@ import pytest
 
 from bench.harness.processes import Members
 from tests.docs.import_site import PAGE, ImportSite
-from tests.docs.pages import block
+from tests.docs.pages import block, quoted
 from tests.support.waiting import block_until
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
@@ -43,6 +43,9 @@ def import_twice(site):
         "20 of 30 rows: 20 created, 0 existed",
         "30 of 30 rows: 30 created, 0 existed",
     ]
+    assert "already marked as imported" in site.follow("run-import")
+    site.sql(quoted(PAGE, "UPDATE old_wallets"))
+    assert "30 of 30 rows" in site.follow("run-import")
     site.run(TRAFFIC)
     # An interruption leaves such a row.
     site.sql("UPDATE old_wallets SET imported = false WHERE id = 'w2'")
@@ -89,6 +92,10 @@ def retire(site):
         assert not site.sql(
             f"SELECT 1 FROM tenure.tenure_journal_{table} WHERE stream IN ({wallets})"
         )
-    assert "DELETE 1" in site.follow("drop-tables")
+    assert "DELETE 1\n" in site.follow("drop-tables")
+    assert not site.sql("TABLE tenure.tenure_projections_marks")
+    again = "".join(block(PAGE, each) for each in ("drop-tables", "export-json", "export-sql"))
+    assert quoted(PAGE, "has no reader") in site.run(f"set +e; exec 2>&1\n{again}true")
+    assert (site.directory / "wallets.jsonl").read_text().startswith(block(PAGE, "exported"))
     site.run("psql -v ON_ERROR_STOP=1 -f wallets.sql")
     assert site.sql("SELECT sum(value::int) FROM tenure.wallets_map") == ["46207"]

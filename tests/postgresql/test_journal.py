@@ -281,6 +281,7 @@ async def test_documented_backup_and_restore(connect, own_server, tmp_path):
     await write(journal, head, b"unread", reminders={b"r": DUE})
     documented("postgresql-backup")
     stale = await write(journal, await claim(journal), b"lost")
+    own_server.ask("\\connect app\n" + block("docs/journal-stores.md", "postgresql-replace"))
     documented("postgresql-restore")
     journal = connect(url)
     head, new = await claim_all(journal, names(2))
