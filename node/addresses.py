@@ -6,10 +6,10 @@ of the lane.
 
 from __future__ import annotations
 
-import asyncio
 import re
 import socket
 
+from lease.connections.resolver import look_up
 from node.errors import SettingsError
 
 _LABEL = re.compile(rb"[A-Za-z0-9_-]{1,63}")
@@ -122,9 +122,8 @@ async def resolve(host: str) -> list[str]:
     """Return the numeric addresses of `host`, IPv4 first, or `[]` if it does not resolve."""
     if packed_number(host) is not None:
         return [without_brackets(host)]
-    loop = asyncio.get_running_loop()
     try:
-        found = await loop.getaddrinfo(without_brackets(host), None, type=socket.SOCK_STREAM)
+        found = await look_up(without_brackets(host), None)
     except (OSError, UnicodeError):
         return []
     numbers = {str(address[0]): family for family, _, _, _, address in found}

@@ -8,13 +8,16 @@ import email.utils
 import enum
 import functools
 import json
+import socket
 import ssl
 import time
 from collections.abc import AsyncIterator
 from typing import Any
 
 import aiohttp
+from aiohttp.abc import AbstractResolver, ResolveResult
 
+from lease.connections.resolver import look_up, numeric_host, resolves_in_executor
 from lease.record import LeaseRecord
 
 BODY_BYTES_MAX = 4_000_000
@@ -132,8 +135,9 @@ class HttpPool:
         if hasattr(tls, "wrap_bio") and not isinstance(tls, ssl.SSLContext):
             options["ssl"] = _as_instance_of(ssl.SSLContext, tls)
         if self._session is None:
+            resolver = _Resolver() if resolves_in_executor() else None
             self._session = aiohttp.ClientSession(
-                connector=aiohttp.TCPConnector(limit=0),
+                connector=aiohttp.TCPConnector(limit=0, resolver=resolver),
                 timeout=aiohttp.ClientTimeout(total=None),
                 headers={"User-Agent": "tenure", "Accept": "application/json"},
             )
@@ -258,3 +262,26 @@ def retry_after_s(response: aiohttp.ClientResponse) -> float | None:
     except (ValueError, OverflowError):
         return None
     return min(max(0.0, seconds), RETRY_AFTER_MAX_S)
+
+
+class _Resolver(AbstractResolver):
+    """Replaces aiohttp's resolver where that would wait for the default executor."""
+
+    async def resolve(
+        self, host: str, port: int = 0, family: socket.AddressFamily = socket.AF_INET
+    ) -> list[ResolveResult]:
+        found = await look_up(host, port, family=family, flags=socket.AI_ADDRCONFIG)
+        return [
+            ResolveResult(
+                hostname=host,
+                host=numeric_host(address),
+                port=port,
+                family=found_family,
+                proto=protocol,
+                flags=socket.AI_NUMERICHOST | socket.AI_NUMERICSERV,
+            )
+            for found_family, _, protocol, _, address in found
+        ]
+
+    async def close(self) -> None:
+        """Each lookup's thread ends by itself."""

@@ -6,12 +6,12 @@ import asyncio
 import contextlib
 import importlib
 import ipaddress
-import socket
 import ssl
 from typing import Any
 
 from lease.connections.postgresql_dsn import Dsn
 from lease.connections.postgresql_tls import sslmode_of, tls_context
+from lease.connections.resolver import look_up, numeric_host
 
 _BAD_CREDENTIALS = ("28", "08P01")  # PgBouncer uses the second, also for its other errors
 _WRONG_PASSWORD = "28P01"
@@ -74,10 +74,8 @@ def _discard(attempt: asyncio.Task[Any]) -> None:
 async def _addresses(host: str, port: int) -> list[str]:
     with contextlib.suppress(ValueError):
         return [host if host.startswith("/") else str(ipaddress.ip_address(host))]
-    found = await asyncio.get_running_loop().getaddrinfo(host, port, type=socket.SOCK_STREAM)
-    # A link-local IPv6 address needs its scope, which is the fourth field.
-    addresses = (f"{at[0]}%{at[-1]!s}" if any(at[3:]) else str(at[0]) for *_, at in found)
-    return list(dict.fromkeys(addresses))
+    found = await look_up(host, port)
+    return list(dict.fromkeys(numeric_host(address) for *_, address in found))
 
 
 async def _writable(dsn: Dsn, host: str, address: str, port: int) -> Any:

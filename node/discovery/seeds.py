@@ -12,6 +12,7 @@ import socket
 from collections.abc import Callable, Sequence
 
 from gossip.events import Address, SeedsResolved
+from lease.connections.resolver import look_up
 from node.addresses import packed_number, without_brackets
 from node.errors import SettingsError
 from node.settings.model import split_seed
@@ -92,7 +93,7 @@ async def resolve(host: str) -> list[str]:
             return [socket.inet_ntop(family, socket.inet_pton(family, host))]
         except OSError:
             continue
-    answers = await asyncio.get_running_loop().getaddrinfo(host, None, type=socket.SOCK_STREAM)
+    answers = await look_up(host, None)
     if not answers:
         raise OSError("the name has no address")
     ordered = sorted(answers, key=lambda answer: answer[0] != socket.AF_INET)

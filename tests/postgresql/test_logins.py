@@ -19,6 +19,7 @@ from node.discovery.lookup import recorded_members
 from tests.node.transport.zeromq.stage import on_both_loops
 from tests.postgresql.requests import acquire
 from tests.postgresql.test_failover import Relay
+from tests.support.executors import run_with_full_executor
 from tests.support.patience import NEVER_S
 from tests.support.waiting import PATIENCE_S
 
@@ -174,3 +175,14 @@ async def test_closed_home_directory_is_no_error(url, open_store, monkeypatch, t
     finally:
         os.seteuid(user)
         home.rmdir()
+
+
+def test_slow_threads_do_not_delay_a_login_by_name(patient_url):
+    async def log_in():
+        store = from_url(f"{patient_url}&host=localhost")
+        try:
+            return await acquire(store)
+        finally:
+            await store.close()
+
+    assert run_with_full_executor(log_in())

@@ -1,0 +1,41 @@
+"""Resolve host names without waiting for the application's threads.
+
+asyncio's own loop resolves in its default executor, which slow `asyncio.to_thread` calls can fill.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import concurrent.futures
+import socket
+import threading
+from typing import Any
+
+
+def resolves_in_executor() -> bool:
+    """Return whether the running loop has asyncio's resolver, unlike uvloop or a simulated one."""
+    method = asyncio.get_running_loop().getaddrinfo
+    return getattr(method, "__func__", None) is asyncio.BaseEventLoop.getaddrinfo
+
+
+async def look_up(host: str, port: int | None, **options: int) -> list[Any]:
+    """Return what `socket.getaddrinfo` finds for a TCP connection."""
+    options["type"] = socket.SOCK_STREAM
+    if not resolves_in_executor():
+        return await asyncio.get_running_loop().getaddrinfo(host, port, **options)
+    found = concurrent.futures.Future[list[Any]]()
+
+    def resolve() -> None:
+        if found.set_running_or_notify_cancel():
+            try:
+                found.set_result(socket.getaddrinfo(host, port, **options))
+            except Exception as error:  # noqa: BLE001 - the caller raises it
+                found.set_exception(error)
+
+    threading.Thread(target=resolve, name="tenure-resolver", daemon=True).start()
+    return await asyncio.wrap_future(found)
+
+
+def numeric_host(address: tuple[Any, ...]) -> str:
+    """Return the host of a socket address. A link-local one needs its scope, the fourth field."""
+    return f"{address[0]}%{address[3]}" if any(address[3:]) else str(address[0])

@@ -1,0 +1,35 @@
+"""Names resolve while the application's threads fill the default executor."""
+
+import socket
+
+import pytest
+from aiohttp import test_utils, web
+
+from lease.connections.http_pool import HttpPool
+from lease.connections.resolver import look_up
+from node import addresses
+from node.discovery import seeds
+from tests.support.executors import run_with_full_executor
+
+
+@pytest.mark.parametrize("resolve", [addresses.resolve, seeds.resolve])
+def test_members_and_seeds_are_resolved(resolve):
+    assert run_with_full_executor(resolve("localhost"))[0] == "127.0.0.1"
+
+
+def test_error_of_a_lookup_reaches_its_caller():
+    with pytest.raises(socket.gaierror):
+        run_with_full_executor(look_up("localhost", None, flags=socket.AI_NUMERICHOST))
+
+
+def test_http_store_is_reached_by_name():
+    async def status():
+        pool = HttpPool()
+        async with test_utils.TestServer(web.Application()) as server:
+            try:
+                async with pool.open("GET", f"http://localhost:{server.port}/") as reply:
+                    return reply.status
+            finally:
+                await pool.close()
+
+    assert run_with_full_executor(status()) == 404
