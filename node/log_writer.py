@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import logging
 import os
 import select
@@ -26,6 +27,8 @@ class BackgroundHandler(logging.Handler):
         self._fd = fd
         self._pending_bytes_max = pending_bytes_max
         self._pid = 0
+        # `dictConfig`, which Django always calls, makes `logging.shutdown` forget this handler.
+        atexit.register(self.flush)
 
     def _start(self) -> None:
         """Start the thread. A forked child needs its own, and must not repeat pending lines."""

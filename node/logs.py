@@ -8,6 +8,7 @@ import logging
 import os
 import stat
 import sys
+import threading
 import time
 from collections.abc import Callable
 from traceback import TracebackException
@@ -22,6 +23,7 @@ LEVELS = ("debug", "info", "warning", "error")
 
 _OWN_LOGGERS = ("node", "lease")
 _STANDARD_FIELDS = frozenset(vars(logging.makeLogRecord({}))) | {"message", "asctime", "taskName"}
+_told_of_disabled = threading.Event()
 
 
 def configure_logging(form: str, level: str, stream: TextIO | None = None) -> None:
@@ -178,6 +180,29 @@ def print_error(line: str) -> None:
         handler.write_line(line)
         return
     sys.stderr.write(f"{line}\n")
+
+
+def shut_down_logging() -> None:
+    """Write the pending lines before `os._exit`, which runs no exit handler."""
+    for handler in _background_handlers():
+        handler.flush()
+    logging.shutdown()
+
+
+def report_disabled_loggers() -> None:
+    """Say on stderr, once per process, if the application has disabled any of tenure's loggers."""
+    if _told_of_disabled.is_set():
+        return
+    loggers = logging.root.manager.loggerDict.copy()
+    own = (each for name, each in loggers.items() if name.partition(".")[0] in _OWN_LOGGERS)
+    if any(isinstance(each, logging.Logger) and each.disabled for each in own):
+        _told_of_disabled.set()
+        with contextlib.suppress(AttributeError, OSError, ValueError):  # stderr may be closed
+            print_error(
+                "tenure: the application's logging configuration has disabled tenure's loggers, "
+                "so failures may not be logged; set disable_existing_loggers to False in "
+                "dictConfig, fileConfig or Django's LOGGING"
+            )
 
 
 def wall_time(seconds_since_epoch: float) -> str:

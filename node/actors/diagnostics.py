@@ -24,7 +24,7 @@ from node.errors import (
     TenureError,
     UnhandledMessageError,
 )
-from node.logs import show_fields
+from node.logs import report_disabled_loggers, show_fields
 from node.serialization.payloads import class_for_message
 
 _log = logging.getLogger(__name__)
@@ -63,7 +63,15 @@ class Diagnostics:
         **fields: object,
     ) -> None:
         """Log a rate-limited line about the actor at `path`."""
+        if _log.disabled:  # the application may configure logging after the member's start
+            report_disabled_loggers()
         self.limiter.log(level, text, path, exc_info=exc_info, **fields)
+
+    def log_error(self, text: str, path: str, cause: BaseException, **fields: object) -> None:
+        """Log an error with the fields of `log`, but without its rate limit."""
+        if _log.disabled:
+            report_disabled_loggers()
+        _log.error(text, exc_info=cause, extra={"path": path, "left_out": 0, **fields})
 
     def warn(self, subject: str, text: str, example: str = "") -> None:
         """Report once that a method or class may give wrong results. `text` names the remedy.

@@ -133,7 +133,18 @@ def _application_error(
     advice = "--log-level debug shows the traceback"
     if isinstance(error, ModuleNotFoundError) and error.name in sys.stdlib_module_names:
         advice = f"this Python was built without {error.name}: use one that has it"
+    if _is_django_query_on_loop(error):
+        advice = (
+            "a member imports and sets up the application on its event loop, where Django allows "
+            "no query: move the query into a function, and call that in a blocking job, or with "
+            f"`await node.django.to_thread(function)` in an async setup or handler; {advice}"
+        )
     return ApplicationError(f"app={spec!r} {what}: {text}{where}; {advice}")
+
+
+def _is_django_query_on_loop(error: BaseException) -> bool:
+    exceptions = sys.modules.get("django.core.exceptions")
+    return exceptions is not None and isinstance(error, exceptions.SynchronousOnlyOperation)
 
 
 def _raised_at(error: BaseException) -> str:

@@ -9,9 +9,12 @@ import importlib
 import logging
 import os
 import resource
+import threading
+import traceback
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from lease.connections.redaction import redact_store_urls
 from node.cli.application import ApplicationError, load_application, set_up, shutdown_error
 from node.cli.dev_files import DEV_VARIABLE
 from node.cli.signals import InterruptedBySignalError, Signals
@@ -25,6 +28,7 @@ from node.exit_codes import (
     OK,
     USAGE,
 )
+from node.logs import print_error, report_disabled_loggers, shut_down_logging
 from node.management.auth import read_token
 from node.management.server import HttpServer
 from node.settings.loader import service_variables
@@ -41,6 +45,7 @@ logger = logging.getLogger(__name__)
 DESCRIPTORS_WANTED = 65_536
 LEFT_OVER_TIMEOUT_S = 1.0
 LOOPS = ("auto", "uvloop", "asyncio")
+_INTERNAL_ERROR = "internal error; please report this traceback"
 
 
 def run_process(
@@ -54,15 +59,47 @@ def run_process(
             extra={"variables": " ".join(ignored)},
         )
     _raise_descriptor_limit()
+    earlier_threads = set(threading.enumerate())
     with Signals() as signals:
         try:
             with asyncio.Runner(loop_factory=new_loop) as runner:
-                code = runner.run(run_member(settings, signals, guard_fd))
-                end_left_over_tasks(runner.get_loop(), code)
+                try:
+                    code = runner.run(run_member(settings, signals, guard_fd))
+                    end_left_over_tasks(runner.get_loop(), code)
+                finally:
+                    _watch_left_over_threads(set(threading.enumerate()) - earlier_threads)
                 return code
         except (Exception, asyncio.CancelledError, KeyboardInterrupt):  # no signal raises the last
-            logger.exception("internal error; please report this traceback")
+            logger.exception(_INTERNAL_ERROR)
+            if not logger.isEnabledFor(logging.ERROR):
+                _print_internal_error()
             return BUG
+
+
+def _print_internal_error() -> None:
+    """Show the current exception, although the application has disabled the log."""
+    fail(_INTERNAL_ERROR, BUG)
+    for line in redact_store_urls(traceback.format_exc()).splitlines():
+        print_error(line)
+
+
+def _watch_left_over_threads(threads: set[threading.Thread]) -> None:
+    """Log the threads that delay the exit. The main thread cannot, because it waits for them."""
+    awaited = [each for each in threads if not each.daemon]
+
+    def report() -> None:
+        if names := sorted(each.name for each in awaited if each.is_alive()):
+            logger.warning(
+                "the member has stopped, but threads keep its process alive; end them at shutdown, "
+                "or move long work from to_thread into a job that is a plain def",
+                extra={"threads": ", ".join(names)},
+            )
+
+    if awaited:
+        timer = threading.Timer(LEFT_OVER_TIMEOUT_S, report)
+        timer.daemon = True
+        with contextlib.suppress(RuntimeError):  # a lack of threads must not change the exit code
+            timer.start()
 
 
 def end_left_over_tasks(loop: asyncio.AbstractEventLoop, code: int) -> None:
@@ -79,7 +116,7 @@ def end_left_over_tasks(loop: asyncio.AbstractEventLoop, code: int) -> None:
     if running:
         names = ", ".join(sorted(repr(task.get_coro()) for task in running))
         logger.error("application tasks ignore cancellation", extra={"tasks": names})
-        logging.shutdown()
+        shut_down_logging()
         os._exit(code)
 
 
@@ -98,6 +135,7 @@ async def run_member(settings: Settings, signals: Signals, guard_fd: int | None 
     except AddressInUseError as error:
         return fail(error, ADDRESS_IN_USE)
     except ApplicationError as error:
+        report_disabled_loggers()
         return fail(error, APPLICATION_FAILED)
 
 

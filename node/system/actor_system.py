@@ -29,7 +29,7 @@ from node.entities.declaration import EntityType
 from node.environment.interface import Environment
 from node.errors import MemberEndedError, SettingsError
 from node.leases.registry import Leases
-from node.logs import dropped_lines, name_entities_with, prints_fields
+from node.logs import dropped_lines, name_entities_with, prints_fields, report_disabled_loggers
 from node.methods.proxies import Proxies, Proxy, declaration_of
 from node.monitoring.monitor import Monitor
 from node.monitoring.reporter import Reporter
@@ -174,6 +174,7 @@ class ActorSystem:
         watchdog = Watchdog(settings.blocked_after_s) if environment.is_real_time else None
 
         async def close() -> None:
+            report_disabled_loggers()
             if watchdog is not None:
                 watchdog.close()
             if self.reporter is not None:
@@ -205,6 +206,7 @@ class ActorSystem:
                 settings, runtime, node, leases, persistence, close, self._terminated
             )
             await call_hook(before_join)
+            report_disabled_loggers()
             if node is not None:
                 await node.join()
         except BaseException:

@@ -24,7 +24,7 @@ PYTHON_BLOCKS = {
     "README.md": ["actor", "service"],
     "docs/migrating.md": ["grain"],
     "docs/getting-started.md": ["app", "client"],
-    "docs/observability.md": ["registry", "events", "tracing"],
+    "docs/observability.md": ["registry", "sentry", "events", "tracing"],
 }
 
 

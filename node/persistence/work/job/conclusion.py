@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 from math import inf
 from typing import TYPE_CHECKING
 
@@ -19,7 +20,10 @@ from node.persistence.work.life_cycle import EXCUSED, Phase
 from node.serialization.domain_errors import DomainError
 
 if TYPE_CHECKING:
+    from node.persistence.commits.transaction import Transaction
     from node.persistence.work.job.entry import JobEntry
+
+_NOT_RETRIED = "a job has failed, and another attempt would fail too"
 
 
 def attempt_ended(job: JobEntry, attempt: Attempt, interruption: Exception | None) -> None:
@@ -97,9 +101,13 @@ def _excuse(job: JobEntry, attempt: Attempt, error: BaseException) -> None:
 
 
 def final_outcome(
-    job: JobEntry, result: object, error: BaseException | None
+    job: JobEntry, result: object, error: BaseException | None, staged_in: Transaction | None = None
 ) -> tuple[JobOutcome, bytes]:
-    """Return the job's outcome and encoded answer after its last attempt. Report any error."""
+    """Return the job's outcome and encoded answer after its last attempt. Report any error.
+
+    `staged_in` is the transaction of a handler that ends the job. If that handler fails, the job
+    is concluded again, so the ERROR line waits for the commit.
+    """
     if error is None:
         try:
             return "done", results.encode(result, schema_of_job(job.kind))
@@ -110,6 +118,10 @@ def final_outcome(
         _show_refusal(job, error)
     else:
         _report_failure(job, error)
+        if staged_in is None:
+            job.log_failure(_NOT_RETRIED, error)
+        else:
+            staged_in.emit(functools.partial(job.log_failure, _NOT_RETRIED, error))
     return "failed", payloads.encode_error(failure_for_asker(error))
 
 

@@ -61,9 +61,8 @@ def _stage_start(
     _discard_failed(work, transaction, name)
     if old is not None:
         outcome = old.attempt.outcome if old.attempt else None
-        _stage_end(
-            old, transaction, *(_CANCELLED if outcome is None else final_outcome(old, *outcome))
-        )
+        end = _CANCELLED if outcome is None else final_outcome(old, *outcome, transaction)
+        _stage_end(old, transaction, *end)
 
 
 def _continues(
