@@ -38,8 +38,8 @@ async def why_renamed(client: PostgresqlClient, schema: str, component: str) -> 
         return ""
     return (
         f"the schema {schema!r} was renamed from {former!r}, and its procedures still read and "
-        f"change the tables in {former!r}: run the three setup scripts for {schema!r} "
-        "(docs/journal-stores.md#a-renamed-schema)"
+        f"change the tables in {former!r}: define the procedures again for {schema!r}, with the "
+        "script in docs/journal-stores.md#a-renamed-schema"
     )
 
 

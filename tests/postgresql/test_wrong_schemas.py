@@ -12,6 +12,7 @@ from node.journal import postgresql_tables as journal_tables
 from node.management.server import reserve, start_management
 from tests.compat import record_journal
 from tests.compat.record import FOLDERS
+from tests.docs.pages import block
 from tests.node.journal.starts import ask_spawned, member, warnings
 from tests.node.persistence.accounts import Balance, Deposit
 from tests.support.checklist import check, shows
@@ -19,12 +20,16 @@ from tests.support.servers.postgresql import PASSWORD
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
-REMEDY = "run the three setup scripts"
+REMEDY = "define the procedures again"
 
 
 def scripts(schema):
     modules = (lease_tables, entity_tables, journal_tables)
     return "SET ROLE app;" + "".join(each.SCHEMA.script(schema) for each in modules)
+
+
+def repair(schema):
+    return block("docs/journal-stores.md", "postgresql-renamed").replace("tenure_replaced", schema)
 
 
 async def run(*arguments):
@@ -45,7 +50,7 @@ async def aside(url, pooled_url, schema, sql):
     return pooled_url.replace(schema, f"{schema}_aside")
 
 
-async def test_commands_refuse_a_renamed_schema_until_its_setup(
+async def test_commands_refuse_a_renamed_schema_until_its_repair(
     aside, url, schema, sql, tmp_path, capsys
 ):
     commands = (
@@ -64,7 +69,7 @@ async def test_commands_refuse_a_renamed_schema_until_its_setup(
     assert shows(rows["journal"], "failed", REMEDY)
     assert shows(rows["lease-store"], "failed", REMEDY)
 
-    sql(scripts(f"{schema}_aside"))
+    sql(repair(f"{schema}_aside"))
     rows = await rows_of(capsys, aside)
     assert rows["journal"]["status"] == rows["lease-store"]["status"] == "ok"
     assert await ask_spawned(aside, Balance()) == 7
@@ -107,10 +112,11 @@ async def test_a_role_without_rights_judges_the_schema_of_each_release(
     sql(f"CREATE ROLE {schema} LOGIN PASSWORD :'it'", it=PASSWORD)
     sql((FOLDERS[version] / "postgresql.sql").read_text().replace(record_journal.SCHEMA, schema))
     assert await why(schema) == ""
-    for name in (schema.upper(), f"1-{schema}".ljust(63, "-"), schema[1:]):
+    remedies = {schema.upper(): repair, f"1-{schema}".ljust(63, "-"): repair, schema[1:]: scripts}
+    for name, remedy in remedies.items():
         sql(f'ALTER SCHEMA {schema} RENAME TO "{name}"')
         assert REMEDY in await why(name)
-        sql(scripts(name))
+        sql(remedy(name))
         assert await why(name) == ""
         sql(f'ALTER SCHEMA "{name}" RENAME TO {schema}')
 
