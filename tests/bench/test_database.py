@@ -35,6 +35,11 @@ def test_each_ratio_divides_the_rates_of_its_two_sides(tmp_path):
             theirs = max(medians[f"{name}{form}_{other}"] for form in forms)
             expected = medians[f"{workload}_methods"] / theirs
             assert medians[f"{workload}_vs_{other}"] == pytest.approx(expected, rel=0.02)
+    for name in ("write_one", "write_many", "read_one", "read_many"):
+        forms = ("",) if "_one" in name else ("", "_4", "_16")
+        theirs = max(medians[f"{name}{form}_sql"] for form in forms)
+        expected = medians[f"cold_{name}_cold"] / theirs
+        assert medians[f"cold_{name}_vs_sql_cold"] == pytest.approx(expected, rel=0.02)
     assert medians["python_calls"] > medians["cold_requests"] >= 2
 
 

@@ -23,11 +23,12 @@ from node.journal.conformance import (
     replay,
     write,
 )
-from node.journal.store import DATA_BYTES_MAX, Snapshot, Span, WorkScan
+from node.journal.store import DATA_BYTES_MAX, ClaimRequest, Snapshot, Span, WorkScan
 from tests.docs.pages import block
 from tests.node.journal.support import fill_and_recover, run_documented, small_disk
 from tests.postgresql.requests import PATIENCE_S, eventually, until
 from tests.support.servers.postgresql import PASSWORD, USER, Postgresql, find_programs
+from tests.support.waiting import block_until
 
 pytestmark = pytest.mark.postgresql
 
@@ -298,6 +299,15 @@ async def test_documented_backup_and_restore(connect, own_server, tmp_path):
     assert found == [b"unread", b"restored", b"new stream"]
 
 
+def test_documented_wal_settings_need_no_restart(own_server):
+    script = block("docs/production.md", "wal-settings")
+    if int(own_server.ask("SHOW server_version_num")[0]) < 150000:
+        script = script.replace("lz4", "on")
+    own_server.ask(script)
+    block_until(lambda: own_server.ask("SHOW checkpoint_timeout") == ["15min"], "the reload")
+    assert own_server.ask("SHOW wal_compression") != ["off"]
+
+
 async def use_every_procedure(journal, heads):
     """Take every branch of every procedure except `read`. Needs four streams."""
     heads = await claim_all(journal, [head.name for head in heads])
@@ -380,3 +390,44 @@ async def test_plans_use_indexes_after_the_tables_have_grown(
         WHERE schemaname = '{schema}' ORDER BY 1 DESC"""
     )
     assert 0 < int(counts[0].partition("|")[0]) < 1000, counts
+
+
+@pytest.mark.core
+async def test_a_cold_call_planned_on_empty_tables_reads_no_whole_index(connect, url, schema, sql):
+    """It counts pages, because a scan by an index's last column reads them all and yields no row.
+
+    Rows are added by INSERT alone, which keeps the cached plans.
+    """
+    filling = {
+        "reminders": "n, id, 9e18, 0, 0, 0, '', ''",
+        "receipts": "n, 9e18, 0, '', '', ''",
+        "events": "n, 1, 0, 0, ''",
+        "snapshots": "n, 0, 0, '', ''",
+    }
+
+    async def cold_writes(keys):
+        for key in keys:
+            (claimed,) = await journal.claim_and_load([ClaimRequest(NAME, keys=[key])])
+            await write(journal, claimed.head, b"x", superseded=claimed.head.seq, **keyed(key))
+
+    journal = connect(f"{url}&application_name={schema}")
+    await journal.identity()
+    for table in filling:
+        sql(f"ALTER TABLE tenure_journal_{table} SET (autovacuum_enabled = off)")
+        sql(f"VACUUM ANALYZE tenure_journal_{table}")
+    await cold_writes(b"early %d" % number for number in range(8))
+    for table, values in filling.items():
+        source = "generate_series(100, 50100) n, tenure_journal_types"
+        insert = f"INSERT INTO tenure_journal_{table} SELECT {values} FROM {source}"
+        sql(f"SET track_counts = off; {insert}")
+    calls = 50
+    await cold_writes(b"late %d" % number for number in range(calls))
+    await journal.close()
+    sessions = f"SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE '{schema}%'"
+    await until(lambda: sql(sessions) == ["0"])  # a process reports its counts as it ends
+    (pages,) = sql(
+        f"""SELECT sum(heap_blks_hit + heap_blks_read + idx_blks_hit + idx_blks_read)
+        FROM pg_statio_user_tables WHERE schemaname = '{schema}'"""
+    )
+    # A call takes about 85 pages, and the index of due times has about 250.
+    assert 20 < int(pages) / calls < 150

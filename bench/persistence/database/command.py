@@ -43,6 +43,7 @@ METHOD = (
 WRITES = ("write_one", "write_hot", "write_many")
 JSONB_WRITES = ("state_one", "state_hot", "state_many", "map_one", "map_hot", "map_many")
 JOBS = ("job_one", "job_many", "warm_one", "warm_many")
+COLD_CALLS = ("cold_write_one", "cold_write_many", "cold_read_one", "cold_read_many")
 CONNECTIONS_MAX = 300  # for all sides together
 
 Case = tuple[str, str]  # a workload and a side
@@ -85,6 +86,9 @@ COMPARISONS = {  # by the other side
             ),
         ),
     ),
+    "sql_cold": Comparison(
+        "Calls to passivated entities against asyncpg", "cold", dict.fromkeys(COLD_CALLS)
+    ),
     "transaction": Comparison(
         "Against a transaction of five round trips", "methods", dict.fromkeys(WRITES)
     ),
@@ -114,9 +118,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--against",
         type=flags.names(COMPARISONS, allow_all=True),
-        default=("sql", "transaction", "messages"),
+        default=("sql", "sql_cold", "transaction", "messages"),
         metavar="NAME,…",
-        help=f"{', '.join(COMPARISONS)}, or all (sql,transaction,messages)",
+        help=f"{', '.join(COMPARISONS)}, or all (sql,sql_cold,transaction,messages)",
     )
     parser.add_argument(
         "--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})"
@@ -152,12 +156,14 @@ def run(arguments: argparse.Namespace) -> int:
 
 def _pairs(other: str) -> list[tuple[Case, Case]]:
     _, ours, targets, _ = COMPARISONS[other]
-    theirs = other.removesuffix("_embedded")
+    theirs = other.removesuffix("_embedded").removesuffix("_cold")
     return [((name, ours), (_counterpart(name), theirs)) for name in targets]
 
 
 def _counterpart(workload: str) -> str:
-    """SQL has one kind of read, and DBOS has one kind of workflow."""
+    """SQL has one kind of read and of write, and DBOS has one kind of workflow."""
+    if workload in COLD_CALLS:
+        return workload.removeprefix("cold_")
     return workload.replace("memory", "read").replace("warm", "job")
 
 

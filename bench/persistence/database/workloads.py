@@ -61,6 +61,10 @@ WORKLOADS = {
     "memory_many": Workload("memory", 64, ACCOUNTS, "reads from memory, 64 callers"),
     "records_many": Workload("records", 64, ACCOUNTS, "writes to ten records, 64 callers"),
     "cold_many": Workload("cold", 64, ACCOUNTS, "writes to passivated entities, 64 callers"),
+    "cold_write_one": Workload("cold_write", 1, 1, "cold writes, one caller"),
+    "cold_write_many": Workload("cold_write", 64, ACCOUNTS, "cold writes, 64 callers"),
+    "cold_read_one": Workload("cold_read", 1, 1, "cold queries, one caller"),
+    "cold_read_many": Workload("cold_read", 64, ACCOUNTS, "cold queries, 64 callers"),
     "write_all": Workload("write", 64, ALL_ACCOUNTS, "an integer as the state"),
     "records_all": Workload("records", 64, ALL_ACCOUNTS, "ten records as the state"),
     "tell_one": Workload("tell", 1, 1, f"bursts of {TELLS} plain tells, one caller"),
@@ -94,8 +98,8 @@ async def serve(
         await call_each(calls[workload.kind], workload)
         made[workload.kind].update(range(workload.accounts))
 
-    if "write" in calls:
-        await start_accounts(WORKLOADS["write_many"])
+    for kind in calls.keys() & {"write", "cold_write"}:
+        await start_accounts(WORKLOADS[f"{kind}_many"])
     say(ready=True)
     async for request in requests():
         if request["row"] == "prepare":
