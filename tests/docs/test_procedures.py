@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from bench.harness.ports import free_port
 from node.testkit import World
 from node.transport.client_key import client_text
 from node.transport.cluster_key import ClusterKey, generate_file
@@ -73,6 +74,7 @@ def test_a_rotation_accepts_and_prefers_the_new_secret_before_it_revokes_the_old
         ("import-export", "erase-type", "tenure", "tenure"),
         ("import-export", "drop-tables", "psql", "tenure"),
         ("kubernetes", "client-key", "kubectl", "kubectl"),
+        ("kubernetes", "shared-setting", "helm", "kubectl"),
         ("request-log", "run", "sort", "python"),
         ("security", "rotate-prepare", "grep", "tenure"),
     ],
@@ -100,6 +102,14 @@ def test_a_repeated_step_keeps_a_file_that_members_use(tmp_path, command, file):
     (tmp_path / file).write_text("in use")
     attempt(command.replace("/etc/tenure", "."), tmp_path)
     assert (tmp_path / file).read_text() == "in use"
+
+
+def test_a_repair_that_fails_keeps_the_edited_state(tmp_path):
+    (tmp_path / "acme.json").write_text("edited")
+    attempt(
+        block("docs/stored-data.md", "repair"), tmp_path, TENURE_HTTP=f"127.0.0.1:{free_port()}"
+    )
+    assert (tmp_path / "acme.json").read_text() == "edited"
 
 
 @pytest.mark.parametrize("is_listed", [True, False])

@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.docs.pages import quoted
 from tests.node.projections.test_tables import (  # noqa: F401 - pytest collects them
     maps,
     member,
@@ -51,6 +52,9 @@ async def test_a_constraint_refuses_a_real_conflict_and_no_exchange(url, sql, co
         assert await rows(system, query) == [("2", True), ("1", True), ("3", True)]
         if "notes" in constraint:
             assert sql("SELECT count(*) FROM notes") == ["2"]
+            await system.cluster.projections.get("table.tenants").rebuild()
+            await maps(system)
+            assert sql("SELECT count(*) FROM notes") == ["0"]  # as the manual warns
 
 
 @pytest.mark.parametrize(("value", "why"), [("secret", "22P02"), ("987654321", "constraint small")])
@@ -77,6 +81,35 @@ async def test_a_truncated_table_is_filled_at_the_next_start(url, sql):
     async with member(url) as system:
         with_table(system)
         assert await maps(system) == {"a": {"k": "v"}}
+
+
+async def test_the_documented_remedy_repairs_tables_after_a_change_of_collation(server, schema):
+    def sql(text):
+        return server.ask(f"\\connect {schema}\n{text}")
+
+    async def write(tenants, value):
+        for each in ids:
+            await tenants[each].run(f"self.invoices['k'] = {value!r}")
+        return sorted(row[0] for row in await rows(system, "SELECT * FROM tenants"))
+
+    ids = sorted(map(str, range(30)))
+    url = server.url().removesuffix("app") + schema
+    locale = "TEMPLATE template0 ENCODING UTF8 LOCALE_PROVIDER icu ICU_LOCALE 'en'"
+    server.ask(f"CREATE DATABASE {schema} OWNER app {locale}")
+    async with member(url) as system:
+        await write(with_table(system), "old")
+    # New connections sort digits by their numeric value. PostgreSQL 17 has renamed the column.
+    (column,) = sql("SELECT attname FROM pg_attribute WHERE attname ~ '^dat(icu)?locale$'")
+    sql(f"UPDATE pg_database SET {column} = 'en-u-kn' WHERE datname = '{schema}'")
+    async with member(url) as system:
+        tenants = with_table(system)
+        assert len(await write(tenants, "doubled")) > len(ids)
+        for value in ("first", "second"):
+            sql(quoted("docs/projections.md", "TRUNCATE"))
+            await system.cluster.projections.get("table.tenants").rebuild()
+            assert sorted(await maps(system)) == ids
+            assert await write(tenants, value) == ids
+            assert await rows(system, "SELECT count(*) FROM tenants_map") == [(len(ids),)]
 
 
 async def test_a_new_table_ignores_the_search_path_of_the_role_and_an_existing_one_stays(
