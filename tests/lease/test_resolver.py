@@ -1,6 +1,7 @@
 """Names resolve while the application's threads fill the default executor."""
 
 import socket
+import threading
 
 import pytest
 from aiohttp import test_utils, web
@@ -20,6 +21,12 @@ def test_members_and_seeds_are_resolved(resolve):
 def test_error_of_a_lookup_reaches_its_caller():
     with pytest.raises(socket.gaierror):
         run_with_full_executor(look_up("localhost", None, flags=socket.AI_NUMERICHOST))
+
+
+def test_lookup_that_hangs_cannot_delay_the_exit(monkeypatch):
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: [threading.current_thread()])
+    (thread,) = run_with_full_executor(look_up("localhost", None))
+    assert thread.daemon
 
 
 def test_http_store_is_reached_by_name():

@@ -82,6 +82,15 @@ def work():
 
 asyncio.run(main())
 assert [each.connection for each in others] == [None, None]
+
+def work_and_fail():
+    raise KeyError(work())
+
+try:
+    asyncio.run(to_thread(work_and_fail))
+except KeyError:
+    pass
+assert others[2].connection is None
 """
 
 

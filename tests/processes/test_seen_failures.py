@@ -140,6 +140,20 @@ def test_failed_start_prints_its_cause_with_disabled_loggers(run, source, code, 
     assert log.count(REMEDY) == 1
 
 
+@pytest.mark.core
+def test_internal_error_shows_no_password_with_disabled_loggers(run):
+    source = """
+def crash():
+    raise KeyboardInterrupt("postgresql://ann:hunter2@127.0.0.1/shop")
+
+def setup(system):
+    asyncio.get_running_loop().call_soon(crash)
+"""
+    log = run(DISABLE + source, code=BUG).stderr
+    assert "KeyboardInterrupt: postgresql://" in log
+    assert "hunter2" not in log
+
+
 def test_disabled_loggers_are_reported_once_and_stay_disabled(run):
     log = run(FAILING_JOBS + DISABLE).stderr
     assert log.count(REMEDY) == 1
