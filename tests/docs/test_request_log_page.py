@@ -15,6 +15,7 @@ from bench.harness.ports import free_port
 from node import ActorSystem, DomainError, Entity, Run, Settings, command, job, query
 from node.cli import main
 from tests.docs.pages import block, load, type_check
+from tests.docs.terminal import attempt
 from tests.support.patience import patient_members
 from tests.support.waiting import until
 
@@ -194,6 +195,35 @@ async def test_a_job_ends_before_the_requests_that_followed_its_result(
         await resend(logged(), since)
         assert await purse.cents() == 100
     assert capsys.readouterr().out == ""
+
+
+@pytest.mark.core
+async def test_the_script_stops_if_a_refused_job_now_succeeds(monkeypatch, expect_warning):
+    expect_warning("a job was refused")
+    since = datetime.now(UTC)
+    async with member("journal.db", monkeypatch) as purse, session() as http:
+        await http.post("top_up", json={"cents": -1}, headers={"Idempotency-Key": "refused"})
+        with pytest.raises(DomainError):
+            await purse.collect.result("collect")
+        assert (await http.get("collect?key=collect")).status_code == 409
+    async with member("funded.db", monkeypatch) as purse:
+        await purse.book(1)
+        with pytest.raises(RuntimeError, match=r"stopped at .*'wait': True"):
+            await resend(logged(), since, TRIES=1)
+
+
+@pytest.mark.core
+def test_the_logs_are_merged_in_order_and_an_edited_list_is_kept(tmp_path):
+    def sent():
+        return attempt(block(PAGE, "run"), tmp_path, SINCE="").split()
+
+    Path("resend.py").write_text("import sys; print(sys.stdin.read())")
+    Path("lost.jsonl").write_text("edited")
+    assert "edited" not in sent()
+    Path("requests-a.jsonl").write_text("1\n3\n")
+    Path("requests-b.jsonl").write_text("2\n")
+    assert sent() == sent() == ["1", "2", "3"]
+    assert Path("lost.jsonl.~1~").read_text() == "edited"
 
 
 def test_the_examples_are_typed(tmp_path):

@@ -120,6 +120,16 @@ def test_no_dump_destroys_an_earlier_one(follow, psql, tmp_path):
     assert (tmp_path / quoted(PAGE, r"app\.dump\.~")).read_bytes() == b"earlier"
 
 
+def test_a_restore_that_fails_halfway_leaves_no_schema(follow, psql, tmp_path):
+    psql("CREATE SCHEMA tenure; CREATE TABLE tenure.numbers AS SELECT generate_series(1, 1000)")
+    follow("postgresql-backup")
+    psql(block(PAGE, "postgresql-replace"))
+    dump = tmp_path / "app.dump"
+    dump.write_bytes(dump.read_bytes()[:-100])
+    assert "end of file" in follow("postgresql-restore")
+    assert psql("SELECT to_regnamespace('tenure') IS NULL").strip() == "t"
+
+
 def test_the_audit_finds_differences_that_leave_the_total_right(psql):
     for schema, rows in {"tenure_replaced": "('b', 0), ('c', 5)", "tenure": "('b', 5)"}.items():
         table = f"CREATE TABLE {schema}.wallets (id, state) AS VALUES ('a', 1), {rows}"
@@ -138,6 +148,22 @@ def test_the_archive_accepts_a_file_again_only_with_equal_contents(server, tmp_p
     offers = ["missing", "first", "first", "other", "missing"]
     assert [is_accepted(each) for each in offers] == [False, True, True, False, False]
     assert gzip.decompress((tmp_path / "name.gz").read_bytes()) == b"first"
+
+
+def test_only_a_missing_file_counts_as_the_end_of_the_archive(tmp_path):
+    """PostgreSQL opens for writes after exit codes 1 to 125, and stops after a higher one."""
+
+    def exit_code(name):
+        script = command.replace("/backup/wal", ".").replace("%f", name).replace("%p", "fetched")
+        return subprocess.run(["sh", "-c", script], cwd=tmp_path).returncode
+
+    command = quoted(PAGE, "restore_command =").split("'")[1]
+    (tmp_path / "whole.gz").write_bytes(gzip.compress(b"commits"))
+    (tmp_path / "damaged.gz").write_bytes(gzip.compress(b"commits")[:-1])
+    assert exit_code("damaged") > 125
+    assert 1 <= exit_code("missing") <= 125
+    assert exit_code("whole") == 0
+    assert (tmp_path / "fetched").read_bytes() == b"commits"
 
 
 @pytest.fixture
