@@ -24,7 +24,7 @@ from node.errors import (
     TenureError,
     UnhandledMessageError,
 )
-from node.logs import report_disabled_loggers, show_fields
+from node.logs import print_error, report_disabled_loggers, show_fields
 from node.serialization.payloads import class_for_message
 
 _log = logging.getLogger(__name__)
@@ -71,7 +71,14 @@ class Diagnostics:
         """Log an error with the fields of `log`, but without its rate limit."""
         if _log.disabled:
             report_disabled_loggers()
-        _log.error(text, exc_info=cause, extra={"path": path, "left_out": 0, **fields})
+        try:
+            _log.error(text, exc_info=cause, extra={"path": path, "left_out": 0, **fields})
+        except Exception as error:  # noqa: BLE001 - a log handler must not keep a job from ending
+            with contextlib.suppress(AttributeError, OSError, ValueError):  # stderr may be closed
+                print_error(
+                    f"tenure: {path}: {text}; a log handler raised {type(error).__name__} for this "
+                    "line: fix the handler, or put it behind a QueueHandler"
+                )
 
     def warn(self, subject: str, text: str, example: str = "") -> None:
         """Report once that a method or class may give wrong results. `text` names the remedy.

@@ -177,3 +177,18 @@ def test_outcome_of_a_failed_command_says_whether_the_instance_stays(
         with pytest.raises(ActorFailedError, match=f"KeyError: {expected}"):
             world.run(books(world).touch())
     assert {each.outcome for each in caplog.records if each.msg == "actor failed"} == {outcome}
+
+
+@pytest.mark.parametrize("way", ["raises", "returns an object"])
+def test_job_ends_although_a_log_handler_raises(world, monkeypatch, capsys, way):
+    """A handler that writes to Django's database raises on the event loop."""
+
+    class Broken(logging.Handler):
+        def emit(self, record):
+            raise RuntimeError("no queries here")
+
+    monkeypatch.setattr(logging.getLogger("node"), "handlers", [Broken(logging.ERROR)])
+    world.run(books(world).submit(way))
+    world.run_for(s=10)
+    assert world.run(books(world).outcomes()) == ["failed"]
+    assert capsys.readouterr().err.count("a log handler raised RuntimeError") == 1
