@@ -63,7 +63,7 @@ BENCHMARKS = {
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
     "limits": (limits, "limited steps: use of permits, commits, CPU, and speed beside DBOS"),
     "burst": (burst, "a limit under a burst: its rate, its fairness, and CPU per gathered step"),
-    "growth": (growth, "the cost of routine work with a million dormant entities"),
+    "growth": (growth, "the cost of routine work with a million passivated entities"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),

@@ -47,7 +47,10 @@ def add_work_arguments(parser: argparse.ArgumentParser) -> None:
         "--status",
         help="failing, parked, postponed, running, overdue, orphaned or failed (all), or waiting",
     )
-    text = "the schedules that pre_start has set under this key, also those of dormant entities"
+    text = (
+        "the schedules with this key, also those of passivated entities; omits those that a "
+        "handler has set, or that a running actor's pre_start has set or read"
+    )
     add("--schedule", metavar="KEY", help=text)
     add("--long-s", metavar="S", help="running or overdue for this many seconds (30)")
     add(

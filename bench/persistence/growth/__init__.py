@@ -1,1 +1,1 @@
-"""The cost of routine work on a journal with many dormant entities. Start at `command.py`."""
+"""The cost of routine work on a journal with many passivated entities. Start at `command.py`."""

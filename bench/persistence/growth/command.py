@@ -9,7 +9,7 @@ Leases are in another database. The counts include the members' periodic work, u
 
 - `list` is `tenure work list --status waiting`, the cheapest of five runs.
 - `restart` is a rolling restart and its next minute. `idle` is the mean of the three minutes after.
-- `write` starts a dormant order, changes it and updates its table: the lowest of five means.
+- `write` starts a passivated order, changes it and updates its table: the lowest of five means.
 - `repair` is a dry run of `tenure state repair` for the period of those writes. The requests
   that idle members make in the same time are subtracted.
 - `check` is `tenure check --trial-s 0.001`, which leaves no time for states. No member runs.
@@ -34,10 +34,10 @@ from bench.persistence.growth.shop import Shop
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, draw, publish
 
-PAGE = Page("growth.md", "A journal with many dormant entities", __doc__ or "")
+PAGE = Page("growth.md", "A journal with many passivated entities", __doc__ or "")
 SIZES: flags.Sizes = {
-    "small": (10_000, 1_000, "dormant entities of the small journal"),
-    "large": (1_000_000, 5_000, "dormant entities of the large journal"),
+    "small": (10_000, 1_000, "passivated entities of the small journal"),
+    "large": (1_000_000, 5_000, "passivated entities of the large journal"),
     "jobs": (200, 20, "waiting jobs in each journal"),
     "writes": (20, 2, "cold writes in each of five rounds"),
     "minute-s": (60.0, 1.0, "seconds that count as a minute"),
@@ -45,7 +45,7 @@ SIZES: flags.Sizes = {
 ROUNDS = 5
 IDLE_MINUTES = 3
 RATIO_MAX = 2
-REPAIR_ENTITIES = 500  # dormant ones, per request
+REPAIR_ENTITIES = 500  # passivated ones, per request
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
