@@ -32,8 +32,8 @@ class _WithoutTracing(ast.NodeTransformer):
     def visit_Compare(self, node: ast.Compare) -> ast.AST:
         if re.fullmatch(r"[\w.]*(tracer|end_span) is not None", ast.unparse(node)):
             return ast.copy_location(ast.Constant(False), node)
-        if ast.unparse(node) == "asker.trace is None":
-            return ast.copy_location(ast.Constant(True), node)
+        if ast.unparse(node) == "asker.trace is asker.request":  # tests that both are None
+            return ast.parse("asker.request is None", mode="eval").body
         return self.generic_visit(node)
 
     def visit_Attribute(self, node: ast.Attribute) -> ast.AST:
@@ -45,7 +45,7 @@ class _WithoutTracing(ast.NodeTransformer):
 def _copy_source(directory: Path, *, is_stripped: bool) -> None:
     shutil.copytree(ROOT / "node", directory / "node")
     for package in ("actors", "persistence") if is_stripped else ():
-        for path in (directory / "node" / package).glob("*.py"):
+        for path in (directory / "node" / package).rglob("*.py"):
             if "tracer" in (source := path.read_text()):
                 path.write_text(ast.unparse(_WithoutTracing().visit(ast.parse(source))))
 
