@@ -1,7 +1,8 @@
 """A public name on a public class becomes a promise, so adding one must be deliberate.
 
 A member that the latest release did not have must be documented, in a section of the manual that
-also names its class, or else be in `listed_names.txt` with a reason.
+also names its class, or else be in `listed_names.txt` with a reason. A setting may be documented
+as its flag.
 """
 
 from __future__ import annotations
@@ -12,6 +13,8 @@ import json
 import re
 from pathlib import Path
 
+from node import Settings
+from node.settings.loader import flag_name, setting_types
 from tests.api import observed, surface
 from tests.api.test_public_api import EXPORTS, NAMES, RECORDS
 from tests.compat.release import LATEST, ROOT
@@ -32,7 +35,10 @@ def is_documented(cls, member, sections):
     """Whether a section has `member`, `member(…)` or `x.member`, and mentions a class with it."""
     owners = [each for each in cls.__mro__ if member in surface.describe(each)["members"]]
     owner = re.compile("|".join(rf"(?i:\b{each.__name__}s?\b)" for each in owners))
-    span = re.compile(rf"`(await )?([^`\s]*\.)?{member}(`|[(=])")
+    spellings = [rf"`(await )?([^`\s]*\.)?{member}(`|[(=])"]
+    if cls is Settings and member in setting_types():
+        spellings.append(rf"`{flag_name(member)}[` =]")
+    span = re.compile("|".join(spellings))
     return any(span.search(section) and owner.search(section) for section in sections)
 
 
@@ -83,3 +89,10 @@ def test_checker_finds_the_members_that_nothing_explains():
     sections = ["## Carts\n`await cart.documented(x)`", "## Files\n`close()`"]
     found = unexplained({Cart, Basket}, {Cart: {"old"}}, {"Cart.listed"}, sections)
     assert found == ["Cart.close", "Cart.field"]
+
+
+def test_a_setting_may_be_documented_as_its_flag():
+    sections = ["## Settings\n`--blocked-after-s`, `--seed HOST:PORT` and `--log-level`"]
+    assert is_documented(Settings, "blocked_after_s", sections)
+    assert is_documented(Settings, "seeds", sections)
+    assert not is_documented(Settings, "log", sections)
