@@ -29,3 +29,9 @@ def test_the_index_lists_each_page_once(directory: str) -> None:
 def test_the_index_names_each_page_by_its_title(directory: str) -> None:
     shown = {target: f"# {text}" for text, target in entries(directory)}
     assert shown == {target: page(f"{directory}/{target}").splitlines()[0] for target in shown}
+
+
+def test_the_index_of_the_examples_lists_each_entry_once() -> None:
+    listed = re.findall(r"(?m)^\| \[[^\]]+\]\(([^)]+)\)", page("examples/README.md"))
+    present = {path.name for path in (ROOT / "examples").glob("[!._]*")} - {"README.md"}
+    assert sorted(listed) == sorted(present)
