@@ -67,7 +67,9 @@ async def test_emptied_file_is_refused_until_it_is_deleted(first, path, tmp_path
     async with member(first, state_dir=str(tmp_path)) as system:
         await until(lambda: "is an empty file" in system.ready()[1])
         assert (system.ready()[0], path.read_bytes()) == (False, before)
-        path.unlink()
+        # A retry that has just seen the file would create it again.
+        with sqlite_opening.taking_turns(path):
+            path.unlink()
         await until(lambda: system.ready()[0])
     assert any(CHANGED in each for each in warnings(caplog))
 
