@@ -4,12 +4,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 3 * * 0"
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  # A push must not wait for the weekly run.
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -51,3 +54,36 @@ jobs:
         run: |
           python=$(PATH="$PATH:$CONDA/bin" tests/support/install.sh python${{ matrix.version }})
           make test PYTHON="$python"
+
+  compare:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - run: make compare
+
+  weekly:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.11"
+      - name: Install the servers and programs
+        run: >-
+          sudo --set-home env "PATH=$PATH:$CONDA/bin" tests/support/install.sh
+          postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini
+          systemd-analyze chromium nginx promtool node openapi-typescript uwsgi
+      - name: Run make test-all
+        run: sudo --set-home env "PATH=$PATH:$CONDA/bin" make test-all --keep-going REQUIRE_ALL=1

@@ -1,7 +1,7 @@
 """tests/extended.toml names tests that exist, and takes no invariant's test out of CI."""
 
-from tests.style.sources import ROOT
-from tests.style.test_invariants import PAGE, functions
+from tests.style.invariants import PAGE
+from tests.style.sources import ROOT, functions
 from tests.support.extended import LISTED
 
 

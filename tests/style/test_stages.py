@@ -1,4 +1,4 @@
-"""`make test` covers every folder, and the stages of CI run each of its tests once."""
+"""`make test` covers every folder. CI runs each of its tests once, and tests every invariant."""
 
 import itertools
 import os
@@ -10,9 +10,12 @@ from pathlib import Path
 
 import yaml
 
+from tests.conftest import SERVERS
 from tests.mutants.campaign import SUITES
+from tests.style import invariants
 from tests.style.sources import ROOT, files
 from tests.support import basic
+from tests.support.servers.requirements import PROGRAMS
 
 WITHOUT_BASIC_TESTS = {
     "tests/deployment/engine",  # needs a container engine
@@ -24,6 +27,7 @@ WITHOUT_BASIC_TESTS = {
 }
 FAILOVER = "tests/processes/test_cluster.py"
 STAGES = dict(re.findall(r"(?m)^in_part (\w+) .* make (\S+)", (ROOT / ".ci/run").read_text()))
+WORKFLOW = yaml.safe_load((ROOT / ".github/workflows/ci.yml").read_text())
 
 
 def output_of(*command):
@@ -80,8 +84,40 @@ def test_the_stages_run_each_test_of_ci_once(tmp_path):
     assert sorted(staged) == sorted(expected)
 
 
+def test_every_invariant_has_a_test_in_ci():
+    listed = {number: invariants.named_in(row) for number, row in invariants.rows().items()}
+    paths = {path for tests in listed.values() for path, _ in tests if path.startswith("tests/")}
+    options = recipe(STAGES["processes"])[-1].split()
+    output = output_of(
+        *(sys.executable, "-m", "pytest", "-p", "no:cacheprovider", "--collect-only"),
+        *(f"--{server}" for server in SERVERS if f"--{server}" in options),
+        *("--skip-unavailable", "-m", f"({SUITES['ci']}) and not alone", *sorted(paths)),
+    )
+    selected = set(re.findall(r"(?m)^(\S+?\.py)::(?:Test\w+::)?(\w+)", output))
+    missing = [
+        f"I-{number} has no test in CI: mark one as core, and keep it out of tests/extended.toml"
+        for number, tests in listed.items()
+        if tests and selected.isdisjoint(tests)
+    ]
+    assert not missing, "\n".join(missing)
+
+
 def test_the_workflow_has_each_stage_and_the_oldest_and_newest_python():
-    jobs = yaml.safe_load((ROOT / ".github/workflows/ci.yml").read_text())["jobs"]
+    jobs = WORKFLOW["jobs"]
     assert jobs["ci"]["strategy"]["matrix"]["part"] == list(STAGES)
     versions = re.search(r"(?m)^VERSIONS := (.*)", (ROOT / "Makefile").read_text())[1].split()
     assert jobs["python"]["strategy"]["matrix"]["version"] == [f"{versions[0]}.0", versions[-1]]
+
+
+def test_the_workflow_compares_every_change_with_the_latest_release():
+    job = WORKFLOW["jobs"]["compare"]
+    assert "if" not in job
+    assert job["steps"][-1]["run"] == "make compare"
+
+
+def test_the_workflow_runs_all_tests_weekly_with_their_programs():
+    (schedule,) = WORKFLOW[True]["schedule"]  # YAML reads the key `on` as a boolean.
+    assert re.fullmatch(r"\d+ \d+ \* \* \d", schedule["cron"])
+    *_, install, tests = WORKFLOW["jobs"]["weekly"]["steps"]
+    assert set().union(*PROGRAMS.values()) <= set(install["run"].split())
+    assert re.search("make test-all .*REQUIRE_ALL=1", tests["run"])
