@@ -10,6 +10,7 @@ from tests.compare.differences import ASPECTS, ITEMIZED
 from tests.compare.events import EVENTS
 
 PATH = Path(__file__).with_name("intended.toml")
+RISKS = ("data", "other")
 
 
 class InvalidEntryError(Exception):
@@ -41,6 +42,8 @@ class Entry(NamedTuple):
 
 
 class Change(NamedTuple):
+    heading: str
+    risk: str
     what: str
     reason: str
     advice: str
@@ -57,6 +60,8 @@ def read_changes(path=PATH):
 def _change(table):
     if table.keys() != set(Change._fields) or not all(table.values()):
         raise InvalidEntryError(f"invalid change {table}: expected a value for {Change._fields}")
+    if table["risk"] not in RISKS:
+        raise InvalidEntryError(f"invalid risk {table['risk']!r}: expected one of {RISKS}")
     entries = [_entry(each) for each in table["differences"]]
     return Change(**table | {"differences": entries})
 

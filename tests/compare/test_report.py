@@ -3,7 +3,7 @@
 import pytest
 
 from tests.compare import upgrade_page
-from tests.compare.intended import Change, Entry, InvalidEntryError, read_changes
+from tests.compare.intended import RISKS, Change, Entry, InvalidEntryError, read_changes
 from tests.compare.report import Report
 
 RUN = ("retried_job", "deploy")
@@ -23,14 +23,15 @@ FEWER_MAILS = Entry(*RUN, "calls", "fewer", "mail")
 
 
 def report_of(*entries, **new):
-    changes = [Change("what", "reason", "advice", entries)]
+    changes = [Change("If you", "other", "what", "reason", "advice", entries)]
     return Report({RUN: OLD}, {RUN: OLD | new}, changes)
 
 
-def read_entry(directory, entry, reason="reason"):
+def read_entry(directory, entry, reason="reason", risk="other"):
     path = directory / "intended.toml"
     texts = f'what = "what"\nreason = "{reason}"\nadvice = "advice"'
-    path.write_text(f"[[change]]\n{texts}\ndifferences = [{entry}]")
+    place = f'heading = "If you"\nrisk = "{risk}"'
+    path.write_text(f"[[change]]\n{place}\n{texts}\ndifferences = [{entry}]")
     return read_changes(path)[0].differences[0]
 
 
@@ -123,10 +124,21 @@ def test_a_change_needs_a_reason(tmp_path):
         read_entry(tmp_path, FEWER_MAILS, reason="")
 
 
-def test_the_table_is_replaced_and_the_rest_of_the_page_is_kept():
-    empty = f"before\n{upgrade_page.BEGIN}{upgrade_page.END}after\n"
-    written = upgrade_page.updated(empty, [Change("two\nlines", "a | b", "advice", [])])
-    assert r"| two lines | a \| b | advice |" in written.splitlines()
+def test_a_risk_without_a_place_on_the_page_is_refused(tmp_path):
+    with pytest.raises(InvalidEntryError, match="invalid risk"):
+        read_entry(tmp_path, FEWER_MAILS, risk="high")
+
+
+def test_the_sections_are_replaced_and_the_rest_of_the_page_is_kept():
+    places = [f"{upgrade_page.BEGIN.format(risk=risk)}\n{upgrade_page.END}" for risk in RISKS]
+    empty = "before\n" + "between\n".join(places) + "after\n"
+    slower = Change("If you wait", "other", "Slower.", "Why.", "Wait.", [])
+    lossy = Change("If you write", "data", "Lossy.", "Why.", "Type:\n\n    this\n", [])
+    written = upgrade_page.updated(empty, [slower, lossy])
+    first, second = written.split("between")
+    assert "#### If you write\n\nLossy.\nWhy.\n\nType:\n\n    this\n" in first
+    assert "#### If you wait\n" in second
+    assert written.count("####") == 2
     assert upgrade_page.updated(written, []) == empty
 
 

@@ -1,31 +1,27 @@
-"""Write the table of changed behaviour in docs/upgrading.md from the intended differences."""
+"""Write a section of docs/upgrading.md for each intended change, in the place for its risk."""
 
-from tests.compare.intended import read_changes
+from tests.compare.intended import RISKS, read_changes
 from tests.compat.release import ROOT
 
 PAGE = ROOT / "docs" / "upgrading.md"
-BEGIN = "<!-- begin: written by `python -m tests.compare.upgrade_page` -->\n"
+BEGIN = "<!-- begin {risk}: written by `python -m tests.compare.upgrade_page` -->\n"
 END = "<!-- end -->\n"
 
 
 def updated(page, changes):
-    before, _, rest = page.partition(BEGIN)
-    _, end, after = rest.partition(END)
-    if not end:
-        raise ValueError(f"the page has no place for the table: add the lines\n{BEGIN}{END}")
-    return before + BEGIN + _table(changes) + END + after
+    for risk in RISKS:
+        begin = BEGIN.format(risk=risk)
+        before, _, rest = page.partition(begin)
+        _, end, after = rest.partition(END)
+        if not end:
+            raise ValueError(f"the page has no place for the sections: add the lines\n{begin}{END}")
+        sections = "".join(_section(each) for each in changes if each.risk == risk)
+        page = f"{before}{begin}\n{sections}{END}{after}"
+    return page
 
 
-def _table(changes):
-    if not changes:
-        return ""
-    rows = [("Changed behaviour", "Why", "What to do"), ("---",) * 3]
-    rows += [(each.what, each.reason, each.advice) for each in changes]
-    return "\n" + "".join(f"| {' | '.join(map(_cell, row))} |\n" for row in rows) + "\n"
-
-
-def _cell(text):
-    return " ".join(text.split()).replace("|", r"\|")
+def _section(change):
+    return f"#### {change.heading}\n\n{change.what}\n{change.reason}\n\n{change.advice.strip()}\n\n"
 
 
 if __name__ == "__main__":

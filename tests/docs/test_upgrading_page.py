@@ -1,6 +1,9 @@
-"""Guides describe no past release, and the upgrade page has the versions that the code uses."""
+"""Guides describe no past release, and the upgrade page has working examples and true versions."""
 
+import asyncio
+import logging
 import re
+import threading
 
 from lease import membership, sqlite_tables
 from lease.version import VERSION
@@ -9,9 +12,11 @@ from node.discovery import record, state_file
 from node.journal import store
 from node.transport import wire
 from tests.compat.release import COMMITS
-from tests.docs.pages import section
+from tests.docs.pages import load, markers, page, section
+from tests.scenarios.persistence.waits.rig import desks
 from tests.style.sources import ROOT
 
+PAGE = "docs/upgrading.md"
 HISTORICAL = ("upgrading.md", "changelog-archive.md", "support.md", "benchmarks.md", "decisions")
 # The number of a release, unless it is part of an address, a value in code or a quantity.
 NUMBER = "|".join(map(re.escape, COMMITS))
@@ -45,7 +50,7 @@ def test_no_other_page_mentions_a_past_release():
 
 
 def test_the_last_column_has_the_current_versions():
-    table = section("docs/upgrading.md", "Protocol and format versions")
+    table = section(PAGE, "Protocol and format versions")
     shown = dict(re.findall(r"(?m)^\| ([^|]+) \|.*\| ([\d.]+(?: to \d+)?)[^|]*\|$", table))
     assert VERSION.startswith(shown.pop("Protocol or format") + ".")
     assert shown.pop("Data lane") == f"{wire.DATA_VERSION_MIN} to {wire.DATA_VERSION_MAX}"
@@ -59,3 +64,83 @@ def test_the_last_column_has_the_current_versions():
         "State directory": state_file.FORMAT,
     }
     assert {name: int(shown[name]) for name in current} == current
+
+
+def test_each_change_is_headed_by_whom_it_affects_with_the_risks_to_data_first():
+    headings = re.findall(r"(?m)^###+ (.+)", page(PAGE))
+    groups = [each for each in headings if not each.startswith("If you ")]
+    assert groups == ["Risks to data", "Other changes"]
+    assert len(set(headings)) == len(headings)
+    assert re.findall(r"### (?:Risks|Other)|begin \w+:", page(PAGE)) == [
+        "### Risks",
+        "begin data:",
+        "### Other",
+        "begin other:",
+    ]
+
+
+def test_every_example_is_covered():
+    assert markers(PAGE, "python") == ["gather", "pipeline", "queue"]
+
+
+def test_no_upload_is_repeated_or_meets_a_closed_client(expect_warning):
+    class Uploader:
+        is_open = True
+
+        async def upload(self, file):
+            calls.append(file)
+            if calls == ["flaky"]:
+                raise ConnectionError("the upload broke")
+            await asyncio.sleep(2)
+            return self.is_open
+
+        def close(self):
+            self.is_open = False
+
+    calls = []
+    expect_warning("the upload broke")
+    upload_all = load(PAGE, "gather").upload_all
+    with desks(lambda _desk, run: upload_all(run, Uploader(), ["flaky", "slow"])) as rig:
+        rig.call(rig.of().begin())
+        assert list(rig.result()) == [True, True]
+    assert calls == ["flaky", "slow", "flaky"]
+
+
+def test_a_failed_producer_leaves_no_partial_result(expect_warning):
+    async def produce(rows):
+        try:
+            rows.put_nowait("a")
+            if failures:
+                raise failures.pop()
+            rows.put_nowait("b")
+        finally:
+            rows.put_nowait("")
+
+    async def consume(rows):
+        copied = ""
+        while row := await rows.get():
+            copied += row
+        return copied
+
+    failures = [ConnectionError("the source broke")]
+    expect_warning("actor failed")
+    copy_rows = load(PAGE, "pipeline").copy_rows
+    with desks(lambda _desk, run: copy_rows(run, produce, consume)) as rig:
+        rig.call(rig.of().begin())
+        assert rig.result() == "ab"
+
+
+def test_a_slow_handler_gets_only_its_level_and_runs_in_another_thread(monkeypatch):
+    class Mailer(logging.Handler):
+        def emit(self, record):
+            mailed.append((record.getMessage(), threading.get_ident() == record.thread))
+
+    mailed = []
+    root = logging.getLogger()
+    with monkeypatch.context() as patch:
+        patch.setattr(root, "handlers", [])
+        listener = load(PAGE, "queue").add_slow_handler(Mailer(logging.ERROR))
+        root.warning("an attempt has failed")
+        root.error("a job has failed")
+        listener.stop()
+    assert mailed == [("a job has failed", False)]
