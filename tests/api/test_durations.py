@@ -30,7 +30,7 @@ from node import (
 )
 from node.testkit import World, WorldError
 from tests.api import observed, surface
-from tests.api.test_public_api import NAMES, RECEIVED
+from tests.api.promised import NAMES, RECEIVED
 
 DURATION = re.compile(r"s|seconds|\w+_s")
 # No exported name and no class of `observed` leads to these.

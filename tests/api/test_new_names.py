@@ -16,7 +16,7 @@ from pathlib import Path
 from node import Settings
 from node.settings.loader import flag_name, setting_types
 from tests.api import observed, surface
-from tests.api.test_public_api import EXPORTS, NAMES, RECORDS
+from tests.api.promised import EXPORTS, NAMES, RECORDS
 from tests.compat.release import LATEST, ROOT
 
 LISTED = Path(__file__).with_name("listed_names.txt")

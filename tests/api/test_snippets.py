@@ -31,6 +31,7 @@ from node import (
 )
 from node.serialization import definitions
 from node.testkit import World
+from tests.api.promised import RECORDS
 from tests.api.snippets import (
     Add,
     Counter,
@@ -44,7 +45,6 @@ from tests.api.snippets import (
     RemindIn,
     Schedule,
 )
-from tests.api.test_public_api import RECORDS
 from tests.support.patience import patient_members
 from tests.support.waiting import PATIENCE_S
 

@@ -10,7 +10,7 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from node.cli.entry import main
 from tests.compat import release
-from tests.processes.test_dashboard import WAIT_S, get
+from tests.support.dashboard import WAIT_S, get
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 

@@ -8,8 +8,6 @@ import pytest
 
 from bench.harness.processes import Members
 from node.transport.cluster_key import derive, fingerprints
-from tests.compat.test_rolling_upgrade import Deployment, overlaps
-from tests.compat.test_rolling_upgrade import old_source as old_source  # the fixture
 from tests.node.transport.zeromq.secure_stage import (
     NEW,
     OLD,
@@ -18,6 +16,8 @@ from tests.node.transport.zeromq.secure_stage import (
     public_line,
     trust,
 )
+from tests.support.rolling_upgrade import Deployment, overlaps
+from tests.support.rolling_upgrade import old_source as old_source  # the fixture
 
 
 @pytest.mark.slow

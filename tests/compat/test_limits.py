@@ -13,8 +13,8 @@ from node import BlockingClient
 from node.cli.entry import main
 from node.limits.line import ASKING_MAX
 from tests.compat import limits_app, release
-from tests.processes.test_dashboard import Shop
 from tests.support.browser import chromium
+from tests.support.dashboard import Shop
 
 pytestmark = pytest.mark.postgresql
 

@@ -15,7 +15,7 @@ from bench.harness.processes import Members
 from node import ActorSystem, AskTimeoutError, BlockingClient, Client, ref_of
 from tests.compat import parameters_app, release
 from tests.compat.parameters_app import Order, Till
-from tests.processes.test_dashboard import WAIT_S, get
+from tests.support.dashboard import WAIT_S, get
 
 pytestmark = pytest.mark.slow
 

@@ -13,7 +13,7 @@ from bench.harness.processes import Members
 from gossip import skew
 from lease.version import VERSION
 from tests.compat import app, durable_app, methods_app, persistent_app, release
-from tests.compat.test_rolling_upgrade import (
+from tests.support.rolling_upgrade import (
     ANSWERS,
     ANSWERS_PER_STEP,
     TIMEOUT_S,

@@ -11,10 +11,10 @@ from bench.harness.processes import Members
 from node import Client
 from tests.compat import shop_app
 from tests.compat.shop_app import EFFECTS, IDS, TABLE, Ledger, Shop, order_of
-from tests.compat.test_rolling_upgrade import Deployment, old_source, version_of
-from tests.node.projections.test_tables import fetch
 from tests.postgresql.conftest import schema, url
 from tests.support.checklist import check
+from tests.support.rolling_upgrade import Deployment, old_source, version_of
+from tests.support.tables import fetch
 
 __all__ = ["old_source", "schema", "url"]
 

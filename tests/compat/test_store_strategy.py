@@ -9,7 +9,7 @@ import pytest
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from tests.compat import release
-from tests.compat.test_rolling_upgrade import old_source
+from tests.support.rolling_upgrade import old_source
 
 __all__ = ["old_source"]
 

@@ -24,7 +24,7 @@ from tests.compat.rentals_app import Rental, Renter
 from tests.compat.test_stored_calls import nothing_is_due
 from tests.compat.test_stored_waits import clock_after_sleep
 from tests.compat.test_stored_work import due_us, stored
-from tests.node.projections.test_tables import fetch
+from tests.support.tables import fetch
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.core

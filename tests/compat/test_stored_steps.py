@@ -21,7 +21,7 @@ from tests.compat.test_stored_calls import nothing_is_due
 from tests.compat.test_stored_work import due_us, stored
 from tests.compat.work_app import CLUSTER, ShortError
 from tests.node.journal.copies import observed
-from tests.node.projections.test_tables import fetch
+from tests.support.tables import fetch
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.core

@@ -13,9 +13,9 @@ from node.journal.store import Name, Range
 from node.persistence.formats.history import Record
 from tests.compat import release
 from tests.compat.test_tables import schema, url
-from tests.node.projections.test_tables import fetch, member
 from tests.scenarios.persistence.orders import TYPE, change, count_reads, hosting, ids
 from tests.scenarios.persistence.test_readable_data import Buy, in_state, plan
+from tests.support.tables import fetch, member
 from tests.support.waiting import PATIENCE_S, until
 
 __all__ = ["schema", "url"]

@@ -10,9 +10,9 @@ import pytest
 from bench.harness.ports import free_port
 from node import ActorSystem
 from tests.compat import release
-from tests.node.projections.test_tables import maps, member
 from tests.postgresql.conftest import schema
 from tests.scenarios.persistence.tenants import with_table
+from tests.support.tables import maps, member
 from tests.support.waiting import PATIENCE_S
 
 __all__ = ["schema"]

@@ -10,7 +10,7 @@ from node import DomainError
 from node.testkit import World
 from tests.docs.import_site import PAGE
 from tests.docs.pages import block
-from tests.node.monitoring.test_work_commands import Operator
+from tests.support.work_commands import Operator
 
 APP = block(PAGE, "app")
 MIGRATED = """

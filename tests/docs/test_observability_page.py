@@ -9,7 +9,7 @@ import pytest
 from node import Why
 from node.management.metrics import metric_name
 from tests.api import observed
-from tests.api.test_public_api import RECORDS
+from tests.api.promised import RECORDS
 from tests.docs.pages import page
 from tests.style.sources import ROOT
 

@@ -15,7 +15,7 @@ from node.management.routes import ROUTES
 from node.settings.loader import flag_name
 from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
-from tests.api import test_public_api as api
+from tests.api import promised
 from tests.docs.pages import block, blocks, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
@@ -60,7 +60,7 @@ def test_the_settings_table_is_complete_and_right() -> None:
 
 def test_every_exit_code_is_documented() -> None:
     documented = {int(cell) for cell in first_cells(page("docs/cli.md")) if cell.isdecimal()}
-    assert documented >= set(api.EXIT_CODES.values())
+    assert documented >= set(promised.EXIT_CODES.values())
 
 
 def test_every_command_is_documented() -> None:
@@ -79,9 +79,11 @@ def test_documented_routes_are_those_served() -> None:
 def test_released_gauges_and_history_events_are_documented() -> None:
     text = page("docs/metrics.md")
     documented = set(re.findall(r"`(\w+)`", "".join(first_cells(text))))
-    metrics = json.loads(api.RECORDS["0.1"].read_text())["metrics"]
+    metrics = json.loads(promised.RECORDS["0.1"].read_text())["metrics"]
     gauges = {name for name, metric in metrics.items() if metric["type"] != "counter"}
-    assert (gauges | api.HISTORY_KEYS | api.COMMON_EVENTS | api.RARE_EVENTS) - documented == set()
+    assert (
+        gauges | promised.HISTORY_KEYS | promised.COMMON_EVENTS | promised.RARE_EVENTS
+    ) - documented == set()
 
 
 def test_headline_figures_are_those_of_the_benchmarks_page() -> None:

@@ -3,10 +3,8 @@
 import pytest
 
 from tests.docs.pages import quoted
-from tests.node.projections.test_tables import (  # noqa: F401 - pytest collects them
-    maps,
-    member,
-    rows,
+from tests.scenarios.persistence.tenants import Tenant, with_table
+from tests.support.table_contract import (  # noqa: F401 - pytest collects them
     test_a_copy_has_erasures_with_their_receipts_and_outbox_and_fills_its_table,
     test_a_row_that_an_index_refuses_stops_no_other,
     test_a_table_of_the_application_is_left_alone,
@@ -14,7 +12,7 @@ from tests.node.projections.test_tables import (  # noqa: F401 - pytest collects
     test_each_type_has_its_json_form,
     test_values_that_are_exchanged_are_no_conflict,
 )
-from tests.scenarios.persistence.tenants import Tenant, with_table
+from tests.support.tables import maps, member, rows
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 SEAT = "ADD seat {0} GENERATED ALWAYS AS ((state #>> '{{old,seat}}')::{0}) STORED"

@@ -13,8 +13,8 @@ import node
 from bench.harness.ports import free_ports
 from node import BlockingClient
 from tests.compat import release
-from tests.compat.test_rolling_upgrade import old_source  # noqa: F401
 from tests.node.client.app import KeyedWhere, Poison, Where
+from tests.support.rolling_upgrade import old_source  # noqa: F401
 
 pytestmark = pytest.mark.slow
 

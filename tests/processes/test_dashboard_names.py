@@ -11,7 +11,7 @@ from bench.harness import programs
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from tests.processes import slow_wallets
-from tests.processes.test_dashboard import WAIT_S, get
+from tests.support.dashboard import WAIT_S, get
 
 pytestmark = [pytest.mark.core, pytest.mark.nodejs]
 

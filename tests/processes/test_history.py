@@ -12,8 +12,8 @@ from bench.harness.processes import Members
 from node import BlockingClient
 from tests.processes import parcels_app
 from tests.processes.dashboard_app import MARKUP
-from tests.processes.test_dashboard import Shop, get
 from tests.support.browser import chromium
+from tests.support.dashboard import Shop, get
 from tests.support.waiting import PATIENCE_S
 
 

@@ -10,8 +10,8 @@ from bench.demo import stand_ins as app
 from bench.harness.processes import WAIT_S, Members, clean_environment
 from node import BlockingClient
 from tests.compat import release
-from tests.processes.test_dashboard import Shop, get
 from tests.support.browser import chromium
+from tests.support.dashboard import Shop, get
 
 pytestmark = pytest.mark.slow
 

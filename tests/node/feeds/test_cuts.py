@@ -12,8 +12,8 @@ from node.journal.store import Name
 from node.persistence.reader import erase_stream
 from node.testkit import World
 from tests.node.feeds.rooms import Listener
-from tests.node.monitoring.test_work_commands import Operator
 from tests.support.marks import slow_after_first
+from tests.support.work_commands import Operator
 
 
 @dataclass

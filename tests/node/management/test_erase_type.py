@@ -15,7 +15,7 @@ from node.management.retiring import route
 from node.persistence.hosting import deployment
 from node.persistence.hosting.catalog import Catalog
 from node.testkit import World
-from tests.node.monitoring.test_work_commands import Operator
+from tests.support.work_commands import Operator
 
 pytestmark = [pytest.mark.slow, pytest.mark.core, pytest.mark.virtual_time]
 

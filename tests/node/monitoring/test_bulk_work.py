@@ -6,10 +6,10 @@ from types import SimpleNamespace
 import pytest
 
 from node.cli import work, work_bulk
-from tests.node.monitoring import test_work_commands
-from tests.node.monitoring.test_work_commands import ODD, SHOP, Note, Shop, app
+from tests.support import work_commands
+from tests.support.work_commands import ODD, SHOP, Note, Shop, app
 
-simulated = test_work_commands.operator
+simulated = work_commands.operator
 FAILING = ("shop", "--status", "failing", "--all")
 
 
@@ -65,7 +65,7 @@ def test_poison_messages_behind_each_other_end_but_good_and_later_ones_do_not(
         return original(*arguments)
 
     later, original = [], operator.post
-    monkeypatch.setitem(Shop._tenure_handlers, test_work_commands.Do, send)
+    monkeypatch.setitem(Shop._tenure_handlers, work_commands.Do, send)
     monkeypatch.setattr(operator, "post", post)
     operator.do("mail", "do", "inbox", then_s=3)
     assert "each behind them" in operator.run("work", "cancel", *FAILING, "--dry-run")

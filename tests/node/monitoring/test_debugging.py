@@ -10,7 +10,7 @@ from examples.bank import actors as bank
 from node import DurableActor, Feed, command, on
 from node.monitoring import backlog
 from node.testkit import World
-from tests.node.monitoring.test_inspection import Account, Add, Operator
+from tests.support.entity_commands import Account, Add, Operator
 
 
 class BuggyAccount(bank.Account):

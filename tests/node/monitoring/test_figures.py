@@ -11,7 +11,7 @@ import pytest
 from node import DomainError, DurableActor, Entity, Run, Settings, TenureError, command, job, query
 from node.management.metrics import families
 from node.testkit import World
-from tests.node.monitoring.test_inspection import Operator
+from tests.support.entity_commands import Operator
 
 HOT = "a/b [bold]\x1b\u202e"
 

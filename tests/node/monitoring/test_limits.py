@@ -5,8 +5,8 @@ import re
 import pytest
 
 from node.management.metrics import exposition
-from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.persistence.limits.scene import Scene, named
+from tests.support.work_commands import Operator
 
 
 @pytest.fixture

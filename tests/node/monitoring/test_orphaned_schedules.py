@@ -15,7 +15,7 @@ from node.persistence.work import orphans, reminders
 from node.serialization.shape_notes import split_note
 from node.testkit import World
 from tests.docs.pages import block
-from tests.node.monitoring.test_work_commands import Operator
+from tests.support.work_commands import Operator
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 HOUR_S = 3600

@@ -11,8 +11,8 @@ from node.cli import admin
 from node.persistence.state.stored_states import StoredStates
 from node.testkit import World
 from tests.node.monitoring.parcels import IN_KILOS, PARCELS, WITHOUT, Depot
-from tests.node.monitoring.test_work_commands import Operator
 from tests.support.waiting import PATIENCE_S
+from tests.support.work_commands import Operator
 
 
 @pytest.fixture

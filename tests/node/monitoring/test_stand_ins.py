@@ -9,7 +9,7 @@ from node import Settings
 from node.management.metrics import families
 from node.testkit import World
 from tests.node.client.test_stand_ins import Notes, Site, setup
-from tests.node.monitoring.test_inspection import Operator
+from tests.support.entity_commands import Operator
 
 
 @pytest.fixture

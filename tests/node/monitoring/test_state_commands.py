@@ -8,8 +8,8 @@ import pytest
 from node import ActorFailedError
 from node.persistence.state import rewriting
 from node.testkit import World
-from tests.node.monitoring.test_work_commands import Operator
 from tests.node.persistence.tenants import CENTS, EUROS, IN_CENTS, Releases
+from tests.support.work_commands import Operator
 
 
 class Site(Releases):

@@ -3,10 +3,10 @@
 import asyncio
 
 from node.monitoring.inspection.trial import job_values
-from tests.node.monitoring.test_inspection import Operator
 from tests.node.monitoring.test_overview import Viewer
 from tests.scenarios.persistence.repeats.rig import ClosedError, cluster
 from tests.scenarios.persistence.waits.rig import Desk, desks
+from tests.support.entity_commands import Operator
 
 
 def test_steps_are_listed_with_the_token_and_counted_without(tmp_path, monkeypatch, capsys):

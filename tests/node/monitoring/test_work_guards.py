@@ -15,7 +15,7 @@ from node.monitoring.inspection import commanding
 from node.persistence.commits.cleaning import CLEAN_EVERY_S
 from node.persistence.work.job.queues import QueueEntry
 from node.testkit import World
-from tests.node.monitoring.test_work_commands import Call, Do, Operator, Shop, app
+from tests.support.work_commands import Call, Do, Operator, Shop, app
 
 
 @message("work-guards.enqueue-slowly")

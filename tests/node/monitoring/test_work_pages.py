@@ -13,7 +13,7 @@ from node.journal.store import Journal
 from node.monitoring.inspection import troubles, work_candidates
 from node.persistence.work.due.wait_markers import WaitMarkers
 from node.testkit import World
-from tests.node.monitoring.test_work_commands import ODD, Operator
+from tests.support.work_commands import ODD, Operator
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 WAITING = ("paged-order", "--status", "waiting")

@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 
 from node import Ask, DurableMap, message, on
 from tests.node.persistence.instance.test_memory_reads import Glancing
-from tests.node.persistence.state.test_durable import Holder
+from tests.node.persistence.wallets import Holder
 
 
 @dataclass

@@ -7,7 +7,7 @@ import pytest
 
 from node import ActorSystem, Entity, command
 from node.projections import sqlite
-from tests.node.projections.test_tables import fetch
+from tests.support.tables import fetch
 from tests.support.waiting import PATIENCE_S
 
 

@@ -11,7 +11,7 @@ import pytest
 from bench.harness.ports import free_ports
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
 from tests.compat import release
-from tests.compat.test_rolling_upgrade import old_source  # noqa: F401 - a fixture
+from tests.support.rolling_upgrade import old_source  # noqa: F401 - a fixture
 
 
 @pytest.mark.slow

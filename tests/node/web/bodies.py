@@ -22,7 +22,7 @@ import pydantic
 
 from node import Singleton, message, query
 from node.testkit import World
-from tests.node.web.test_router import JSON, Site
+from tests.node.web.sites import JSON, Site
 from tests.node.web.test_strict import serve
 
 BUILT = collections.Counter()

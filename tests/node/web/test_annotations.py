@@ -21,7 +21,7 @@ from node import Singleton, message, query
 from node.testkit import World
 from node.web import router
 from tests.node.web.claims import Credit, Debit, Note, Page, anyone
-from tests.node.web.test_router import Site, refusal
+from tests.node.web.sites import Site, refusal
 
 Small = TypeAliasType("Small", Annotated[int, Field(le=9)])
 

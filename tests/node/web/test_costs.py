@@ -12,7 +12,7 @@ from node.serialization import model_input
 from node.testkit import World
 from tests.node.web.bodies import BUILT, Sink, nested
 from tests.node.web.claims import anyone
-from tests.node.web.test_router import Site, refusal
+from tests.node.web.sites import Site, refusal
 from tests.node.web.test_strict import serve
 
 PUBLIC, ALLOW = {"public": True}, {"allow": anyone}

@@ -9,8 +9,8 @@ from fastapi import BackgroundTasks, HTTPException, Response
 from node import Entity, Feed, Run, command, job, query
 from node.testkit import World
 from tests.node.web.claims import anyone
+from tests.node.web.sites import JSON, Site, refusal
 from tests.node.web.test_faults import Stream
-from tests.node.web.test_router import JSON, Site, refusal
 from tests.node.web.test_strict import serve
 
 NEWS, JOB = "/web-room/x/news", "/web-room/x/work?key=k"

@@ -11,7 +11,7 @@ from node import HostLostError
 from node.testkit import World
 from node.web import problems, router, streams
 from tests.node.web.claims import Claim, anyone
-from tests.node.web.test_router import Site, refusal
+from tests.node.web.sites import Site, refusal
 from tests.scenarios.overload import kit
 
 

@@ -10,7 +10,7 @@ from node import DomainError, Entity, command, query
 from node.testkit import World
 from node.web import router
 from tests.node.web.claims import anyone, current_user
-from tests.node.web.test_router import Site, refusal
+from tests.node.web.sites import Site, refusal
 from tests.node.web.test_strict import serve
 
 NUMBERS = itertools.count()

@@ -8,8 +8,8 @@ import pytest
 
 from node import Entity, JobEnded, Run, Settings, Singleton, command, job, on, query
 from node.testkit import World
-from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.overload.kit import burn
+from tests.support.work_commands import Operator
 
 pytestmark = pytest.mark.slow
 STORE = {"store": "sqlite:leases.db", "lease_ttl_s": 5}

@@ -7,11 +7,11 @@ import pytest
 
 from node import Settings
 from node.testkit import World
-from tests.node.monitoring.test_inspection import Operator
 from tests.node.persistence.accounts import ask
 from tests.node.persistence.instance.test_memory_reads import Glance
 from tests.node.persistence.notebooks import FILL, FILLED, Do, Notebook, See, notebook
 from tests.node.persistence.state.maps.test_maps import Untagged
+from tests.support.entity_commands import Operator
 
 
 def cluster(classes, seed=1, **settings):

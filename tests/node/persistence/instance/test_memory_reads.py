@@ -22,7 +22,7 @@ from tests.node.persistence.accounts import (
     start,
 )
 from tests.node.persistence.instance.test_queries import Look, Looking, Slow, cluster, refer
-from tests.node.persistence.state.test_durable import Wallet
+from tests.node.persistence.wallets import Wallet
 from tests.support.marks import slow_after_first
 
 

@@ -27,7 +27,7 @@ from tests.node.persistence.accounts import (
     ask,
     start,
 )
-from tests.node.persistence.state.test_durable import Wallet
+from tests.node.persistence.wallets import Wallet
 
 
 @message("query.look", read_only=True)

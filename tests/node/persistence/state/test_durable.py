@@ -3,7 +3,6 @@
 import asyncio
 import collections
 from dataclasses import dataclass, field, make_dataclass
-from typing import Generic, TypeVar
 
 import pydantic
 import pytest
@@ -12,7 +11,6 @@ from node import (
     ActorFailedError,
     Ask,
     Changed,
-    DomainError,
     DurableActor,
     PersistentActor,
     Resume,
@@ -37,61 +35,7 @@ from tests.node.persistence.accounts import (
     restart,
     start,
 )
-
-S = TypeVar("S")
-
-
-class RefusedError(DomainError, name="wallet.refused"):
-    pass
-
-
-@message("wallet.peek")
-class Peek(Ask[str]):
-    pass
-
-
-class Holder(DurableActor[S], Generic[S]):
-    def __init__(self, name="", log=None):
-        self.log = [] if log is None else log
-
-    @on(Run)
-    def run(self, command):
-        return command.work(self)
-
-    @on(RunAsync)
-    async def run_async(self, command):
-        return await command.work(self)
-
-    @on(Peek)
-    def peek(self, _query):
-        return repr(self.state)
-
-
-class Wallet(Holder[Ledger]):
-    @on(Deposit, Pay)
-    def deposit(self, command):
-        self.log.append(command.amount)
-        self.state.balance += command.amount
-        self.state.amounts.append(command.amount)
-        if command.amount < 0:
-            raise RefusedError
-        return self.state.balance
-
-    @on(Balance)
-    def balance(self, _query):
-        return self.state.balance
-
-    @on(GetState)
-    def get_state(self, _query):
-        return self.state
-
-    @on(Remind)
-    def remind(self, command):
-        self.reminders.once(command.key, command.delay_s, Ring(command.key))
-
-    @on(Ring)
-    def ring(self, _reminder):
-        self.state.rings += 1
+from tests.node.persistence.wallets import Holder, Peek, RefusedError, Wallet
 
 
 def wallet(world, log=None, **options):

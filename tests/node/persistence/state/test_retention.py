@@ -20,7 +20,7 @@ from tests.node.persistence.accounts import (
     ask,
     restart,
 )
-from tests.node.persistence.state.test_durable import Wallet
+from tests.node.persistence.wallets import Wallet
 
 NAME = Name("tenure", "account", b"1")
 

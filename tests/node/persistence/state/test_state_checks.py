@@ -15,7 +15,7 @@ from node.persistence.state.snapshots import Snapshots
 from node.serialization.schema import value_schema
 from tests.node.persistence.accounts import Run, RunAsync, account, ask, restart, start
 from tests.node.persistence.instance.test_queries import Slow
-from tests.node.persistence.state.test_durable import Holder, Peek
+from tests.node.persistence.wallets import Holder, Peek
 from tests.support.marks import slow_after_first
 
 

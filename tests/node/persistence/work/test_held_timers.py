@@ -8,7 +8,7 @@ import pytest
 
 from node import Entity, Run, command, job, query
 from node.testkit import World
-from tests.node.monitoring.test_work_commands import Operator
+from tests.support.work_commands import Operator
 
 
 @dataclass

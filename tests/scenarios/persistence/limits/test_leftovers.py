@@ -8,9 +8,9 @@ import pytest
 from node import Run, job
 from node.limits.bounds import TYPE_NAME, Bounds
 from node.limits.ledger import ERASE_AFTER_S
-from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.persistence.limits.scene import Scene, Task, named
 from tests.scenarios.persistence.limits.test_bounds import erase
+from tests.support.work_commands import Operator
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 

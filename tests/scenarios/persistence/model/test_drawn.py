@@ -16,13 +16,13 @@ import pytest
 
 from node import FeedGapError, Limit, TenureError
 from node.persistence.state.history import time_text
-from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.persistence.model.app import IDS, OPERATIONS, WORK_OPERATIONS, Log, Step
 from tests.scenarios.persistence.model.cluster import FAULTS, MEMBERS, Cluster, check, check_work
 from tests.scenarios.persistence.model.features import FEATURES, Extras, FullBox, release
 from tests.scenarios.persistence.model.plain import Model
 from tests.support.drawn_settings import SURVIVE_A_CRASH, draw_for_process, draw_settings
 from tests.support.marks import seeds
+from tests.support.work_commands import Operator
 
 TYPE = "model-full-box"
 CI_SEEDS = 8

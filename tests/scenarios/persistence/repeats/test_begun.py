@@ -23,10 +23,10 @@ from node import (
 from node.journal.memory import MemoryJournal
 from node.persistence.work import begun
 from node.persistence.work.due import turns
-from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, handling, send
 from tests.support.marks import slow, slow_after_first
+from tests.support.work_commands import Operator
 
 
 async def numbered(actor):

@@ -9,9 +9,9 @@ import pytest
 from node import ActorFailedError, Entity, JobEnded, Run, command, current_key, job, on
 from node.journal.store import Span
 from node.persistence.work.job import entry
-from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.persistence.repeats.rig import ClosedError, Wallet, cluster
 from tests.support.marks import slow_after_first
+from tests.support.work_commands import Operator
 
 WEEK_S = 7 * 86_400
 app = SimpleNamespace()

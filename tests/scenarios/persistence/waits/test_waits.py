@@ -9,9 +9,9 @@ from datetime import timedelta
 import pytest
 
 from node import Entity, Run, command, job
-from tests.node.monitoring.test_work_commands import Operator
 from tests.scenarios.persistence.waits.rig import DAY, Desk, Rig, desks
 from tests.support.marks import slow, slow_after_first
+from tests.support.work_commands import Operator
 
 
 async def approval(desk, run):

@@ -18,7 +18,7 @@ from node.testkit import World
 from tests.node.persistence.accounts import Account, Run, RunAsync, account, ask, restart, start
 from tests.node.persistence.instance.test_memory_reads import Glance
 from tests.node.persistence.notebooks import FILL, FILLED, Blank, Do, Line, Notebook, See, notebook
-from tests.node.persistence.state.test_durable import RefusedError
+from tests.node.persistence.wallets import RefusedError
 
 NAME = Name("tenure", "account", b"1")
 GLANCE = Glance(See().code)
