@@ -10,6 +10,7 @@ import contextlib
 import inspect
 import os
 import shlex
+import sys
 from collections.abc import AsyncIterator, Generator, Iterator
 from typing import TYPE_CHECKING, Any
 
@@ -21,6 +22,16 @@ if TYPE_CHECKING:
 
 UP_TIMEOUT_S = 60.0
 _MISTAKES_LOGGER = "node.monitoring.mistakes"
+_CONTRACTS = (
+    "lease.backend_conformance",
+    "lease.conformance",
+    "node.journal.conformance",
+    "node.journal.conformance_full",
+)
+
+# pytest shows the values of a failed assertion only in modules that it rewrites, and it does not
+# find these in an editable install. Naming one that is already imported would cause a warning.
+pytest.register_assert_rewrite(*(name for name in _CONTRACTS if name not in sys.modules))
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

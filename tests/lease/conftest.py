@@ -10,8 +10,6 @@ from tests.support.patience import open_urls_patiently
 from tests.support.servers.apiserver import ApiServer
 from tests.support.servers.fake_apiserver import FakeApiServer
 
-pytest.register_assert_rewrite("tests.lease.http_stores", "tests.lease.membership_record")
-
 
 @pytest.fixture(autouse=True)
 def _patient_stores(monkeypatch):
