@@ -19,7 +19,14 @@ from tests.api import promised
 from tests.docs.pages import block, blocks, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
-DOCUMENTS = sorted([*ROOT.glob("*.md"), ROOT / "bench/README.md", *(ROOT / "docs").rglob("*.md")])
+DOCUMENTS = sorted(
+    [
+        *ROOT.glob("*.md"),
+        ROOT / "bench/README.md",
+        ROOT / "tests/README.md",
+        *(ROOT / "docs").rglob("*.md"),
+    ]
+)
 PYTHON_BLOCKS = {
     "README.md": ["actor", "service"],
     "docs/migrating.md": ["grain"],
@@ -129,6 +136,21 @@ def test_named_files_exist(document: Path) -> None:
     pattern = rf"`((?:{'|'.join(FOLDERS)}|docs)/[\w/.-]*(?:/|\.py|\.md))`"
     named = re.findall(pattern, document.read_text())
     assert [path for path in named if not (ROOT / path).exists()] == []
+
+
+def test_the_map_of_the_tests_has_each_top_folder_and_only_paths_that_exist() -> None:
+    named = re.findall(r"\btests/[\w/.]+", page("tests/README.md"))
+    assert [path for path in named if not (ROOT / path).exists()] == []
+    folders = {path.parent.name for path in ROOT.glob("tests/*/__init__.py")}
+    assert folders <= {path.split("/")[1] for path in named}
+
+
+def test_each_harness_is_where_the_map_of_the_tests_says() -> None:
+    rows = re.findall(r"(?m)^\|.+\|(.+)\| `(.+)` \|$", section("tests/README.md", "Harnesses"))
+    assert rows
+    for names, path in rows:
+        defined = re.findall(r"(?m)^(?:class |def |async def )?(\w+)(?:[(:]| =)", page(path))
+        assert set(re.findall(r"`(\w+)`", names)) <= set(defined), path
 
 
 def test_every_python_block_has_a_test() -> None:
