@@ -1,6 +1,7 @@
 """`python -m tests.node.web.bodies ROUNDS` posts generated bodies, and prints what the worst cost.
 
 The kernel caps its memory and its CPU time. The member runs in the same process.
+`--cpu` adds the worst CPU time as a multiple of that of `ORDINARY`, which cancels out the machine.
 """
 
 from __future__ import annotations
@@ -124,6 +125,9 @@ ITEMS = [
     nested(25),
     nested(25, 1),
 ]
+# A valid body that has nearly as many values as a router accepts.
+ORDINARY = "sheet", json.dumps({"value": {"items": [{f"f{n}": n for n in range(60)}] * 160}})
+SUSPECTS, REPEATS = 5, 3
 
 
 def generated(rng):
@@ -142,21 +146,42 @@ def memory_mb(name):
     return int(Path("/proc/self/status").read_text().partition(f"{name}:")[2].split()[0]) // 1024
 
 
-def main(rounds):
+def post(site, method, body):
+    """Return the response's status, and the CPU time of the request."""
+    began = time.process_time()
+    response = site.post(f"/web-sink/{method}", content=body, headers=JSON)
+    return response.status_code, time.process_time() - began
+
+
+def relative_cost(site, seed):
+    """Post a seed's body and `ORDINARY` in turn. Noise only adds time, so the least times count."""
+    method, body = generated(random.Random(seed))
+    generated_s, ordinary_s = [], []
+    for _ in range(REPEATS):
+        status, cpu_s = post(site, *ORDINARY)
+        assert status == 200, status
+        ordinary_s.append(cpu_s)
+        generated_s.append(post(site, method, body)[1])
+    return min(generated_s) / min(ordinary_s), f"{seed}: {method} {body[:60]}"
+
+
+def main(rounds, *, with_cpu):
     with World(seed=1, nodes="a", setup=[Sink]) as world:
-        site, statuses, slowest = Site(world), collections.Counter(), (0.0, "")
+        site, statuses, times_s = Site(world), collections.Counter(), collections.Counter()
         serve(site, Sink, Sink.plain, Sink.folder, Sink.sheet, public=True)
         resource.setrlimit(resource.RLIMIT_AS, ((memory_mb("VmSize") + 500) << 20,) * 2)
         resource.setrlimit(resource.RLIMIT_CPU, (60 + rounds,) * 2)
         before = memory_mb("VmRSS")
         for seed in range(rounds):
-            method, body = generated(random.Random(seed))
-            began = time.process_time()
-            statuses[site.post(f"/web-sink/{method}", content=body, headers=JSON).status_code] += 1
-            slowest = max(slowest, (time.process_time() - began, f"{seed}: {method} {body[:60]}"))
-        found = {"statuses": statuses, "slowest": slowest, "mb": memory_mb("VmHWM") - before}
+            status, cpu_s = post(site, *generated(random.Random(seed)))
+            statuses[status] += 1
+            times_s[seed] = cpu_s
+        found = {"statuses": statuses, "mb": memory_mb("VmHWM") - before}
+        if with_cpu:
+            suspects = times_s.most_common(SUSPECTS)
+            found["costliest"] = max(relative_cost(site, seed) for seed, _ in suspects)
         print(json.dumps(found))  # noqa: T201
 
 
 if __name__ == "__main__":
-    main(int(sys.argv[1]))
+    main(int(sys.argv[1]), with_cpu="--cpu" in sys.argv)

@@ -138,8 +138,8 @@ def test_long_paths_and_absent_fields_count_towards_the_limit(post):
     assert post("sheet", items=[{f"f{n}": n for n in range(60)}] * 160).status_code == 200
 
 
-def fuzzed(rounds):
-    command = [sys.executable, "-m", "tests.node.web.bodies", str(rounds)]
+def fuzzed(rounds, *options):
+    command = [sys.executable, "-m", "tests.node.web.bodies", str(rounds), *options]
     found = json.loads(subprocess.check_output(command, timeout=500))
     assert {"200", "422"} <= found["statuses"].keys() <= {"200", "413", "422"}
     return found
@@ -154,7 +154,7 @@ def test_generated_bodies_take_little_memory():
 
 @pytest.mark.alone
 @pytest.mark.linux("it reads /proc")
-def test_no_generated_body_takes_a_second_of_cpu_time(how_many):
-    found = fuzzed(how_many(short=400, long=3000))
-    assert found["slowest"][0] < 1, found
+def test_no_generated_body_costs_as_much_as_six_ordinary_ones(how_many):
+    found = fuzzed(how_many(short=400, long=3000), "--cpu")
+    assert found["costliest"][0] < 6, found
     assert found["mb"] < 100
