@@ -7,7 +7,7 @@ import weakref
 
 import pytest
 
-from node import AuthorityLost, AuthorityTooShortError, Settings, Singleton
+from node import Actor, AuthorityLost, AuthorityTooShortError, Settings, Singleton, message
 from node.testkit import World
 from tests.support.marks import slow_after_first_row
 
@@ -115,3 +115,41 @@ def test_finished_proof_does_not_keep_its_task_in_memory():
         world.run_for(s=1)
         gc.collect()
         assert task() is None
+
+
+@message("proofs.write")
+class Write:
+    number: int
+
+
+def test_draining_instance_writes_its_remaining_messages_when_the_store_returns():
+    class Writer(Actor):
+        def pre_start(self):
+            authorities.append(self.context.authority)
+
+        async def receive(self, write):
+            await asyncio.sleep(0.7)
+            for _ in range(60):
+                with contextlib.suppress(AuthorityTooShortError):
+                    await at_least(self.context.authority)
+                    written.append(write.number)
+                    return
+                await asyncio.sleep(0.3)
+
+    def setup(system):
+        start = system.cluster.singleton.start
+        refs.append(start(type_name="writer", actor=Writer, on_lease_lost="drain"))
+
+    authorities, written, refs = [], [], []
+    with World(1, "a", settings=SETTINGS, setup=setup) as world:
+        world.until_all_up().run_for(s=5)
+        for number in range(30):
+            world["a"].call(refs[0].tell, Write(number))
+        world.lease_store.down = True
+        world.run_until(lambda: not authorities[0].held)
+        interrupted = len(written)
+        world.run_for(s=1)
+        world.lease_store.heal()
+        world.run_for(s=30)
+        assert interrupted < 20
+        assert {*written, interrupted} == set(range(30))
