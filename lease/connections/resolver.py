@@ -18,17 +18,19 @@ def resolves_in_executor() -> bool:
     return getattr(method, "__func__", None) is asyncio.BaseEventLoop.getaddrinfo
 
 
-async def look_up(host: str, port: int | None, **options: int) -> list[Any]:
+async def look_up(host: str, port: int | None, family: int = 0, flags: int = 0) -> list[Any]:
     """Return what `socket.getaddrinfo` finds for a TCP connection."""
-    options["type"] = socket.SOCK_STREAM
+    kind = socket.SOCK_STREAM
     if not resolves_in_executor():
-        return await asyncio.get_running_loop().getaddrinfo(host, port, **options)
+        loop = asyncio.get_running_loop()
+        return await loop.getaddrinfo(host, port, family=family, type=kind, flags=flags)
     found = concurrent.futures.Future[list[Any]]()
 
     def resolve() -> None:
         if found.set_running_or_notify_cancel():
             try:
-                found.set_result(socket.getaddrinfo(host, port, **options))
+                # An application's replacement may rely on asyncio's positional arguments.
+                found.set_result(socket.getaddrinfo(host, port, family, kind, 0, flags))
             except Exception as error:  # noqa: BLE001 - the caller raises it
                 found.set_exception(error)
 

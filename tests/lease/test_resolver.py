@@ -1,5 +1,6 @@
 """Names resolve while the application's threads fill the default executor."""
 
+import asyncio
 import socket
 import threading
 
@@ -27,6 +28,18 @@ def test_lookup_that_hangs_cannot_delay_the_exit(monkeypatch):
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: [threading.current_thread()])
     (thread,) = run_with_full_executor(look_up("localhost", None))
     assert thread.daemon
+
+
+def test_a_replaced_getaddrinfo_gets_the_arguments_that_asyncio_passes(monkeypatch):
+    async def both():
+        options = {"family": socket.AF_INET, "flags": socket.AI_ADDRCONFIG}
+        stock = asyncio.get_running_loop().getaddrinfo
+        expected = await stock("localhost", 80, type=socket.SOCK_STREAM, **options)
+        assert await look_up("localhost", 80, **options) == expected
+
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *arguments: arguments)
+    with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as runner:
+        runner.run(both())
 
 
 def test_http_store_is_reached_by_name():
