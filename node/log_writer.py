@@ -28,7 +28,7 @@ class BackgroundHandler(logging.Handler):
         self._pending_bytes_max = pending_bytes_max
         self._pid = 0
         # `dictConfig`, which Django always calls, makes `logging.shutdown` forget this handler.
-        atexit.register(self.flush)
+        atexit.register(self.flush_at_exit)
 
     def _start(self) -> None:
         """Start the thread. A forked child needs its own, and must not repeat pending lines."""
@@ -67,6 +67,14 @@ class BackgroundHandler(logging.Handler):
             with self._changed:
                 while self._lines and self._changed.wait(STALLED_S):
                     pass
+
+    def flush_at_exit(self) -> None:
+        """Flush while no thread can log, because new lines could prolong the wait forever."""
+        self.acquire()
+        try:
+            self.flush()
+        finally:
+            self.release()
 
     def _run(self) -> None:
         while True:

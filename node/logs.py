@@ -185,7 +185,7 @@ def print_error(line: str) -> None:
 def shut_down_logging() -> None:
     """Write the pending lines before `os._exit`, which runs no exit handler."""
     for handler in _background_handlers():
-        handler.flush()
+        handler.flush_at_exit()
     logging.shutdown()
 
 
