@@ -67,12 +67,10 @@ class Diagnostics:
             report_disabled_loggers()
         self.limiter.log(level, text, path, exc_info=exc_info, **fields)
 
-    def log_error(self, text: str, path: str, cause: BaseException, **fields: object) -> None:
-        """Log an error with the fields of `log`, but without its rate limit."""
-        if _log.disabled:
-            report_disabled_loggers()
+    def log_failure(self, text: str, path: str, cause: BaseException, **fields: Any) -> None:
+        """Like `log`, but an exception of a log handler is only reported."""
         try:
-            _log.error(text, exc_info=cause, extra={"path": path, "left_out": 0, **fields})
+            self.log(text, path, exc_info=cause, **fields)
         except Exception as error:  # noqa: BLE001 - a log handler must not keep a job from ending
             with contextlib.suppress(AttributeError, OSError, ValueError):  # stderr may be closed
                 print_error(

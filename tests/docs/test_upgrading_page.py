@@ -1,9 +1,7 @@
 """Guides describe no past release, and the upgrade page has working examples and true versions."""
 
 import asyncio
-import logging
 import re
-import threading
 
 from lease import membership, sqlite_tables
 from lease.version import VERSION
@@ -80,7 +78,7 @@ def test_each_change_is_headed_by_whom_it_affects_with_the_risks_to_data_first()
 
 
 def test_every_example_is_covered():
-    assert markers(PAGE, "python") == ["gather", "pipeline", "queue"]
+    assert markers(PAGE, "python") == ["gather", "pipeline"]
 
 
 def test_no_upload_is_repeated_or_meets_a_closed_client(expect_warning):
@@ -128,19 +126,3 @@ def test_a_failed_producer_leaves_no_partial_result(expect_warning):
     with desks(lambda _desk, run: copy_rows(run, produce, consume)) as rig:
         rig.call(rig.of().begin())
         assert rig.result() == "ab"
-
-
-def test_a_slow_handler_gets_only_its_level_and_runs_in_another_thread(monkeypatch):
-    class Mailer(logging.Handler):
-        def emit(self, record):
-            mailed.append((record.getMessage(), threading.get_ident() == record.thread))
-
-    mailed = []
-    root = logging.getLogger()
-    with monkeypatch.context() as patch:
-        patch.setattr(root, "handlers", [])
-        listener = load(PAGE, "queue").add_slow_handler(Mailer(logging.ERROR))
-        root.warning("an attempt has failed")
-        root.error("a job has failed")
-        listener.stop()
-    assert mailed == [("a job has failed", False)]

@@ -42,9 +42,8 @@ from node import ActorFailedError, Entity, Run, Settings, command, embed, job
 
 class Billing(Entity[None], name="billing"):
     @command
-    def submit(self) -> None:
-        self.bill.start("async")
-        self.bill_in_thread.start("blocking")
+    def submit(self, key: str) -> None:
+        (self.bill if key == "async" else self.bill_in_thread).start(key)
 
     @job(attempts=2, backoff_s=0.01)
     async def bill(self, run: Run) -> None:
@@ -56,9 +55,10 @@ class Billing(Entity[None], name="billing"):
 
 async def fail_jobs(system):
     await system.cluster.up()
-    ann = system.entities(Billing)["ann"]
-    await ann.submit.options(timeout_s=60)()
-    results = ann.bill.result("async"), ann.bill_in_thread.result("blocking")
+    ann, bob = system.entities(Billing)["ann"], system.entities(Billing)["bob"]
+    await ann.submit.options(timeout_s=60)("async")
+    await bob.submit.options(timeout_s=60)("blocking")
+    results = ann.bill.result("async"), bob.bill_in_thread.result("blocking")
     await asyncio.gather(*results, return_exceptions=True)
 
 def setup(system):
@@ -174,14 +174,13 @@ def test_sentry_gets_one_event_for_each_failed_job(run, is_embedded):
     source = LOCAL_TRANSPORT + block("docs/observability.md", "sentry") + FAILING_JOBS
     done = run(source + ("asyncio.run(embedded())" if is_embedded else ""), is_embedded=is_embedded)
     events = [json.loads(line) for line in done.stdout.splitlines()]
-    # A busy machine can add an error about the event loop.
-    events = [each for each in events if each.get("logger") != "node.system.watchdog"]
+    events = [each for each in events if "a job has failed" in each["logentry"]["message"]]
     assert sorted(each["extra"]["key"] for each in events) == ["async", "blocking"]
     for event in events:
         (error,) = event["exception"]["values"]
         assert (error["type"], error["value"]) == ("KeyError", "2")
         assert error["stacktrace"]["frames"][-1]["function"].startswith("bill")
-        assert event["extra"]["path"].endswith("/ann")
+        assert event["extra"]["path"].endswith(("/ann", "/bob"))
     assert LINGERS not in done.stderr
 
 
@@ -225,3 +224,21 @@ settings.configure(DATABASES=dict(default=database))
     log = run(source, code=APPLICATION_FAILED).stderr
     assert "shop.py:7" in log
     assert "move the query into a function" in log
+
+
+@pytest.mark.parametrize("path", [core("import"), "task"])
+def test_member_exits_although_a_thread_logs_faster_than_stderr_is_read(run, path):
+    source = """
+def write(fd, data, write=os.write):
+    time.sleep(0.1 if b"chatter" in data else 0)
+    return write(fd, data)
+os.write = write
+
+def chatter():
+    for _ in range(100_000):
+        logging.warning("chatter")
+        time.sleep(0.01)
+threading.Thread(target=chatter, daemon=True).start()
+"""
+    source += (STUBBORN_TASK if path == "task" else "") + "import misspelt"
+    assert "misspelt" in run(source, code=APPLICATION_FAILED).stderr

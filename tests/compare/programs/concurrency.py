@@ -1,6 +1,7 @@
 """Jobs in which one step fails while other tasks run or wait."""
 
 import asyncio
+import io
 
 from node import (
     Entity,
@@ -163,3 +164,28 @@ async def clean_up_beside_a_step(client):
     album = client.entities(Album)["ann"]
     await album.begin()
     return await outcome_of(album.publish, "publish")
+
+
+class Catalog(Entity[None], name="compare.catalog", shard_count=3):
+    @command
+    def begin(self) -> None:
+        self.publish.start("publish")
+
+    @job(backoff_s=[0.2])
+    async def publish(self, run: Run) -> str:
+        def lines():
+            with io.StringIO("title\nfirst row") as file:
+                yield from file
+
+        rows = lines()
+        header = next(rows)
+        await asyncio.gather(run.step("upload", outside.call, "upload", s=2), send(run, "bob", 1))
+        return header
+
+
+@program(Catalog, during="upload")
+async def failure_beside_an_open_generator(client):
+    """A failure does not close a generator that is in a variable, so no step runs again."""
+    catalog = client.entities(Catalog)["ann"]
+    await catalog.begin()
+    return await outcome_of(catalog.publish, "publish")

@@ -1,4 +1,4 @@
-"""A job that fails for good logs one ERROR, and `outcome` says what happens to the actor."""
+"""A job that fails for good is logged, and `outcome` says what happens to the actor."""
 
 import asyncio
 import contextlib
@@ -92,8 +92,8 @@ def outcomes(world):
     return world.run(books(world).outcomes())
 
 
-def errors(caplog):
-    return [each for each in caplog.records if each.levelno >= logging.ERROR]
+def failures(caplog):
+    return [each for each in caplog.records if each.msg.startswith("a job has failed")]
 
 
 @pytest.mark.parametrize(
@@ -107,18 +107,25 @@ def errors(caplog):
         ("returns an object", "MessageError"),
     ],
 )
-def test_each_failed_job_logs_one_error_with_its_exception(world, caplog, way, raised):
-    world.run(books(world).submit(way, 3))
-    assert outcomes(world) == ["failed"] * 3
-    logged = [(each.exc_info[0].__name__, each.key, each.left_out) for each in errors(caplog)]
-    assert logged == [(raised, "days", 0)] * 3
+def test_a_failed_job_is_logged_with_its_last_exception(world, caplog, way, raised):
+    for count in (1, 2):
+        world.run(books(world).submit(way))
+        assert outcomes(world) == ["failed"] * count
+    logged = [(each.exc_info[0].__name__, each.key, each.left_out) for each in failures(caplog)]
+    assert logged == [(raised, "days", 0)] * 2
+    assert max(each.levelno for each in caplog.records) == logging.WARNING
 
 
-def test_failures_of_many_entities_are_all_logged(world, caplog):
+def test_a_burst_of_failures_is_counted_and_logs_no_error(world, caplog):
+    """A handler that mails errors would block the event loop for each one."""
     for number in range(2 * PATHS_MAX):
         world.run(books(world, str(number)).submit("raises"))
     world.run_for(s=30)
-    assert len({each.path for each in errors(caplog)}) == len(errors(caplog)) == 2 * PATHS_MAX
+    assert len({each.path for each in failures(caplog)}) == len(failures(caplog)) == PATHS_MAX
+    text = failures(caplog)[0].msg
+    summaries = [each for each in caplog.records if getattr(each, "about", "") == text]
+    assert [each.left_out for each in summaries] == [PATHS_MAX]
+    assert max(each.levelno for each in caplog.records) == logging.WARNING
 
 
 @pytest.mark.parametrize(
@@ -130,11 +137,11 @@ def test_failures_of_many_entities_are_all_logged(world, caplog):
         ("hangs", "cancelled"),
     ],
 )
-def test_other_ends_log_no_error(world, caplog, way, outcome):
+def test_other_ends_log_no_failure(world, caplog, way, outcome):
     world.run(books(world).begin(way))
     world.run_for(s=30)
     world.run(books(world).cancel())
-    assert (outcomes(world), errors(caplog)) == ([outcome], [])
+    assert (outcomes(world), failures(caplog)) == ([outcome], [])
 
 
 def test_job_that_loses_its_members_logs_one_error(world, caplog):
@@ -145,7 +152,9 @@ def test_job_that_loses_its_members_logs_one_error(world, caplog):
         world.restart("a")
         world.until_all_up()
     assert outcomes(world) == ["failed"]
-    assert [each.exc_info[1].type_name for each in errors(caplog)] == ["HostLostError"]
+    assert [(each.levelname, "lost" in each.error) for each in failures(caplog)] == [
+        ("ERROR", True)
+    ]
 
 
 def test_failure_is_logged_again_after_a_resume_but_not_after_a_crash(world, caplog):
@@ -153,18 +162,18 @@ def test_failure_is_logged_again_after_a_resume_but_not_after_a_crash(world, cap
     world.run_for(s=30)
     world.crash("a")
     world.restart("a")
-    assert len(outcomes(world)) == len(errors(caplog)) == 1
+    assert len(outcomes(world)) == len(failures(caplog)) == 1
     world.run(books(world).resume())
-    assert len(outcomes(world)) == len(errors(caplog)) == 2
+    assert len(outcomes(world)) == len(failures(caplog)) == 2
 
 
 @pytest.mark.parametrize("is_refused", [False, True])
-def test_failed_job_that_a_handler_replaces_logs_one_error(world, caplog, is_refused):
+def test_failed_job_that_a_handler_replaces_is_logged_once(world, caplog, is_refused):
     world.run(books(world).begin("returns an object"))
     with contextlib.suppress(ClosedError):
         world.run(books(world).replace(is_refused))
     assert outcomes(world) == (["failed"] if is_refused else ["failed", "done"])
-    assert len(errors(caplog)) == 1
+    assert len(failures(caplog)) == 1
 
 
 @pytest.mark.parametrize(("jobs", "outcome", "touches"), [(0, "restart", "1"), (1, "resume", "2")])
@@ -185,9 +194,10 @@ def test_job_ends_although_a_log_handler_raises(world, monkeypatch, capsys, way)
 
     class Broken(logging.Handler):
         def emit(self, record):
-            raise RuntimeError("no queries here")
+            if record.msg.startswith("a job has failed"):
+                raise RuntimeError("no queries here")
 
-    monkeypatch.setattr(logging.getLogger("node"), "handlers", [Broken(logging.ERROR)])
+    monkeypatch.setattr(logging.getLogger("node"), "handlers", [Broken()])
     world.run(books(world).submit(way))
     world.run_for(s=10)
     assert world.run(books(world).outcomes()) == ["failed"]

@@ -106,7 +106,7 @@ def final_outcome(
     """Return the job's outcome and encoded answer after its last attempt. Report any error.
 
     `staged_in` is the transaction of a handler that ends the job. If that handler fails, the job
-    is concluded again, so the ERROR line waits for the commit.
+    is concluded again, so the log line waits for the commit.
     """
     if error is None:
         try:
