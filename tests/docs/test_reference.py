@@ -23,6 +23,7 @@ DOCUMENTS = sorted(
     [
         *ROOT.glob("*.md"),
         ROOT / "bench/README.md",
+        ROOT / "examples/README.md",
         ROOT / "tests/README.md",
         *(ROOT / "docs").rglob("*.md"),
     ]
