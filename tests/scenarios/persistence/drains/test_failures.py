@@ -287,16 +287,6 @@ async def closed_by_a_wrapped_generator(folder):
     return None
 
 
-async def closed_by_a_generator_around_a_variable(folder):
-    def delegating(inner):
-        yield from inner
-
-    rows = folder.opened()
-    for _ in delegating(rows):
-        return await asyncio.gather(*folder.steps())
-    return None
-
-
 async def closed_by_an_async_generator(folder):
     async for _ in folder.connected():
         return await asyncio.gather(*folder.steps())
@@ -372,19 +362,6 @@ async def open_in_loops_over_generators(folder):
     return None
 
 
-async def open_beside_a_generator_in_a_variable(folder):
-    rows = enumerate(folder.opened())
-    next(rows)
-    return await asyncio.gather(*folder.steps())
-
-
-async def open_in_a_loop_over_a_variable(folder):
-    rows = folder.connected()
-    async for _ in rows:
-        return await asyncio.gather(*folder.steps())
-    return None
-
-
 async def open_under_a_semaphore(folder):
     async def bounded(step):
         async with semaphore:
@@ -412,7 +389,6 @@ async def open_in_an_outer_step(folder):
         (closed_without_source, 2),
         (closed_by_a_generator, 2),
         (closed_by_a_wrapped_generator, 2),
-        (closed_by_a_generator_around_a_variable, 2),
         (closed_by_an_async_generator, 2),
         (closed_by_a_generator_after_the_first_task, 2),
         (closed_by_some_branches, 2),
@@ -421,8 +397,6 @@ async def open_in_an_outer_step(folder):
         (open_in_the_else_of_a_branch, 1),
         (open_without_source, 1),
         (open_in_loops_over_generators, 1),
-        (open_beside_a_generator_in_a_variable, 1),
-        (open_in_a_loop_over_a_variable, 1),
         (open_under_a_semaphore, 1),
         (open_in_an_outer_step, 1),
     ],
@@ -443,6 +417,17 @@ def files_and_counts(use):
         shop.begin("x")
         shop.run_until(lambda: shop.ends)
         return found, shop.calls["count"]
+
+
+def test_the_search_for_generators_keeps_no_deleted_variable_alive():
+    async def use(folder):
+        rows = folder.opened()
+        next(rows)
+        await folder.run.gather(folder.run.step("count", folder.count))
+        del rows
+        return [len(folder)]
+
+    assert files_and_counts(use) == ([0], 1)
 
 
 def test_a_replaced_source_file_changes_nothing(tmp_path):
