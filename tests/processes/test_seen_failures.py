@@ -226,7 +226,7 @@ settings.configure(DATABASES=dict(default=database))
     assert "move the query into a function" in log
 
 
-@pytest.mark.parametrize("path", [core("import"), "task"])
+@pytest.mark.parametrize("path", [core("import"), core("task")])
 def test_member_exits_although_a_thread_logs_faster_than_stderr_is_read(run, path):
     source = """
 def write(fd, data, write=os.write):
