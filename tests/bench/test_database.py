@@ -126,6 +126,7 @@ def test_capacity_measures_a_sustained_load_and_each_ceiling(tmp_path):
 
 @pytest.mark.postgresql
 @pytest.mark.skipif(sys.version_info[:2] != write_cost.PYTHON, reason="bytecodes differ by version")
+@pytest.mark.alone  # The count includes periodic work, which grows with the elapsed time.
 def test_a_write_stays_within_its_budget(tmp_path):
     result, log = tmp_path / "result.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "write-cost", "--json", str(result)]

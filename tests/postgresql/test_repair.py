@@ -16,7 +16,7 @@ from node.cli.migrate import PAUSE_MAX_S
 from tests.processes import parcels_app
 from tests.processes.test_history import start
 
-pytestmark = [pytest.mark.postgresql, pytest.mark.real_loop]
+pytestmark = [pytest.mark.postgresql, pytest.mark.real_loop, pytest.mark.alone]
 
 ENTITIES, CALLERS, WAIT_S = 10_000, 64, 300.0
 
