@@ -56,7 +56,7 @@ def exporting(site):
 
 @pytest.mark.linux("binds a second loopback address")
 def test_a_leader_deployed_as_documented_loses_no_trade(
-    shell, site, database_url, sql, monkeypatch
+    shell, site, database_url, sql, monkeypatch, other_journal
 ):
     assert block("docs/leader.md", "leader") in page("examples/leader.py")
     shown, run, settled_host = site.shown, site.run, site.settled_host
@@ -74,7 +74,9 @@ def test_a_leader_deployed_as_documented_loses_no_trade(
     monkeypatch.setenv("DATABASE_URL", database_url)
     monkeypatch.setenv("EXCHANGE_PORT", site.spare_port)
     site.install(leader)
-    assert "10 ok, 1 failed" in run(shown("start").splitlines()[0], 1)  # because of fsync=off
+    report = run(shown("start").splitlines()[0], 1)  # It fails because of fsync=off.
+    assert "9 ok, 1 failed" in report
+    assert "warning  journal" in report  # The database also has another schema's journal.
     exchange = shell("exec python app.py")
     site.start()
     _, check = site.verifications()

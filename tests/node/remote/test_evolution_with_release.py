@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from bench.harness.ports import free_ports
-from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
+from node.transport.wire import DATA_VERSION_MAX
 from tests.compat import release
 from tests.support.rolling_upgrade import old_source  # noqa: F401 - a fixture
 
@@ -37,5 +37,4 @@ def test_messages_and_replies_pass_in_both_directions(old_source):  # noqa: F811
             members.append(stack.enter_context(process))
             stack.callback(process.kill)
         old, new = (json.loads(member.stdout.readline()) for member in members)
-    assert old == [DATA_VERSION_MIN, [True] * 21, []]
-    assert new == [DATA_VERSION_MAX, [True] * 21, []]
+    assert old == new == [DATA_VERSION_MAX, [True] * 21, []]
