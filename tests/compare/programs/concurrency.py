@@ -185,7 +185,7 @@ class Catalog(Entity[None], name="compare.catalog", shard_count=3):
 
 @program(Catalog, during="upload")
 async def failure_beside_an_open_generator(client):
-    """A step fails while the job holds an unfinished generator in a variable."""
+    """A failure does not close a generator that is in a variable, so no step runs again."""
     catalog = client.entities(Catalog)["ann"]
     await catalog.begin()
     return await outcome_of(catalog.publish, "publish")

@@ -287,6 +287,16 @@ async def closed_by_a_wrapped_generator(folder):
     return None
 
 
+async def closed_by_a_generator_around_a_variable(folder):
+    def delegating(inner):
+        yield from inner
+
+    rows = folder.opened()
+    for _ in delegating(rows):
+        return await asyncio.gather(*folder.steps())
+    return None
+
+
 async def closed_by_an_async_generator(folder):
     async for _ in folder.connected():
         return await asyncio.gather(*folder.steps())
@@ -298,6 +308,16 @@ async def closed_by_a_generator_after_the_first_task(folder):
     for _ in folder.opened():
         return (await asyncio.gather(bad, count))[1:]
     return None
+
+
+async def closed_later_by_the_generator_of_a_branch(folder):
+    async def branch():
+        for _ in folder.opened():
+            return await asyncio.gather(count, folder.run.step("other", asyncio.sleep, 2))
+        return None
+
+    count, bad = folder.steps()
+    return (await asyncio.gather(branch(), bad))[0]
 
 
 async def closed_by_some_branches(folder):
@@ -347,6 +367,16 @@ async def open_in_the_else_of_a_branch(folder):
     return await asyncio.gather(branch(asyncio.sleep(0), count), branch(bad, None))
 
 
+async def open_after_a_try_on_one_line(folder):
+    # fmt: off
+    while True:
+        try: steps = folder.steps()  # noqa: E701
+        except DomainError:
+            continue
+        return await asyncio.gather(*steps)
+    # fmt: on
+
+
 async def open_without_source(folder):
     names = {"asyncio": asyncio, "contextlib": contextlib}
     exec(inspect.getsource(open_under_a_semaphore), names)
@@ -359,6 +389,19 @@ async def open_in_loops_over_generators(folder):
 
     async for page in pages():
         return [each for _ in page for each in await asyncio.gather(*folder.steps())]
+    return None
+
+
+async def open_beside_a_generator_in_a_variable(folder):
+    rows = enumerate(folder.opened())
+    next(rows)
+    return await asyncio.gather(*folder.steps())
+
+
+async def open_in_a_loop_over_a_variable(folder):
+    rows = folder.connected()
+    async for _ in rows:
+        return await asyncio.gather(*folder.steps())
     return None
 
 
@@ -389,14 +432,19 @@ async def open_in_an_outer_step(folder):
         (closed_without_source, 2),
         (closed_by_a_generator, 2),
         (closed_by_a_wrapped_generator, 2),
+        (closed_by_a_generator_around_a_variable, 2),
         (closed_by_an_async_generator, 2),
         (closed_by_a_generator_after_the_first_task, 2),
+        (closed_later_by_the_generator_of_a_branch, 2),
         (closed_by_some_branches, 2),
         (closed_by_finally_that_raises, 2),
         (open_in_the_except_of_a_branch, 1),
         (open_in_the_else_of_a_branch, 1),
+        (open_after_a_try_on_one_line, 1),
         (open_without_source, 1),
         (open_in_loops_over_generators, 1),
+        (open_beside_a_generator_in_a_variable, 1),
+        (open_in_a_loop_over_a_variable, 1),
         (open_under_a_semaphore, 1),
         (open_in_an_outer_step, 1),
     ],
