@@ -275,51 +275,6 @@ async def closed_without_source(folder):
     return await names["closed_by_finally"](folder)
 
 
-async def closed_by_a_generator(folder):
-    for _ in folder.opened():
-        return await asyncio.gather(*folder.steps())
-    return None
-
-
-async def closed_by_a_wrapped_generator(folder):
-    for _ in enumerate(zip("a", map(str, (each for each in folder.opened())), strict=True)):
-        return await asyncio.create_task(open_under_a_semaphore(folder))
-    return None
-
-
-async def closed_by_a_generator_around_a_variable(folder):
-    def delegating(inner):
-        yield from inner
-
-    rows = folder.opened()
-    for _ in delegating(rows):
-        return await asyncio.gather(*folder.steps())
-    return None
-
-
-async def closed_by_an_async_generator(folder):
-    async for _ in folder.connected():
-        return await asyncio.gather(*folder.steps())
-    return None
-
-
-async def closed_by_a_generator_after_the_first_task(folder):
-    count, bad = folder.steps()
-    for _ in folder.opened():
-        return (await asyncio.gather(bad, count))[1:]
-    return None
-
-
-async def closed_later_by_the_generator_of_a_branch(folder):
-    async def branch():
-        for _ in folder.opened():
-            return await asyncio.gather(count, folder.run.step("other", asyncio.sleep, 2))
-        return None
-
-    count, bad = folder.steps()
-    return (await asyncio.gather(branch(), bad))[0]
-
-
 async def closed_by_some_branches(folder):
     async def closing(step):
         try:
@@ -405,6 +360,16 @@ async def open_in_a_loop_over_a_variable(folder):
     return None
 
 
+async def open_beside_a_generator_in_a_branch(folder):
+    return await asyncio.create_task(open_beside_a_generator_in_a_variable(folder))
+
+
+async def open_in_a_loop_over_a_harmless_generator(folder):
+    for _ in Folder(folder.shop, folder.run).opened():
+        return await asyncio.gather(*folder.steps())
+    return None
+
+
 async def open_under_a_semaphore(folder):
     async def bounded(step):
         async with semaphore:
@@ -430,12 +395,6 @@ async def open_in_an_outer_step(folder):
         (closed_before_another_error, 2),
         (closed_around_an_ended_task, 2),
         (closed_without_source, 2),
-        (closed_by_a_generator, 2),
-        (closed_by_a_wrapped_generator, 2),
-        (closed_by_a_generator_around_a_variable, 2),
-        (closed_by_an_async_generator, 2),
-        (closed_by_a_generator_after_the_first_task, 2),
-        (closed_later_by_the_generator_of_a_branch, 2),
         (closed_by_some_branches, 2),
         (closed_by_finally_that_raises, 2),
         (open_in_the_except_of_a_branch, 1),
@@ -445,6 +404,8 @@ async def open_in_an_outer_step(folder):
         (open_in_loops_over_generators, 1),
         (open_beside_a_generator_in_a_variable, 1),
         (open_in_a_loop_over_a_variable, 1),
+        (open_beside_a_generator_in_a_branch, 1),
+        (open_in_a_loop_over_a_harmless_generator, 1),
         (open_under_a_semaphore, 1),
         (open_in_an_outer_step, 1),
     ],
@@ -467,7 +428,7 @@ def files_and_counts(use):
         return found, shop.calls["count"]
 
 
-def test_the_search_for_generators_keeps_no_deleted_variable_alive():
+def test_the_search_for_clean_up_keeps_no_deleted_variable_alive():
     async def use(folder):
         rows = folder.opened()
         next(rows)
@@ -515,7 +476,37 @@ async def closed_by_a_finalizer(folder):
     return None
 
 
-@pytest.mark.parametrize("use", [closed_after_a_wait, closed_by_each_branch, closed_by_a_finalizer])
+async def closed_by_a_generator(folder):
+    for _ in folder.opened():
+        return await asyncio.gather(*folder.steps())
+    return None
+
+
+async def closed_by_an_async_generator(folder):
+    async for _ in folder.connected():
+        return await asyncio.gather(*folder.steps())
+    return None
+
+
+def test_run_gather_keeps_a_generator_open_until_its_steps_have_ended():
+    async def use(folder):
+        for _ in folder.opened():
+            return await folder.run.gather(*folder.steps())
+        return None
+
+    assert files_and_counts(use) == ([3], 1)
+
+
+@pytest.mark.parametrize(
+    "use",
+    [
+        closed_after_a_wait,
+        closed_by_each_branch,
+        closed_by_a_finalizer,
+        closed_by_a_generator,
+        closed_by_an_async_generator,
+    ],
+)
 def test_a_wrong_result_from_unseen_clean_up_is_not_silent(use, caplog):
     assert files_and_counts(use) == ([0], 1)
     assert "after the job had raised" in caplog.text
