@@ -4,7 +4,8 @@
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
 #         pgbouncer, pgpool, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
-#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0
+#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0,
+#         agents (ddtrace and OpenTelemetry, for the interpreter $PYTHON or else that of .venv)
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
 # mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
@@ -12,17 +13,27 @@
 set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
+here=$(dirname "$0")
+agents_python=${PYTHON:-$here/../../.venv/bin/python}
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
 known+=' chromium nginx promtool node uwsgi openapi-typescript'
-known+=' kubectl actionlint python3.11.0 pgpool'
+known+=' kubectl actionlint python3.11.0 pgpool agents'
 
 fail() {
   echo "install.sh: $*" >&2
   exit 1
 }
 
+# Each interpreter and each change of the pins gets its own folder.
+agents_folder() {
+  local abi
+  abi=$("$agents_python" -c 'import sysconfig; print(sysconfig.get_config_var("SOABI"))') || return 1
+  echo "$programs/agents/$abi-$(cksum <"$here/agents.txt" | cut -d' ' -f1)"
+}
+
 candidates() {
   case $1 in
+    agents) agents_folder ;;
     etcd | kube-apiserver | helm | docker-compose | promtool | uwsgi | actionlint) command -v "$1" || echo "$programs/$1/bin/$1" ;;
     kubectl) echo "$programs/$1/bin/$1" ;; # its version must match the server's
     openapi-typescript) echo "$programs/$1/bin/$1" ;;
@@ -92,6 +103,15 @@ build_uwsgi() {
   UWSGI_PROFILE=pyonly CFLAGS=-O0 "$build/bin/pip" install --quiet --no-cache-dir 'uwsgi>=2.0.27,<3'
 }
 
+# The agents stay outside the tests' environment, where pytest would load their plugins.
+install_agents() {
+  local folder
+  folder=$(agents_folder) || fail "the agents need an interpreter: run 'make setup', or set PYTHON"
+  rm -rf "$folder.partial"
+  "$agents_python" -m pip install --quiet --target "$folder.partial" --requirement "$here/agents.txt"
+  mv "$folder.partial" "$folder"
+}
+
 from_npm() {
   command -v npm >/dev/null || from_debian npm
   local folder=$programs/$1
@@ -111,6 +131,7 @@ install() {
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;
     uwsgi) build_uwsgi ;;
+    agents) install_agents ;;
     pgpool) from_debian pgpool2 ;;
     nginx) from_debian nginx-light ;;
     node) from_debian nodejs ;;
