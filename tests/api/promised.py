@@ -77,7 +77,7 @@ NAMES = (
     "node.journal.conformance.JournalContract", "node.journal.sqlite.SqliteJournal",
     "node.journal.urls.journal_from_url", "node.journal.conformance_2.JournalContract2",
     "node.journal.memory.MemoryJournal", "node.journal.conformance_full.FullJournalContract",
-    "node.logs.EntityFilter", "node.__version__",
+    "node.logs.EntityFilter", "node.__version__", "node.django.to_thread",
     *(f"node.journal.store.{name}" for name in JOURNAL_NAMES),
     *(f"node.journal.errors.{name}" for name in JOURNAL_ERRORS),
 )  # fmt: skip

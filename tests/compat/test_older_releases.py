@@ -36,9 +36,10 @@ APPLICATIONS = {
     "0.6": methods_app,
     "0.7": methods_app,
     "0.8": methods_app,
+    "0.9": methods_app,
 }
 REFUSED = [version for version in APPLICATIONS if version not in skew.ADMITTED_RELEASES]
-ADVICE = "go through 0.8 and then 0.9 on all members"
+ADVICE = "go through 0.8 and then 0.9 and then 0.10 on all members"
 
 
 def start_pair(members, old_source, is_joiner_old):

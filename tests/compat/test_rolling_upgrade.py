@@ -64,12 +64,7 @@ def test_blue_green_deploy_under_load(blue, green, strategy, old_source, tmp_pat
         cluster.wait_for_answers()
         for slot in "abc":
             cluster.drain(cluster.running[slot])
-        if (blue, release.LATEST) == ("old", "0.9"):
-            # Members of 0.9 that leave together stay elected, and can exit with an ask.
-            for slot in "cba":
-                cluster.terminate(slot)
-        else:
-            cluster.terminate(*"cba")
+        cluster.terminate(*"cba")
         cluster.wait_for_answers()
         for member in cluster.running.values():
             cluster.drain(member)
