@@ -94,6 +94,15 @@ class Printer(Entity[None], name="watchdog.printer", shard_count=1):
     async def work(self, run: Run) -> None:
         await self._fetch()
 
+    @command
+    def in_threads(self) -> None:
+        for key in "abc":
+            self.compute.start(key)
+
+    @job
+    def compute(self, run: Run) -> None:
+        watchdog.logger.handlers[0].arrived.wait(60)
+
     async def _fetch(self):
         call_the_sdk(*watchdog.logger.handlers)
 
@@ -134,6 +143,19 @@ async def test_the_log_names_an_entity(method, reports, tmp_path):
         await getattr(system.host(Printer)["laser"], method).options(timeout_s=90)()
         await until(reports.arrived.is_set)
     assert reports.records[0].path.endswith("/laser")
+
+
+async def test_the_log_counts_job_threads_and_recommends_no_further_thread(reports):
+    async with ActorSystem(port=0, found=True, journal="memory:", blocked_after_s=0.01) as system:
+        before = set(threading.enumerate())
+        await system.host(Printer)["laser"].in_threads()
+        await until(lambda: [t.name for t in set(threading.enumerate()) - before].count("job") == 3)
+        assert call_the_sdk(reports)
+    record = reports.records[0]
+    assert record.job_threads == 3
+    assert "running_max" in record.msg
+    assert "Workers" in record.msg
+    assert "use a thread" not in record.msg
 
 
 async def test_no_actor_is_blamed_for_other_code(reports):
