@@ -35,6 +35,8 @@ from bench.recovery import command as recovery
 from bench.scale import command as scale
 from bench.sharding import command as sharding
 from bench.size import command as size
+from bench.workers import cost as worker_cost
+from bench.workers import faults as worker_faults
 
 # Each module defines `add_arguments(parser)` and `run(arguments) -> exit code`.
 BENCHMARKS = {
@@ -63,6 +65,8 @@ BENCHMARKS = {
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
     "limits": (limits, "limited steps: use of permits, commits, CPU, and speed beside DBOS"),
     "burst": (burst, "a limit under a burst: its rate, its fairness, and CPU per gathered step"),
+    "worker-cost": (worker_cost, "CPU time per call, memory and leaks of worker processes"),
+    "worker-faults": (worker_faults, "acts of worker processes beside a successor, under faults"),
     "growth": (growth, "the cost of routine work with a million passivated entities"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),
