@@ -3,7 +3,8 @@
 import pytest
 from anyio.from_thread import start_blocking_portal
 
-from node import BlockingClient, Settings, embed
+from node import BlockingClient, Settings, Workers, embed
+from node.django import to_thread
 from proj import member
 
 
@@ -13,6 +14,7 @@ def cluster(transactional_db, monkeypatch, tmp_path):
     settings = Settings(
         port=0, found=True, journal="memory:", lease=lease, protection="downing+lease"
     )
+    monkeypatch.setattr(Workers, "run", staticmethod(to_thread))  # to use the test database
     setup = [getattr(member, name) for name in member.__all__]
     with (
         start_blocking_portal() as portal,

@@ -8,7 +8,7 @@ import pytest
 from django.db import transaction
 
 from billing import tasks
-from billing.actors import Billing, Nightly
+from billing.actors import Billing, Forecast, Nightly
 from billing.models import Due, Invoice, Order, Report
 
 
@@ -51,6 +51,13 @@ def test_a_statement_returns_its_result(client, cluster):
     tasks.bill(Order.objects.create(customer=7, cents=500).id)
     assert client.post("/customers/7/statements", follow=True).json() == {"cents": 500}
     assert client.get(f"/customers/7/statements/{uuid.uuid4()}").status_code == 404
+
+
+def test_a_forecast_reads_the_test_database(cluster):
+    Order.objects.create(customer=7, cents=500)
+    forecast = cluster.entities(Forecast)["7"]
+    forecast.begin("year", 7)
+    assert forecast.simulate.result("year") == 6000
 
 
 def test_the_report_adds_up_a_day(cluster):

@@ -17,6 +17,13 @@ from tests.docs.pages import block, blocks, load, markers
 from tests.support.servers.postgresql import Postgresql
 
 PAGE = "docs/django.md"
+FORECAST = """
+from billing.actors import Forecast
+from proj.cluster import client
+
+client.entities(Forecast)["7"].begin("year", 7)
+print("forecast", client.entities(Forecast)["7"].simulate.result("year"))
+"""
 TESTS_OF_THE_CHORD = """
 import time
 
@@ -78,7 +85,7 @@ def test_the_code_is_that_of_the_example():
 @pytest.mark.dev_extra
 def test_the_tests_of_the_example_and_the_chord_pass(site):
     (site.project / "test_chord.py").write_text(block(PAGE, "chord") + TESTS_OF_THE_CHORD)
-    assert "9 passed" in site.run("-m", "pytest", "-p", "no:asyncio", "-p", "no:schemathesis")
+    assert "10 passed" in site.run("-m", "pytest", "-p", "no:asyncio", "-p", "no:schemathesis")
     site.run("manage.py", "makemigrations", "--check")
 
 
@@ -92,6 +99,7 @@ def test_one_command_runs_the_site_and_its_schedule(site):
     order, statement = block(PAGE, "requests").splitlines()
     assert site.wait("the site", lambda: site.curl(order)) == '{"order": 1}'
     site.wait("the invoice", lambda: site.curl(statement) == '{"cents": 500}')
+    assert "forecast 6000" in site.run("manage.py", "shell", "-c", FORECAST)
     has_report = ("manage.py", "shell", "-c", "print(Report.objects.exists())")
     site.wait("a report", lambda: "True" in site.run(*has_report))
     run.signal(signal.SIGTERM)

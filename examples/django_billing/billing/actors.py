@@ -4,9 +4,11 @@ import asyncio
 import logging
 from datetime import date, timedelta
 
+import django
+
 from billing import tasks
 from billing.models import Due
-from node import Entity, Run, Singleton, command, job
+from node import Entity, Run, Singleton, Workers, command, job
 from node.django import to_thread
 
 
@@ -67,3 +69,16 @@ class Nightly(Singleton[None], name="nightly"):
     async def report(self, run: Run, day: date) -> None:
         token = self.context.authority.token
         await run.step("write", to_thread, tasks.write_report, day, token)
+
+
+WORKERS = Workers(2, setup=django.setup, calls_max=100)  # for each member
+
+
+class Forecast(Entity[None], name="forecast"):  # one per customer
+    @command
+    def begin(self, task_id: str, customer: int) -> None:
+        self.simulate.start(task_id, customer)
+
+    @job(timeout_s=60, backoff_s=2, running_max=2)
+    async def simulate(self, run: Run, customer: int) -> int:
+        return await WORKERS.run(tasks.forecast, customer)

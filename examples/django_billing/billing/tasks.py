@@ -1,5 +1,8 @@
 """The work itself: plain Django code, which is safe to run twice."""
 
+import random
+import statistics
+
 from django.db import transaction
 from django.db.models import Sum
 
@@ -23,3 +26,9 @@ def write_report(day, token):
     if not Fence.objects.filter(name="nightly", token__lte=token).update(token=token):
         raise RuntimeError(f"token {token} is stale: a later host has written")
     Report.objects.update_or_create(day=day, defaults={"cents": total(day=day)})
+
+
+def forecast(customer):
+    """Estimate the total of the next twelve orders, which keeps a core busy."""
+    cents = list(Order.objects.filter(customer=customer).values_list("cents", flat=True)) or [0]
+    return statistics.median_low(sum(random.choices(cents, k=12)) for _ in range(100_000))

@@ -5,8 +5,8 @@ import os
 import django
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "proj.settings")
-django.setup()
+django.setup()  # must precede the import of any model
 
-from billing.actors import Billing, Nightly, Relay, Statement  # noqa: E402 - needs django.setup()
+from billing.actors import Billing, Forecast, Nightly, Relay, Statement  # noqa: E402
 
-__all__ = ["Billing", "Nightly", "Relay", "Statement"]  # the members host these
+__all__ = ["Billing", "Forecast", "Nightly", "Relay", "Statement"]  # the members host these
