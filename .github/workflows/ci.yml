@@ -82,8 +82,8 @@ jobs:
           python-version: "3.11"
       - name: Install the servers and programs
         run: >-
-          sudo --set-home env "PATH=$PATH:$CONDA/bin" tests/support/install.sh
+          sudo --set-home env "PATH=$PATH:$CONDA/bin" PYTHON=python3 tests/support/install.sh
           postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini
-          systemd-analyze chromium nginx promtool node openapi-typescript uwsgi
+          systemd-analyze chromium nginx promtool node openapi-typescript uwsgi agents
       - name: Run make test-all
         run: sudo --set-home env "PATH=$PATH:$CONDA/bin" make test-all --keep-going REQUIRE_ALL=1

@@ -19,5 +19,6 @@ authority does not return in time, the guard is *doomed*: the task's next cancel
 gate, and so does the cleanup that follows. A coroutine that outlasts its cleanup time is *closed*.
 
 `methods.py` gates calls from other tasks, and `held_tasks.py` finds tasks in attributes. Whatever
-asyncio does not record, such as who starts a task, comes from `node.interpreter`.
+asyncio does not record, such as who starts a task, comes from `node.interpreter`. `wrappers.py`
+warns if an unknown wrapper of asyncio hides it.
 """

@@ -1,6 +1,7 @@
 """Workers that the gate does not stop, and that ask for authority as a thread would."""
 
 import asyncio
+import functools
 
 from node import Entity, Singleton, command
 from tests.compare import outside
@@ -66,3 +67,50 @@ async def last_write_in_post_stop(client):
     await offsets.close()
     await asyncio.sleep(2)
     return bool(outside.done("broker"))
+
+
+UPLOADS = set()
+
+
+def traced(function):
+    @functools.wraps(function)
+    async def wrapper(*arguments):
+        return await function(*arguments)
+
+    return wrapper
+
+
+@traced
+async def upload(service, actor):
+    await asyncio.sleep(1)
+    await outside.call(service, s=0.1)
+
+
+def in_background(coroutine):
+    task = asyncio.create_task(coroutine)
+    UPLOADS.add(task)
+    task.add_done_callback(UPLOADS.discard)
+
+
+class Camera(Entity[None], name="compare.authority.camera"):
+    @command
+    def close(self) -> None:
+        in_background(upload("archive", self))
+        with self.context.detached():
+            in_background(upload("mirror", self))
+        self.context.passivate()
+
+    @command
+    def read(self) -> None:
+        outside.mark("read")
+
+
+@program(Camera, after="read")
+async def decorated_task_outlives_its_entity(client):
+    """Two tasks of a decorated function receive an entity that is passivated. One is detached."""
+    camera = client.entities(Camera)["1"]
+    await camera.close()
+    await asyncio.sleep(3)
+    await camera.read()
+    await asyncio.sleep(2)
+    return bool(outside.done("mirror"))

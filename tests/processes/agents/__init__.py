@@ -1,0 +1,1 @@
+"""The programs that `test_agents.py` runs under monitoring agents."""
