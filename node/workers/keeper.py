@@ -23,6 +23,7 @@ import time
 from collections.abc import Callable
 
 DEADLINES = struct.Struct("dd")  # when to interrupt, and when to kill
+READ_BYTES = 16 * DEADLINES.size  # large reads of a few bytes would fragment the heap
 SIGNALLED = 128  # as in a shell, the exit code for a worker's signal is this plus its number
 LATE_MAX_S = 0.2  # after the time to kill, until the kernel takes over
 CLOCK_BOOTTIME = 7
@@ -84,7 +85,7 @@ def _keep(worker: int, deadlines: int, set_timer: Callable[[float], None]) -> No
         left_s = min(interrupt_at, kill_at) - now()
         ready = dict(poll.poll(1000 * min(max(0.0, left_s), 3600.0)))
         if deadlines in ready:
-            if not (data := os.read(deadlines, 4096 * DEADLINES.size)):
+            if not (data := os.read(deadlines, READ_BYTES)):
                 return
             interrupt_at, kill_at = DEADLINES.unpack(data[-DEADLINES.size :])
             set_timer(kill_at + min(LATE_MAX_S, (kill_at - interrupt_at) / 2))
@@ -94,7 +95,7 @@ def _keep(worker: int, deadlines: int, set_timer: Callable[[float], None]) -> No
             os.killpg(worker, signal.SIGINT)
             interrupt_at = math.inf
         elif woken in ready:
-            os.read(woken, 4096)
+            os.read(woken, READ_BYTES)
 
 
 def _has_exited(worker: int) -> bool:
