@@ -60,6 +60,52 @@ def test_failure(cluster, caplog):
         time.sleep(0.1)
     assert "audit failed: ValueError" in caplog.text
 """
+TESTS_OF_THE_ADVICE = """
+import threading
+
+import pytest
+
+from billing import tasks
+from node import ActorFailedError, DomainError
+from shortcuts import Statement, start_statement
+
+def result_of(cluster, customer):
+    start_statement(customer, "task")
+    return cluster.entities(Statement)[str(customer)].add_up.result("task")
+
+def test_a_repeated_job_starts_its_task_once(cluster, monkeypatch):
+    runs = []
+
+    def total(order__customer):
+        runs.append(order__customer)
+        if order__customer == 1:
+            with pytest.raises(TypeError, match="needs a key"):
+                cluster.entities(Statement)["2"].begin("task", 2)
+            result_of(cluster, 2)
+            assert runs.count(1) > 1
+        return 0
+
+    monkeypatch.setattr(tasks, "total", total)
+    assert result_of(cluster, 1) == 0
+    assert runs == [1, 2, 1]
+
+def test_a_hung_task_leaves_slots_and_a_domain_error_is_not_retried(cluster, monkeypatch):
+    runs, over = [], threading.Event()
+
+    def total(order__customer):
+        runs.append(order__customer)
+        if order__customer == 1:
+            over.wait(300)
+        raise DomainError("no retry")
+
+    monkeypatch.setattr(tasks, "total", total)
+    with pytest.raises(ActorFailedError, match="TimeoutError"):
+        result_of(cluster, 1)
+    with pytest.raises(DomainError):
+        result_of(cluster, 2)
+    over.set()
+    assert runs == [1, 1, 1, 2]
+"""
 
 
 @pytest.fixture
@@ -74,9 +120,9 @@ def edit(path, old, new):
 
 
 def test_the_code_is_that_of_the_example():
-    *files, chord, sqlalchemy = markers(PAGE, "python")
-    assert (chord, sqlalchemy) == ("chord", "sqlalchemy")
-    for file, code in zip(files, blocks(PAGE, "python"), strict=False):
+    marked = list(zip(markers(PAGE, "python"), blocks(PAGE, "python"), strict=True))
+    assert [name for name, _ in marked if ".py" not in name] == ["helper", "chord", "sqlalchemy"]
+    for file, code in [each for each in marked if ".py" in each[0]]:
         for part in code.split("\n\n" if "settings" in file else "\n\n\n"):
             assert part in (EXAMPLE / file).read_text()
 
@@ -87,6 +133,17 @@ def test_the_tests_of_the_example_and_the_chord_pass(site):
     (site.project / "test_chord.py").write_text(block(PAGE, "chord") + TESTS_OF_THE_CHORD)
     assert "10 passed" in site.run("-m", "pytest", "-p", "no:asyncio", "-p", "no:schemathesis")
     site.run("manage.py", "makemigrations", "--check")
+
+
+@pytest.mark.core
+@pytest.mark.dev_extra
+def test_the_advice_on_keys_slots_and_retries_holds(site):
+    (site.project / "shortcuts.py").write_text(block(PAGE, "helper"))
+    (site.project / "test_advice.py").write_text(TESTS_OF_THE_ADVICE)
+    times = "backoff_s=2, timeout_s=60", "backoff_s=0.1, timeout_s=4"
+    edit(site.project / "billing/actors.py", *times)
+    plugins = "-p", "no:asyncio", "-p", "no:schemathesis"
+    assert "2 passed" in site.run("-m", "pytest", *plugins, "test_advice.py")
 
 
 @pytest.mark.core
@@ -107,6 +164,23 @@ def test_one_command_runs_the_site_and_its_schedule(site):
     site.wait("the site has stopped", lambda: not site.curl(order))
     with pytest.raises(ConnectionRefusedError):
         socket.create_connection(("127.0.0.1", port))
+
+
+@pytest.mark.dev_extra
+def test_a_members_worker_starts_a_task_with_the_variables_of_gunicorn(site):
+    (site.project / "shortcuts.py").write_text(block(PAGE, "helper"))
+    start = "import shortcuts; shortcuts.start_statement(customer, 'next'); return statistics"
+    edit(site.project / "billing/tasks.py", "return statistics", start)
+    site.run("manage.py", "migrate")
+    key = "--cluster-key", "cluster.key"
+    site.run("-m", "node", "keygen", *key)
+    site.run("-m", "node", "keygen", *key, "--client-key", "client.key")
+    port = free_port()
+    site.variables |= {"TENURE_SEEDS": f"127.0.0.1:{port}", "TENURE_CLIENT_KEY": "client.key"}
+    flags = "--store", "sqlite:leases.db", "--journal", "sqlite:journal.db", "--port", port, *key
+    member = site.start("member", "-m", "node", "--app", "proj.member", *flags)
+    site.wait("the member is up", lambda: "member up" in member.log())
+    assert "forecast 0" in site.run("manage.py", "shell", "-c", FORECAST)
 
 
 @pytest.mark.dev_extra

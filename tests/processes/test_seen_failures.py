@@ -80,6 +80,8 @@ class Printing(sentry_sdk.Transport):
     def capture_envelope(self, envelope):
         if event := envelope.get_event():
             print(json.dumps(event))
+        if any(item.type == "log" for item in envelope.items):
+            print("sent as Sentry Logs", file=sys.stderr)
 
 os.environ["SENTRY_DSN"] = "http://key@127.0.0.1:1/1"
 # The automatic integrations import every supported package, so only the embedded member has them.
@@ -171,7 +173,9 @@ def test_embedded_member_reports_disabled_loggers_once(run, before):
 @pytest.mark.dev_extra
 @pytest.mark.parametrize("is_embedded", [core(False), True])
 def test_sentry_gets_one_event_for_each_failed_job(run, is_embedded):
-    source = LOCAL_TRANSPORT + block("docs/observability.md", "sentry") + FAILING_JOBS
+    existing = "init(before_send=lambda event, _: event | {'scrubbed': True}, "
+    recipe = block("docs/observability.md", "sentry").replace("init(", existing)
+    source = LOCAL_TRANSPORT + recipe + FAILING_JOBS
     done = run(source + ("asyncio.run(embedded())" if is_embedded else ""), is_embedded=is_embedded)
     events = [json.loads(line) for line in done.stdout.splitlines()]
     events = [each for each in events if "a job has failed" in each["logentry"]["message"]]
@@ -181,6 +185,8 @@ def test_sentry_gets_one_event_for_each_failed_job(run, is_embedded):
         assert (error["type"], error["value"]) == ("KeyError", "2")
         assert error["stacktrace"]["frames"][-1]["function"].startswith("bill")
         assert event["extra"]["path"].endswith(("/ann", "/bob"))
+        assert event["scrubbed"]
+    assert "Sentry Logs" not in done.stderr
     assert LINGERS not in done.stderr
 
 

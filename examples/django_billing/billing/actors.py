@@ -17,7 +17,7 @@ class Statement(Entity[None], name="statement"):  # one per customer
     def begin(self, task_id: str, customer: int) -> None:
         self.add_up.start(task_id, customer)  # a key that names the job, and its arguments
 
-    @job(attempts=5, backoff_s=2, timeout_s=60, running_max=4)
+    @job(attempts=3, backoff_s=2, timeout_s=60, running_max=8, drain_s=10)
     def add_up(self, run: Run, customer: int) -> int:  # a plain `def` runs in a thread
         return tasks.total(order__customer=customer)
 
