@@ -61,6 +61,7 @@ async def proxied(wrapped, instance, args, kwargs):
 span = trace.get_tracer("test").start_as_current_span
 DECORATORS = {"bare": lambda it: it, "plain": plain, "wrapt": proxied, "span": span("work")}
 if "ddtrace" in sys.modules:
+    assert sys.modules["ddtrace"].tracer.enabled
     span = sys.modules["ddtrace"].tracer.trace
     DECORATORS["ddtrace"] = sys.modules["ddtrace"].tracer.wrap()
 
