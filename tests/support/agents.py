@@ -5,6 +5,9 @@ Mark the test `agents`, and start its servers and clients inside the block too::
     with monitored(tmp_path) as agents:
         output = agents.run("ddtrace", "program.py")
         member = agents.start("opentelemetry", "-m", "node", log="member.log")
+
+The agents' OpenTelemetry shares its namespace package with the newer one of the tests. A module
+that only the newer one has may fail to import, and FastAPI imports one.
 """
 
 from __future__ import annotations
