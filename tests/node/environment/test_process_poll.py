@@ -2,6 +2,7 @@
 
 import asyncio
 import errno
+import io
 import logging
 import os
 import subprocess
@@ -12,10 +13,11 @@ import pytest
 from bench.harness.ports import free_ports, ports_in_a_row
 from bench.harness.processes import clean_environment
 from examples.counter import Add, Counter
+from gossip.membership import NodeId
 from node import ActorSystem
 from node.environment import process_poll
 from node.environment.process_poll import POLL_S, PollingWatch
-from node.environment.real import real_environment
+from node.environment.real import host_facts, real_environment
 from singleton.events import SingletonStateChanged
 from tests.node.environment.test_real import PEER, Ends, child, open_descriptors, state_of, ticks
 from tests.style.sources import ROOT
@@ -49,6 +51,33 @@ async def test_exit_is_reported_once_without_pidfd(no_pidfd, reaped):
         await asyncio.sleep(2 * POLL_S)
     assert ended.count == 1
     assert open_descriptors() == before
+
+
+@pytest.mark.linux("reads /proc")
+async def test_an_emulated_process_announces_its_true_start_and_sees_itself_alive(
+    monkeypatch, tmp_path
+):
+    """QEMU's user emulation answers a process that opens its own `stat` with an invented file."""
+
+    def emulated(real_open):
+        return lambda path, *more, **options: real_open(
+            invented if str(path) in (own, "/proc/self/stat") else path, *more, **options
+        )
+
+    own, invented = f"/proc/{os.getpid()}/stat", tmp_path / "stat"
+    stat = await asyncio.to_thread(subprocess.check_output, ["cat", own])
+    seen_by_peers = int(stat.rpartition(b")")[2].split()[19])
+    invented.write_text(f"{os.getpid()} (python) {'0 ' * 19}{seen_by_peers + 7} 0")
+    monkeypatch.setattr(os, "open", emulated(os.open))
+    monkeypatch.setattr(io, "open", emulated(io.open))
+    assert host_facts().start_ticks == seen_by_peers
+
+    watch, alive, replaced = PollingWatch(asyncio.get_running_loop()), Ends(), Ends()
+    assert watch.watch(PEER, os.getpid(), seen_by_peers, alive)
+    assert watch.watch(NodeId("127.0.0.1", 9, 9), os.getpid(), seen_by_peers - 1, replaced)
+    await replaced.wait()  # The same poll has read both.
+    watch.close()
+    assert alive.count == 0
 
 
 @pytest.mark.linux("reads /proc")
