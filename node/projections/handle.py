@@ -62,8 +62,11 @@ class Projection:
     async def rebuild(self, timeout_s: Delay = 60.0) -> None:
         """Make the projection call its `reset` and read from the start. `caught_up` waits for that.
 
-        Raises `ProjectionError` if the journal no longer has the first events or a store fails,
-        and otherwise as `ActorRef.ask`. The call can be repeated.
+        Rebuilding a table also deletes the rows that refer to it with `ON DELETE CASCADE`.
+
+        Raises `ProjectionError` if the journal no longer has the first events, a foreign key
+        forbids emptying a table or a store fails, and otherwise as `ActorRef.ask`. The call can be
+        repeated.
         """
         if why := await self._ref.ask(Rebuild(), timeout_s):
             raise ProjectionError(f"cannot rebuild projection {self.name!r}: {why}")

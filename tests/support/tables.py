@@ -28,4 +28,4 @@ async def rows(system, query):
 
 async def maps(system):
     states = await rows(system, "SELECT id FROM tenants")
-    return maps_in(states, await rows(system, "SELECT * FROM tenants_map"))
+    return maps_in(states, await rows(system, "SELECT id, key, value FROM tenants_map"))

@@ -1,0 +1,211 @@
+"""What a table's writes and rebuilds do to the application's rows that refer to it."""
+
+import asyncio
+
+import asyncpg
+import pytest
+import pytest_asyncio
+
+from node.management.checklist.report import run_checks, running
+from node.projections import tables
+from node.projections.errors import ProjectionError
+from tests.docs.pages import quoted
+from tests.scenarios.persistence.tenants import Tenant, with_table
+from tests.support.checklist import shows
+from tests.support.tables import maps, member, rows
+from tests.support.waiting import PATIENCE_S, until
+
+pytestmark = [pytest.mark.postgresql, pytest.mark.core]
+NOTES = '"My; notes"'
+CASCADE, DJANGO = "ON DELETE CASCADE", "DEFERRABLE INITIALLY DEFERRED"
+KEY = 'CONSTRAINT noted FOREIGN KEY ("Key", id) REFERENCES tenants_map (key, id)'
+PLACE = "ALTER TABLE tenants_map ADD place text GENERATED ALWAYS AS (value #>> '{}') STORED"
+PARTITIONED = f"PARTITION BY LIST (id); CREATE TABLE part PARTITION OF {NOTES} DEFAULT"
+
+
+def notes(action, more=""):
+    """Return the SQL for a table of the application with one row, which refers to x of a."""
+    return f"""SET ROLE app;
+        CREATE TABLE {NOTES} ("Key" varchar(9), id text, {KEY} {action}) {more};
+        RESET ROLE; INSERT INTO {NOTES} VALUES ('x', 'a');"""
+
+
+async def arrange(system, entity_id, keys):
+    """Number the keys. With more changes than entries, the table writes the whole map."""
+    wanted = {key: str(place) for place, key in enumerate(keys)}
+    code = f"self.invoices.clear(); self.invoices.update({wanted!r})"
+    await system.entities(Tenant)[entity_id].run(code)
+    assert (await maps(system))[entity_id] == {
+        key.replace("\0", "\uffff0"): place for key, place in wanted.items()
+    }
+    assert await rows(system, "SELECT error FROM tenants WHERE error IS NOT NULL") == []
+
+
+async def rebuild(system):
+    await system.cluster.projections.get("table.tenants").rebuild()
+
+
+def warned(caplog):
+    text = quoted("docs/projections.md", "a rebuild deletes or")
+    return [record.constraint for record in caplog.records if record.message == text]
+
+
+@pytest_asyncio.fixture
+async def system(request, monkeypatch):
+    monkeypatch.setattr(tables, "REHEARSED_STATEMENT_MS", int(1000 * PATIENCE_S))
+    async with member(request.getfixturevalue(getattr(request, "param", "url"))) as started:
+        with_table(started)
+        for entity_id in "ab":
+            await arrange(started, entity_id, "xyz")
+        yield started
+
+
+@pytest_asyncio.fixture
+async def application(system, server, schema):
+    connection = await asyncpg.connect(server.url(), server_settings={"search_path": schema})
+    yield connection
+    await connection.close()
+
+
+@pytest.mark.parametrize(
+    ("system", "action", "more"),
+    [
+        pytest.param("url", CASCADE, "", id="cascade"),
+        pytest.param("pooled_url", "ON DELETE SET NULL", "", id="set null, pooled"),
+        pytest.param("url", DJANGO, "", id="deferred"),
+        pytest.param("url", CASCADE, PARTITIONED, id="partitioned"),
+        pytest.param(
+            "url", CASCADE, f"; RESET ROLE; ALTER TABLE {NOTES} OWNER TO CURRENT_USER", id="hidden"
+        ),
+        pytest.param(
+            "url",
+            CASCADE,
+            f"; ALTER TABLE {NOTES} ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
+            id="row security",
+        ),
+        pytest.param(
+            "url",
+            CASCADE,
+            "; ALTER TABLE tenants_map "
+            "ADD parent text GENERATED ALWAYS AS (CASE key WHEN 'x' THEN 'y' END) STORED, "
+            f"ADD FOREIGN KEY (id, parent) REFERENCES tenants_map {CASCADE}",
+            id="through another entry",
+        ),
+    ],
+    indirect=["system"],
+)
+async def test_writing_a_whole_map_keeps_the_rows_that_refer_to_it(system, sql, action, more):
+    sql(notes(action, more))
+    await arrange(system, "a", ["y", "n\0l", "x"])
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
+
+
+@pytest.mark.parametrize("is_key_new", [False, True], ids=["row", "key"])
+async def test_a_write_waits_for_an_uncommitted_reference(system, sql, application, is_key_new):
+    if not is_key_new:
+        sql(f"{notes(CASCADE)} DELETE FROM {NOTES}")
+    pid = application.get_server_pid()
+    blocked = f"SELECT 1 FROM pg_stat_activity WHERE {pid} = ANY (pg_blocking_pids(pid))"
+    async with application.transaction():
+        insert = f"INSERT INTO {NOTES} VALUES ('x', 'a')"
+        await application.execute(notes(CASCADE) if is_key_new else insert)
+        writing = asyncio.create_task(arrange(system, "a", "yx"))
+        await until(lambda: sql(blocked), "the table waits")
+    await writing
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
+
+
+async def test_entries_exchange_unique_values_and_take_their_notes_along_when_they_go(system, sql):
+    sql(f"{notes(CASCADE)} {PLACE}, ADD UNIQUE (id, place)")
+    await arrange(system, "a", "yx")
+    sql("ALTER TABLE tenants_map ALTER place SET NOT NULL")
+    await arrange(system, "b", "yx")  # No row refers to these.
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
+    await arrange(system, "a", "z")
+    assert sql(f"TABLE {NOTES}") == []
+    sql(f"INSERT INTO {NOTES} VALUES ('z', 'a')")
+    await system.entities(Tenant)["a"].run("self.erase()")
+    assert list(await maps(system)) == ["b"]
+    assert sql(f"TABLE {NOTES}") == []
+
+
+@pytest.mark.parametrize(
+    ("action", "more", "left"),
+    [(CASCADE, PARTITIONED, []), ("ON DELETE SET NULL", "", ["|"])],
+    ids=["cascade", "set null"],
+)
+async def test_a_rebuild_cascades_and_both_it_and_the_check_name_the_key(
+    system, schema, sql, caplog, action, more, left
+):
+    async def finding():
+        return (await run_checks(running(system, None)))["journal"]._asdict()
+
+    sql(f"ALTER TABLE tenants_map ADD FOREIGN KEY (id) REFERENCES tenants {CASCADE}")
+    assert (await finding())["status"] == "ok"
+    sql(notes(action, more))
+    assert shows(await finding(), "warning", f"key noted of {schema}.{NOTES} (")
+    await rebuild(system)
+    assert sorted(await maps(system)) == ["a", "b"]
+    assert sql(f"TABLE {NOTES}") == left
+    assert warned(caplog) == [f"noted of {NOTES}"]
+
+
+@pytest.mark.parametrize(
+    ("setup", "name"),
+    [
+        (notes(DJANGO), "noted"),
+        (notes("ON DELETE RESTRICT"), "noted"),
+        (notes("ON DELETE SET NULL, CONSTRAINT owned CHECK (id IS NOT NULL)"), "owned"),
+        (
+            notes(f"{CASCADE}, UNIQUE (id)")
+            + f"CREATE TABLE pins (id text REFERENCES {NOTES} (id)); INSERT INTO pins VALUES ('a')",
+            "pins_id_fkey",
+        ),
+    ],
+    ids=["deferred", "restrict", "set null", "behind a cascade"],
+)
+async def test_a_rebuild_that_would_stop_the_table_is_refused(system, sql, caplog, setup, name):
+    sql(setup)
+    with pytest.raises(ProjectionError, match=name) as refusal:
+        await rebuild(system)
+    assert "DETAIL" not in str(refusal.value)
+    await arrange(system, "b", "zy")
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
+    assert warned(caplog) == []
+
+    sql(f"ALTER TABLE {NOTES} DROP CONSTRAINT noted")
+    await rebuild(system)
+    await maps(system)
+    assert sql(f"ALTER TABLE {NOTES} ADD {KEY}; TABLE {NOTES}") == ["x|a"]
+
+
+async def test_a_rebuild_that_has_to_wait_is_not_refused(system, sql, application, monkeypatch):
+    monkeypatch.setattr(tables, "REHEARSED_STATEMENT_MS", 1000)
+    sql(notes(DJANGO))
+    async with application.transaction():
+        await application.execute(f"DELETE FROM {NOTES}")
+        await rebuild(system)
+    assert sorted(await maps(system)) == ["a", "b"]
+
+
+async def test_a_harmless_rebuild_is_not_refused(new_database, server, schema, caplog):
+    def sql(text):
+        return server.ask(f"\\connect {schema}\nSET ROLE app; SET search_path = {schema};\n{text}")
+
+    async with member(new_database()) as system:
+        with_table(system)
+        await arrange(system, "a", "x")
+        sql(f"""ALTER TABLE tenants_map ADD FOREIGN KEY (id) REFERENCES tenants {DJANGO};
+            CREATE TABLE people (id text REFERENCES tenants); INSERT INTO people VALUES (NULL);
+            CREATE TABLE public.tenants (n int PRIMARY KEY); INSERT INTO public.tenants VALUES (1);
+            CREATE TABLE items (n int REFERENCES public.tenants); INSERT INTO items VALUES (1);
+            {notes(DJANGO)} DELETE FROM {NOTES}""")
+        for damage in (
+            "UPDATE tenants_map SET value = '9'",
+            "DROP TABLE tenants, tenants_map CASCADE",
+        ):
+            sql(damage)
+            await rebuild(system)
+            assert await maps(system) == {"a": {"x": "0"}}
+    assert sql("TABLE items") == ["1"]
+    assert warned(caplog) == []
