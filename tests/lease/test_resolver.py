@@ -24,6 +24,20 @@ def test_error_of_a_lookup_reaches_its_caller():
         run_with_full_executor(look_up("localhost", None, flags=socket.AI_NUMERICHOST))
 
 
+def test_a_lookup_without_a_thread_fails_like_any_other_and_can_be_repeated():
+    async def twice():
+        usual = threading.stack_size(1 << 50)  # No thread can start with such a stack.
+        try:
+            with pytest.raises(socket.gaierror) as raised:
+                await seeds.resolve("localhost")
+        finally:
+            threading.stack_size(usual)
+        assert raised.value.errno == socket.EAI_AGAIN
+        return await seeds.resolve("localhost")
+
+    assert run_with_full_executor(twice())[0] == "127.0.0.1"
+
+
 def test_lookup_that_hangs_cannot_delay_the_exit(monkeypatch):
     monkeypatch.setattr(socket, "getaddrinfo", lambda *_, **__: [threading.current_thread()])
     (thread,) = run_with_full_executor(look_up("localhost", None))
