@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 from collections.abc import Callable
 from typing import ParamSpec, TypeVar
 
@@ -21,9 +22,11 @@ async def to_thread(function: Callable[_P, _T], /, *args: _P.args, **kwargs: _P.
     """
 
     def call() -> _T:
+        pid = os.getpid()
         try:
             return function(*args, **kwargs)
         finally:
-            django_connections.close()
+            if os.getpid() == pid:  # A forked child shares its parent's connections.
+                django_connections.close()
 
     return await asyncio.to_thread(call)

@@ -1,7 +1,10 @@
 """Jobs, steps and handlers that query with Django. No retry hides a failure."""
 
 import gc
+import multiprocessing
 import os
+import sys
+import threading
 
 from node import DomainError, Entity, Run, command, job
 from node.django import to_thread
@@ -14,6 +17,20 @@ def query(fails: bool = False) -> None:
         cursor.execute("SELECT 1")
     if fails:
         raise DomainError("refused after the query")
+
+
+def fork_between_queries() -> None:
+    """Fork a child with its own connection, and then one that inherits this thread's."""
+    child = multiprocessing.get_context("fork").Process(target=query)
+    child.start()
+    child.join()
+    query()
+    if not (pid := os.fork()):
+        # The thread of an executor would wait for further work, and keep the child alive.
+        threading.Timer(0.5, os._exit, [0]).start()
+        sys.exit(0)
+    os.waitpid(pid, 0)
+    query()
 
 
 class Querier(Entity[None], name="django-querier"):
@@ -34,6 +51,15 @@ class Querier(Entity[None], name="django-querier"):
     @job(attempts=1)
     async def stepping(self, run: Run) -> None:
         await run.step("query", to_thread, query)
+
+    @command
+    async def fork(self) -> None:
+        await to_thread(fork_between_queries)
+        self.forking.start("fork")
+
+    @job(attempts=1)
+    def forking(self, run: Run) -> None:
+        fork_between_queries()
 
 
 def setup(system):

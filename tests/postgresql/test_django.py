@@ -69,6 +69,9 @@ def test_no_connection_outlives_its_job_or_step(jobs, pool, database, tmp_path, 
             for number in range(jobs):
                 with pytest.raises(DomainError) if number % 2 else contextlib.nullcontext():
                     querier.blocking.result(str(number))
+            if pool == "no pool":  # A pool's threads do not survive a fork.
+                querier.fork()
+                querier.forking.result("fork")
             kept = ["2" if pool == "pool" else "0"]
             members.wait("closed connections", lambda: database.ask(OPEN) == kept)
             for number in range(10):

@@ -54,6 +54,11 @@ class Slots:
         """Return whether a waiting actor should stay in memory."""
         return actor in self._kept
 
+    @property
+    def has_waiting(self) -> bool:
+        """Whether any job waits for a slot."""
+        return bool(self._waiting)
+
     def release(self, slot: Slot) -> None:
         """Pass a slot on, or withdraw its request."""
         if not slot.is_granted:
@@ -106,6 +111,11 @@ class Slot:
     def is_near(self) -> bool:
         """Whether the slot is granted, or will be so soon that its actor should stay in memory."""
         return self.is_granted or self._slots.keeps(self.actor)
+
+    @property
+    def is_wanted(self) -> bool:
+        """Whether a job waits that could use this slot."""
+        return self._slots.has_waiting
 
     def release(self) -> None:
         """Pass the slot to the next waiting job, or withdraw the request for it."""
