@@ -7,9 +7,9 @@ import faulthandler
 import functools
 import importlib
 import os
+import pickle
 import signal
 import sys
-from collections.abc import Callable
 
 from node import django_connections
 from node.workers.calls import HEADER, reply_to
@@ -70,9 +70,9 @@ def _serve(calls: int) -> None:
             del reply
 
 
-def prepare(setup: Callable[[], object] | None, module: str | None) -> None:
+def prepare(setup: bytes | None, module: str | None) -> None:
     """Do a new worker's slow imports. This is its first call, which no cancellation interrupts."""
     if setup is not None:
-        setup()
+        pickle.loads(setup)()
     if module is not None:
         importlib.import_module(module)

@@ -59,6 +59,14 @@ def stubborn(folder, sessions=(False, True)):
     ctypes.PyDLL(None).sleep(LONG_S)
 
 
+def nested(folder):
+    """Start three generations outside the worker's group."""
+    script = f"( sleep {LONG_S} & echo $!; wait ) & wait"
+    shell = subprocess.Popen(["sh", "-c", script], stdout=subprocess.PIPE, start_new_session=True)
+    announce(folder, shell.pid, int(shell.stdout.readline()))
+    shell.wait()
+
+
 def segfault():
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     ctypes.string_at(0)
@@ -71,6 +79,16 @@ def fail(kind, *args):
 class AwkwardError(Exception):
     def __init__(self, code, text):
         super().__init__(f"{code} {text}")
+        self.code = code
+
+
+class MissingError(Exception):
+    def __init__(self, order):
+        super().__init__(f"order {order} is missing")
+
+
+def fail_with_a_module():
+    raise ValueError(os)
 
 
 def set_up(folder=None):

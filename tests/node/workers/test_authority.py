@@ -18,6 +18,7 @@ from node import (
     command,
     job,
 )
+from node.workers import process
 from tests.node.workers.functions import obedient, stubborn, swallowing, wait_for
 from tests.node.workers.watching import begun, block_until_dead, living
 from tests.support.waiting import block_until, until
@@ -31,6 +32,7 @@ pytestmark = [
 
 WORKERS = Workers(1)
 TASKS = []
+LIVING_AT_START = []
 
 
 class SharedClient:
@@ -42,6 +44,13 @@ class SharedClient:
 
 
 class Mill(Entity[None], name="workers.mill", shard_count=1):
+    def pre_start(self):
+        LIVING_AT_START.append(set(living(map(int, filter(str.isdigit, os.listdir("/proc"))))))
+
+    @command
+    def fail(self) -> None:
+        self.context.create_task(asyncio.sleep("a bug"), supervised=True)
+
     @command
     async def begin(self, how: str, function: str, folder: str) -> None:
         if how in ("step", "timed", "threaded"):
@@ -76,6 +85,7 @@ FUNCTIONS = {each.__name__: each for each in (obedient, stubborn, swallowing, wa
 
 @pytest.fixture
 async def system():
+    LIVING_AT_START.clear()
     async with ActorSystem(port=0, found=True, journal="memory:") as started:
         yield started
     await asyncio.gather(*TASKS, return_exceptions=True)
@@ -119,6 +129,38 @@ async def test_the_kernel_kills_when_the_keeper_is_stopped_too(system, tmp_path)
     for pid in pids:
         os.kill(pid, signal.SIGSTOP)
     block_until_dead(pids)
+
+
+async def test_a_keeper_that_lags_obeys_the_newest_deadlines(system, tmp_path):
+    pids = await begin(system, "own task", stubborn, tmp_path)
+    os.kill(pids[0], signal.SIGSTOP)
+    await end_authority(system, 600)
+    await end_authority(system, 1.0)
+    os.kill(pids[0], signal.SIGCONT)
+    block_until_dead(pids)
+
+
+async def test_a_cancellation_does_not_postpone_the_kill(system, tmp_path, monkeypatch):
+    monkeypatch.setattr(process, "CLEANUP_S", 600.0)
+    pids = await begin(system, "own task", stubborn, tmp_path)
+    await end_authority(system, 1.0)
+    TASKS[-1].cancel()
+    await asyncio.sleep(0.06)
+    block_until_dead(pids)
+
+
+async def test_a_renewal_that_a_pause_delays_saves_no_call(system, tmp_path, monkeypatch):
+    def write_late(pipe, data, write=process._write):
+        block_until((tmp_path / "cleaned").exists)
+        return write(pipe, data)
+
+    system.runtime.gate.grace_s = 5.0
+    await begin(system, "own task", swallowing, tmp_path)
+    await end_authority(system)
+    monkeypatch.setattr(process, "_write", write_late)
+    system.runtime.gate.extend(math.inf)
+    with pytest.raises(AuthorityLostError):
+        await TASKS[-1]
 
 
 async def test_a_short_suspension_kills_nothing(system, tmp_path):
@@ -171,6 +213,15 @@ async def test_a_stop_ends_the_call(system, tmp_path, how):
     pids = await begin(system, how, stubborn, tmp_path)
     await system.leave()
     block_until_dead(pids)
+
+
+@pytest.mark.parametrize("how", ["step", "own task"])
+async def test_a_call_is_dead_before_a_restarted_instance_starts(system, tmp_path, how):
+    _, *pids = await begin(system, how, stubborn, tmp_path)
+    mill = system.entities(Mill)["a"]
+    await mill.fail()
+    await until(lambda: len(LIVING_AT_START) > 1)
+    assert LIVING_AT_START[1].isdisjoint(pids[:2])
 
 
 async def test_a_stop_runs_finally(tmp_path, long_cleanup):

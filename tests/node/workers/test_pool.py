@@ -43,6 +43,18 @@ async def test_an_exception_returns_with_the_workers_traceback():
     assert "raise kind(*args)" in "".join(traceback.format_exception(raised.value))
 
 
+async def test_an_exception_with_its_own_constructor_keeps_its_class_and_text():
+    workers = Workers(1)
+    with pytest.raises(AwkwardError, match=r"^7 seven$") as raised:
+        await workers.run(fail, AwkwardError, 7, "seven")
+    assert raised.value.code == 7
+    with pytest.raises(functions.MissingError, match=r"^order 1 is missing$"):
+        await workers.run(fail, functions.MissingError, 1)
+    with pytest.raises(FileNotFoundError) as raised:
+        await workers.run(open, "/missing")
+    assert raised.value.filename == "/missing"
+
+
 async def test_bad_calls_get_clear_errors_and_keep_their_worker():
     def in_script():
         pass
@@ -59,7 +71,7 @@ async def test_bad_calls_get_clear_errors_and_keep_their_worker():
         ([repr, AwkwardError(7, "seven")], TypeError, "cannot load.*AwkwardError"),
         ([threading.RLock], WorkerError, "cannot pickle the result of RLock"),
         ([AwkwardError, 7, "seven"], WorkerError, "cannot unpickle the result"),
-        ([fail, AwkwardError, 7, "seven"], WorkerError, "AwkwardError: 7 seven"),
+        ([functions.fail_with_a_module], WorkerError, "ValueError: <module"),
         ([sys.exit, 2], WorkerError, "SystemExit: 2"),
         ([fail, asyncio.CancelledError], WorkerError, "CancelledError"),
     ]:
@@ -178,8 +190,9 @@ async def test_a_cancellation_runs_finally(tmp_path, long_cleanup):
     assert await workers.run(abs, -1) == 1
 
 
-async def test_a_cancelled_call_returns_once_its_processes_are_dead(tmp_path):
-    call = asyncio.create_task(Workers(1).run(stubborn, tmp_path))
+@pytest.mark.parametrize("function", [stubborn, functions.nested])
+async def test_a_cancelled_call_returns_once_its_processes_are_dead(tmp_path, function):
+    call = asyncio.create_task(Workers(1).run(function, tmp_path))
     _, *pids = await begun(tmp_path)
     await asyncio.wait_for(cancel(call), 60)
     assert living(pids) == []

@@ -237,7 +237,7 @@ def test_each_row_of_the_table_is_played():
 @pytest.mark.parametrize(("event", "level"), slow_after_first_row(CASES))
 def test_signals_are_those_of_the_manual(event, level):
     """I-1172."""
-    of_authority, of_run = table()[CASES[event, level]]
+    of_authority, of_run, _of_worker = table()[CASES[event, level]]
     settings = LEASE_SETTINGS if level == LEASED else Settings(protection=level)
     with World(seed=1, nodes="a b c", settings=settings) as world:
         trial = Trial(world.until_all_up())
