@@ -1,5 +1,7 @@
 """Continuous archiving and point-in-time recovery of a test server, with the manual's text."""
 
+import re
+
 from tests.docs.pages import block, quoted
 from tests.support.waiting import block_until
 
@@ -27,21 +29,36 @@ class Archive:
     def catch_up(self):
         """Wait for all commits so far. Only the manual's `archive_timeout` ends their WAL file."""
         (name,) = self._server.ask("SELECT pg_walfile_name(pg_current_wal_lsn())")
-        block_until((self._folder / f"wal/{name}.gz").exists, "the WAL is archived")
+        block_until(self.file(name).exists, "the WAL is archived")
+
+    def replace_data(self, to, setting=""):
+        """Follow step 2 of "Restoring", with a stopped server."""
+        (base,) = self._folder.glob("base-*")
+        script = self._shown("recover").replace("\nEND\n", f"\n{setting}\nEND\n")
+        self._server.shell(script, BASE=base, RECOVER_TO=to)
 
     def recover(self, to, setting=""):
         """Follow steps 2 and 3 of "Restoring"."""
         server = self._server
-        (base,) = self._folder.glob("base-*")
         server.crash()
-        script = self._shown("recover").replace("\nEND\n", f"\n{setting}\nEND\n")
-        server.shell(script, BASE=base, RECOVER_TO=to)
+        self.replace_data(to, setting)
         server.start()
         query = quoted(PAGE, "SELECT pg_is_in_recovery")
         block_until(lambda: server.ask(query) == ["f"], "the recovery ends", pause_min_s=0.1)
         server.shell(f"grep '{quoted(PAGE, 'last completed')}' $PGDATA/log")
         server.ask(quoted(PAGE, "ALTER SYSTEM RESET"))
         server.ask(quoted(PAGE, "CHECKPOINT(?=`)"))
+
+    def file(self, name):
+        return self._folder / f"wal/{name}.gz"
+
+    def has_gap(self):
+        """Follow "A gap in the archive", after a recovery that did not reach its target."""
+        log = self._server.shell("cat $PGDATA/log")
+        assert quoted(PAGE, "recovery ended before") in log
+        last = re.findall(quoted(PAGE, "restored log file").replace("NAME", r"(\w{24})"), log)[-1]
+        output = self._server.shell(self._shown("archive-gap"), LAST=last)
+        return output.strip() != quoted(PAGE, "no gap(?=`)")
 
     def _shown(self, marker):
         return block(PAGE, marker).replace("/backup/", f"{self._folder}/")

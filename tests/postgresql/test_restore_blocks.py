@@ -1,5 +1,6 @@
 """The manual's blocks for backups and restores do no harm when they fail or run twice."""
 
+import contextlib
 import gzip
 import os
 import subprocess
@@ -10,9 +11,10 @@ from node.entity_stores.postgresql import SCHEMA as ENTITIES
 from node.journal.conformance import claim, read_all, write
 from tests.docs.pages import block, quoted
 from tests.docs.terminal import attempt
-from tests.postgresql.archive import PAGE
+from tests.postgresql.archive import PAGE, Archive
 from tests.postgresql.requests import acquire
 from tests.support.servers.postgresql import Postgresql, find_programs
+from tests.support.waiting import block_until
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 
@@ -128,6 +130,50 @@ def test_a_restore_that_fails_halfway_leaves_no_schema(follow, psql, tmp_path):
     dump.write_bytes(dump.read_bytes()[:-100])
     assert "end of file" in follow("postgresql-restore")
     assert psql("SELECT to_regnamespace('tenure') IS NULL").strip() == "t"
+
+
+def test_a_foreign_key_points_to_the_replaced_schema_until_it_is_added_again(follow, psql):
+    add = "ALTER TABLE notes ADD CONSTRAINT {} FOREIGN KEY (id) REFERENCES tenure.orders;"
+    psql("CREATE SCHEMA tenure; CREATE TABLE tenure.orders (id text PRIMARY KEY)")
+    psql(f"CREATE TABLE notes (id text); {add.format('renewed')} {add.format('forgotten')}")
+    follow("postgresql-backup")
+    psql(block(PAGE, "postgresql-replace"))
+    assert follow("postgresql-restore") == ""
+    psql(f"ALTER TABLE notes DROP CONSTRAINT renewed; {add.format('renewed')}")
+    psql("INSERT INTO tenure.orders VALUES ('new')")
+    assert '"forgotten"' in psql("INSERT INTO notes VALUES ('new')")
+    psql(quoted(PAGE, "DROP SCHEMA"))
+    assert psql("INSERT INTO notes VALUES ('new')") == ""
+    assert psql("SELECT conname FROM pg_constraint WHERE contype = 'f'").split() == ["renewed"]
+
+
+def test_the_check_tells_a_gap_in_the_archive_from_a_target_after_its_end():
+    def miss_target():
+        archive.replace_data(target)
+        with contextlib.suppress(RuntimeError):  # It may accept reads before it gives up.
+            own.start()
+        block_until(lambda: "postmaster.pid" not in own.shell("ls $PGDATA"), "the server stops")
+
+    with Postgresql() as own:
+        archive, names = Archive(own), []
+        archive.begin()
+        for number in range(3):
+            names += own.ask(f"CREATE TABLE t{number} (); SELECT pg_walfile_name(pg_switch_wal())")
+        block_until(archive.file(names[-1]).exists, "the WAL is archived")
+        (target,) = own.ask("SELECT now() + '1 day'")
+        own.crash()
+
+        lost = archive.file(names[1]).rename(archive.file("elsewhere"))
+        miss_target()
+        assert archive.has_gap()
+        lost.rename(archive.file(names[1]))
+        miss_target()
+        assert not archive.has_gap()
+
+        archive.replace_data("")
+        own.start()
+        block_until(lambda: own.ask("SELECT pg_is_in_recovery()") == ["f"], "the recovery ends")
+        assert own.ask("SELECT count(*) FROM t0, t1, t2") == ["0"]
 
 
 def test_the_audit_finds_differences_that_leave_the_total_right(psql):

@@ -133,12 +133,12 @@ class Postgresql:
         address = ("-h", str(self._socket), "-p", str(self.port))
         return self._run("pg_dump", *address, "-n", schema, "app")
 
-    def shell(self, script: str, **variables: object) -> None:
+    def shell(self, script: str, **variables: object) -> str:
         """Run a script as the server's user, with `PGDATA` and the server's address set."""
         variables |= {"PGDATA": self._data, "PGHOST": self._socket, "PGPORT": self.port}
         variables["PATH"] = f"{self._programs}{os.pathsep}{os.defpath}"
         settings = [f"{name}={value}" for name, value in variables.items()]
-        self._run("/usr/bin/env", *settings, "bash", "-ec", script)
+        return self._run("/usr/bin/env", *settings, "bash", "-ec", script)
 
     def _make_certificate(self, stem: str, name: str) -> None:
         key = self._socket / f"{stem}.key"
