@@ -28,6 +28,12 @@ _CONTAINER = ("setpriv", "--pdeathsig", "KILL", "unshare", "--pid", "--mount-pro
 _OWN_BOOT_ID = ("sh", "-c", 'mount --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"')
 
 
+def container_prefix(hosts: Hosts, number: int, boot_id: Path) -> tuple[str, ...]:
+    """Write a new boot id, and return the command prefix that runs a container on that host."""
+    boot_id.write_text(f"{uuid.uuid4()}\n")
+    return (*hosts.prefix(number), *_CONTAINER, *_OWN_BOOT_ID, str(boot_id))
+
+
 class HostedCluster(ProcessGroup):
     """Members `m0`, `m1` and so on, on the hosts with the given `numbers`."""
 
@@ -52,10 +58,8 @@ class HostedCluster(ProcessGroup):
         """Return the command of each member by its name. `app` is a module with a `setup`."""
         found = {}
         for name, number in self._numbers.items():
-            boot_id = self.directory / f"{name}.boot"
-            boot_id.write_text(f"{uuid.uuid4()}\n")
             found[name] = (
-                *(*self._hosts.prefix(number), *_CONTAINER, *_OWN_BOOT_ID, str(boot_id)),
+                *container_prefix(self._hosts, number, self.directory / f"{name}.boot"),
                 *(sys.executable, "-m", "node", "--app", f"{app}:setup"),
                 *("--cluster-name", self.directory.name, "--name", name),
                 *(("--seed", self.seed) if has_seed else ()),

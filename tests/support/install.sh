@@ -4,7 +4,7 @@
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
 #         pgbouncer, pgpool, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
-#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0,
+#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0, redis-server,
 #         agents (ddtrace and OpenTelemetry, for the interpreter $PYTHON or else that of .venv)
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
@@ -17,7 +17,7 @@ here=$(dirname "$0")
 agents_python=${PYTHON:-$here/../../.venv/bin/python}
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
 known+=' chromium nginx promtool node uwsgi openapi-typescript'
-known+=' kubectl actionlint python3.11.0 pgpool agents'
+known+=' kubectl actionlint python3.11.0 pgpool agents redis-server'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -34,7 +34,7 @@ agents_folder() {
 candidates() {
   case $1 in
     agents) agents_folder ;;
-    etcd | kube-apiserver | helm | docker-compose | promtool | uwsgi | actionlint) command -v "$1" || echo "$programs/$1/bin/$1" ;;
+    etcd | kube-apiserver | helm | docker-compose | promtool | uwsgi | actionlint | redis-server) command -v "$1" || echo "$programs/$1/bin/$1" ;;
     kubectl) echo "$programs/$1/bin/$1" ;; # its version must match the server's
     openapi-typescript) echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
@@ -127,6 +127,7 @@ install() {
     kube-apiserver) from_conda_forge kube-apiserver 'kubernetes-server=1.34' ;;
     kubectl) from_conda_forge kubectl 'kubernetes-client=1.34' ;;
     actionlint) from_conda_forge actionlint actionlint ;;
+    redis-server) from_conda_forge redis-server redis-server ;;
     helm) from_conda_forge helm kubernetes-helm ;;
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;

@@ -1,0 +1,164 @@
+"""`python -m bench failover-peers`: failover beside locks, a leader election and Restate."""
+
+from __future__ import annotations
+
+import argparse
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Mapping, Sequence
+from importlib.util import find_spec
+from pathlib import Path
+
+from bench.failover.contest.lane import CONFINED, IDLE, Plan
+from bench.failover.contest.results import Results, metrics_of
+from bench.failover.contest.roster import CONTESTANTS, FAULTS, PLANTED, faults_of
+from bench.failover.contest.rounds import Outcome, Round
+from bench.harness import environments, flags, programs
+from bench.harness.environments import CACHE, NotAvailableError
+from bench.harness.namespaces import can_make_networks
+from bench.harness.processes import NotSeenError
+from bench.reporting import report
+from bench.reporting.pages import Page
+from bench.reporting.report import Row, Samples
+
+NAME = "failover-peers"
+STAGGER_S = 1.5  # The contestants' first faults lie this far apart, so that restarts seldom meet.
+SIZES: flags.Sizes = {
+    "rounds": (3, 1, "rounds, each with new replicas and stores"),
+    "idle-s": (10.0, 2.0, "seconds over which the idle CPU time is measured"),
+}
+PAGE = Page(
+    f"{NAME}.md",
+    "Failover beside other tools",
+    "[Benchmarks](../../docs/benchmarks.md#failover-beside-other-tools) describes the method.",
+)
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    add = parser.add_argument
+    text = f"any of {', '.join(CONTESTANTS)} (all but {PLANTED}, whose overlap must fail the run)"
+    add("--only", type=flags.names(CONTESTANTS), help=text)
+    add("--faults", type=flags.names(FAULTS), help=f"any of {', '.join(FAULTS)} (all)")
+    add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
+    flags.add_sizes(parser, SIZES)
+    flags.add_outputs(parser, results=True)
+
+
+class Tally:
+    """Collects the outcomes of each contestant's `steps`, and prints each one as progress."""
+
+    def __init__(self, steps: Mapping[str, Sequence[str]], rounds: int) -> None:
+        cells = [(name, step) for name in steps for step in steps[name]]
+        self._metrics = [metric for cell in cells for metric in metrics_of(*cell).values()]
+        self._total = len(cells) * rounds
+        self._done = 0
+        self.samples = Samples()
+        self.samples.expect(*(metric.name for metric in self._metrics), count=rounds)
+
+    def record(self, name: str, step: str, outcome: Outcome) -> None:
+        metrics = metrics_of(name, step)
+        if isinstance(outcome, str):
+            self.samples.fail(outcome, *(metric.name for metric in metrics.values()))
+            text = f"FAILED: {outcome}"
+        else:
+            for key, metric in metrics.items():
+                self.samples.add(metric.name, outcome[key])
+            text = ", ".join(f"{key} {report.shown(outcome[key])}" for key in metrics)
+        self._done += 1
+        print(f"[{self._done}/{self._total}] {name}, {step}: {text}", file=sys.stderr)
+
+    def rows(self) -> list[Row]:
+        return self.samples.rows(self._metrics)
+
+
+def _check_machine(names: Sequence[str], *, draws: bool) -> None:
+    """Raise `NotAvailableError` with the remedy, before any time is spent."""
+    from tests.support.servers.postgresql import find_programs
+
+    if not can_make_networks() or not all(map(shutil.which, ("setpriv", "unshare", "openssl"))):
+        raise NotAvailableError("the emulated hosts need root, iproute2, util-linux and openssl")
+    probe = subprocess.run([*CONFINED, "true"], capture_output=True, text=True, timeout=60)
+    if probe.returncode:
+        raise NotAvailableError(f"root cannot create namespaces here: {probe.stderr.strip()}")
+    servers = sorted({server for name in names for server in CONTESTANTS[name].servers})
+    found = {one: find_programs() if one == "postgresql" else programs.find(one) for one in servers}
+    if missing := " ".join(one for one in servers if not found[one]):
+        remedy = f"run `tests/support/install.sh {missing}`, or select contestants with --only"
+        raise NotAvailableError(f"a server is missing: {remedy}")
+    if draws and find_spec("matplotlib") is None:
+        raise NotAvailableError("the chart needs matplotlib: run `make setup`, or omit --results")
+
+
+def _versions(pythons: Mapping[str, str]) -> dict[str, str]:
+    script = "import sys, importlib.metadata as m; print(m.version(sys.argv[1]), end='')"
+    libraries = {CONTESTANTS[name].library: python for name, python in pythons.items()}
+    return {
+        library: subprocess.check_output([python, "-c", script, library], text=True, timeout=60)
+        for library, python in libraries.items()
+    }
+
+
+def _measure(
+    steps: Mapping[str, list[str]], pythons: Mapping[str, str], rounds: int, idle_s: float
+) -> list[Row]:
+    tally = Tally(steps, rounds)
+    directory = Path(tempfile.mkdtemp(prefix="tenure-"))
+    directory.chmod(0o755)  # PostgreSQL runs below it as another user.
+    print(f"the logs are in {directory}, which stays if the run fails", file=sys.stderr)
+    slowest_first = sorted(steps, key=lambda name: -CONTESTANTS[name].settle_s)
+    for number in range(rounds):
+        print(f"round {number + 1} of {rounds}: starting the contestants", file=sys.stderr)
+        phase = (number + 0.5) / rounds
+        plans = [
+            Plan(name, pythons[name], steps[name], phase, idle_s, place * STAGGER_S)
+            for place, name in enumerate(slowest_first)
+        ]
+        try:
+            with Round(directory, tally.record) as one:
+                one.run(plans)
+        except NotSeenError as error:
+            tally.samples.fail(error)
+    rows = tally.rows()
+    if report.exit_code(rows) == 0:
+        shutil.rmtree(directory)
+    return rows
+
+
+def run(arguments: argparse.Namespace) -> int:
+    names = arguments.only or [name for name in CONTESTANTS if name != PLANTED]
+    steps = {name: [IDLE, *faults_of(name, arguments.faults or FAULTS)] for name in names}
+    if all(own == [IDLE] for own in steps.values()):
+        print("Restate has no separate store to cut off: select another fault", file=sys.stderr)
+        return 2
+    try:
+        _check_machine(names, draws=arguments.results is not None)
+        print("preparing the peers, which are installed on first use", file=sys.stderr)
+        envs = arguments.envs.expanduser().absolute()
+        pythons = {
+            one: str(environments.interpreter_of(CONTESTANTS[one].peer, envs)) for one in names
+        }
+    except NotAvailableError as error:
+        print(error, file=sys.stderr)
+        return 1
+    versions = _versions(pythons)
+    sizes = flags.chosen_sizes(arguments, SIZES)
+    rows = _measure(steps, pythons, **sizes)
+    results = Results(rows)
+    print("\n\n".join(results.tables()))
+    for row in rows:
+        if report.exit_code([row]):
+            print(f"{row.metric}: {row.error or 'two instances acted at once'}", file=sys.stderr)
+    settings = {"steps": steps, "versions": versions, **sizes}
+    if (directory := arguments.results) is not None:
+        directory.mkdir(parents=True, exist_ok=True)
+        report.publish(directory / f"{NAME}.json", NAME, settings, rows)
+        options = flags.spelled(arguments, "only", "faults", *SIZES, "quick", "results")
+        libraries = ", ".join(f"{library} {version}" for library, version in versions.items())
+        PAGE.write(
+            directory, "One scheduler among three replicas", f"python -m bench {NAME}{options}",
+            rows, lead=[f"Libraries: {libraries}.", *results.tables()],
+            plots={f"{NAME}.svg": results.chart()},
+        )  # fmt: skip
+    return report.publish(arguments.json, NAME, settings, rows)

@@ -1,0 +1,45 @@
+"""What the comparison needs from each tool."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from bench.failover.contest import acts
+from bench.harness.environments import Peer
+
+if TYPE_CHECKING:
+    from bench.failover.contest.deployment import Deployment
+
+START_TIMEOUT_S = 180.0
+
+
+class Contestant(ABC):
+    """A tool with its settings. `label` names it in the tables and the chart."""
+
+    peer: Peer
+    library: str  # The results state the version of this distribution.
+    servers: tuple[str, ...] = ()  # These form its store, and are names of `install.sh`.
+    has_calls = False
+    is_supervised = False
+    is_guarded = False  # If set, a late act fails the run.
+    renewal_s = acts.TICK_S
+    settle_s = 1.0  # A fault waits this long after all replicas are ready.
+    handover_s = 0.0  # A failover can go on this long, although a successor already acts.
+
+    def __init__(self, label: str) -> None:
+        self.label = label
+
+    @abstractmethod
+    def start(self, deployment: Deployment) -> None:
+        """Start the store and the replicas."""
+
+    def is_ready(self, deployment: Deployment) -> bool:
+        """Return whether every replica could take over."""
+        files = (acts.ready_file(deployment.directory, name) for name in deployment.addresses)
+        return all(file.exists() for file in files)
+
+    def connect(self, deployment: Deployment) -> Callable[[], int]:
+        """With `has_calls`: start any stored schedule, and return a call that counts up from 1."""
+        raise NotImplementedError

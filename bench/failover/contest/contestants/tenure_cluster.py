@@ -1,0 +1,121 @@
+"""A singleton of tenure, with the settings of the production page and the supervisor."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import http.client
+import secrets
+import subprocess
+from collections.abc import Callable
+
+from bench.failover.config import Config
+from bench.failover.contest import acts
+from bench.failover.contest.contestants.base import START_TIMEOUT_S, Contestant
+from bench.failover.contest.deployment import Deployment
+from bench.harness.environments import Peer
+from node import BlockingClient, Singleton, command
+from node.simulation.failover import SETTLE_PROBES
+
+HTTP_PORT = 8550
+
+
+class Scheduler(Singleton[int], name="scheduler"):
+    """Acts in a task, as the holder of a lock does."""
+
+    def pre_start(self) -> None:
+        self.context.create_task(self._schedule())
+
+    async def _schedule(self) -> None:
+        recorder = acts.Recorder()
+        while True:
+            recorder.act()
+            await asyncio.sleep(acts.TICK_S)
+
+    @command
+    def add(self, amount: int) -> int:
+        self.state += amount
+        return self.state
+
+
+class StoredScheduler(Singleton[int], name="stored-scheduler"):
+    """Acts on a reminder, which is stored work that a stand-in takes over."""
+
+    stand_in = True
+
+    def pre_start(self) -> None:
+        self._recorder = acts.Recorder()
+
+    @command
+    def begin(self) -> None:
+        self.reminders.every("tick", acts.TICK_S, self.tick.message())
+
+    @command(internal=True)
+    def tick(self) -> None:
+        self._recorder.act()
+
+    @command
+    def add(self, amount: int) -> int:
+        self.state += amount
+        return self.state
+
+
+class TenureCluster(Contestant):
+    """Three members on PostgreSQL. Stand-ins allow two instances, so they have no guard."""
+
+    peer = Peer(name="tenure")
+    library = "asyncpg"
+    servers = ("postgresql",)
+    has_calls = True
+    is_supervised = True
+
+    def __init__(self, label: str, preset: str = "lan", *, has_stand_ins: bool = False) -> None:
+        super().__init__(label)
+        settings = Config(values={"preset": preset}).settings()
+        self._preset = preset
+        self._has_stand_ins = has_stand_ins
+        self.is_guarded = not has_stand_ins
+        self.renewal_s = settings.lease_ttl_s / 3
+        self.settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
+        self.handover_s = settings.lease_ttl_s if has_stand_ins else 0.0
+
+    def start(self, deployment: Deployment) -> None:
+        tenure = [deployment.python, "-m", "node"]
+        cluster_key = ["--cluster-key", str(deployment.directory / "cluster.key")]
+        client_key = ["--client-key", str(deployment.directory / "client.key")]
+        for keys in (cluster_key, cluster_key + client_key):
+            subprocess.run([*tenure, "keygen", *keys], check=True, timeout=START_TIMEOUT_S)
+        token_file = deployment.directory / "http.token"
+        token_file.touch(0o600)
+        token_file.write_text(secrets.token_hex(32))
+        url = deployment.start_postgresql()
+        actor = StoredScheduler if self._has_stand_ins else Scheduler
+        flags = [
+            *("--app", f"{__name__}:{actor.__name__}", "--store", f"{url}&schema=tenure"),
+            *("--protection", "downing+lease", "--downing", "witness-majority"),
+            *("--preset", self._preset, "--processes", "1", *cluster_key),
+            *("--port", "25520", "--data-port", "25521", "--http-token-file", str(token_file)),
+        ]
+        for replica, address in deployment.addresses.items():
+            own = ["--host", address, "--http", f"{address}:{HTTP_PORT}"]
+            deployment.deploy(replica, [*tenure, *flags, *own])
+
+    def is_ready(self, deployment: Deployment) -> bool:
+        return all(map(_is_member_ready, deployment.addresses.values()))
+
+    def connect(self, deployment: Deployment) -> Callable[[], int]:
+        key = str(deployment.directory / "client.key")
+        client = BlockingClient(seeds=list(deployment.addresses.values()), client_key=key)
+        deployment.resources.callback(client.close)
+        if self._has_stand_ins:
+            client.singleton(StoredScheduler).begin()
+            return lambda: client.singleton(StoredScheduler).add(1)
+        return lambda: client.singleton(Scheduler).add(1)
+
+
+def _is_member_ready(address: str) -> bool:
+    connection = http.client.HTTPConnection(address, HTTP_PORT, timeout=5.0)
+    with contextlib.closing(connection), contextlib.suppress(OSError, http.client.HTTPException):
+        connection.request("GET", "/health/ready")
+        return connection.getresponse().status == 200
+    return False

@@ -1,0 +1,110 @@
+"""The process that takes one contestant through one round: `python -m MODULE PLAN DIRECTORY`.
+
+It has its own network, process and mount namespaces, so all that it starts ends with it. It appends
+one JSON line to `RESULTS` for each step of its plan, and exits at the first step that fails.
+"""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections.abc import Iterator
+from dataclasses import asdict, dataclass
+from pathlib import Path
+
+from bench.failover.contest import usage
+from bench.failover.contest.caller import Caller
+from bench.failover.contest.contestants.base import START_TIMEOUT_S
+from bench.failover.contest.deployment import CLIENT_HOST, HOST_COUNT, INIT, Deployment
+from bench.failover.contest.roster import CONTESTANTS
+from bench.failover.contest.trial import Trial, settle
+from bench.harness.facts import boottime_s
+from bench.harness.namespaces import Hosts
+
+IDLE = "idle"
+RESULTS, STARTED, GO = "results", "started", "go"  # These are files in a lane's directory.
+CONFINED = (
+    *("setpriv", "--pdeathsig", "KILL"),
+    *("unshare", "--net", "--ipc", "--pid", "--mount-proc", "--kill-child"),
+    # The names of the hosts are private, so that they neither collide nor outlast a killed run.
+    *("sh", "-c", 'mkdir -p /run/netns && mount -t tmpfs hosts /run/netns && exec "$@"', "mount"),
+    *INIT,
+)
+
+
+@dataclass(frozen=True)
+class Plan:
+    """`steps` are faults, optionally after `IDLE`. The first fault waits for `delay_s`."""
+
+    name: str
+    python: str
+    steps: list[str]
+    phase: float
+    idle_s: float
+    delay_s: float
+
+    def command(self, directory: Path) -> list[str]:
+        return [*CONFINED, sys.executable, "-m", __name__, json.dumps(asdict(self)), str(directory)]
+
+
+def _measure_idle(deployment: Deployment, for_s: float) -> dict[str, float]:
+    groups = {
+        "replicas": [pid for replica in deployment.addresses for pid in deployment.pids(replica)],
+        "store": usage.family(deployment.store_pids),
+    }
+    began_s = boottime_s()
+    before = usage.cpu_s(groups["replicas"] + groups["store"])
+    deployment.wait_until(began_s + for_s)
+    figures = {}
+    for group, pids in groups.items():
+        used_s = sum(after_s - before[pid] for pid, after_s in usage.cpu_s(pids).items())
+        figures[f"{group}_cpu"] = 100 * used_s / (boottime_s() - began_s)
+        figures[f"{group}_mb"] = usage.memory_mb(pids)
+    return figures
+
+
+def _measure(plan: Plan, deployment: Deployment) -> Iterator[dict[str, float]]:
+    contestant = CONTESTANTS[plan.name]
+
+    def wait_ready() -> float:
+        deployment.wait("ready replicas", lambda: contestant.is_ready(deployment), START_TIMEOUT_S)
+        return boottime_s()
+
+    contestant.start(deployment)
+    ready_s = wait_ready()
+    (deployment.directory / STARTED).touch()
+    deployment.wait(
+        "the other contestants", (deployment.directory / GO).exists, 3 * START_TIMEOUT_S
+    )
+    if IDLE in plan.steps:
+        deployment.wait_until(boottime_s() + plan.idle_s / 2)  # The work of the start ends first.
+        yield _measure_idle(deployment, plan.idle_s)
+    caller = None
+    if contestant.has_calls:
+        caller = Caller(contestant.connect(deployment))
+        deployment.resources.callback(caller.stop)
+        deployment.wait("the first reply", lambda: caller.has_reply_after(0.0))
+    deployment.wait_until(boottime_s() + plan.delay_s)
+    for number, fault in enumerate(step for step in plan.steps if step != IDLE):
+        settle(contestant, deployment, wait_ready() if number else ready_s, plan.phase)
+        yield Trial(contestant, deployment, caller).run(fault)
+
+
+def main(plan: Plan, directory: Path) -> None:
+    """Write each step's figures as an object, or the reason for its failure as a string."""
+    with (
+        (directory / RESULTS).open("a", buffering=1) as results,
+        Hosts(HOST_COUNT) as hosts,
+        hosts.inside(CLIENT_HOST),
+        Deployment(directory, hosts, plan.python) as deployment,
+    ):
+        try:
+            for figures in _measure(plan, deployment):
+                print(json.dumps(figures), file=results)
+        except Exception as error:
+            print(json.dumps(str(error).partition("\n")[0] or repr(error)), file=results)
+            raise
+
+
+if __name__ == "__main__":
+    main(Plan(**json.loads(sys.argv[1])), Path(sys.argv[2]))

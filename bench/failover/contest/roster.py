@@ -1,0 +1,40 @@
+"""The contestants and the faults, in the order of the tables."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bench.failover.contest.contestants.advisory_lock import AdvisoryLock
+from bench.failover.contest.contestants.base import Contestant
+from bench.failover.contest.contestants.kubernetes_election import KubernetesElection
+from bench.failover.contest.contestants.redis_lock import RedisLock
+from bench.failover.contest.contestants.restate_cluster import RestateCluster
+from bench.failover.contest.contestants.tenure_cluster import TenureCluster
+
+PLANTED = "planted"  # It tests the checker, and runs only on request.
+CONTESTANTS: dict[str, Contestant] = {
+    "tenure": TenureCluster("tenure, TTL 15 s"),
+    "advisory": AdvisoryLock("Advisory lock, 15 s", 15),
+    "redis": RedisLock("Redis lock, 15 s", 15),
+    "election": KubernetesElection("Kubernetes election, 15 s"),
+    "election-checked": KubernetesElection("Election with checks, 15 s", is_checked=True),
+    "tenure-fast": TenureCluster("tenure `fast`, 4 s", "fast"),
+    "advisory-4": AdvisoryLock("Advisory lock, 4 s", 4),
+    "redis-4": RedisLock("Redis lock, 4 s", 4),
+    "tenure-stand-ins": TenureCluster("tenure with stand-ins, 15 s", has_stand_ins=True),
+    "restate": RestateCluster("Restate, three nodes"),
+    PLANTED: AdvisoryLock("Lock with a planted overlap", 4, is_planted=True),
+}
+FAULTS = {
+    "term": "SIGTERM",
+    "process": "Process killed",
+    "container": "Container killed",
+    "lost": "Machine lost",
+    "store": "Store cut off",
+    "pause": "Paused",
+}
+
+
+def faults_of(name: str, chosen: Iterable[str]) -> list[str]:
+    """Return the faults that apply to a contestant. Only a separate store can be cut off."""
+    return [fault for fault in chosen if fault != "store" or CONTESTANTS[name].servers]

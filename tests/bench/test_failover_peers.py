@@ -1,0 +1,112 @@
+"""The failover comparison judges all contestants by their acts, and reports what goes wrong."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+import tempfile
+from pathlib import Path
+
+import pytest
+
+from bench import __main__ as main
+from bench.failover.contest.acts import Act, count_late, gap_s
+from bench.failover.contest.caller import Caller
+from bench.failover.contest.command import Tally
+from bench.failover.contest.lane import Plan
+from bench.failover.contest.results import Results
+from bench.failover.contest.rounds import Round
+from bench.harness.processes import ProcessGroup
+from bench.reporting import report
+from tests.support.waiting import block_until
+
+
+def acts_of(text: str) -> list[Act]:
+    """Each word is one second's act: the instance's letter, and optionally the act's number."""
+    return [
+        Act(at_s, word[0], word[0], number=int(word[1:] or 0))
+        for at_s, word in enumerate(text.split())
+        if word != "-"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("acts", "late"),
+    [
+        ("a a - b b", 0),
+        ("a b a b a", 2),
+        ("a b c b c", 1),
+        ("a1 a2 b2 b3", 0),
+        ("a1 b2 b3 a4", 0),
+        ("a1 b2 b3 a2", 1),
+    ],
+)
+def test_an_act_is_late_once_a_successor_has_reached_it(acts: str, late: int) -> None:
+    assert count_late(acts_of(acts)) == late
+
+
+def test_the_gap_is_the_longest_silence_even_after_the_successors_start() -> None:
+    assert gap_s(acts_of("a - b - - b"), 5) == 3
+    assert gap_s(acts_of("a - b"), 9) == 7
+
+
+def test_a_call_that_counts_twice_is_an_error() -> None:
+    caller = Caller(iter([1, 3]).__next__)
+    with pytest.raises(RuntimeError, match="call 2 returned the count 3"):
+        block_until(lambda: caller.has_reply_after(float("inf")), "the wrong count")
+
+
+def test_the_tables_show_failed_rounds_and_the_worst_overlap() -> None:
+    tally = Tally({"redis": ["idle", "term", "lost"]}, rounds=3)
+    tally.record("redis", "lost", {"gap_s": 14.0, "late_acts": 0})
+    tally.record("redis", "lost", {"gap_s": 16.0, "late_acts": 7})
+    tally.record("redis", "lost", "no successor")
+    gaps, late, _idle = Results(tally.rows()).tables()
+    assert gaps.endswith("| failed | 15 (14–16), 2 of 3 rounds |")
+    assert late.endswith("| failed | **7**, 2 of 3 rounds |")
+    assert report.exit_code(tally.rows()) == 1
+
+
+def test_a_user_without_root_is_told_so(monkeypatch, capsys) -> None:
+    monkeypatch.setattr(os, "geteuid", lambda: 1000)
+    monkeypatch.setattr(sys, "argv", ["bench", "failover-peers"])
+    assert main.main() == 1
+    assert "need root" in capsys.readouterr().err
+
+
+@pytest.fixture
+def folder():
+    """Unlike `tmp_path`, PostgreSQL's user can enter it."""
+    with tempfile.TemporaryDirectory() as name:
+        Path(name).chmod(0o755)
+        yield Path(name)
+
+
+@pytest.mark.core
+@pytest.mark.namespaces
+@pytest.mark.postgresql
+def test_a_short_run_reports_the_planted_overlap_and_no_other(folder: Path) -> None:
+    command = [sys.executable, "-m", "bench", "failover-peers", "--quick", "--faults", "lost"]
+    command += ["--only", "tenure,advisory-4,planted", "--results", str(folder)]
+    with ProcessGroup(folder) as group:
+        run = group.spawn("run", command, TMPDIR=str(folder))
+        assert group.wait_end(run, 500) == 1, run.log()
+    assert "planted_lost_late_acts: two instances acted at once" in run.log()
+    rows = json.loads((folder / "failover-peers.json").read_text())["rows"]
+    assert [row for row in rows if "error" in row] == []
+    zeros = [row["metric"] for row in rows if row["median"] == 0]
+    assert zeros == ["tenure_lost_late_acts", "advisory_4_lost_late_acts"]
+    assert "| Longest call, seconds | Machine lost |" in (folder / "failover-peers.md").read_text()
+    assert (folder / "failover-peers.svg").read_text().count(" late</text>") == 1
+
+
+@pytest.mark.namespaces
+@pytest.mark.postgresql
+def test_the_faults_after_a_failed_one_are_still_measured(folder: Path) -> None:
+    outcomes = {}
+    plan = Plan("advisory", sys.executable, ["unknown", "term"], phase=0.5, idle_s=0, delay_s=0)
+    with Round(folder, lambda _name, step, outcome: outcomes.update({step: outcome})) as one:
+        one.run([plan])
+    assert "unknown" in outcomes["unknown"]
+    assert outcomes["term"]["late_acts"] == 0
