@@ -14,6 +14,7 @@ from node import ActorFailedError, Entity, Run, Singleton, command, job
 METHODS = ("mail", "bill", "ship")
 THREADS = 32
 PER_ORDER = 20
+NEVER_HELD = 40  # The first jobs end, so that jobs which have waited get their threads.
 LIMIT_S = 300
 
 
@@ -35,7 +36,7 @@ def noted(name, pid=None):
 def work(number):
     note("began", number)
     time.sleep(0.1)
-    if file("hold").exists():
+    if number >= NEVER_HELD and file("hold").exists():
         note("held", number)
         until = time.monotonic() + LIMIT_S
         while file("hold").exists() and time.monotonic() < until:

@@ -8,7 +8,7 @@ from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from node import Client
 from tests.compat import backlog_app, release
-from tests.compat.backlog_app import THREADS, failed_among, file, noted, submit
+from tests.compat.backlog_app import NEVER_HELD, THREADS, failed_among, file, noted, submit
 from tests.support.rolling_upgrade import old_source
 from tests.support.waiting import PATIENCE_S, until
 
@@ -46,6 +46,7 @@ async def test_only_the_jobs_that_ran_in_a_crash_fail(
             if number == 0:
                 async with client_of(member) as client:
                     await submit(client, JOBS)
+                    assert not await failed_among(client, NEVER_HELD)
             await until(lambda pid=pid: len(noted("held", pid)) == THREADS, "busy threads")
             member.signal(ENDINGS[ending])
             members.wait_end(member)

@@ -1,0 +1,54 @@
+"""A backlog of blocking jobs on three supervised members, which are killed five times."""
+
+import asyncio
+import os
+import signal
+
+import pytest
+
+from tests.compat import backlog_app
+from tests.compat.backlog_app import THREADS, failed_among, file, noted, submit
+from tests.postgresql.production_site import HOSTS, Site, shell
+from tests.support.waiting import block_until
+
+__all__ = ["shell"]
+
+pytestmark = [pytest.mark.postgresql, pytest.mark.linux("binds a second loopback address")]
+JOBS, KILLS, BETWEEN_KILLS = 2000, 5, 100
+
+
+async def test_no_job_is_lost_or_fails_without_a_thread(shell, url, capsys, tmp_path, monkeypatch):
+    def busy_members():
+        return [pid for pid in site.member_pids() if len(noted("held", pid)) == THREADS]
+
+    def kill_and_work():
+        # While all its threads are held, no job of a member is between its record and its code.
+        block_until(busy_members, "a member without a free thread", pause_min_s=0.1)
+        victim = busy_members()[0]
+        os.kill(victim, signal.SIGKILL)
+        block_until(lambda: not os.path.exists(f"/proc/{victim}"), "the member's end")
+        killed.update(noted("held", victim))
+        began_on_victims.update(noted("began", victim))
+        block_until(lambda: all(map(site.is_ready, HOSTS)), "ready members", pause_min_s=0.1)
+        site.settled_host()
+        wanted = len(noted("began")) + BETWEEN_KILLS
+        file("hold").unlink()
+        block_until(lambda: len(noted("began")) >= wanted, "further jobs")
+        file("held").write_text("")
+        file("hold").touch()
+
+    monkeypatch.setenv("BACKLOG", str(tmp_path))
+    killed, began_on_victims = set(), set()
+    site = Site(shell, url, capsys)
+    site.install(backlog_app)
+    await asyncio.to_thread(site.start)
+    file("hold").touch()
+    async with site.client() as client:
+        await submit(client, JOBS)
+        for _ in range(KILLS):
+            await asyncio.to_thread(kill_and_work)
+        file("hold").unlink()
+        failed = await failed_among(client, JOBS)
+    assert set(noted("began")) == set(range(JOBS))
+    assert failed & killed
+    assert failed <= began_on_victims
