@@ -2,6 +2,8 @@
 
 Each ratio is taken within a round. The rounds of a run share its server and processes, and so agree
 better than separate runs do. A row therefore has one sample per run: the median of its rounds.
+
+The task queues have workloads of their own, in `tasks`, with one round per run.
 """
 
 from __future__ import annotations
@@ -13,13 +15,15 @@ import tempfile
 from collections import defaultdict
 from contextlib import ExitStack
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from bench.harness import flags
 from bench.harness.child import NotMeasuredError
 from bench.harness.databases import open_store
 from bench.harness.environments import CACHE, NotAvailableError
 from bench.persistence.database import sides
+from bench.persistence.database.tasks import comparison as tasks
+from bench.persistence.database.tasks.deployment import QUEUES
 from bench.persistence.database.workloads import FEWER_CALLERS, NARROWED, WORKLOADS
 from bench.persistence.timing import TIMEOUT_S
 from bench.reporting.pages import Page
@@ -115,15 +119,23 @@ COMPARISONS = {  # by the other side
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
+    others = (*COMPARISONS, *QUEUES)
     parser.add_argument(
         "--against",
-        type=flags.names(COMPARISONS, allow_all=True),
+        type=flags.names(others, allow_all=True),
         default=("sql", "sql_cold", "transaction", "messages"),
         metavar="NAME,…",
-        help=f"{', '.join(COMPARISONS)}, or all (sql,sql_cold,transaction,messages)",
+        help=f"{', '.join(others)}, or all (sql,sql_cold,transaction,messages)",
     )
     parser.add_argument(
         "--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})"
+    )
+    parser.add_argument(
+        "--backlogs",
+        type=flags.sizes(1),
+        metavar="N,…",
+        help=f"tasks to drain against {' and '.join(QUEUES)}, which ignore --rounds and --for-s "
+        f"({','.join(map(str, tasks.BACKLOGS))})",
     )
     flags.add_sizes(parser, SIZES)
     flags.add_outputs(parser, results=True)
@@ -131,19 +143,45 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     sizes = flags.chosen_sizes(arguments, SIZES)
-    pairs = [pair for other in arguments.against for pair in _pairs(other)]
-    cases = sorted({each for pair in pairs for case in pair for each in _forms(case)}, key=_order)
-    counted = {COMPARISONS[other].ours for other in arguments.against if COMPARISONS[other].counts}
+    queues = [other for other in arguments.against if other in QUEUES]
+    others = [other for other in arguments.against if other in COMPARISONS]
+    rows: list[Row] = []
     try:
-        runs = [
-            _measure(cases, counted, arguments.envs, sizes["rounds"], sizes["for_s"])
-            for _ in range(sizes["runs"])
-        ]
+        if queues:  # These come first, so that missing root is reported at once.
+            rows += _compare_tasks(queues, arguments, sizes["runs"])
+        if others:
+            rows += _compare_rates(others, arguments, sizes)
     except (NotAvailableError, NotMeasuredError) as error:
         print(f"bench database: {error}", file=sys.stderr)
         return 1
+    return publish(arguments.json, "database", sizes, rows)
+
+
+def _compare_tasks(queues: list[str], arguments: argparse.Namespace, runs: int) -> list[Row]:
+    backlogs = arguments.backlogs or (tasks.QUICK_BACKLOGS if arguments.quick else tasks.BACKLOGS)
+    rows = tasks.measure(queues, arguments.envs, runs, backlogs)
+    draw(tasks.TITLE, rows, with_p95=False)
+    print(tasks.DURABILITY)
+    if arguments.results is not None:
+        words = flags.spelled(arguments, "against", "quick", "runs")
+        command = f"python -m bench database{words} --backlogs {','.join(map(str, backlogs))}"
+        lead = [tasks.METHOD.format(runs=runs), tasks.DURABILITY]
+        tasks.PAGE.write(arguments.results, tasks.TITLE, command, rows, lead=lead)
+    return rows
+
+
+def _compare_rates(
+    others: list[str], arguments: argparse.Namespace, sizes: dict[str, Any]
+) -> list[Row]:
+    pairs = [pair for other in others for pair in _pairs(other)]
+    cases = sorted({each for pair in pairs for case in pair for each in _forms(case)}, key=_order)
+    counted = {COMPARISONS[other].ours for other in others if COMPARISONS[other].counts}
+    runs = [
+        _measure(cases, counted, arguments.envs, sizes["rounds"], sizes["for_s"])
+        for _ in range(sizes["runs"])
+    ]
     all_rows: dict[str, Row] = {}
-    for other in arguments.against:
+    for other in others:
         title, rows = COMPARISONS[other].title, rows_of(other, runs)
         draw(title, rows, with_p95=False)
         if arguments.results is not None:
@@ -151,7 +189,7 @@ def run(arguments: argparse.Namespace) -> int:
             command = f"python -m bench database{words}"
             PAGE.write(arguments.results, title, command, rows, lead=[METHOD.format(**sizes)])
         all_rows |= {row.metric: row for row in rows}
-    return publish(arguments.json, "database", sizes, list(all_rows.values()))
+    return list(all_rows.values())
 
 
 def _pairs(other: str) -> list[tuple[Case, Case]]:
