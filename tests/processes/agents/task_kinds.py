@@ -86,9 +86,22 @@ def spawn(coroutine):
     kept.append(asyncio.create_task(coroutine))
 
 
+def with_self(function):
+    @functools.wraps(function)
+    async def wrapper(self, *values):
+        return await function(*values)
+
+    return wrapper
+
+
 class Client:
+    adopted = with_self(work)
+
     async def run(self, kind):
         await work(kind)
+
+    async def dispatch(self, instance, args, kwargs):
+        await work(*args)
 
     async def refresh(self):
         self.task = asyncio.create_task(work(shared("shielded")))
@@ -112,9 +125,23 @@ class Owner(Singleton[None], name="agents.owner"):
     async def start(self) -> None:
         with span("request"):  # ddtrace wraps coroutines only within a span.
             await Client().refresh()
+            self.context.create_task(work(("never started", "own"))).cancel()
             self.start_plain()
             for name, decorate in DECORATORS.items():
                 self.start_decorated(name, decorate)
+
+    @staticmethod
+    async def of_none(kind):
+        await work(kind)
+
+    @classmethod
+    async def of_class(cls, kind):
+        await work(kind)
+
+    @proxied
+    @classmethod
+    async def of_proxied_class(cls, kind):
+        await work(kind)
 
     def start_plain(self):
         async def closure():
@@ -127,7 +154,10 @@ class Owner(Singleton[None], name="agents.owner"):
         self.context.create_task(work(own("context")))
         self.held = asyncio.create_task(Client().run(own("attribute")))
         spawn(closure())
+        kept.append(asyncio.create_task(self.of_proxied_class(own("proxied class method"))))
         kept.append(asyncio.create_task(Client().run(shared("another object's method"))))
+        kept.append(asyncio.create_task(Client().dispatch(None, [shared("like wrapt")], {})))
+        kept.append(asyncio.create_task(Client().adopted(shared("adopted function"))))
         kept.append([asyncio.create_task(work(own("comprehension"))) for _ in "a"])
         kept.append(asyncio.ensure_future(work(own("ensure_future"))))
         kept.append(asyncio.get_running_loop().create_task(work(own("loop"))))
@@ -146,6 +176,12 @@ class Owner(Singleton[None], name="agents.owner"):
             def start(self):
                 self.task = asyncio.create_task(self.run(shared(f"{name} worker")))
 
+        for kind, function in (
+            (staticmethod, Owner.of_none),
+            (classmethod, Owner.of_class.__func__),
+        ):
+            method = kind(decorate(function)).__get__(self, Owner)
+            kept.append(asyncio.create_task(method(own(f"{name} {kind.__name__}"))))
         poll = decorate(work)
         kept.append(asyncio.create_task(poll(own(f"{name} started by a method"))))
         spawn(poll(own(f"{name} argument"), self))
@@ -197,6 +233,7 @@ async def main(words):
         await system.singleton(Owner).start()
         await until(lambda: expected <= ticks.keys(), "all tasks to start")
         assert not await is_anyio_eager()
+    assert not system.counters()["abandoned coroutines"]
     ticks.clear()
     await until(lambda: ticks[shared("detached")] > 3, "the other tasks' turns")
     mistreated = {kind for kind in expected if (kind in ticks) != (kind[1] == "shared")}

@@ -26,6 +26,7 @@ async def warnings_after(wrap, folder, caplog):
     """Run a protected member, and call `wrap` before each of two commands."""
     settings = Settings(port=0, found=True, protection="downing", journal=f"sqlite:{folder}/j.db")
     async with embed(settings, setup=Mailer) as system:
+        await system.singleton(Mailer).send()
         for _ in range(2):
             wrap()
             await system.singleton(Mailer).send()
