@@ -70,7 +70,7 @@ async def _measure(workers: Workers, calls: int, kills: int) -> list[Row]:
     member = os.getpid()
     with ProcessPoolExecutor(1, get_context("spawn")) as executor:
         in_executor = partial(asyncio.get_running_loop().run_in_executor, executor, os.getpid)
-        in_worker = partial(workers.run, os.getpid)
+        in_worker: Callable[[], Awaitable[int]] = partial(workers.run, os.getpid)
         await _kill(workers, 1)
         theirs = [member, await in_executor()]
         ours = [member, await in_worker(), await workers.run(os.getppid)]
