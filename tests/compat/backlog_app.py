@@ -6,6 +6,7 @@ thread until that is gone. It uses only the API of release 0.10.
 
 import asyncio
 import os
+import threading
 import time
 from pathlib import Path
 
@@ -35,7 +36,7 @@ def noted(name, pid=None):
 
 def work(number):
     note("began", number)
-    time.sleep(0.1)
+    threading.Event().wait(0.1)  # This stands for the job's blocking call.
     if number >= NEVER_HELD and file("hold").exists():
         note("held", number)
         until = time.monotonic() + LIMIT_S

@@ -5,7 +5,6 @@ import contextlib
 import logging
 import random
 import threading
-import time
 
 import pytest
 
@@ -179,7 +178,7 @@ async def test_no_thread_is_lost_or_gained(work, monkeypatch, seed):
 
     def body(_run):
         counts.append(pool.running)
-        time.sleep(0.015 * (len(counts) % 3))
+        threading.Event().wait(0.015 * (len(counts) % 3))  # Some of these jobs time out.
 
     def act():
         desk, key = desks[str(dice.randrange(8))], dice.choice("abc")
