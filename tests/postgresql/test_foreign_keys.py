@@ -91,6 +91,13 @@ async def application(system, server, schema):
             f"ADD FOREIGN KEY (id, parent) REFERENCES tenants_map {CASCADE}",
             id="through another entry",
         ),
+        pytest.param(
+            "url",
+            CASCADE,
+            '; ALTER TABLE tenants_map ALTER key TYPE text COLLATE "C"'
+            f'; ALTER TABLE {NOTES} ALTER "Key" TYPE text COLLATE "POSIX"',
+            id="two collations",
+        ),
     ],
     indirect=["system"],
 )
