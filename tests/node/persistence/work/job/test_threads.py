@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import logging
 import random
+import sqlite3
 import threading
 
 import pytest
@@ -93,6 +94,10 @@ class Desk(Entity[None], name="threads-desk"):
     def retried(self, run: Run, key: str) -> None:
         return Desk.work(run, key)
 
+    @job(attempts=2, backoff_s=0.01)
+    def twice(self, run: Run, key: str) -> None:
+        return Desk.work(run, key)
+
     @on(JobEnded)
     def ended(self, ended: JobEnded) -> None:
         Desk.work.ended[ended.key] = ended.outcome
@@ -108,8 +113,8 @@ def work(monkeypatch):
 
 
 @contextlib.asynccontextmanager
-async def member(**options):
-    settings = Settings(port=0, found=True, journal="memory:", shutdown_timeout_s=3 * PATIENCE_S)
+async def member(journal="memory:", **options):
+    settings = Settings(port=0, found=True, journal=journal, shutdown_timeout_s=3 * PATIENCE_S)
     async with embed(settings, setup=lambda system: system.host(Desk, **options)) as system:
         yield system, system.entities(Desk)
 
@@ -146,6 +151,31 @@ async def test_a_job_that_waits_for_a_thread_keeps_its_entity(work):
         stopped = list(work.stopped)
         work.go.set()
     assert stopped == ["idle"]
+
+
+async def test_a_retry_that_waits_for_a_thread_keeps_its_count_through_a_crash(work, tmp_path):
+    attempts = []
+
+    def body(run):
+        if work.began[-1] == "holds":
+            return work.hold(run)
+        attempts.append(run.attempt)
+        raise OSError
+
+    work.body = body
+    async with member(f"sqlite:{tmp_path}/live.db") as (system, desks):
+        await desks["x"].begin("twice", ["fails", "holds"])
+        places = system._persistence.opened.threads._places
+        await until(lambda: "holds" in work.began and places.waiting)
+        with contextlib.closing(sqlite3.connect(tmp_path / "live.db")) as live:
+            live.execute("VACUUM INTO ?", [f"{tmp_path}/crashed.db"])
+        work.go.set()
+    attempts.clear()
+    work.ended.clear()
+    async with member(f"sqlite:{tmp_path}/crashed.db") as (_, desks):
+        await desks["x"].is_busy()
+        await until(lambda: "fails" in work.ended)
+    assert attempts == [2]
 
 
 async def test_a_job_of_pre_start_gets_a_thread(work):
