@@ -7,15 +7,18 @@ import os
 import sys
 import tempfile
 from pathlib import Path
+from unittest.mock import MagicMock
 
 import pytest
 
 from bench import __main__ as main
+from bench.failover.contest import trial
 from bench.failover.contest.acts import Act, count_late, gap_s
 from bench.failover.contest.caller import Caller
 from bench.failover.contest.command import Tally
 from bench.failover.contest.lane import Plan
 from bench.failover.contest.results import Results
+from bench.failover.contest.roster import CONTESTANTS
 from bench.failover.contest.rounds import Round
 from bench.harness.processes import ProcessGroup
 from bench.reporting import report
@@ -49,6 +52,36 @@ def test_an_act_is_late_once_a_successor_has_reached_it(acts: str, late: int) ->
 def test_the_gap_is_the_longest_silence_even_after_the_successors_start() -> None:
     assert gap_s(acts_of("a - b - - b"), 5) == 3
     assert gap_s(acts_of("a - b"), 9) == 7
+
+
+def figures_of(fault: str, text: str, monkeypatch) -> dict[str, float]:
+    """Run a trial in virtual time. It sees only the acts that it has waited for."""
+    script = acts_of(text)
+    now_s = 0.0
+
+    def wait_until(at_s: float) -> None:
+        nonlocal now_s
+        now_s = max(now_s, at_s)
+
+    def wait(what: str, is_done, _timeout_s: float = 0.0) -> None:
+        while not is_done():
+            assert now_s < script[-1].at_s, what
+            wait_until(now_s + 1)
+
+    deployment = MagicMock(acts=script[:1], wait=wait, wait_until=wait_until, pids=lambda _: [])
+    deployment.acts_since = lambda at_s: [act for act in script if at_s <= act.at_s <= now_s]
+    monkeypatch.setattr(trial, "boottime_s", lambda: now_s)
+    monkeypatch.setattr(trial, "WATCH_S", 2)
+    return trial.Trial(CONTESTANTS["advisory"], deployment, None).run(fault)
+
+
+def test_a_lost_machines_acts_can_be_late_but_shorten_no_gap(monkeypatch) -> None:
+    assert figures_of("lost", "a a a b a b", monkeypatch) == {"gap_s": 3, "late_acts": 1}
+
+
+@pytest.mark.parametrize("fault", ["pause", "store"])
+def test_a_late_act_after_the_end_of_a_fault_is_counted(fault: str, monkeypatch) -> None:
+    assert figures_of(fault, "a - b b b a b", monkeypatch) == {"gap_s": 2, "late_acts": 1}
 
 
 def test_a_call_that_counts_twice_is_an_error() -> None:

@@ -3,7 +3,9 @@
 import os
 import subprocess
 import sys
+from functools import partialmethod
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -50,6 +52,22 @@ def test_a_lost_task_is_reported_even_if_another_ran_twice(tmp_path, monkeypatch
     task.perform(1)
     ledger.wait()
     assert ledger.repeats == 1
+
+
+def test_a_task_that_is_lost_after_the_kill_fails_the_side(tmp_path, monkeypatch):
+    monkeypatch.setattr(Ledger, "wait", partialmethod(Ledger.wait, silence_max_s=0))
+    (tmp_path / task.GATE).touch()
+    deployment = Mock(directory=tmp_path, cpu_s=lambda: 0.0)
+
+    def enqueue(_how, _within_s, *, first, count, pool):
+        lost = deployment.kill_worker.call_count
+        with (tmp_path / task.RUNS).open("a") as runs:
+            runs.writelines(f"{number} 0\n" for number in range(first + lost, first + count))
+        return {"waits_s": [0.0]}
+
+    deployment.producer.ask = enqueue
+    with pytest.raises(NotMeasuredError, match=r"^1 of \d+ tasks are lost"):
+        dict(Workloads(deployment, ["threads"]).run([]))
 
 
 def test_ratios_are_taken_within_a_run_and_for_the_same_kind_of_pool():

@@ -12,7 +12,7 @@ from celery import Celery, signals
 from bench.persistence.database.tasks import producer, task
 
 app = Celery("bench", broker=f"{os.environ[task.STORE]}/0", backend=f"{os.environ[task.STORE]}/1")
-# By default, a task dies with the process that runs it. The other sides keep it.
+# By default, a task dies with the process that runs it.
 app.conf.task_acks_late = True
 app.conf.task_reject_on_worker_lost = True
 # Celery's guide to optimizing advises a large prefetch for short tasks.
