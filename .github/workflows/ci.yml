@@ -22,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [basic, core, processes]
+        part: [lint, basic, core, processes]
     steps:
       - uses: actions/checkout@v5
         with:

@@ -104,7 +104,7 @@ def test_every_invariant_has_a_test_in_ci():
 
 def test_the_workflow_has_each_stage_and_the_oldest_and_newest_python():
     jobs = WORKFLOW["jobs"]
-    assert jobs["ci"]["strategy"]["matrix"]["part"] == list(STAGES)
+    assert jobs["ci"]["strategy"]["matrix"]["part"] == ["lint", *STAGES]
     versions = re.search(r"(?m)^VERSIONS := (.*)", (ROOT / "Makefile").read_text())[1].split()
     assert jobs["python"]["strategy"]["matrix"]["version"] == [f"{versions[0]}.0", versions[-1]]
 
