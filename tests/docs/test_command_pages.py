@@ -59,11 +59,12 @@ def test_the_commands_work_on_the_tutorials_member(tmp_path):
             assert run(block(CLI, "ask")) == "1\n1\n"
             assert "page/home" in run(block(CLI, "status"))
             assert '"home"' in run(block(CLI, "journal"))
-            entities, work, change, state = map(run, blocks("docs/http-api.md", "sh"))
+            entities, work, change, state, formats = map(run, blocks("docs/http-api.md", "sh"))
             assert '"home"' in entities
             assert '"count":0' in work
             assert "page" in change
             assert '"state":1' in state
+            assert '"members"' in formats
             assert run(block("docs/metrics.md", "scrape")) == "tenure_ready 1.0\n"
             metrics = run("curl -fsS 127.0.0.1:8550/metrics")
             assert re.search(r"tenure_\w+\{", blocks("docs/metrics.md", "promql")[0])[0] in metrics

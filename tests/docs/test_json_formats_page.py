@@ -13,7 +13,7 @@ def test_each_key_of_the_cluster_and_its_stores_was_released():
         for route, keys in json.loads(path.read_text()).get("json_keys", {}).items()
         for key in keys
     }
-    table = section("docs/json-formats.md", "The cluster and its stores")
+    table = section("docs/http-api.md", "The cluster and its stores")
     documented, route = set(), ""
     for named, keys in re.findall(r"(?m)^\|(?: `(/\w+)`)? \| (`.+?) \|", table):
         route = named or route

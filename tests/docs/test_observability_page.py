@@ -14,7 +14,7 @@ from tests.docs.pages import page
 from tests.style.sources import ROOT
 
 PAGE = page("docs/metrics.md")
-CONTINUED = {"Counters": "docs/protocol-counters.md"}
+CONTINUED = {"Counters": "Protocol counters"}
 PACKAGES = ("node", "gossip", "downing", "singleton", "sharding", "lease")
 FILES = [path for name in PACKAGES for path in (ROOT / name).rglob("*.py")]
 # `tenure journal copy` counts rows, and does not run in a member.
@@ -22,8 +22,8 @@ SOURCE = "".join(path.read_text() for path in FILES if path.parent.name != "copy
 
 
 def part(heading):
-    """The text of a second-level section, with its subsections and the page that continues it."""
-    rest = page(CONTINUED[heading]) if heading in CONTINUED else ""
+    """The text of a second-level section, with its subsections and the one that continues it."""
+    rest = part(CONTINUED[heading]) if heading in CONTINUED else ""
     return PAGE.split(f"\n## {heading}\n")[1].split("\n## ")[0] + rest
 
 

@@ -6,7 +6,7 @@ from lease.connections.postgresql_dsn import CONNECT_TIMEOUT_S
 from lease.connections.postgresql_parameters import IGNORED, KNOWN, LIBPQ_ONLY
 from tests.docs.pages import section
 
-TABLE = section("docs/postgresql-connections.md", "URL parameters")
+TABLE = section("docs/postgresql.md", "URL parameters")
 NOTES = {
     name: note
     for names, note in re.findall(r"(?m)^\| (`.+?) \| (.+) \|$", TABLE)

@@ -22,9 +22,9 @@ ACTIVE = """
 """
 
 
-def test_other_pages_repeat_the_backup_commands_that_run_against_postgresql():
+def test_other_pages_show_only_backup_commands_that_run_against_postgresql():
     login = block(BACKUPS, "postgresql-login")
-    assert block("docs/production.md", "backup") == login + block(BACKUPS, "postgresql-backup")
+    assert "pg_dump" not in page("docs/production.md")
     assert block("docs/database-copies.md", "postgresql-login") == login
 
 
@@ -153,7 +153,7 @@ def test_a_rename_in_the_handler_loses_no_run_and_adds_none(tmp_path, is_queried
     with World(1, "a") as world:
         world.until_all_up()
         world.run(deploy("old.py", block("docs/state.md", "schedule"))["car"].begin())
-        rentals = deploy("new.py", block("docs/runbook.md", "rename-schedule"))
+        rentals = deploy("new.py", block("docs/schedules.md", "rename-schedule"))
         world.run(rentals["van"].begin())
         if is_queried:
             assert world.run(rentals["car"].active()) == ["fee"]

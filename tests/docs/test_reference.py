@@ -30,7 +30,7 @@ DOCUMENTS = sorted(
 )
 PYTHON_BLOCKS = {
     "README.md": ["actor", "service"],
-    "docs/migrating.md": ["grain"],
+    "docs/comparison.md": ["grain"],
     "docs/getting-started.md": ["app", "client"],
     "docs/observability.md": ["registry", "sentry", "events", "tracing"],
 }
@@ -189,7 +189,7 @@ def test_the_readme_counts_votes_across_a_restart() -> None:
 
 
 def test_the_example_for_other_frameworks_adds_points() -> None:
-    app = load("docs/migrating.md", "grain")
+    app = load("docs/comparison.md", "grain")
     with World(seed=1, nodes="a", setup=app) as world:
         client = world.until_all_up().client("web")
         assert [world.run(app.play(client), node="web") for _ in range(2)] == [3, 6]

@@ -23,9 +23,9 @@ STEPS = ("start", "visit", "grow", "kill", "restart", "stop")
 
 def test_every_command_is_covered() -> None:
     """`test_wheel.py` installs the package, and the tests below run the other blocks, except
-    those that need Docker or systemd (see `tests/deployment/`)."""
+    those that need Docker or systemd (see `tests/deployment/`) or PostgreSQL ("pause")."""
     assert markers(GETTING_STARTED, "sh") == ["install", *STEPS]
-    assert markers(OPERATIONS, "sh") == ["supervisor", "compose", "systemd"]
+    assert markers(OPERATIONS, "sh") == ["pause", "supervisor", "compose", "systemd"]
 
 
 def run_tutorial(directory: Path, steps: tuple[str, ...]) -> dict[str, str]:

@@ -2,7 +2,6 @@
 
 import re
 from dataclasses import dataclass
-from datetime import UTC, datetime
 
 import pytest
 
@@ -16,7 +15,7 @@ PAGE = "docs/state-reference.md"
 
 def test_every_public_member_is_listed():
     actor = section(PAGE, "Reference")
-    timers = section("docs/state.md", "Reminders") + section(PAGE, "Schedules")
+    timers = section("docs/state.md", "Reminders") + section("docs/schedules.md", "Cron schedules")
     for cls, listed in (
         (StoredActor, re.findall(r"`(\w+)(?:\(\))?`", actor)),
         (Reminders, re.findall(r"(?m)(?:^\| `|`self\.reminders\.)(\w+)", timers)),
@@ -30,7 +29,7 @@ def page():
 
 
 def test_every_example_is_covered():
-    expected = "check defaults versions receipts memory output cron monthly exists erase"
+    expected = "check defaults versions receipts memory output exists erase"
     assert markers(PAGE, "python") == expected.split()
 
 
@@ -112,30 +111,6 @@ def test_a_delivery_is_unloaded_once(page):
         for _ in range(2):
             world.run(system.entities(page.Delivery)["7"].unload(5))
         assert world.run(system.entities(page.Stock)["tea"].add(0)) == 5
-
-
-def test_each_day_closes_at_two_in_berlin(page):
-    class Readable(page.Closing):
-        @query
-        def days(self) -> list[datetime]:
-            return self.state
-
-    with World(1, "a", setup=Readable) as world:
-        world.until_all_up().skip(2 * 86_400)
-        days = world.run(world.system().singleton(Readable).days())
-    assert [f"{day:%H:%M%z}" for day in days] == ["02:00+0200"] * 2
-
-
-def test_a_membership_of_the_31st_renews_in_every_month(page, capsys):
-    start = datetime(2027, 1, 31, tzinfo=UTC)
-    with World(1, "a", setup=page.Membership, wall_time=start) as world:
-        membership = world.until_all_up().system().entities(page.Membership)["ann"]
-        world.run(membership.join("Europe/Berlin"))
-        for due in ("2027-02-28T08:59+01:00", "2027-03-31T08:59+02:00"):
-            world.skip(datetime.fromisoformat(due) - world.wall_time)
-            assert capsys.readouterr().out == ""
-            world.skip(120)
-            assert capsys.readouterr().out == f"charging ann/{due[:7]}\n"
 
 
 def test_a_coupon_exists_until_it_is_redeemed_or_withdrawn(page):

@@ -47,7 +47,7 @@ pytestmark = [
 COPIES = "docs/database-copies.md"
 HISTORY = "docs/history.md"
 REQUESTS = "docs/request-log.md"
-RUNBOOK = "docs/runbook.md"
+SCHEDULES = "docs/schedules.md"
 DRILL_HOST = "127.0.0.4"
 NEW_PASSWORD = "an0ther $ecret"
 OFFER_S = PATIENCE_S
@@ -161,8 +161,8 @@ class Year:
         self.check(FIELD, NEW_KEY)
         self.roll()
         self.books.pass_a_night()
-        assert quoted(RUNBOOK, "still runs the schedule") in LOG.read_text()
-        listing, cancel = block(RUNBOOK, "cancel-schedule").splitlines()
+        assert quoted(SCHEDULES, "still runs the schedule") in LOG.read_text()
+        listing, cancel = block(SCHEDULES, "cancel-schedule").splitlines()
         for command in ("tenure work list", listing):
             listed = self.run(command, wallet="year-shop")
             assert sorted(re.findall(r"year-shop/(\w+) .*orphaned", listed)) == SHOPS, listed

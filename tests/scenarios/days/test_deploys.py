@@ -20,7 +20,7 @@ def first_table(page, title):
     return [line.strip("| ").split(" | ") for line in table.splitlines()[2:]]
 
 
-RECIPE = first_table("docs/jobs-reference.md", "Rolling updates")
+RECIPE = first_table("docs/operations.md", "How jobs drain")
 DRAIN_S, SHUTDOWN_TIMEOUT_S, GRACE_PERIOD_S = (int(row[1]) for row in RECIPE)
 PROMISED = first_table("docs/protection-levels.md", "Deploys with shorter steps")
 
