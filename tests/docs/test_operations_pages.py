@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+import inspect
 import re
 import shlex
 from pathlib import Path
 
 import pytest
 
+from node import Settings
 from node.cli.parser import member_parser
-from node.cli.supervisor import UNNAMED_SEEDS
+from node.cli.supervisor import KILL_AFTER_S, UNNAMED_SEEDS
+from node.methods.calls import TIMEOUT_S
+from node.persistence.work.job.runs import job
 from node.settings.loader import load_settings
 from node.settings.model import DEFAULT_PORT
-from tests.docs.pages import block, blocks
+from tests.docs.pages import block, blocks, section
 
 PAGES = ("bootstrap", "operations", "security")
 
@@ -41,3 +45,13 @@ def test_the_settings_file_is_valid(tmp_path: Path, monkeypatch) -> None:
     settings = load_settings({}, {}, str(file), defaults={"port": DEFAULT_PORT})
     assert settings.leases_singletons
     assert settings.journal == settings.lease == settings.store
+
+
+def test_the_times_to_stop_follow_the_defaults_and_their_rules() -> None:
+    rows = re.findall(r"\| (\d+) \| (\d+) \|", section("docs/operations.md", "Allow time to stop"))
+    defaults, larger = ([int(cell) for cell in column] for column in zip(*rows, strict=True))
+    drain_s = inspect.signature(job).parameters["drain_s"].default
+    shutdown_s = Settings().shutdown_timeout_s
+    assert defaults == [drain_s, shutdown_s, shutdown_s + 10, TIMEOUT_S]
+    assert defaults[2] > shutdown_s + KILL_AFTER_S
+    assert larger[1:] == [2 * larger[0] + each for each in defaults[1:]]
