@@ -1,6 +1,5 @@
-"""Guides describe no past release, and the upgrade page has working examples and true versions."""
+"""Guides describe no past release, and the upgrade page has true versions."""
 
-import asyncio
 import re
 
 from lease import membership, sqlite_tables
@@ -10,12 +9,11 @@ from node.discovery import record, state_file
 from node.journal import store
 from node.transport import wire
 from tests.compat.release import COMMITS
-from tests.docs.pages import load, markers, page, section
-from tests.scenarios.persistence.waits.rig import desks
+from tests.docs.pages import markers, page, section
 from tests.style.sources import ROOT
 
 PAGE = "docs/upgrading.md"
-HISTORICAL = ("upgrading.md", "changelog-archive.md", "support.md", "benchmarks.md", "decisions")
+HISTORICAL = ("upgrading.md", "upgrading-from-0.x.md", "support.md", "benchmarks.md", "decisions")
 # The number of a release, unless it is part of an address, a value in code or a quantity.
 NUMBER = "|".join(map(re.escape, COMMITS))
 MENTION = re.compile(
@@ -78,51 +76,5 @@ def test_each_change_is_headed_by_whom_it_affects_with_the_risks_to_data_first()
 
 
 def test_every_example_is_covered():
-    assert markers(PAGE, "python") == ["gather", "pipeline"]
-
-
-def test_no_upload_is_repeated_or_meets_a_closed_client(expect_warning):
-    class Uploader:
-        is_open = True
-
-        async def upload(self, file):
-            calls.append(file)
-            if calls == ["flaky"]:
-                raise ConnectionError("the upload broke")
-            await asyncio.sleep(2)
-            return self.is_open
-
-        def close(self):
-            self.is_open = False
-
-    calls = []
-    expect_warning("the upload broke")
-    upload_all = load(PAGE, "gather").upload_all
-    with desks(lambda _desk, run: upload_all(run, Uploader(), ["flaky", "slow"])) as rig:
-        rig.call(rig.of().begin())
-        assert list(rig.result()) == [True, True]
-    assert calls == ["flaky", "slow", "flaky"]
-
-
-def test_a_failed_producer_leaves_no_partial_result(expect_warning):
-    async def produce(rows):
-        try:
-            rows.put_nowait("a")
-            if failures:
-                raise failures.pop()
-            rows.put_nowait("b")
-        finally:
-            rows.put_nowait("")
-
-    async def consume(rows):
-        copied = ""
-        while row := await rows.get():
-            copied += row
-        return copied
-
-    failures = [ConnectionError("the source broke")]
-    expect_warning("actor failed")
-    copy_rows = load(PAGE, "pipeline").copy_rows
-    with desks(lambda _desk, run: copy_rows(run, produce, consume)) as rig:
-        rig.call(rig.of().begin())
-        assert rig.result() == "ab"
+    assert markers(PAGE, "python") == []
+    assert markers("docs/upgrading-from-0.x.md", "python") == []
