@@ -83,7 +83,7 @@ def test_no_connection_outlives_its_job_or_step(jobs, pool, database, tmp_path, 
 
 @pytest.mark.core
 def test_a_host_that_is_paused_in_a_fenced_write_does_not_block_its_successor(database, tmp_path):
-    (advice,) = {quoted(f"docs/{page}.md", "SET LOCAL idle") for page in ("leases", "leader")}
+    advice = quoted("docs/leases.md", "SET LOCAL idle")
     with Site(tmp_path, **libpq_variables(database)) as site:
         site.run("manage.py", "migrate")
         program = PAUSED_HOST.format(advice.replace("15s", "2s"))
