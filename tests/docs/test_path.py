@@ -63,7 +63,7 @@ def save(monkeypatch):
 
 
 def test_the_readme_and_each_page_lead_along_the_path():
-    required = section("README.md", "Documentation").partition("optional")[0]
+    (required,) = re.findall(r"(?m)^\| Durable state \|.*", section("README.md", "tenure"))
     assert re.findall(r"\]\((.+?)\)", required) == PATH
     assert re.findall(r"(?m)^Next: .*\((.+)\.md\)", "".join(map(page, PATH))) == [*NAMES[1:]]
 
