@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import dataclasses
 import inspect
 import re
 
 import pytest
 
-from node import Ask, Settings, message, on
+from node import Actor, Ask, Settings, Singleton, message, on
 from node.testkit import World
 from tests.docs.pages import load, markers, section
 
@@ -19,13 +20,23 @@ class Next(Ask[int]):
     pass
 
 
+class Plain(Actor):
+    def __init__(self, starts):
+        starts.append(self)
+
+
+class Stateless(Singleton[None], name="singletons-page.stateless"):
+    def __init__(self, starts):
+        starts.append(self)
+
+
 @pytest.fixture(scope="module")
 def page():
     return load(PAGE)
 
 
 def test_every_example_is_covered():
-    assert markers(PAGE, "python") == ["counter", "tally", "leased"]
+    assert markers(PAGE, "python") == ["counter", "leased", "tally"]
 
 
 def test_all_members_reach_the_same_counter(page):
@@ -63,6 +74,34 @@ def test_leased_counter_holds_the_documented_record(page):
         world.run_for(s=1)
         rival = world.system("b").lease("tenure/singleton/invoices")
         assert not world.run(rival.acquire(), node="b")
+
+
+@pytest.mark.parametrize("is_plain", [True, False])
+def test_only_a_plain_actor_fails_over_without_a_shared_journal(is_plain, expect_warning):
+    class SeparateJournals(World):
+        def settings_of(self, where):
+            return dataclasses.replace(super().settings_of(where), journal="memory:")
+
+    def setup(system):
+        if is_plain:
+            system.cluster.singleton.start(type_name="plain", actor=Plain, args=(starts,))
+        else:
+            system.host(Stateless, starts)
+
+    assert "needs a [journal](journal-stores.md) that all members share" in section(PAGE, "Example")
+    expect_warning("unreachable" if is_plain else "the cluster uses the journal")
+    starts = []
+    settings = Settings(
+        protection="downing+lease", downing="witness-majority", lease="sqlite:leases.db"
+    )
+    with SeparateJournals(1, "a b", settings=settings, setup=setup, absent="b") as world:
+        world.run_until(lambda: bool(starts))
+        world.start("b")
+        world.until_all_up().run_for(s=2)
+        assert world.system("b").ready()[0] == is_plain
+        world.crash("a")
+        world.run_for(s=30)
+        assert len(starts) == (2 if is_plain else 1)
 
 
 def test_option_table_lists_the_arguments_of_start():
