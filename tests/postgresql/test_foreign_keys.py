@@ -75,15 +75,6 @@ async def application(system, server, schema):
         pytest.param("url", DJANGO, "", id="deferred"),
         pytest.param("url", CASCADE, PARTITIONED, id="partitioned"),
         pytest.param(
-            "url", CASCADE, f"; RESET ROLE; ALTER TABLE {NOTES} OWNER TO CURRENT_USER", id="hidden"
-        ),
-        pytest.param(
-            "url",
-            CASCADE,
-            f"; ALTER TABLE {NOTES} ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
-            id="row security",
-        ),
-        pytest.param(
             "url",
             CASCADE,
             "; ALTER TABLE tenants_map "
@@ -104,6 +95,29 @@ async def application(system, server, schema):
 async def test_writing_a_whole_map_keeps_the_rows_that_refer_to_it(system, sql, action, more):
     sql(notes(action, more))
     await arrange(system, "a", ["y", "n\0l", "x"])
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
+
+
+@pytest.mark.parametrize(
+    ("hide", "reveal"),
+    [
+        ("OWNER TO CURRENT_USER", f"GRANT SELECT ON {NOTES} TO app"),
+        (
+            "ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
+            f"ALTER TABLE {NOTES} NO FORCE ROW LEVEL SECURITY",
+        ),
+    ],
+    ids=["privilege", "row security"],
+)
+async def test_only_rows_that_the_members_can_read_keep_their_entries(system, sql, hide, reveal):
+    sql(f"{notes(CASCADE)} ALTER TABLE {NOTES} {hide}; {PLACE} NOT NULL, ADD UNIQUE (id, place)")
+    await arrange(system, "b", "yx")  # No row refers to these, so they must be able to exchange.
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
+    await arrange(system, "a", "xy")
+    assert sql(f"TABLE {NOTES}") == []  # The manual lists this among the risks to data.
+    assert (await run_checks(running(system, None)))["journal"].status == "warning"
+    sql(f"{reveal}; INSERT INTO {NOTES} VALUES ('x', 'a')")
+    await arrange(system, "a", "x")
     assert sql(f"TABLE {NOTES}") == ["x|a"]
 
 
