@@ -65,8 +65,8 @@ def libraries_of(extra):
 
 def test_the_sources_of_the_site_need_only_the_extra_docs():
     """CI builds the site with every extra installed, so this hides the other libraries."""
-    absent = {*libraries_of("dev"), *libraries_of("otel")} - {*libraries_of("docs")}
-    absent.remove("anyio")  # FastAPI installs it.
+    absent = {*libraries_of("dev")} - {*libraries_of("docs")}
+    absent -= {"anyio", "opentelemetry-sdk"}  # FastAPI installs modules of these names.
     hidden = [
         module
         for module, libraries in metadata.packages_distributions().items()
