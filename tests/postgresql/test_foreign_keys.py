@@ -9,6 +9,7 @@ import pytest_asyncio
 from node.management.checklist.report import run_checks, running
 from node.projections import tables
 from node.projections.errors import ProjectionError
+from node.projections.foreign_keys import TO_ENTRIES
 from tests.docs.pages import quoted
 from tests.scenarios.persistence.tenants import Tenant, with_table
 from tests.support.checklist import shows
@@ -119,6 +120,18 @@ async def test_only_rows_that_the_members_can_read_keep_their_entries(system, sq
     sql(f"{reveal}; INSERT INTO {NOTES} VALUES ('x', 'a')")
     await arrange(system, "a", "x")
     assert sql(f"TABLE {NOTES}") == ["x|a"]
+
+
+async def test_the_search_for_references_reads_no_rows_of_other_entities(sql, application):
+    """All rows refer to one entry, so the planner expects any scan to find a match at once."""
+    sql(f"""{notes(CASCADE)} INSERT INTO {NOTES} SELECT 'x', 'a' FROM generate_series(1, 5000);
+        CREATE INDEX ON {NOTES} (id, "Key"); ANALYZE {NOTES}""")
+    (key,) = await application.fetch(TO_ENTRIES, "tenants", "tenants_map")
+    search = f"SELECT {key['test']} FROM tenants_map t WHERE id = $1"
+    async with application.transaction():
+        assert [found for (found,) in await application.fetch(search, "b")] == [False] * 3
+        scanned = f"SELECT pg_stat_get_xact_tuples_returned('{NOTES}'::regclass)"
+        assert await application.fetchval(scanned) == 0
 
 
 @pytest.mark.parametrize("is_key_new", [False, True], ids=["row", "key"])
