@@ -4,10 +4,12 @@ import itertools
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 
 from tests.conftest import SERVERS
@@ -82,6 +84,39 @@ def test_the_stages_run_each_test_of_ci_once(tmp_path):
         staged += collect(tmp_path, *shlex.split(recipe(target)[-1].partition("-m pytest")[2]))
     expected = collect(tmp_path, "--postgresql", "--skip-unavailable", "-m", SUITES["ci"])
     assert sorted(staged) == sorted(expected)
+
+
+def run_ci(folder, part, failing=""):
+    """Run .ci/run with stubs, and return its exit code and the first argument of each call."""
+    shutil.copytree(ROOT / ".ci", folder / ".ci")
+    (folder / "tests/support").mkdir(parents=True)
+    record = f'echo "$1" >>calls; test "$1" != "{failing}"'
+    stubs = dict.fromkeys(("git", "openssl", "python3"), "true")  # so that it installs nothing
+    for name, body in (stubs | {"make": record, "tests/support/install.sh": record}).items():
+        (folder / name).write_text(f"#!/bin/sh\n{body}\n")
+        (folder / name).chmod(0o755)
+    environment = {"PATH": f"{folder}:{os.environ['PATH']}"}
+    done = subprocess.run([folder / ".ci/run", *part.split()], env=environment, timeout=60)
+    return done.returncode, sorted((folder / "calls").read_text().split())
+
+
+@pytest.mark.parametrize(
+    ("part", "calls"),
+    [
+        ("", "check docs postgresql test test-core test-core-processes"),
+        ("lint", "check docs"),
+        ("basic", "test"),
+        ("core", "test-core"),
+        ("processes", "postgresql test-core-processes"),
+    ],
+)
+def test_each_part_of_ci_runs_its_commands(tmp_path, part, calls):
+    assert run_ci(tmp_path, part) == (0, sorted(["setup-all", *calls.split()]))
+
+
+@pytest.mark.parametrize("failing", ["check", "docs", "postgresql", *STAGES.values()])
+def test_any_failing_command_fails_ci(tmp_path, failing):
+    assert run_ci(tmp_path, "", failing)[0] == 1
 
 
 def test_every_invariant_has_a_test_in_ci():
