@@ -9,7 +9,6 @@ import pytest_asyncio
 from node.management.checklist.report import run_checks, running
 from node.projections import tables
 from node.projections.errors import ProjectionError
-from node.projections.foreign_keys import TO_ENTRIES
 from tests.docs.pages import quoted
 from tests.scenarios.persistence.tenants import Tenant, with_table
 from tests.support.checklist import shows
@@ -122,16 +121,26 @@ async def test_only_rows_that_the_members_can_read_keep_their_entries(system, sq
     assert sql(f"TABLE {NOTES}") == ["x|a"]
 
 
-async def test_the_search_for_references_reads_no_rows_of_other_entities(sql, application):
-    """All rows refer to one entry, so the planner expects any scan to find a match at once."""
+@pytest.mark.parametrize("is_referred_to", [False, True])
+async def test_the_search_for_references_reads_about_a_row_per_entry(system, sql, is_referred_to):
+    """By the statistics, all rows refer to one entry, and the map of c does not exist."""
     sql(f"""{notes(CASCADE)} INSERT INTO {NOTES} SELECT 'x', 'a' FROM generate_series(1, 5000);
-        CREATE INDEX ON {NOTES} (id, "Key"); ANALYZE {NOTES}""")
-    (key,) = await application.fetch(TO_ENTRIES, "tenants", "tenants_map")
-    search = f"SELECT {key['test']} FROM tenants_map t WHERE id = $1"
-    async with application.transaction():
-        assert [found for (found,) in await application.fetch(search, "b")] == [False] * 3
-        scanned = f"SELECT pg_stat_get_xact_tuples_returned('{NOTES}'::regclass)"
-        assert await application.fetchval(scanned) == 0
+        CREATE INDEX by_entry ON {NOTES} (id, "Key"); ANALYZE {NOTES}, tenants_map""")
+    keys = [str(number) for number in range(40)]
+    await arrange(system, "c", keys)
+    sql(f"""INSERT INTO {NOTES} SELECT key, id FROM tenants_map WHERE id = 'c' AND {is_referred_to};
+        SET ROLE app; CREATE TABLE seen (rows_read bigint, may_scan text);
+        CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+            INSERT INTO seen VALUES (
+                pg_stat_get_xact_tuples_returned('{NOTES}'::regclass)
+                    + pg_stat_get_xact_tuples_returned('by_entry'::regclass),
+                current_setting('enable_seqscan'));
+            RETURN NULL;
+        END $$;
+        CREATE TRIGGER note AFTER INSERT ON tenants_map EXECUTE FUNCTION note()""")
+    await arrange(system, "c", keys[1:])
+    assert int(sql("SELECT max(rows_read) FROM seen")[0]) <= 2 * len(keys)
+    assert sql("SELECT DISTINCT may_scan FROM seen") == ["on"]
 
 
 @pytest.mark.parametrize("is_key_new", [False, True], ids=["row", "key"])
