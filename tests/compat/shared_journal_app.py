@@ -40,6 +40,8 @@ class Paid:
 
 
 class FlaggedError(DomainError, name="shared.flagged"):
+    """Without a docstring, early releases cannot declare this class on Python 3.11.2."""
+
     cents: int
 
 
