@@ -7,12 +7,15 @@ loop of all other greenlets, and Django, for one, would refuse their queries.
 from __future__ import annotations
 
 import importlib
+import os
 import sys
 import threading
 from collections.abc import Callable
 from typing import Any, Protocol
 
 WAIT_MAX_S = 1e9
+
+_hub_ends: dict[ThreadSignal, int] = {}  # the pid of each thread that has a hub, by its end
 
 
 class Signal(Protocol):
@@ -83,10 +86,21 @@ def start_thread(run: Callable[[], None], name: str) -> Callable[[float], None]:
 
 def _run_with_hub(run: Callable[[], None]) -> None:
     hub = sys.modules["gevent"].get_hub()  # this thread's own, on which the patched selector waits
+    ended = ThreadSignal()
+    _hub_ends[ended] = os.getpid()
     try:
         run()
     finally:
         hub.destroy()
+        del _hub_ends[ended]
+        ended.set()
+
+
+def wait_for_hubs(timeout_s: float) -> None:
+    """Let stopped threads destroy their hubs. greenlet crashes if the interpreter ends first."""
+    for ended, pid in _hub_ends.copy().items():
+        if pid == os.getpid():
+            ended.wait(timeout_s)
 
 
 def _is_patched() -> bool:

@@ -205,6 +205,28 @@ def test_a_script_ends_and_its_last_tell_arrives(cluster, seed, tmp_path, name):
     wait_for_total(cluster, 1)
 
 
+SLOW_HUB = """
+from gevent import hub, monkey
+monkey.patch_all()
+def destroy(self, destroy=hub.Hub.destroy):
+    monkey.get_original("time", "sleep")(0.3)
+    destroy(self)
+    print("destroyed")
+hub.Hub.destroy = destroy
+from tests.processes.server_apps import Add, client, counter
+counter.ask(Add(0), 120)
+"""
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("last", ["pass", "client.close()"])
+def test_under_gevent_the_clients_thread_ends_before_the_interpreter(seed, tmp_path, last):
+    """Otherwise greenlet can crash the exiting process."""
+    command = [sys.executable, "-W", "ignore", "-c", SLOW_HUB + last]
+    with running(command, tmp_path, SEED=seed) as (script, log):
+        assert (script.wait(LONG_S), log.read_text()) == (0, "destroyed\n")
+
+
 def test_the_ask_command_reads_utf_8_in_any_locale(seed):
     ascii_locale = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}
 
