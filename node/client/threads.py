@@ -96,11 +96,9 @@ def _run_with_hub(run: Callable[[], None]) -> None:
         ended.set()
 
 
-def wait_for_hubs(timeout_s: float) -> None:
-    """Let stopped threads destroy their hubs. greenlet crashes if the interpreter ends first."""
-    for ended, pid in _hub_ends.copy().items():
-        if pid == os.getpid():
-            ended.wait(timeout_s)
+def hub_ends() -> list[ThreadSignal]:
+    """Return the end of each thread of this process that has a hub of gevent."""
+    return [ended for ended, pid in _hub_ends.copy().items() if pid == os.getpid()]
 
 
 def _is_patched() -> bool:

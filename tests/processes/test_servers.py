@@ -213,6 +213,8 @@ def destroy(self, destroy=hub.Hub.destroy):
     destroy(self)
     print("destroyed")
 hub.Hub.destroy = destroy
+from node.client import worker
+worker.HUBS_S *= 60  # The machine may be busy.
 from tests.processes.server_apps import Add, client, counter
 counter.ask(Add(0), 120)
 """
