@@ -158,6 +158,26 @@ async def test_a_write_waits_for_an_uncommitted_reference(system, sql, applicati
     assert sql(f"TABLE {NOTES}") == ["x|a"]
 
 
+async def test_a_new_map_does_not_wait_for_a_migration_of_the_notes(system, sql, application):
+    sql(notes(DJANGO))
+    async with application.transaction():
+        await application.execute(f"ALTER TABLE {NOTES} ADD words text")
+        await arrange(system, "c", "xy")
+
+
+@pytest.mark.parametrize(("action", "place"), [("", "a0"), ("ON UPDATE CASCADE", "a7")])
+async def test_a_key_to_a_changed_generated_column_keeps_its_row(system, sql, action, place):
+    sql(f"""ALTER TABLE tenants_map
+            ADD place text GENERATED ALWAYS AS (id || (value #>> '{{}}')) STORED UNIQUE;
+        SET ROLE app;
+        CREATE TABLE pins (place text REFERENCES tenants_map (place) {CASCADE} {action});
+        INSERT INTO pins VALUES ('a0')""")
+    await system.entities(Tenant)["a"].run("self.invoices.clear(); self.invoices['x'] = '7'")
+    await maps(system)
+    assert sql("TABLE pins") == [place]
+    assert sql("SELECT id FROM tenants WHERE error IS NOT NULL") == ([] if action else ["a"])
+
+
 async def test_entries_exchange_unique_values_and_take_their_notes_along_when_they_go(system, sql):
     sql(f"{notes(CASCADE)} {PLACE}, ADD UNIQUE (id, place)")
     await arrange(system, "a", "yx")
