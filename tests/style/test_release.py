@@ -65,3 +65,30 @@ def test_a_tag_that_does_not_fit_the_last_commit_builds_nothing(checkout, tag, r
     assert done.returncode == 1
     assert reason in done.stderr
     assert not (checkout / "dist").exists()
+
+
+# This stands in for Python and for each program that the release installs.
+TOOL = """#!/bin/sh
+case "${0##*/} $*" in
+  "$FAILING"*) exit 1 ;;
+  "python -m build"*) mkdir "$4" && touch "$4/tenure.whl" ;;
+  "python -m venv"*)
+    for venv in "$3" "$4"; do
+      mkdir -p "$venv/bin"
+      for name in python pip twine tenure; do cp "$0" "$venv/bin/$name"; done
+    done ;;
+esac
+"""
+
+
+@pytest.mark.parametrize("failing", ["nothing", "twine check", "tenure demo"])
+def test_only_a_build_that_passes_its_checks_reaches_dist(checkout, failing):
+    (checkout / "CHANGELOG.md").write_text("## 1.2.3 (2027-01-01)\n")
+    git(checkout, "commit", "--all", "--message", "Date the release")
+    python = checkout / "python"
+    python.write_text(TOOL)
+    python.chmod(0o755)
+    environment = {"PATH": os.environ["PATH"], "PYTHON": str(python), "FAILING": failing}
+    done = subprocess.run([checkout / ".ci/release", "v1.2.3"], env=environment)
+    assert (done.returncode == 0) == (failing == "nothing")
+    assert (checkout / "dist/tenure.whl").exists() == (failing == "nothing")
