@@ -158,6 +158,17 @@ async def test_a_write_waits_for_an_uncommitted_reference(system, sql, applicati
     assert sql(f"TABLE {NOTES}") == ["x|a"]
 
 
+@pytest.mark.parametrize("is_noted", [False, True], ids=["no note", "on the removed entry"])
+async def test_a_tree_gets_a_new_root_if_no_note_is_at_stake(system, sql, is_noted):
+    """The parent of z is y, and that of y is x, unless y comes first."""
+    sql(f"""{notes(CASCADE)} DELETE FROM {NOTES} WHERE {not is_noted};
+        ALTER TABLE tenants_map ADD parent text GENERATED ALWAYS AS (
+            CASE WHEN value #>> '{{}}' <> '0' THEN translate(key, 'yz', 'xy') END) STORED,
+        ADD FOREIGN KEY (id, parent) REFERENCES tenants_map""")
+    await arrange(system, "a", "yz")
+    assert sql(f"TABLE {NOTES}") == []
+
+
 async def test_a_new_map_does_not_wait_for_a_migration_of_the_notes(system, sql, application):
     sql(notes(DJANGO))
     async with application.transaction():
