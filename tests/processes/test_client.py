@@ -110,12 +110,12 @@ def test_fifty_killed_or_paused_clients_do_not_affect_the_cluster(members):
 
 
 @pytest.mark.parametrize("old_source", ["0.1"], indirect=True)
-def test_a_client_explains_that_release_0_1_does_not_serve_it(members, old_source):  # noqa: F811
+def test_a_client_reports_that_release_0_1_does_not_reply(members, old_source):  # noqa: F811
     with mock.patch.dict(os.environ, release.environment(old_source)):
         old = members.start("old", port=free_ports(1)[0], app=APP)
     members.wait("old is up", old.up_members, LONG_S)
     client = BlockingClient(seeds=[old.address])
-    members.wait("the explanation", lambda: "release 0.1" in client.ready()[1], LONG_S)
+    members.wait("the explanation", lambda: "no reply: it may be" in client.ready()[1], LONG_S)
     members.wait("old ignores the hello", lambda: "no-hello" in old.log(), LONG_S)
     with pytest.raises(node.AskTimeoutError, match="not sent"):
         client.singleton("counter").ask(Where(), 0.1)
