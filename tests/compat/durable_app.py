@@ -11,6 +11,7 @@ import asyncio
 import datetime as dt
 import json
 import sys
+import time
 import uuid
 from dataclasses import dataclass, field
 
@@ -23,6 +24,9 @@ RELAY_IDS = app.ENTITY_IDS[:2]
 SUBJECTS = [*persistent_app.SUBJECTS, *(f"relay/{each}" for each in RELAY_IDS)]
 WORK = ("job", "at", "cron", "outbox")
 ROUND_INTERVAL_S = 0.3
+# A subscription does not open while the mailbox delays its request by 5 s. Callers therefore pause
+# in proportion to a reply's delay, so that many of them build no backlog on a slow machine.
+PAUSE_PER_DELAY, PAUSE_MAX_S = 4, 10.0
 WORK_S = 0.5  # long enough for some jobs and reminders to be pending in each hand-over
 
 
@@ -120,13 +124,15 @@ async def start_until(drain, subject, ref):
             for _ in range(app.ASKS_MAX):
                 if drain.is_set():
                     return
+                asked_at = time.monotonic()
                 reply = await ref.ask(Start(uuid.uuid4().hex), timeout_s=app.ASK_TIMEOUT_S)
+                pause_s = min(PAUSE_PER_DELAY * (time.monotonic() - asked_at), PAUSE_MAX_S)
                 for expected in range(last + 1, reply + 1):
                     item = await asyncio.wait_for(anext(numbers), app.ASK_TIMEOUT_S)
                     assert item == (expected, expected), item
                 last = reply
                 app.log("relayed", subject=subject, number=reply)
-                await asyncio.sleep(ROUND_INTERVAL_S)
+                await asyncio.sleep(max(ROUND_INTERVAL_S, pause_s))
     except Exception as error:  # noqa: BLE001 - the test reports it
         app.log("failed", subject=subject, error=repr(error))
 
