@@ -39,7 +39,7 @@ APPLICATIONS = {
     "0.9": methods_app,
 }
 REFUSED = [version for version in APPLICATIONS if version not in skew.ADMITTED_RELEASES]
-ADVICE = "go through 0.8 and then 0.9 and then 0.10 on all members"
+ADVICE = "go through 0.8 and then 0.9 and then 0.10 and then 0.11 on all members"
 
 
 def start_pair(members, old_source, is_joiner_old):
