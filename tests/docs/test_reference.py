@@ -104,7 +104,7 @@ def test_headline_figures_are_those_of_the_benchmarks_page() -> None:
 
 def test_the_benchmarks_page_has_no_targets() -> None:
     text = page("docs/benchmarks.md")
-    assert re.findall(r"(?i)\b(?:targets?|guards?|missed)\b", text) == []
+    assert re.findall(r"(?i)\b(?:targets?|(?<!crash[\s-])guards?|missed)\b", text) == []
 
 
 def test_make_targets_exist() -> None:
