@@ -32,7 +32,7 @@ EXPORTS = {
         "DurableMap", "Entity", "MapEntries", "PersistentEntity", "PersistentSingleton", "Proxies",
         "Singleton", "command", "query", "ref_of",
         "JobCancelledError", "JobNotFoundError", "MapChange", "OverloadedError", "current_key",
-        "fail_fast", "Limit",
+        "fail_fast", "Limit", "WorkerError", "Workers",
     ),
     "node.testkit": (
         "CheckFailedError", "LivelockError", "Probe", "SimNode", "Stage", "StepLog", "Subject",

@@ -31,6 +31,11 @@ def resolve(dotted):
     return getattr(importlib.import_module(module), name)
 
 
+def class_path(cls):
+    """What a journal stores to find a class again."""
+    return f"{cls.__module__}:{cls.__qualname__}"
+
+
 def describe(value):
     """The parts of a class, function or constant on which a caller can depend."""
     if inspect.isclass(value):

@@ -19,6 +19,7 @@ COMMITS = {
     "0.8": "5c1b2ddd7d773a12c3ea9866e92b1bbe0bde5ef8",
     "0.9": "84fcfa96262f6d4de1b50a4d1ef95def59a49740",
     "0.10": "bd9ae72a32ab5db0d4d8e0f788b618d5447b0fb9",
+    "0.11": "733841db390083c8f2f8cd615fd4df7a231cfa71",
 }
 *_, LATEST = COMMITS
 PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")

@@ -37,6 +37,7 @@ APPLICATIONS = {
     "0.7": methods_app,
     "0.8": methods_app,
     "0.9": methods_app,
+    "0.10": methods_app,
 }
 REFUSED = [version for version in APPLICATIONS if version not in skew.ADMITTED_RELEASES]
 ADVICE = "go through 0.8 and then 0.9 and then 0.10 and then 0.11 on all members"

@@ -51,7 +51,7 @@ async def test_only_the_jobs_that_ran_in_a_crash_fail(
             member.signal(ENDINGS[ending])
             members.wait_end(member)
             running[ending] += noted("held", pid)
-            assert ("abandons a job" in member.log()) == ((version, ending) == ("new", "stopped"))
+            assert ("abandons a job" in member.log()) == (ending == "stopped")
         file("hold").unlink()
         async with client_of(start(last)) as client:
             assert await failed_among(client, JOBS) == set(running["killed"])

@@ -1,0 +1,54 @@
+"""A public class or exception stays in the module in which its release defined it.
+
+Journals store that path for a step's exception, and for a result without an annotation. Reading
+imports nothing, so an import that is left in the old place does not help: unless that module is
+loaded, an exception comes back as its base class, and a result parks its job. The previous release
+does not know the new path either. Only the records from 0.11 on have the paths.
+"""
+
+from __future__ import annotations
+
+import ast
+import functools
+import inspect
+import json
+import sys
+
+import pytest
+
+from tests.api import observed, surface
+from tests.api.promised import RECORDS
+
+pytestmark = pytest.mark.core
+
+REMEDY = "journals store these paths: define each class in its old module, under its old name"
+
+
+@pytest.fixture(scope="module", params=list(RECORDS)[10:])
+def released(request):
+    """Pairs of a class and the path that it had in a release."""
+    reachable = observed.reachable_classes()
+    paths = json.loads(RECORDS[request.param].read_text())["class_paths"]
+    assert paths["node.WorkerError"] == "node.workers.errors:WorkerError"
+    return [(reachable.get(name) or surface.resolve(name), path) for name, path in paths.items()]
+
+
+@functools.cache
+def classes_defined_in(module):
+    tree = ast.parse(inspect.getsource(sys.modules[module]))
+    return {each.name for each in tree.body if isinstance(each, ast.ClassDef)}
+
+
+def test_each_class_keeps_its_module_and_name(released):
+    moved = {path: now for cls, path in released if (now := surface.class_path(cls)) != path}
+    assert moved == {}, REMEDY
+
+
+def test_no_class_only_claims_its_module(released):
+    """Setting `__module__` keeps the stored path, but does not load the module that it names."""
+    assert [
+        path
+        for cls, path in released
+        if cls.__module__ not in sys.modules
+        or cls.__qualname__ not in classes_defined_in(cls.__module__)
+    ] == [], REMEDY
