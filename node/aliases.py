@@ -25,7 +25,7 @@ MOVED = {
     "cluster": "cluster.api singletons.api singletons.host singletons.declaration",
     "codec": "remote.codec serialization.payloads",
     "core": "control.core",
-    "crash_guard": "leases.crash_guard",
+    "crash_guard": "crash_guard.releases crash_guard.pipe",
     "daemon": "control.driver",
     "dial_faults": "transport.dial_faults",
     "driving": "actors.driving",
@@ -38,6 +38,7 @@ MOVED = {
     "key_book": "transport.key_book",
     "keys": "transport.keys",
     "leases": "leases.registry",
+    "leases.crash_guard": "crash_guard.releases crash_guard.pipe",  # the manual has named it
     "log_limiter": "actors.log_limiter",
     "mailbox": "actors.mailbox",
     "management": "management.server management.routes management.messages management.auth",

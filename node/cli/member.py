@@ -166,7 +166,7 @@ async def _start(
 
     report = None
     if guard_fd is not None:
-        from node.leases.crash_guard import Report
+        from node.crash_guard.pipe import Report
 
         report = Report(guard_fd)
     application = None

@@ -1,4 +1,4 @@
-"""Turn a member's command line into its settings, for running it and for `tenure check`."""
+"""Turn a member's command line into its settings, to run, check or guard it."""
 
 from __future__ import annotations
 
@@ -12,15 +12,22 @@ from node.settings.model import DEFAULT_PORT, Settings, setting_types
 
 def member_settings(parsed: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
     """`parsed` comes from `member_parser`. Raises `SettingsError`."""
-    flags = {name: getattr(parsed, name) for name in setting_types()}
-    defaults: dict[str, object] = {"port": DEFAULT_PORT}
     if parsed.processes is None:
-        return load_settings(flags, environ, parsed.config, defaults=defaults)
+        return _load(parsed, environ)
     from node.cli.supervisor import UNNAMED_SEEDS, check_processes
 
-    defaults["seeds"] = UNNAMED_SEEDS
-    settings = load_settings(flags, environ, parsed.config, defaults=defaults)
+    settings = _load(parsed, environ, seeds=UNNAMED_SEEDS)
     if settings.discovery == "lease" and settings.seeds == UNNAMED_SEEDS:
         settings = replace(settings, seeds=())  # the members need no default seeds
     check_processes(parsed.processes, settings)
     return settings
+
+
+def guard_settings(parsed: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
+    """Like `member_settings`, but a sidecar joins no cluster, and so needs no seeds."""
+    return _load(parsed, environ, seeds=("127.0.0.1:1",))
+
+
+def _load(parsed: argparse.Namespace, environ: Mapping[str, str], **defaults: object) -> Settings:
+    flags = {name: getattr(parsed, name) for name in setting_types()}
+    return load_settings(flags, environ, parsed.config, defaults={"port": DEFAULT_PORT, **defaults})

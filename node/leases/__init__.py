@@ -1,7 +1,7 @@
-"""A member's use of leases: registry, downing arbiter and crash guard.
+"""A member's use of leases: the registry and the downing arbiter.
 
 Start at `registry.py`. The lease of another process is released only at its request
-(`relayed_release.py`), or once it has certainly exited (`crash_guard.py`).
+(`relayed_release.py`), or once it has certainly exited (`node.crash_guard`).
 """
 
 from node.aliases import old_names

@@ -153,7 +153,8 @@ class Routes:
 
     def _cluster(self, request: Request) -> Answer:
         refusal = refused_login(self._system.runtime.loop)
-        return json_answer({**self._system.cluster.state(), "refused_login": refusal})
+        own = {"refused_login": refusal, "crash_guard": self._system._crash_guard()}
+        return json_answer({**self._system.cluster.state(), **own})
 
     def _singletons(self, request: Request) -> Answer:
         return json_answer(self._system.cluster.singletons_state())

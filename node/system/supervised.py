@@ -1,15 +1,18 @@
-"""Keep a member's supervisor informed, so that it can act once the process has exited."""
+"""Keep a member's supervisor or guard file up to date, so that a guard can act after its exit."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import TYPE_CHECKING
 
 from gossip.evidence import SUPERVISED
 from gossip.membership import MembershipView
 from node.control.core import LabelChanged
-from node.control.exit_report import SHUTDOWN_LINE, ExitReport, exit_report
-from node.system.actor_system import ActorSystem
+from node.crash_guard.exit_report import SHUTDOWN_LINE, ExitReport, exit_report
 from node.system.shutdown import ShutdownPostponed, ShutdownStarted
+
+if TYPE_CHECKING:
+    from node.system.actor_system import ActorSystem
 
 
 def inform_supervisor(system: ActorSystem, write: Callable[[bytes], bool]) -> None:

@@ -31,7 +31,8 @@ _ALWAYS_LISTED = (*CHECKS_OF_0_4, "connections", "privileges", READINESS, APPLIC
 # These two have a row only once the application was imported, or tried on its journal.
 DECLARATIONS = "declarations"
 ROLLBACK = "rollback"
-CHECKS = (*_ALWAYS_LISTED, DECLARATIONS, ROLLBACK)
+CRASH_GUARD = "crash-guard"  # it has a row only with its setting
+CHECKS = (*_ALWAYS_LISTED, CRASH_GUARD, DECLARATIONS, ROLLBACK)
 IGNORED = Finding("skipped", "ignored on request")
 NEEDS_MEMBER = Finding("skipped", "pass --http to check a running member")
 NEEDS_CODE = Finding("skipped", "run it without --http, with the --app that you will deploy")
@@ -50,6 +51,8 @@ async def run_checks(
         "members": rules.check_members(deployment),
         "grace-period": rules.check_grace_period(deployment),
     }
+    if (directory := deployment.settings.crash_guard_dir) is not None:
+        found[CRASH_GUARD] = rules.check_crash_guard(deployment, directory)
 
     async def run(checks: Mapping[str, Callable[[Deployment], Awaitable[Finding]]]) -> None:
         for name, check in checks.items():
@@ -114,6 +117,7 @@ def running(system: ActorSystem, grace_period_s: float | None) -> Deployment:
     view = system.cluster.view
     members = view.members if view else ()
     journal, reporter = system.journal_state(), system.reporter
+    guard = system._crash_guard()
     return Deployment(
         system.settings,
         "" if spans_hosts(members) else "no member is on another host now",
@@ -124,4 +128,5 @@ def running(system: ActorSystem, grace_period_s: float | None) -> Deployment:
         unreachable=frozenset(view.unreachable if view else ()),
         journal_problem=journal["problem"] if journal else "",
         lease_store_problem=reporter.sources.lease_store_problem() if reporter else "",
+        crash_guard_problem=guard["problem"] if guard else "",
     )

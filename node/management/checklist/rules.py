@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Awaitable, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Literal, NamedTuple
 
 from downing.strategies import LeaseMajority, warnings
 from gossip.membership import Member, NodeId
 from lease.connections.redaction import redact_text
 from node.cluster.hosts import host_of
+from node.crash_guard import proof
 from node.errors import SettingsError
 from node.settings.model import LEASED_LEVEL, RECOMMENDED_STRATEGY, Settings
 from node.transport.cluster_key import ClusterKey
@@ -44,6 +47,7 @@ class Deployment:
     unreachable: frozenset[NodeId] = frozenset()
     journal_problem: str = ""
     lease_store_problem: str = ""
+    crash_guard_problem: str = ""
 
     @property
     def lacks_lease_store(self) -> bool:
@@ -108,6 +112,23 @@ def check_key(deployment: Deployment) -> Finding:
     if settings.insecure:
         return Finding("failed", f"--insecure is set, so {consequence} instead")
     return deployment.across_hosts("no key", consequence)
+
+
+def check_crash_guard(deployment: Deployment, directory: str) -> Finding:
+    """Try the guard directory, as a running member has done. A fault costs only time."""
+    problem = deployment.crash_guard_problem
+    fact = f"this member's file is in place in {directory}"
+    if not deployment.is_running:
+        fact = f"{directory} can hold a member's file, on this machine and for this user"
+        path = Path(directory).absolute()
+        try:
+            # A directory that this user created could be closed to the member's.
+            proof.check_directory(next(filter(os.path.exists, (path, *path.parents))))
+        except OSError as error:
+            problem = f"{error}: {proof.REMEDY}"
+    if problem:
+        return Finding("warning", f"a killed member's leases must expire: {directory}: {problem}")
+    return Finding("ok", fact)
 
 
 def check_grace_period(deployment: Deployment) -> Finding:

@@ -601,7 +601,8 @@ def test_help_starts_with_the_commands_on_one_screen(capsys: pytest.CaptureFixtu
     lines = text.splitlines()
     assert len(lines) <= 24
     assert max(map(len, lines)) < 80
-    assert sorted(line.split()[0] for line in lines[1:]) == sorted(COMMAND_NAMES)
+    named = [name for line in lines[1:] for name in line[:14].replace(",", " ").split()]
+    assert sorted(named) == sorted(COMMAND_NAMES)
     assert help_of(capsys, "--help").startswith(text)
     assert help_of(capsys, "help", "help") == help_of(capsys, "help", "--help") == text
 

@@ -1,18 +1,25 @@
-"""The supervisor's side of an exit report: it goes to the peers or, without any, to the store."""
+"""A guard's side of an exit report: it goes to the peers or, without any, to the store."""
 
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import logging
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from typing import TYPE_CHECKING
 
 from gossip.membership import NodeId
 from lease.connections.redaction import redact_text
-from node.control.exit_report import ExitReport
+from node.crash_guard.exit_report import ExitReport
 from node.errors import SettingsError
 from node.settings.model import Settings
 from node.transport.cluster_key import ClusterKey
 from node.transport.keys import KeyDirectory
 from node.transport.zeromq.exit_notice import Curve, send_as
+
+if TYPE_CHECKING:
+    from lease import LeaseStore
 
 logger = logging.getLogger(__name__)
 
@@ -29,18 +36,23 @@ async def send_exit_report(report: ExitReport, settings: Settings) -> None:
         logger.warning(text, extra={**fields, "error": str(error)})
         return
     logger.info("reporting the exit of a member", extra=fields)
-    await asyncio.to_thread(send_as, report.member, report.data_port, report.frame(), routes)
+    # A silent peer blocks the thread, and the default executor belongs to the application.
+    executor = ThreadPoolExecutor(1, "tenure-exit-report")
+    sending = executor.submit(send_as, report.member, report.data_port, report.frame(), routes)
+    executor.shutdown(wait=False)
+    await asyncio.wrap_future(sending)
 
 
-async def record_sole_exit(report: ExitReport, settings: Settings) -> None:
+async def record_sole_exit(
+    report: ExitReport, settings: Settings, open_store: Callable[[str], LeaseStore]
+) -> None:
     """Let the next process bootstrap at once if the crashed one was its cluster's only member."""
     if report.peers or settings.discovery != "lease" or settings.lease is None:
         return
-    from lease import from_url  # lazy: most members have no store
-    from node.discovery.sole_member import record_crash
+    from node.discovery.sole_member import record_crash  # lazy: most members have no store
 
-    store = from_url(settings.lease)
     try:
+        store = open_store(settings.lease)
         async with asyncio.timeout(settings.lease_ttl_s):
             await record_crash(store, settings.cluster_name, report.cluster_id, report.member)
     except Exception as error:  # noqa: BLE001 - any store error; the record will expire
@@ -48,8 +60,16 @@ async def record_sole_exit(report: ExitReport, settings: Settings) -> None:
             "cannot record that the cluster has stopped; its next start has to wait",
             extra={"error": redact_text(f"{type(error).__name__}: {error}")},
         )
-    finally:
-        await store.close()
+
+
+def reporting_key(settings: Settings) -> str:
+    """Name the key with which these settings report: a peer accepts only the member's own."""
+    if settings.cluster_key is not None:
+        return "the cluster key"
+    if settings.keys is not None:
+        with contextlib.suppress(SettingsError):
+            return KeyDirectory(settings.keys).pair.public.hex()
+    return ""
 
 
 def _routes(report: ExitReport, settings: Settings) -> list[tuple[NodeId, Curve | None]]:

@@ -1,9 +1,9 @@
-"""The report with which a supervisor tells other machines that a member's process has exited.
+"""The report with which a guard tells other machines that a member's process has exited.
 
-A member keeps its supervisor supplied with an `ExitReport`. Once the process is reaped, the
-supervisor connects to the listed peers under the member's id and key, and sends `Exited`. The id
-includes the uid, which is new at every start, so a report that is late, repeated or delivered to
-another process cannot concern a member that is running.
+A member keeps its guard supplied with an `ExitReport`. Once the exit is proven, the guard connects
+to the listed peers under the member's id and key, and sends `Exited`. The id includes the uid,
+which is new at every start, so a report that is late, repeated or delivered to another process
+cannot concern a member that is running.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ SHUTDOWN_LINE = b'{"shutdown": true}\n'
 
 @frozen
 class ExitReport:
-    """What a supervisor needs to speak for `member`. `peers` pairs ids with public keys."""
+    """What a guard needs to speak for `member`. `peers` pairs ids with public keys."""
 
     member: NodeId
     data_port: int
@@ -35,7 +35,7 @@ class ExitReport:
         return wire.encode_head(Head(self.cluster_id)) + wire.encode(Exited())
 
     def line(self) -> bytes:
-        """Encode the report for the pipe to the supervisor."""
+        """Encode the report for the pipe to the supervisor, or for a guard file."""
         peers = [(*peer, key.hex()) for peer, key in self.peers]
         fields = (self.member, self.data_port, self.cluster_id, peers)
         return json.dumps({"exit_report": fields}).encode() + b"\n"

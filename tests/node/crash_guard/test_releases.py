@@ -15,8 +15,9 @@ import uvloop
 from lease import Lease, LeaseSettings, SqliteStore
 from node.cli.parser import without_own_flags
 from node.cli.supervisor import flags_of
+from node.crash_guard.pipe import Report, parse
+from node.crash_guard.releases import Guard, Reported
 from node.errors import SettingsError
-from node.leases.crash_guard import Guard, Report, Reported, parse
 from node.settings.model import Settings
 from tests.support.waiting import PATIENCE_S, until
 

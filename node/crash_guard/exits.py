@@ -1,0 +1,62 @@
+"""What every guard does once it has the proof of an exit."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Coroutine, Iterable
+from typing import TYPE_CHECKING, Any
+
+from node.crash_guard.exit_report import ExitReport
+from node.crash_guard.releases import Guard, Reported
+from node.crash_guard.reporting import record_sole_exit, send_exit_report
+from node.settings.model import Settings
+
+if TYPE_CHECKING:
+    from lease import LeaseStore
+
+FINISH_S = 2.0
+
+
+class Exits:
+    """Acts on exits in tasks of its own. `open_store` lends it stores, as in `Guard`."""
+
+    def __init__(
+        self, settings: Settings, open_store: Callable[[str], LeaseStore] | None = None
+    ) -> None:
+        self.count = 0
+        self._settings = settings
+        self._guard = Guard(open_store)
+        self._tasks: set[asyncio.Task[None]] = set()
+
+    def prepare(self, lease: Reported) -> None:
+        """Load what a release in this lease's store needs."""
+        self._spawn(self._guard.prepare(lease))
+
+    def act(
+        self, leases: Iterable[Reported], report: ExitReport | None, *, may_have_successor: bool
+    ) -> None:
+        """Release the leases and make the report of a process that has certainly exited."""
+        self.count += 1
+        if report is not None:
+            self._spawn(send_exit_report(report, self._settings))
+            if not may_have_successor:
+                self._spawn(record_sole_exit(report, self._settings, self._guard.store))
+        for lease in leases:
+            self._spawn(self._guard.give_back(lease))
+
+    async def finish(self) -> None:
+        """Wait for the work in progress, but so briefly that no restart is delayed."""
+        if self._tasks:
+            await asyncio.wait(self._tasks, timeout=FINISH_S)
+
+    async def close(self) -> None:
+        """Stop. The leases that have not been released yet will expire."""
+        for task in self._tasks:
+            task.cancel()
+        await self.finish()
+        await self._guard.close()
+
+    def _spawn(self, work: Coroutine[Any, Any, None]) -> None:
+        task = asyncio.get_running_loop().create_task(work, name="crash guard")
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)

@@ -1,0 +1,164 @@
+"""The kernel's proof of an exit: a file lock that ends only with an address space.
+
+The lock belongs to a memory mapping, and not to a descriptor. So closing descriptors does not end
+it, and it lasts until no thread of the process or of its forks is left.
+
+A free lock proves an exit only for the very inode that was locked, on a file system whose locks
+this kernel keeps. `identity_of` names that inode.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import fcntl
+import os
+import stat
+from collections.abc import Callable, Iterable, Iterator
+from pathlib import Path
+from typing import Any
+
+from node.libc import linux_function
+
+# The numbers are from <linux/magic.h>. On overlayfs a mapping keeps no lock, and NFS can lose one.
+FILE_SYSTEMS = {0x01021994: "tmpfs", 0xEF53: "ext4", 0x58465342: "xfs", 0x9123683E: "btrfs"}
+REMEDY = (
+    "use a directory of this user on a tmpfs or a local disk, and in a container mount a volume "
+    "there"
+)
+_MODE = 0o600
+_FLAGS = os.O_NOFOLLOW | os.O_NONBLOCK | os.O_CLOEXEC  # a link or a FIFO is no guard file
+_PROT_NONE, _MAP_SHARED = 0, 1
+
+own_paths: set[Path] = set()
+"""The guard files that this process holds."""
+
+
+def create_locked(path: Path) -> str:
+    """Create a file, lock it for the life of this address space, and return its identity.
+
+    Raises `OSError` if that lock could give no proof. The caller then deletes the file.
+    """
+    map_file = _libc("mmap")
+    descriptor = os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL | _FLAGS, _MODE)
+    try:
+        os.fchmod(descriptor, _MODE)  # whatever the umask
+        identity = identity_of(descriptor)
+        fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        _map_forever(map_file, descriptor)
+    finally:
+        os.close(descriptor)
+    try:
+        os.close(claim(path))
+    except BlockingIOError:
+        return identity
+    raise OSError("a mapping does not keep a lock on its file system")
+
+
+def check_directory(directory: Path) -> None:
+    """Raise `OSError` unless a file in this existing directory can prove an exit."""
+    path = directory / f"{os.urandom(8).hex()}.new"
+    try:
+        create_locked(path)
+    finally:
+        delete(path)
+
+
+def make_directory(directory: Path) -> None:
+    """Create the directory if it is missing. Raises `OSError`."""
+    directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+
+
+def claim(path: Path) -> int:
+    """Lock a file of this user exclusively, and return the descriptor.
+
+    Raises `BlockingIOError` while it is held, `PermissionError` if another user could have written
+    it, or another `OSError`.
+    """
+    descriptor = open_file(path, os.O_RDONLY)
+    try:
+        status = os.fstat(descriptor)
+        if (status.st_mode, status.st_uid) != (stat.S_IFREG | _MODE, os.geteuid()):
+            raise PermissionError("a new file does not get this user and the mode 0600")
+        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except OSError:
+        os.close(descriptor)
+        raise
+    return descriptor
+
+
+def open_file(path: Path, access: int) -> int:
+    """Open an existing file, without following a link or waiting."""
+    return os.open(path, access | _FLAGS)
+
+
+def delete(path: Path) -> bool:
+    """Delete a file, so that it proves nothing. Return whether this call did that."""
+    own_paths.discard(path)
+    try:
+        path.unlink()
+    except OSError:
+        return False
+    return True
+
+
+def share_lock(path: Path) -> int | None:
+    """Return a descriptor that delays the proof until it is closed, or None without the file."""
+    try:
+        descriptor = open_file(path, os.O_RDONLY)
+    except FileNotFoundError:
+        return None
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
+    except OSError:
+        os.close(descriptor)
+        raise
+    return descriptor
+
+
+@contextlib.contextmanager
+def shared_locks(paths: Iterable[Path]) -> Iterator[list[int]]:
+    """Yield the descriptors of `share_lock`, to be passed to a child."""
+    with contextlib.ExitStack() as stack:
+        descriptors = []
+        for path in paths:
+            if (descriptor := share_lock(path)) is not None:
+                stack.callback(os.close, descriptor)
+                descriptors.append(descriptor)
+        yield descriptors
+
+
+def identity_of(descriptor: int) -> str:
+    """Name an inode. No other can get that name while a mapping keeps it in use.
+
+    Raises `OSError` if its lock could give no proof.
+    """
+    fstatfs = _libc("fstatfs")
+    import ctypes
+
+    statfs = (ctypes.c_ulong * 64)()  # larger than `struct statfs`, which begins with the type
+    if fstatfs(descriptor, statfs) or statfs[0] not in FILE_SYSTEMS:
+        raise OSError(f"its file system is not one of {', '.join(FILE_SYSTEMS.values())}")
+    boot_id = Path("/proc/sys/kernel/random/boot_id").read_text("ascii").strip()
+    if not boot_id:
+        raise OSError("the kernel's boot id is hidden")
+    status = os.fstat(descriptor)
+    # btrfs gives a deleted subvolume's device number to the next snapshot, but not its fsid.
+    return f"{boot_id}/{os.fstatvfs(descriptor).f_fsid}/{status.st_dev}/{status.st_ino}"
+
+
+def _libc(name: str) -> Callable[..., int]:
+    function = linux_function(name)
+    if function is None:
+        raise OSError("the crash guard needs Linux, and a Python with ctypes")
+    return function
+
+
+def _map_forever(map_file: Any, descriptor: int) -> None:
+    """Python's `mmap` would keep a descriptor, and unmap at the interpreter's exit."""
+    import ctypes
+
+    map_file.restype = ctypes.c_ssize_t
+    # Without access to the page, a truncation of the file cannot cause SIGBUS.
+    length, offset = ctypes.c_size_t(1), ctypes.c_long(0)
+    if map_file(None, length, _PROT_NONE, _MAP_SHARED, descriptor, offset) == -1:
+        raise OSError("a file in it cannot be mapped")
