@@ -20,7 +20,7 @@ from pathlib import Path
 
 from bench.failover.config import Config
 from bench.failover.hosts_app import SINGLETON, TICK_S
-from bench.failover.hosts_cluster import HostedCluster
+from bench.failover.hosts_cluster import CrashGuard, HostedCluster
 from bench.harness.etcd import EtcdServer
 from bench.harness.facts import boottime_s
 from bench.harness.namespaces import Hosts, NotPossibleError, can_make_networks
@@ -36,9 +36,15 @@ FAULTS = {
     "supervised": "Process killed under the supervisor",
     "killed": "Process killed, no supervisor",
     "killed-async": "The same, with `async` handlers",
+    "container": "Container killed",
+    "sidecar": "Container killed, crash guard in a sidecar",
+    "sibling": "Container killed, crash guard in a sibling",
     "lost": "Machine lost",
     "majority": "Most machines lost at once",
 }
+CRASH_GUARDS: dict[str, CrashGuard] = {"sidecar": "sidecar", "sibling": "sibling"}
+PROVEN = ("supervised", *CRASH_GUARDS)  # A surviving process has the kernel's proof of the exit.
+SUPERVISED = ("container", *PROVEN)
 LEVELS = {"none": "none", "downing": "downing", "lease": "downing+lease"}
 PRESETS = ("lan", "fast")
 STRATEGIES = ("keep-majority", "witness-majority", "store")
@@ -87,7 +93,7 @@ class Cell:
         """The upper bound of the gap, if it has one."""
         if self.config is not None:
             return None
-        if self.fault == "supervised":
+        if self.fault in PROVEN:
             return 0.5
         if self.downing not in (None, "keep-majority"):
             return None
@@ -192,15 +198,15 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
     """Run one round. `phase`, from 0 to 1, places the fault between two renewals of a lease."""
     config = cell.timings
     settings, flags = config.settings(), site.flags_of(config, cell.level)
-    is_supervised = cell.fault == "supervised"
     with site.cluster() as cluster:
         with site.quiet:
-            flags += ["--processes", "1"] if is_supervised or cell.bootstraps else []
+            flags += ["--processes", "1"] if cell.fault in SUPERVISED or cell.bootstraps else []
             flags += ["--discovery", "lease"] if cell.bootstraps else []
-            cluster.start(flags, awaits=cell.fault == "killed-async")
+            guard = CRASH_GUARDS.get(cell.fault)
+            cluster.start(flags, awaits=cell.fault == "killed-async", guard=guard)
         settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
         cluster.wait_until(boottime_s() + settle_s + phase * settings.lease_ttl_s / 3)
-        with site.quiet if is_supervised else contextlib.nullcontext():
+        with site.quiet if cell.fault in PROVEN else contextlib.nullcontext():
             cluster.poll()
             count = len(cluster.addresses) // 2 + 1 if cell.fault == "majority" else 1
             victims = [f"m{number}" for number in range(count)]
@@ -335,6 +341,8 @@ def run(arguments: argparse.Namespace) -> int:
         section = "Load without faults" if arguments.soak_s else "Gaps of the singleton / an entity"
         if arguments.downing:
             section += f", strategy {arguments.downing}, preset {' and '.join(presets)}"
+        if CRASH_GUARDS.keys() & set(faults):
+            section += ", with the crash guard"
         command = " ".join(["python -m bench", *sys.argv[1:]])
         PAGE.write(arguments.out, section, command, rows, lead=lead)
     settings = {

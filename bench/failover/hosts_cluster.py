@@ -1,7 +1,7 @@
 """A cluster on emulated hosts, and the steps that its actors record. Requires root.
 
 Each member is PID 1 in its own network and PID namespaces and has its own boot id, so no member
-can prove the crash of another.
+can prove the crash of another. Siblings share a boot id, but only a crash guard gives them a proof.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ import uuid
 from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Literal
 
 from bench.failover import hosts_app
 from bench.harness.namespaces import Hosts
@@ -24,13 +25,18 @@ from bench.harness.steps import Instance, StepsFile
 
 PORT = 25520
 START_TIMEOUT_S = 90.0
+SIDECAR_READY = "guarding the members of a directory"  # This is in the sidecar's log.
 _CONTAINER = ("setpriv", "--pdeathsig", "KILL", "unshare", "--pid", "--mount-proc", "--kill-child")
 _OWN_BOOT_ID = ("sh", "-c", 'mount --bind "$0" /proc/sys/kernel/random/boot_id && exec "$@"')
 
+CrashGuard = Literal["sidecar", "sibling"]
+"""What acts for a killed container: a sidecar on its host, or the other members of one host."""
+
 
 def container_prefix(hosts: Hosts, number: int, boot_id: Path) -> tuple[str, ...]:
-    """Write a new boot id, and return the command prefix that runs a container on that host."""
-    boot_id.write_text(f"{uuid.uuid4()}\n")
+    """Return the command prefix of a container on that host. A missing `boot_id` is created."""
+    if not boot_id.exists():
+        boot_id.write_text(f"{uuid.uuid4()}\n")
     return (*hosts.prefix(number), *_CONTAINER, *_OWN_BOOT_ID, str(boot_id))
 
 
@@ -53,33 +59,52 @@ class HostedCluster(ProcessGroup):
         return self._hosts.prefix(self._numbers[name])
 
     def commands(
-        self, app: str, flags: Sequence[str], *, has_seed: bool = True
+        self,
+        app: str,
+        flags: Sequence[str],
+        *,
+        has_seed: bool = True,
+        guard: CrashGuard | None = None,
     ) -> dict[str, tuple[str, ...]]:
-        """Return the command of each member by its name. `app` is a module with a `setup`."""
+        """Return the command of each container by its name. `app` is a module with a `setup`."""
         found = {}
         for name, number in self._numbers.items():
-            found[name] = (
-                *container_prefix(self._hosts, number, self.directory / f"{name}.boot"),
-                *(sys.executable, "-m", "node", "--app", f"{app}:setup"),
-                *("--cluster-name", self.directory.name, "--name", name),
+            machine = self.directory / ("siblings" if guard == "sibling" else name)
+            prefix = container_prefix(self._hosts, number, machine.with_suffix(".boot"))
+            tenure = (*prefix, sys.executable, "-m", "node")
+            settings = (
+                *("--app", f"{app}:setup", "--cluster-name", self.directory.name, "--name", name),
                 *(("--seed", self.seed) if has_seed else ()),
                 *("--host", self._hosts.addresses[number], "--port", str(PORT)),
+                *(("--crash-guard-dir", str(machine)) if guard else ()),
                 *("--history", str(self.directory / f"{name}.history"), *flags),
             )
+            found[name] = (*tenure, *settings)
+            if guard == "sidecar":
+                found[f"{name}-sidecar"] = (*tenure, "crash-guard", *settings)
         return found
 
-    def start(self, flags: Sequence[str], *, asks: int = 1, awaits: bool = False) -> None:
-        """Start the members, and wait until the singleton and all entities run."""
+    def start(
+        self,
+        flags: Sequence[str],
+        *,
+        asks: int = 1,
+        awaits: bool = False,
+        guard: CrashGuard | None = None,
+    ) -> None:
+        """Start the members and any sidecars, and wait until the singleton and all entities run."""
         environment = {
             STEPS: str(self.directory / "steps"),
             hosts_app.MEMBERS: str(len(self._numbers)),
             hosts_app.ASKS: str(asks),
             hosts_app.AWAITS: "1" if awaits else "",
         }
-        for name, command in self.commands(hosts_app.__name__, flags).items():
+        for name, command in self.commands(hosts_app.__name__, flags, guard=guard).items():
             self.spawn(name, command, **environment)
         subjects = len(self._numbers) + 1
         self.wait("all actors run", lambda: len(self.latest()) == subjects, START_TIMEOUT_S)
+        sidecars = [one for one in self.processes if one.name not in self._numbers]
+        self.wait("the sidecars are ready", lambda: all(SIDECAR_READY in s.log() for s in sidecars))
 
     def poll(self) -> None:
         self.steps.read()

@@ -18,7 +18,7 @@ LEVELS = {
     "none": "none",
     "downing": "downing",
     "lease": "downing + lease",
-    "lease+guard": "downing + lease, crash guard",
+    "lease+guard": "downing + lease, supervisor",
 }
 ACTS, HOLDS, TWO, MARK = "#1f5fa8", "#c3d9f2", "#c0392b", "#555555"
 PAGE = Page(

@@ -17,7 +17,7 @@ from bench.failover.contest.acts import Act, count_late, gap_s
 from bench.failover.contest.caller import Caller
 from bench.failover.contest.command import Tally
 from bench.failover.contest.lane import Plan
-from bench.failover.contest.results import Results
+from bench.failover.contest.results import COSTS, SIDECAR_COSTS, Results
 from bench.failover.contest.roster import CONTESTANTS
 from bench.failover.contest.rounds import Round
 from bench.harness.processes import ProcessGroup
@@ -101,6 +101,23 @@ def test_the_tables_show_failed_rounds_and_the_worst_overlap() -> None:
     assert report.exit_code(tally.rows()) == 1
 
 
+def test_a_crash_guard_is_held_to_its_targets_without_failing_the_run() -> None:
+    steps = ["idle", "container", "lost"]
+    tally = Tally({"tenure": steps, "tenure-sidecar": steps}, rounds=1)
+    idle = dict.fromkeys(COSTS, 100.0) | dict(zip(SIDECAR_COSTS, (0.6, 40, 25, 20), strict=True))
+    for name in ("tenure", "tenure-sidecar"):
+        tally.record(name, "idle", idle)
+        for fault in steps[1:]:
+            tally.record(name, fault, {"gap_s": 0.6, "call_s": 0.6, "late_acts": 0})
+    rows = tally.rows()
+    missed = [row.metric for row in rows if row.met is False]
+    assert missed == ["tenure_sidecar_idle_sidecar_cpu", "tenure_sidecar_container_gap_s"]
+    assert report.exit_code(rows) == 0
+    assert Results(rows).tables()[-1].splitlines()[2:] == [
+        "| tenure, crash guard in a sidecar | 0.60 | 40 | 25 | 20 |"
+    ]
+
+
 def test_a_user_without_root_is_told_so(monkeypatch, capsys) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     monkeypatch.setattr(sys, "argv", ["bench", "failover-peers"])
@@ -132,6 +149,25 @@ def test_a_short_run_reports_the_planted_overlap_and_no_other(folder: Path) -> N
     assert zeros == ["tenure_lost_late_acts", "advisory_4_lost_late_acts"]
     assert "| Longest call, seconds | Machine lost |" in (folder / "failover-peers.md").read_text()
     assert (folder / "failover-peers.svg").read_text().count(" late</text>") == 1
+
+
+@pytest.mark.namespaces
+@pytest.mark.postgresql
+def test_a_crash_guard_outlives_the_killed_container_and_gets_its_own_page(folder: Path) -> None:
+    command = [sys.executable, "-m", "bench", "failover-peers", "--quick", "--faults", "container"]
+    command += ["--only", "tenure-sidecar,tenure-sibling", "--results", str(folder), "--page", "x"]
+    with ProcessGroup(folder) as group:
+        run = group.spawn("run", command, TMPDIR=str(folder))
+        assert group.wait_end(run, 500) == 0, run.log()
+    assert {file.name for file in folder.iterdir()} == {"run.log", "x.json", "x.md", "x.svg"}
+    rows = json.loads((folder / "x.json").read_text())["rows"]
+    medians = {row["metric"]: row["median"] for row in rows}
+    least_unguarded_s = 2 * CONTESTANTS["tenure"].renewal_s
+    assert medians["tenure_sidecar_container_gap_s"] < least_unguarded_s
+    assert medians["tenure_sibling_container_gap_s"] < least_unguarded_s
+    cpu, rss, pss, without_files = (medians[f"tenure_sidecar_idle_{key}"] for key in SIDECAR_COSTS)
+    assert cpu > 0
+    assert rss > pss > without_files > 0
 
 
 @pytest.mark.namespaces

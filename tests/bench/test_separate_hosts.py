@@ -28,6 +28,18 @@ def test_supervisors_report_and_release_replace_every_timeout() -> None:
         assert cluster.events()["downing_decided"] == 0
 
 
+@pytest.mark.parametrize(("guard", "kernels"), [("sidecar", 3), ("sibling", 1)])
+def test_a_crash_guard_replaces_every_timeout_after_a_killed_container(guard, kernels) -> None:
+    times = ("--down-after-s", "600", "--contact-s", "40", "--lease-ttl-s", "600")
+    with hosts.open_site(1, 3, "sqlite") as site, site.cluster() as cluster:
+        cluster.start([*site.flags("lan", "lease"), "--processes", "1", *times], guard=guard)
+        assert len({file.read_text() for file in cluster.directory.glob("*.boot")}) == kernels
+        old = cluster.latest()["singleton"]
+        cluster.kill(old.node)
+        cluster.wait("a successor", lambda: cluster.latest()["singleton"] is not old, 120.0)
+        assert cluster.steps.overlap_s() == 0
+
+
 def test_quick_run_reports_both_gaps(tmp_path) -> None:
     result, log = tmp_path / "hosts.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "failover", "--separate-hosts", "lost", "--quick"]

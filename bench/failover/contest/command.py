@@ -8,12 +8,13 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from importlib.util import find_spec
 from pathlib import Path
 
 from bench.failover.contest.lane import CONFINED, IDLE, Plan
 from bench.failover.contest.results import Results, metrics_of
-from bench.failover.contest.roster import CONTESTANTS, FAULTS, PLANTED, faults_of
+from bench.failover.contest.roster import CONTESTANTS, FAULTS, ON_REQUEST, PLANTED, faults_of
 from bench.failover.contest.rounds import Outcome, Round
 from bench.harness import environments, flags, programs
 from bench.harness.environments import CACHE, NotAvailableError
@@ -38,12 +39,14 @@ PAGE = Page(
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     add = parser.add_argument
-    text = f"any of {', '.join(CONTESTANTS)} (all but {PLANTED}, whose overlap must fail the run)"
+    text = f"any of {', '.join(CONTESTANTS)} (all but {' and '.join(ON_REQUEST)}); "
+    text += f"the overlap of {PLANTED} must fail the run"
     add("--only", type=flags.names(CONTESTANTS), help=text)
     add("--faults", type=flags.names(FAULTS), help=f"any of {', '.join(FAULTS)} (all)")
     add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
     flags.add_sizes(parser, SIZES)
     flags.add_outputs(parser, results=True)
+    add("--page", metavar="NAME", help=f"name the files of --results, to keep another run ({NAME})")
 
 
 class Tally:
@@ -127,7 +130,7 @@ def _measure(
 
 
 def run(arguments: argparse.Namespace) -> int:
-    names = arguments.only or [name for name in CONTESTANTS if name != PLANTED]
+    names = arguments.only or [name for name in CONTESTANTS if name not in ON_REQUEST]
     steps = {name: [IDLE, *faults_of(name, arguments.faults or FAULTS)] for name in names}
     if all(own == [IDLE] for own in steps.values()):
         print("Restate has no separate store to cut off: select another fault", file=sys.stderr)
@@ -150,15 +153,18 @@ def run(arguments: argparse.Namespace) -> int:
     for row in rows:
         if report.exit_code([row]):
             print(f"{row.metric}: {row.error or 'two instances acted at once'}", file=sys.stderr)
+        elif row.met is False:
+            print(f"{row.metric}: missed its target, {report.target_of(row)}", file=sys.stderr)
     settings = {"steps": steps, "versions": versions, **sizes}
     if (directory := arguments.results) is not None:
         directory.mkdir(parents=True, exist_ok=True)
-        report.publish(directory / f"{NAME}.json", NAME, settings, rows)
-        options = flags.spelled(arguments, "only", "faults", *SIZES, "quick", "results")
+        page = arguments.page or NAME
+        report.publish(directory / f"{page}.json", NAME, settings, rows)
+        options = flags.spelled(arguments, "only", "faults", *SIZES, "quick", "results", "page")
         libraries = ", ".join(f"{library} {version}" for library, version in versions.items())
-        PAGE.write(
+        replace(PAGE, file=f"{page}.md").write(
             directory, "One scheduler among three replicas", f"python -m bench {NAME}{options}",
             rows, lead=[f"Libraries: {libraries}.", *results.tables()],
-            plots={f"{NAME}.svg": results.chart()},
+            plots={f"{page}.svg": results.chart()},
         )  # fmt: skip
     return report.publish(arguments.json, NAME, settings, rows)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from bench.failover.contest import acts, usage
 from bench.failover.contest.acts import Act
-from bench.failover.hosts_cluster import container_prefix
+from bench.failover.hosts_cluster import SIDECAR_READY, container_prefix
 from bench.harness.namespaces import Hosts
 from bench.harness.processes import Process, ProcessGroup, Tail
 
@@ -40,6 +40,7 @@ class Deployment(ProcessGroup):
         self._tail = Tail(directory / acts.FILE)
         self._commands: dict[str, list[tuple[str, ...]]] = {}
         self._containers: dict[str, list[Process]] = {}
+        self._crash_guards: list[Process] = []
         self._stopped: set[str] = set()
 
     def on_store_host(self) -> contextlib.AbstractContextManager[None]:
@@ -55,12 +56,25 @@ class Deployment(ProcessGroup):
         self.store_pids.append(server.pid)
         return server.url("sslmode=disable")
 
-    def deploy(self, replica: str, *programs: Sequence[str]) -> None:
-        """Start a replica. Its first program is the main one, and any others are sidecars."""
-        boot_id = self.directory / f"{replica}.boot"
-        prefix = container_prefix(self._hosts, REPLICA_HOSTS[replica], boot_id)
-        self._commands[replica] = [(*prefix, *INIT, *program) for program in programs]
+    def deploy(self, replica: str, *programs: Sequence[str], machine: str = "") -> None:
+        """Start a replica. Its first program is the main one, and any others are sidecars.
+
+        The replicas that name the same `machine` share a boot id.
+        """
+        prefix = self._prefix(replica, machine or replica)
+        self._commands[replica] = [(*prefix, *program) for program in programs]
         self._containers[replica] = [self._launch(replica, one) for one in self._commands[replica]]
+
+    def deploy_crash_guard(self, replica: str, program: Sequence[str]) -> None:
+        """Start `tenure crash-guard` on a replica's host. No fault sends it a signal."""
+        command = (*self._prefix(replica, replica), *program)
+        guard = self.spawn(f"{replica}-crash-guard", command)
+        self._crash_guards.append(guard)
+        self.wait("the crash guard is ready", lambda: SIDECAR_READY in guard.log())
+
+    def _prefix(self, replica: str, machine: str) -> tuple[str, ...]:
+        boot_id = self.directory / f"{machine}.boot"
+        return (*container_prefix(self._hosts, REPLICA_HOSTS[replica], boot_id), *INIT)
 
     def _launch(self, replica: str, command: Sequence[str]) -> Process:
         acts.ready_file(self.directory, replica).unlink(missing_ok=True)
@@ -79,8 +93,10 @@ class Deployment(ProcessGroup):
 
     def pids(self, replica: str) -> list[int]:
         """Return a replica's processes, the main program first, without `unshare` and `INIT`."""
-        running = [one.process.pid for one in self._containers[replica] if one.running]
-        return [pid for root in running for pid in usage.family([root])[2:]]
+        return _programs_of(self._containers[replica])
+
+    def crash_guard_pids(self) -> list[int]:
+        return _programs_of(self._crash_guards)
 
     def kill(self, replica: str) -> None:
         """Kill a replica's containers. Its host closes their connections."""
@@ -114,6 +130,11 @@ class Deployment(ProcessGroup):
     def close(self) -> None:
         super().close()
         self.resources.close()
+
+
+def _programs_of(containers: Iterable[Process]) -> list[int]:
+    running = [one.process.pid for one in containers if one.running]
+    return [pid for root in running for pid in usage.family([root])[2:]]
 
 
 def send(pids: Iterable[int], number: signal.Signals) -> None:

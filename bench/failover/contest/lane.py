@@ -23,6 +23,11 @@ from bench.harness.namespaces import Hosts
 
 IDLE = "idle"
 RESULTS, STARTED, GO = "results", "started", "go"  # These are files in a lane's directory.
+SIDECAR_MEMORY = {
+    "sidecar_rss_mb": usage.RSS,
+    "sidecar_pss_mb": usage.PSS,
+    "sidecar_mb": usage.WITHOUT_FILES,
+}
 CONFINED = (
     *("setpriv", "--pdeathsig", "KILL"),
     *("unshare", "--net", "--ipc", "--pid", "--mount-proc", "--kill-child"),
@@ -48,18 +53,25 @@ class Plan:
 
 
 def _measure_idle(deployment: Deployment, for_s: float) -> dict[str, float]:
-    groups = {
-        "replicas": [pid for replica in deployment.addresses for pid in deployment.pids(replica)],
-        "store": usage.family(deployment.store_pids),
-    }
+    sidecars = deployment.crash_guard_pids()
+    replicas = [pid for replica in deployment.addresses for pid in deployment.pids(replica)]
+    groups = {"replicas": replicas + sidecars, "store": usage.family(deployment.store_pids)}
     began_s = boottime_s()
     before = usage.cpu_s(groups["replicas"] + groups["store"])
     deployment.wait_until(began_s + for_s)
+
+    def cpu_percent(pids: list[int]) -> float:
+        used_s = sum(after_s - before[pid] for pid, after_s in usage.cpu_s(pids).items())
+        return 100 * used_s / (boottime_s() - began_s)
+
     figures = {}
     for group, pids in groups.items():
-        used_s = sum(after_s - before[pid] for pid, after_s in usage.cpu_s(pids).items())
-        figures[f"{group}_cpu"] = 100 * used_s / (boottime_s() - began_s)
+        figures[f"{group}_cpu"] = cpu_percent(pids)
         figures[f"{group}_mb"] = usage.memory_mb(pids)
+    if sidecars:
+        figures["sidecar_cpu"] = max(cpu_percent([pid]) for pid in sidecars)
+        for key, names in SIDECAR_MEMORY.items():
+            figures[key] = max(usage.memory_mb([pid], names) for pid in sidecars)
     return figures
 
 

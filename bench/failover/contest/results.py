@@ -19,6 +19,14 @@ COSTS = {
     "store_cpu": "Store, % of a core",
     "store_mb": "Store, MB",
 }
+SIDECAR_COSTS = {
+    "sidecar_cpu": "% of a core",
+    "sidecar_rss_mb": "RSS, MB",
+    "sidecar_pss_mb": "PSS, MB",
+    "sidecar_mb": "PSS without mapped files, MB",
+}
+SIDECAR_TARGETS = {"sidecar_cpu": 0.5, "sidecar_pss_mb": 30.0}
+CRASH_GUARD_GAP_S = 0.5  # This is the target after a killed container.
 TENURE_COLOUR, PEER_COLOUR, LATE_COLOUR = "#1f6fb4", "#a9b1ba", "#c62828"
 
 
@@ -27,14 +35,23 @@ def metrics_of(name: str, step: str) -> dict[str, Metric]:
     contestant = CONTESTANTS[name]
     if step == IDLE:
         keys = [key for key in COSTS if contestant.servers or key.startswith("replicas")]
+        keys += SIDECAR_COSTS if contestant.crash_guard == "sidecar" else ()
         return {
-            key: Metric(_metric(name, step, key), "%" if "cpu" in key else "MB") for key in keys
+            key: Metric(
+                _metric(name, step, key),
+                "%" if "cpu" in key else "MB",
+                target=SIDECAR_TARGETS.get(key),
+            )
+            for key in keys
         }
-    keys = ["gap_s", "call_s"] if contestant.has_calls else ["gap_s"]
+    target_s = CRASH_GUARD_GAP_S if contestant.crash_guard and step == "container" else None
+    times = {"gap_s": Metric(_metric(name, step, "gap_s"), "s", target=target_s)}
+    if contestant.has_calls:
+        times["call_s"] = Metric(_metric(name, step, "call_s"), "s")
     late = Metric(_metric(name, step, "late_acts"))
     if contestant.is_guarded:
         late = Metric(late.name, target=0, by_worst=True, is_guard=True)
-    return {key: Metric(_metric(name, step, key), "s") for key in keys} | {"late_acts": late}
+    return times | {"late_acts": late}
 
 
 def _metric(name: str, step: str, key: str) -> str:
@@ -79,11 +96,15 @@ class Results:
         def by_fault(key: str) -> dict[str, tuple[str, str]]:
             return {FAULTS[fault]: (fault, key) for fault in self._faults}
 
+        def idle(costs: Mapping[str, str]) -> dict[str, tuple[str, str]]:
+            return {head: (IDLE, key) for key, head in costs.items()}
+
         tables = [
             self._table("Gap, seconds", by_fault("gap_s"), _with_range),
             self._table("Late acts, worst round", by_fault("late_acts"), _worst),
             self._table("Longest call, seconds", by_fault("call_s"), _with_range),
-            self._table("Idle", {head: (IDLE, key) for key, head in COSTS.items()}, _with_range),
+            self._table("Idle", idle(COSTS), _with_range),
+            self._table("One idle sidecar", idle(SIDECAR_COSTS), _with_range),
         ]
         return [table for table in tables if table]
 

@@ -11,9 +11,13 @@ from bench.failover.contest.contestants.redis_lock import RedisLock
 from bench.failover.contest.contestants.restate_cluster import RestateCluster
 from bench.failover.contest.contestants.tenure_cluster import TenureCluster
 
-PLANTED = "planted"  # It tests the checker, and runs only on request.
+PLANTED = "planted"  # It tests the checker.
+SIBLINGS = "tenure-sibling"  # Its replicas share one machine, so it could not survive a lost one.
+ON_REQUEST = (SIBLINGS, PLANTED)
 CONTESTANTS: dict[str, Contestant] = {
     "tenure": TenureCluster("tenure, TTL 15 s"),
+    "tenure-sidecar": TenureCluster("tenure, crash guard in a sidecar", crash_guard="sidecar"),
+    SIBLINGS: TenureCluster("tenure, crash guard in a sibling", crash_guard="sibling"),
     "advisory": AdvisoryLock("Advisory lock, 15 s", 15),
     "redis": RedisLock("Redis lock, 15 s", 15),
     "election": KubernetesElection("Kubernetes election, 15 s"),

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import contextlib
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
+
+RSS, PSS = ("Rss:",), ("Pss:",)
+WITHOUT_FILES = ("Pss_Anon:", "Pss_Shmem:")  # Other contestants share the mapped files.
 
 
 def family(roots: Iterable[int]) -> list[int]:
@@ -36,9 +39,8 @@ def cpu_s(pids: Iterable[int]) -> dict[int, float]:
     return found
 
 
-def memory_mb(pids: Iterable[int]) -> float:
-    """Sum the proportional set sizes, without mapped files, which other contestants share."""
-    names = ("Pss_Anon:", "Pss_Shmem:")
+def memory_mb(pids: Iterable[int], names: Sequence[str] = WITHOUT_FILES) -> float:
+    """Sum these fields of the processes' `smaps_rollup`."""
     sizes_kib = (int(words[1]) for pid in pids for words in _fields(pid, "smaps_rollup", *names))
     return sum(sizes_kib) * 1024 / 1e6
 

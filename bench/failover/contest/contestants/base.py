@@ -11,6 +11,7 @@ from bench.harness.environments import Peer
 
 if TYPE_CHECKING:
     from bench.failover.contest.deployment import Deployment
+    from bench.failover.hosts_cluster import CrashGuard
 
 START_TIMEOUT_S = 180.0
 
@@ -23,6 +24,7 @@ class Contestant(ABC):
     servers: tuple[str, ...] = ()  # These form its store, and are names of `install.sh`.
     has_calls = False
     is_supervised = False
+    crash_guard: CrashGuard | None = None
     is_guarded = False  # If set, a late act fails the run.
     renewal_s = acts.TICK_S
     settle_s = 1.0  # A fault waits this long after all replicas are ready.

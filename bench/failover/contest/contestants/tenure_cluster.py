@@ -13,6 +13,7 @@ from bench.failover.config import Config
 from bench.failover.contest import acts
 from bench.failover.contest.contestants.base import START_TIMEOUT_S, Contestant
 from bench.failover.contest.deployment import Deployment
+from bench.failover.hosts_cluster import CrashGuard
 from bench.harness.environments import Peer
 from node import BlockingClient, Singleton, command
 from node.simulation.failover import SETTLE_PROBES
@@ -61,7 +62,7 @@ class StoredScheduler(Singleton[int], name="stored-scheduler"):
 
 
 class TenureCluster(Contestant):
-    """Three members on PostgreSQL. Stand-ins allow two instances, so they have no guard."""
+    """Three members on PostgreSQL. Stand-ins allow two instances, so their late acts pass."""
 
     peer = Peer(name="tenure")
     library = "asyncpg"
@@ -69,11 +70,19 @@ class TenureCluster(Contestant):
     has_calls = True
     is_supervised = True
 
-    def __init__(self, label: str, preset: str = "lan", *, has_stand_ins: bool = False) -> None:
+    def __init__(
+        self,
+        label: str,
+        preset: str = "lan",
+        *,
+        has_stand_ins: bool = False,
+        crash_guard: CrashGuard | None = None,
+    ) -> None:
         super().__init__(label)
         settings = Config(values={"preset": preset}).settings()
         self._preset = preset
         self._has_stand_ins = has_stand_ins
+        self.crash_guard = crash_guard
         self.is_guarded = not has_stand_ins
         self.renewal_s = settings.lease_ttl_s / 3
         self.settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
@@ -98,7 +107,12 @@ class TenureCluster(Contestant):
         ]
         for replica, address in deployment.addresses.items():
             own = ["--host", address, "--http", f"{address}:{HTTP_PORT}"]
-            deployment.deploy(replica, [*tenure, *flags, *own])
+            machine = "siblings" if self.crash_guard == "sibling" else replica
+            if self.crash_guard is not None:
+                own += ["--crash-guard-dir", str(deployment.directory / machine)]
+            if self.crash_guard == "sidecar":
+                deployment.deploy_crash_guard(replica, [*tenure, "crash-guard", *flags, *own])
+            deployment.deploy(replica, [*tenure, *flags, *own], machine=machine)
 
     def is_ready(self, deployment: Deployment) -> bool:
         return all(map(_is_member_ready, deployment.addresses.values()))
