@@ -1,1 +1,1 @@
-"""Worker processes: what they cost, and whether one ever acts beside its actor's successor."""
+"""What worker processes cost, and whether a worker, thread or task acts beside its successor."""

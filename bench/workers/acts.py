@@ -1,7 +1,7 @@
 """A function that is hard to stop, and the file in which it acts.
 
 All processes append to one file, so its order shows an overlap without any clock. A line is
-`EVENT SUBJECT INSTANCE MEMBER`, where the event is `start` or `act`.
+`EVENT SUBJECT INSTANCE MEMBER`. The event is `start`, one of `KINDS` for an act, or `resume`.
 """
 
 from __future__ import annotations
@@ -11,9 +11,11 @@ import os
 import shlex
 import sys
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 ACTS, MEMBER = "BENCH_ACTS", "BENCH_MEMBER"  # environment variables
+ALL_KINDS = "BENCH_ALL_KINDS"  # if this variable is set, tasks and threads act too
+KINDS = TASK, THREAD, WORKER = "task", "thread", "worker"
 _PROGRAM = """
 import os, sys, time
 for _ in range(30_000):
@@ -22,36 +24,63 @@ for _ in range(30_000):
 """
 
 
-def note_start(subject: str, instance: str) -> None:
+def note(event: str, subject: str, instance: str) -> None:
     with open(os.environ[ACTS], "a") as file:
-        file.write(f"start {subject} {instance} {os.environ[MEMBER]}\n")
+        file.write(f"{event} {subject} {instance} {os.environ[MEMBER]}\n")
 
 
 def act(subject: str, instance: str) -> None:
     """Wait in C, with the GIL and without reacting to SIGINT, for a subprocess that acts."""
-    line = f"act {subject} {instance} {os.environ[MEMBER]}\n"
+    line = f"{WORKER} {subject} {instance} {os.environ[MEMBER]}\n"
     program = shlex.join([sys.executable, "-Sc", _PROGRAM, line])
     command = f"trap '' INT TERM; exec {program} >> {shlex.quote(os.environ[ACTS])}"
     ctypes.PyDLL(None).system(command.encode())
 
 
 class Acts:
-    """Follows the file. An act is late if a newer instance of its subject has started."""
+    """Follows the file. An act is late if a newer instance of its subject has started.
 
-    def __init__(self) -> None:
-        self.late = 0
+    A pause can fall between a check of authority and its act. So after a line `resume`, the next
+    act of each of that member's threads, including its event loop, counts as `begun` instead.
+    """
+
+    def __init__(self, kinds: Sequence[str] = (WORKER,)) -> None:
+        self.late_by_kind: Counter[str] = Counter()
+        self.begun = 0
+        self._kinds = kinds
         self._newest: dict[str, tuple[str, str]] = {}
-        self._counts: Counter[str] = Counter()
+        self._counts: Counter[tuple[str, str]] = Counter()
+        self._threads: set[tuple[str, str]] = set()
+        self._resumed: set[tuple[str, str]] = set()
+
+    @property
+    def late(self) -> int:
+        return self.late_by_kind.total()
 
     def read(self, lines: Iterable[str]) -> None:
         for event, subject, instance, member in map(str.split, lines):
             if event == "start":
                 self._newest[subject] = instance, member
+            elif event == "resume":
+                self._resumed = {thread for thread in self._threads if thread[0] == member}
             else:
-                self._counts[instance] += 1
-                self.late += self._newest[subject][0] != instance
+                self._counts[event, instance] += 1
+                has_begun = event != WORKER and self._has_begun(event, instance, member)
+                if self._newest[subject][0] != instance:
+                    self.begun += has_begun
+                    self.late_by_kind[event] += not has_begun
+
+    def _has_begun(self, kind: str, instance: str, member: str) -> bool:
+        thread = member, "loop" if kind == TASK else instance
+        self._threads.add(thread)
+        has_begun = thread in self._resumed
+        self._resumed.discard(thread)
+        return has_begun
 
     def hosts(self) -> dict[str, str]:
         """Return the member of each subject whose newest instance has acted for a while."""
-        newest = self._newest.items()
-        return {name: member for name, (instance, member) in newest if self._counts[instance] >= 10}
+        return {
+            name: member
+            for name, (instance, member) in self._newest.items()
+            if all(self._counts[kind, instance] >= 10 for kind in self._kinds)
+        }
