@@ -19,6 +19,7 @@ pytestmark = pytest.mark.deployment
 
 SPREAD, ZONE = "topologySpreadConstraints", "topology.kubernetes.io/zone"
 OPENSHIFT, ARGO = "--api-versions=security.openshift.io/v1", "--api-versions=argoproj.io/v1alpha1"
+GUARD = {"enabled": True}
 
 
 @pytest.fixture
@@ -83,9 +84,10 @@ def test_the_defaults_are_protected_and_unprivileged(render) -> None:
     }
 
 
-def test_a_default_pod_meets_the_restricted_standard(render, tmp_path) -> None:
+@pytest.mark.parametrize("values", [{}, {"crashGuard": GUARD}], ids=["default", "guarded"])
+def test_a_pod_meets_the_restricted_standard(render, tmp_path, values) -> None:
     labels = {"pod-security.kubernetes.io/enforce": "restricted"}
-    objects = render()
+    objects = render(**values)
     pod = {"metadata": {"name": NAME}, "spec": pod_spec(objects)}
     with ApiServer(tmp_path) as api:
         api.must("POST", "/api/v1/namespaces", {"metadata": {"name": NAMESPACE, "labels": labels}})
@@ -93,6 +95,71 @@ def test_a_default_pod_meets_the_restricted_standard(render, tmp_path) -> None:
         api.must("POST", f"{CORE}/pods?dryRun=All&fieldValidation=Strict", pod)
         del pod["spec"]["securityContext"]["runAsNonRoot"]
         assert api.call("POST", f"{CORE}/pods?dryRun=All", pod)[0] == 403
+
+
+@pytest.mark.parametrize("values", [{}, {"crashGuard": None}], ids=["default", "older chart"])
+def test_the_crash_guard_is_off_unless_it_is_enabled(render, values) -> None:
+    """An image of 0.11 rejects both the setting and the command."""
+    objects = render(**values)
+    assert "guard" not in str(objects["Deployment"]).lower()
+
+
+def test_the_sidecar_has_the_members_inputs_and_no_probe_or_port(render) -> None:
+    objects = render(
+        crashGuard=GUARD,
+        journal={"existingSecret": "database"},
+        databasePassword={"existingSecret": "database"},
+        service={"port": 8080},
+        extraEnv=[{"name": "PGSSLROOTCERT", "value": "/ca/root.crt"}],
+        extraVolumeMounts=[{"name": "ca", "mountPath": "/ca"}],
+        podAnnotations={"team": "shop"},
+    )
+    spec = pod_spec(objects)
+    (member,), (sidecar,) = spec["containers"], spec["initContainers"]
+    shared = {"image", "imagePullPolicy", "env", "volumeMounts", "securityContext"}
+    assert {key: sidecar[key] for key in shared} == {key: member[key] for key in shared}
+    assert sidecar.keys() - shared == {"name", "args", "restartPolicy", "resources"}
+    assert (sidecar["args"][-1], sidecar["restartPolicy"]) == ("crash-guard", "Always")
+    mounts = {each["mountPath"]: each["name"] for each in sidecar["volumeMounts"]}
+    volumes = {each["name"]: each for each in spec["volumes"]}
+    directory = variables(objects)["TENURE_CRASH_GUARD_DIR"]
+    assert volumes[mounts[directory]]["emptyDir"]["medium"] == "Memory"
+    assert objects["Deployment"]["spec"]["template"]["metadata"]["annotations"] == {
+        "kubectl.kubernetes.io/default-container": "member",
+        "team": "shop",
+    }
+
+
+@pytest.mark.parametrize("is_enabled", [False, True])
+def test_a_guard_directory_of_the_user_replaces_the_charts(render, is_enabled) -> None:
+    own = {"name": "TENURE_CRASH_GUARD_DIR", "value": "/run/tenure-guard"}
+    mount = {"name": "mine", "mountPath": own["value"]}
+    for values in ({"extraEnv": [own]}, {"settings": {"crash_guard_dir": own["value"]}}):
+        values |= {"crashGuard": {"enabled": is_enabled}, "extraVolumeMounts": [mount]}
+        spec = pod_spec(render(**values))
+        containers = spec["containers"] + spec.get("initContainers", [])
+        assert len(containers) == 1 + is_enabled
+        for container in containers:
+            assert [each for each in container["env"] if each["name"] == own["name"]] == [own]
+            mounts = container["volumeMounts"]
+            assert [each for each in mounts if each["mountPath"] == own["value"]] == [mount]
+
+
+def test_the_sidecar_has_requests_also_with_the_values_of_an_older_chart(render) -> None:
+    def resources(value: dict | None) -> dict:
+        objects = render(crashGuard=GUARD | {"resources": value})
+        return pod_spec(objects)["initContainers"][0]["resources"]
+
+    default = yaml.safe_load((CHART / "values.yaml").read_text())["crashGuard"]["resources"]
+    limits = {"limits": {"memory": "128Mi"}}
+    assert resources(None) == default
+    assert resources(limits) == default | limits
+
+
+def test_a_kubernetes_without_sidecars_is_refused(render) -> None:
+    """It would run the guard as an init container that never ends."""
+    with pytest.raises(RuntimeError, match="requires kubeVersion"):
+        render("--kube-version=1.28.9", crashGuard=GUARD)
 
 
 def test_the_grace_period_covers_the_drain_and_the_shutdown(render) -> None:
@@ -308,6 +375,8 @@ def test_the_notes_and_the_guide_derive_the_client_key_alike(tmp_path) -> None:
         ({"settings": {"lease-ttl-s": 5}}, "lease-ttl-s"),
         ({"settings": {"http": "127.0.0.1:8550"}}, "settings.http"),
         ({"settings": {"http_token_file": ""}}, "settings.http_token_file"),
+        ({"crashGuard": {"enabled": "false"}}, "crashGuard"),
+        ({"crashGuard": {"enable": True}}, "crashGuard"),
         ({"userId": 0}, "userId"),
         ({"userId": "tenure"}, "userId"),
         ({"downing": "none"}, "downing=none"),

@@ -67,6 +67,18 @@ and $$ keeps the kubelet from expanding $(NAME).
 {{- get $names (toString (int .Values.service.port)) | default "app" }}
 {{- end }}
 
+{{/*
+The path of the crash guard's volume, or nothing if the guard is off or the user names a directory.
+With --reuse-values, a release of an older chart has no crashGuard.
+*/}}
+{{- define "tenure.guardDir" -}}
+{{- $isNamed := hasKey .Values.settings "crash_guard_dir" }}
+{{- range .Values.extraEnv }}
+{{- if eq .name "TENURE_CRASH_GUARD_DIR" }}{{ $isNamed = true }}{{ end }}
+{{- end }}
+{{- if and (.Values.crashGuard).enabled (not $isNamed) }}/run/tenure-guard{{ end }}
+{{- end }}
+
 {{/* The member's settings, as environment variables. */}}
 {{- define "tenure.settings" -}}
 {{- $managed := dict
@@ -96,6 +108,7 @@ and $$ keeps the kubelet from expanding $(NAME).
   "http_token_file" "/etc/tenure-http/token"
   "log" "json"
 }}
+{{- with include "tenure.guardDir" . }}{{ $_ := set $defaults "crash_guard_dir" . }}{{ end }}
 {{- if and (hasKey .Values.settings "http_token_file") (not .Values.settings.http_token_file) }}
 {{- fail "settings.http_token_file is empty, so a sidecar would let any pod stop a member: remove it" }}
 {{- end }}
@@ -122,4 +135,37 @@ and $$ keeps the kubelet from expanding $(NAME).
       name: {{ quote . }}
       key: {{ quote $.Values.journal.key }}
 {{- end }}
+{{- end }}
+
+{{/* What the member and its crash guard share, so that both reach the same store with the same keys. */}}
+{{- define "tenure.container" -}}
+{{- $repository := required "image.repository is empty: build examples/docker/Dockerfile, push the image and set its name" .Values.image.repository }}
+{{- $tag := required "image.tag is empty: set the tag of your image" .Values.image.tag }}
+{{- $tag = ternary $tag (toJson $tag) (kindIs "string" $tag) -}}
+image: {{ print $repository (ternary "@" ":" (hasPrefix "sha256:" $tag)) $tag | quote }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+env:
+  {{- include "tenure.settings" . | trim | nindent 2 }}
+  {{- with .Values.extraEnv }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+volumeMounts:
+  # Without subPath, so that the kubelet passes a rotated key or password on.
+  - { name: cluster-key, mountPath: /etc/tenure, readOnly: true }
+  - { name: http-token, mountPath: /etc/tenure-http, readOnly: true }
+  {{- if (.Values.databasePassword).existingSecret }}
+  - { name: tenure-database, mountPath: /etc/tenure-database, readOnly: true }
+  {{- end }}
+  - { name: tmp, mountPath: /tmp }
+  {{- with include "tenure.guardDir" . }}
+  - { name: tenure-guard, mountPath: {{ . }} }
+  {{- end }}
+  {{- with .Values.extraVolumeMounts }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
 {{- end }}

@@ -1,7 +1,9 @@
 {{- $drainSeconds := ternary (int .Values.service.drainSeconds) 0 (gt (int .Values.service.port) 0) }}
-{{- $repository := required "image.repository is empty: build examples/docker/Dockerfile, push the image and set its name" .Values.image.repository }}
-{{- $tag := required "image.tag is empty: set the tag of your image" .Values.image.tag }}
-{{- $tag = ternary $tag (toJson $tag) (kindIs "string" $tag) }}
+{{- $guard := .Values.crashGuard | default dict }}
+{{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
+{{- if $guard.enabled }}
+{{- $_ := merge $annotations (dict "kubectl.kubernetes.io/default-container" "member") }}
+{{- end }}
 {{- range $label, $_ := include "tenure.labels" . | fromYaml }}
 {{- if hasKey $.Values.podLabels $label }}
 {{- fail (printf "podLabels: %s is set by the chart: use another label" $label) }}
@@ -31,7 +33,7 @@ spec:
         {{- with .Values.podLabels }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-      {{- with .Values.podAnnotations }}
+      {{- with $annotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -50,17 +52,23 @@ spec:
         {{- end }}
         seccompProfile:
           type: RuntimeDefault
+      {{- if $guard.enabled }}
+      initContainers:
+        # A sidecar. It has no probe, because a failed one would take a healthy member out of its Service.
+        - name: crash-guard
+          restartPolicy: Always
+          args: [python, -m, node, crash-guard]
+          {{- include "tenure.container" . | nindent 10 }}
+          {{- /* --reuse-values ignores a new chart's defaults, and autoscalers need the requests. */}}
+          {{- $requests := dict "requests" (dict "cpu" "50m" "memory" "64Mi") }}
+          resources:
+            {{- toYaml (dig "resources" $requests $guard) | nindent 12 }}
+      {{- end }}
       containers:
         - name: member
-          image: {{ print $repository (ternary "@" ":" (hasPrefix "sha256:" $tag)) $tag | quote }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
           # `command` would replace the image's init.
           args: [python, -m, node, --processes, "1"]
-          env:
-            {{- include "tenure.settings" . | trim | nindent 12 }}
-            {{- with .Values.extraEnv }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+          {{- include "tenure.container" . | nindent 10 }}
           ports:
             - { name: control, containerPort: 25520 }
             - { name: data, containerPort: 25521 }
@@ -90,24 +98,8 @@ spec:
               sleep:
                 seconds: {{ $drainSeconds }}
           {{- end }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
           resources:
             {{- toYaml .Values.resources | nindent 12 }}
-          volumeMounts:
-            # Without subPath, so that the kubelet passes a rotated key or password on.
-            - { name: cluster-key, mountPath: /etc/tenure, readOnly: true }
-            - { name: http-token, mountPath: /etc/tenure-http, readOnly: true }
-            {{- if (.Values.databasePassword).existingSecret }}
-            - { name: tenure-database, mountPath: /etc/tenure-database, readOnly: true }
-            {{- end }}
-            - { name: tmp, mountPath: /tmp }
-            {{- with .Values.extraVolumeMounts }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
       volumes:
         - name: cluster-key
           secret:
@@ -125,6 +117,11 @@ spec:
         {{- end }}
         - name: tmp
           emptyDir: {}
+        {{- if include "tenure.guardDir" . }}
+        # In memory, because the node's disk may be full or have a file system that gives no proof.
+        - name: tenure-guard
+          emptyDir: { medium: Memory, sizeLimit: 1Mi }
+        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
