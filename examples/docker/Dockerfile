@@ -17,12 +17,13 @@ COPY singleton singleton
 RUN python -m venv /opt/tenure && /opt/tenure/bin/pip install --no-cache-dir '.[postgresql]'
 
 FROM python:3.13-slim
+# An empty volume takes the owner of its mount point, so the user owns those of compose.yaml.
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends tini \
     && rm -rf /var/lib/apt/lists/* \
     && groupadd --gid 10001 tenure \
     && useradd --uid 10001 --gid 10001 --no-create-home --home-dir /var/lib/tenure tenure \
-    && install --directory --owner 10001 --group 10001 /var/lib/tenure
+    && install --directory --owner 10001 --group 10001 /var/lib/tenure /var/lib/tenure-guard
 # The base image has no bytecode for the standard library, and a member cannot write any. Each start,
 # health check and `tenure` command would compile its imports again.
 RUN python -m compileall -q -x site-packages \

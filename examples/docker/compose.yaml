@@ -22,6 +22,10 @@ x-settings: &settings
   TENURE_DATA_PORT: "25521"
   TENURE_HTTP: 0.0.0.0:8550
   TENURE_HTTP_TOKEN_FILE: /var/lib/tenure/http.token
+  # Through this shared volume, the others release the leases of a killed member (docs/crash-guard.md).
+  # A subprocess or an earlier process pool holds no lock, so its work can run beside the successor:
+  # use `Workers`, and keep one member per container. Remove the setting for a rollback to 0.11.
+  TENURE_CRASH_GUARD_DIR: /var/lib/tenure-guard
   PGPASSWORD: ${POSTGRES_PASSWORD:?choose a password for the database}
 
 x-member: &member
@@ -29,7 +33,7 @@ x-member: &member
   restart: unless-stopped
   stop_grace_period: 30s # above the member's shutdown limit of 20 s
   tmpfs: [/tmp]
-  volumes: ["key:/var/lib/tenure:ro"]
+  volumes: ["key:/var/lib/tenure:ro", "guard:/var/lib/tenure-guard"]
   depends_on:
     keygen: { condition: service_completed_successfully }
     postgres: { condition: service_healthy }
@@ -89,4 +93,5 @@ services:
 
 volumes:
   database:
+  guard:
   key:

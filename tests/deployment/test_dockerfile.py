@@ -60,6 +60,15 @@ def test_compose_keeps_the_database_in_a_named_volume(services) -> None:
     assert services["postgres"]["volumes"] == ["database:/var/lib/postgresql/data"]
 
 
+def test_compose_shares_a_guard_directory_that_the_images_user_owns(services) -> None:
+    (directory,) = {services[each]["environment"]["TENURE_CRASH_GUARD_DIR"] for each in MEMBERS}
+    assert all(f"guard:{directory}" in services[each]["volumes"] for each in MEMBERS)
+    (owned,) = re.findall(
+        r"install --directory --owner 10001 .*", page("examples/docker/Dockerfile")
+    )
+    assert directory in owned.split()
+
+
 def test_compose_publishes_ports_only_on_loopback(services) -> None:
     ports = [port for service in services.values() for port in service.get("ports", [])]
     assert {port.partition(":")[0] for port in ports} == {"127.0.0.1"}

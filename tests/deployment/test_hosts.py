@@ -8,6 +8,7 @@ import os
 import re
 import shlex
 import signal
+import string
 import subprocess
 import sys
 from pathlib import Path
@@ -17,7 +18,15 @@ import pytest
 from bench.harness import programs
 from tests.deployment.records import Records, cluster_of
 from tests.style.sources import ROOT
-from tests.support.containers.sandbox import GATEWAY, Mount, Sandbox, private_network, until
+from tests.support.containers.image import Image
+from tests.support.containers.sandbox import (
+    GATEWAY,
+    PATIENCE_S,
+    Mount,
+    Sandbox,
+    private_network,
+    until,
+)
 from tests.support.servers.postgresql import PASSWORD, Postgresql
 
 pytestmark = pytest.mark.deployment
@@ -72,18 +81,16 @@ def test_the_compose_services_form_a_cluster(image, hosts, records, tmp_path) ->
     )  # fmt: skip
     services = json.loads(shown.stdout)["services"]
     keygen, *members = hosts("keygen", "member-1", "member-2", "member-3")
-    volume = tmp_path / "key"
-    volume.mkdir()
-    os.chown(volume, *image.user)  # a new volume takes the owner of the image's folder
+    for volume in ("key", "guard"):
+        (tmp_path / volume).mkdir()
+        os.chown(tmp_path / volume, *image.user)  # a new one takes the owner of the image's folder
 
     def start(host: Sandbox) -> None:
         service = services[host.name]
         assert Path(service["build"]["context"]) == ROOT
-        (key,) = service["volumes"]
-        mounts = {
-            key["target"]: Mount(volume, key.get("read_only", False)),
-            "/records": Mount(records.folder, read_only=False),
-        }
+        mounts = {"/records": Mount(records.folder, read_only=False)}
+        for each in service["volumes"]:
+            mounts[each["target"]] = Mount(tmp_path / each["source"], each.get("read_only", False))
         command = image.entrypoint + (service.get("command") or image.command)
         environment = service.get("environment", {})
         host.start(image, command, environment, mounts, workdir=service.get("working_dir"))
@@ -98,7 +105,9 @@ def test_the_compose_services_form_a_cluster(image, hosts, records, tmp_path) ->
     kind, *health_check = services["member-1"]["healthcheck"]["test"]
     assert kind == "CMD"
     until("the health check", lambda: members[0].execute(*health_check).returncode == 0)
+    assert len(list(tmp_path.glob("guard/*.guard"))) == len(members)
     serve_and_stop(members, records)
+    assert list(tmp_path.glob("guard/*")) == []
 
 
 def test_the_unit_passes_systemd_analyze(tmp_path) -> None:
@@ -114,25 +123,47 @@ def assignments(file: Path) -> dict[str, str]:
     return dict(line.split("=", 1) for line in lines if "=" in line and not line.startswith("#"))
 
 
+def start_unit(host: Sandbox, image: Image, records: Records, **variables: str) -> None:
+    """Start or restart the unit's command, with the files that systemd would give it."""
+    unit, run = assignments(UNIT), host.folder / "run"
+    name = unit["RuntimeDirectory"]
+    directory = run / "private" / name
+    if not run.exists():  # a dynamic user gets a link to a directory that is preserved
+        directory.mkdir(int(unit["RuntimeDirectoryMode"], 8), parents=True)
+        os.chown(directory, *image.user)
+        (run / name).symlink_to(directory.relative_to(run))
+    for credential in re.findall(r"(?m)^LoadCredential=([^:]+):", UNIT.read_text()):
+        os.chown(host.file(f"run/{credential}", "0123456789abcdef" * 4, mode=0o400), *image.user)
+    mounts = {"/records": Mount(records.folder, False), "/run": Mount(run, False)}
+    environment = assignments(UNIT.with_suffix(".env")) | {
+        "TENURE_HOST": host.address,
+        "TENURE_HTTP": "0.0.0.0:8550",
+        "TENURE_APP": "ledger:setup",
+        "PGPASSWORD": PASSWORD,
+        **variables,
+    }
+    line = string.Template(unit["ExecStart"].replace("%H", host.name)).substitute(
+        CREDENTIALS_DIRECTORY="/run", RUNTIME_DIRECTORY=f"/run/{name}"
+    )
+    # Like systemd with KillMode=mixed, the init passes SIGTERM to the main process only.
+    host.start(image, image.entrypoint + shlex.split(line), environment, mounts)
+
+
+def test_the_restart_of_a_killed_unit_releases_its_leases(image, hosts, records) -> None:
+    assert assignments(UNIT)["RuntimeDirectoryPreserve"] == "restart"
+    (host,) = members = hosts("host-1")
+    for _ in range(2):
+        start_unit(host, image, records, TENURE_LEASE_TTL_S=str(5 * PATIENCE_S))
+        wait_for_cluster(members)
+        records.wait_for_load(members)
+        host.signal(signal.SIGKILL)
+        until("the exit", lambda: host.exit_code is not None)
+
+
 def test_the_units_of_two_hosts_form_a_cluster(image, hosts, records) -> None:
-    unit, members = assignments(UNIT), hosts("host-1", "host-2")
+    members = hosts("host-1", "host-2")
     for host in members:
-        mounts = {"/records": Mount(records.folder, False)}
-        for credential in re.findall(r"(?m)^LoadCredential=([^:]+):", UNIT.read_text()):
-            file = host.file(credential, "0123456789abcdef" * 4, mode=0o400)
-            os.chown(file, *image.user)
-            mounts[f"/run/{credential}"] = Mount(file)
-        environment = assignments(UNIT.with_suffix(".env")) | {
-            "TENURE_HOST": host.address,
-            "TENURE_HTTP": "0.0.0.0:8550",
-            "TENURE_APP": "ledger:setup",
-            "PGPASSWORD": PASSWORD,
-        }
-        line = (
-            unit["ExecStart"].replace("%H", host.name).replace("${CREDENTIALS_DIRECTORY}", "/run")
-        )
-        # Like systemd with KillMode=mixed, the init passes SIGTERM to the main process only.
-        host.start(image, image.entrypoint + shlex.split(line), environment, mounts)
+        start_unit(host, image, records)
     wait_for_cluster(members)
     records.wait_for_load(members)
     command = ("python", "-m", "node", "rebalance", "account")
