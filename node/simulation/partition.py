@@ -18,9 +18,9 @@ import functools
 import random
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
-from downing.strategies import DownAll, KeepReferee, StaticQuorum
+from downing.strategies import DownAll, KeepReferee, LeaseMajority, StaticQuorum, WitnessMajority
 from downing.verdict import EXITING
 from downing.view import counted
 from gossip.membership import MembershipView, Status
@@ -39,6 +39,7 @@ from node.simulation.scenario_world import ScenarioWorld
 from node.simulation.scenarios import KINDS, ONE_HOST_KINDS, SCENARIOS, inject_store_faults
 from node.simulation.signals import Signals
 from node.simulation.store_faults import REPLACED_WITHIN_S, StoreFaults
+from node.simulation.urls import STORE_URL
 from node.simulation.workloads import SUBJECT, Customer, Leased
 from node.system.actor_system import ActorSystem
 from node.testkit.checkers import StepLog, view_differences
@@ -71,6 +72,12 @@ MOVING_SHARE = 0.25
 SUPERVISED_SEEDS = (7, 17, 18)
 """On separate hosts, supervisors report crashes if the seed is one of these modulo 20. Half of
 these runs draw from `ONE_HOST_KINDS`."""
+GUARDED_SEEDS = (4, 11)
+"""Likewise, the runs in which each host has a guard directory, mostly with a sidecar."""
+SIDECAR_SHARE = 0.75
+GUARDED_KINDS = ("crash", "crashes", "pause")
+"""Two of three such runs draw from these, and from `ONE_HOST_KINDS` if exits are reported."""
+FORK_S = (0.0, 0.0, 0.0, 0.3, 3.0, 8.0)  # for which a fork delays the proof of a kill
 REJECTING_SEEDS = (13, 17, 18)
 """Likewise, the runs in which every cut refuses connections, like a firewall. In half of them the
 singleton runs no coroutine, which allows the earliest takeover."""
@@ -122,6 +129,19 @@ def _draw_layout(
     return _Layout(kind, one_host, is_supervised, is_moving, rejects, prefers_plain)
 
 
+def _draw_guard(
+    dice: random.Random, kind: str, settings: Settings, faults: StoreFaults | None
+) -> tuple[Literal["sidecar", "restart"], str]:
+    """Return the guard of a run with guard directories, and the scenario to play."""
+    has_sidecar = dice.random() < SIDECAR_SHARE
+    strategy = settings.strategy()
+    is_witness = isinstance(strategy, WitnessMajority) and not (faults and faults.mixes_strategies)
+    reports = has_sidecar and (is_witness or not isinstance(strategy, LeaseMajority))
+    if dice.random() < 2 / 3:
+        kind = dice.choice((*GUARDED_KINDS, *ONE_HOST_KINDS) if reports else GUARDED_KINDS)
+    return "sidecar" if has_sidecar else "restart", kind
+
+
 def _fit_quorum(count: int, settings: Settings) -> int:
     """Return the nearest number of members with which a static quorum lets anything run."""
     if isinstance(quorum := settings.strategy(), StaticQuorum):
@@ -142,6 +162,7 @@ class PartitionWorld(ScenarioWorld):
 
     kinds: tuple[str, ...] = KINDS  # the seed draws one
     scenarios: Mapping[str, Callable[[ScenarioWorld], None]] = SCENARIOS
+    guarded_seeds: tuple[int, ...] = GUARDED_SEEDS
     operation_seeds: Mapping[int, str] = {  # modulo `OPERATIONS_EVERY`
         3: operations.DEPLOY,
         4: operations.KILLED,
@@ -159,7 +180,11 @@ class PartitionWorld(ScenarioWorld):
         )
         layout = _draw_layout(seed, settings, dice.choice(self.kinds), attrition, operation)
         self.store_faults = faults = StoreFaults(self, seed, settings) if settings.lease else None
-        kind = operation or (faults and faults.kind) or attrition or layout.kind
+        self._guard_dice = random.Random(f"guards {seed}")
+        guard, kind = None, layout.kind
+        if seed % 20 in self.guarded_seeds and not layout.one_host:
+            guard, kind = _draw_guard(self._guard_dice, kind, settings, faults)
+        kind = operation or (faults and faults.kind) or attrition or kind
         self._rejects = layout.rejects
         self._is_plain = layout.prefers_plain and not leased and kind != "move"
         seeds = dice.randint(1, min(3, count))
@@ -206,12 +231,16 @@ class PartitionWorld(ScenarioWorld):
             supervised=layout.is_supervised,
             into_cut="lost" if kind == "move" else dice.choice(["held", "lost"]),
         )
+        self._guarded_by = guard
+        if guard is not None:
+            self.told.covered.add("crash guard")
         self.log = StepLog(self)
         self._signals = Signals(self, is_exclusive=self._strategy is not None)
         self.probes = Probes(self, self._probes_of)
         self._operations = operations.Operations(self, self._expect_replies)
-        if leased and faults:
-            self.store = self.lease_store
+        self._store_url = settings.lease or STORE_URL
+        if leased and (faults or guard):
+            self.store = self.lease_store_at(self._store_url)
         self.spare = [node.name for node in self.nodes[count:]]
 
     def _reserved_kinds(self, seed: int, settings: Settings) -> tuple[str | None, str | None]:
@@ -259,7 +288,14 @@ class PartitionWorld(ScenarioWorld):
         """Kill processes. A crash is never silent on a shared host, or if it is to be proven."""
         is_proven = self.one_host or self.told.kind in ONE_HOST_KINDS
         self.liveness.crashed(self._names(where))
+        if not self.survivors:  # they are expected to live on a prompt proof
+            self._leave_forks(where)
         super().crash(where, silent=silent and not is_proven)
+
+    def _leave_forks(self, where: Where | Iterable[Where]) -> None:
+        for name in self._names(where):
+            if (directory := self._guard_directories.get(name)) and directory.files:
+                directory.files[-1].forked_until = self.now + self._guard_dice.choice(FORK_S)
 
     def cut(
         self,
@@ -312,7 +348,9 @@ class PartitionWorld(ScenarioWorld):
 
     def _lease(self, system: ActorSystem, name: str) -> Lease | None:
         if self.store is not None and system not in self._leases:
-            self._leases[system] = system.lease(name, store=self.store.door(self.here().name))
+            # A guard learns only of the leases whose store has a URL.
+            store = self._store_url if self._guarded_by else self.store.door(self.here().name)
+            self._leases[system] = system.lease(name, store=store)
         return self._leases.get(system)
 
     # the run

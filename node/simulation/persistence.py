@@ -113,6 +113,7 @@ class PersistentWorld(ShardedWorld):
         6: operations.NO_JOURNAL,
         13: operations.NO_JOURNAL,
     }
+    guarded_seeds = ()
     held_crash_share = HELD_CRASH_SHARE
     plays_deploys = True  # False in a subclass with another application
 

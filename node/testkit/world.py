@@ -12,7 +12,7 @@ import os
 from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from types import TracebackType
-from typing import TYPE_CHECKING, Any, Unpack
+from typing import TYPE_CHECKING, Any, Literal, Unpack, cast
 
 from downing.settings import DowningSettings
 from gossip.membership import MembershipView
@@ -51,7 +51,9 @@ from node.testkit.write_offs import WriteOffs
 if TYPE_CHECKING:
     import sqlite3
 
+    from node.crash_guard.pipe import Report
     from node.testkit.databases import SimDatabases
+    from node.testkit.guard_directory import SimGuardDirectory, SimGuardFile
 
 SEEDS_MAX = 3
 OPEN_WITHIN_S = 60.0
@@ -59,9 +61,11 @@ AGREED_WITHIN_S = 5.0
 READY_POLL_S = 0.1
 
 
-def build_system(settings: Settings, environment: Environment) -> ActorSystem:
-    """Build a production system in a simulated environment."""
-    return ActorSystem(settings, environment=environment)
+def build_system(
+    settings: Settings, environment: Environment, file: SimGuardFile | None = None
+) -> ActorSystem:
+    """Build a production system in a simulated environment. `file` learns of its leases."""
+    return ActorSystem(settings, environment=environment, report=cast("Report | None", file))
 
 
 class World(Stage):
@@ -140,6 +144,9 @@ class World(Stage):
         self._interruptions = Interruptions(seed, lambda: self.now) if interrupt else None
         self.supervisors: dict[str, SimSupervisor] = {}  # of each node's latest process
         self._lifespans: dict[str, Lifespan] = {}  # likewise
+        # Set before time advances, this gives each host a guard directory, and names its guard.
+        self._guarded_by: Literal["sidecar", "restart"] | None = None
+        self._guard_directories: dict[str, SimGuardDirectory] = {}
         self._lease_stores: dict[str, SimStore] = {}  # by identity
         self._entity_stores: dict[str, MemoryEntityStore] = {}  # by identity
         self._journals: dict[str, MemoryJournal] = {}  # by location
@@ -191,7 +198,9 @@ class World(Stage):
         node.environment.open_entity_store = self._open_entity_store
         node.environment.open_journal = lambda url: self._open_journal(node, url)
         node.environment.stand_in_database = functools.partial(self._connect, node.loop)
-        system = build_system(self.settings_of(node), node.environment)
+        settings = self.settings_of(node)
+        file = self._create_guard_file(node)
+        system = build_system(settings, node.environment, file)
         node.built = system
         lifespan = self._lifespans[node.name] = Lifespan(self.setup, system)
 
@@ -208,6 +217,8 @@ class World(Stage):
                 if self.supervised:
                     supervisor = self.supervisors[node.name] = SimSupervisor(self, node)
                     inform_supervisor(system, supervisor.write)
+                if file is not None:
+                    file.follow(system)
             await lifespan.start()
 
         await system.open(before_join=before_join, before_close=lifespan.stop)
@@ -221,6 +232,23 @@ class World(Stage):
         self.timeline.at(self.now, self.exit, node)
         if node.ended.exit_code and node.name in self.supervisors:
             self.timeline.at(self.now, self.supervisors[node.name].send_report)
+        if file is not None and not node.ended.exit_code and system.leases.releases_at_close:
+            self._guard_directories[node.name].withdraw(file)
+
+    def _create_guard_file(self, node: SimNode) -> SimGuardFile | None:
+        if self._guarded_by is None:
+            return None
+        from node.testkit.guard_directory import SimGuardDirectory
+
+        if node.name not in self._guard_directories:
+            has_sidecar = self._guarded_by == "sidecar"
+            directory = SimGuardDirectory(self, node, has_sidecar=has_sidecar)
+            self._guard_directories[node.name] = directory
+        return self._guard_directories[node.name].create_file()
+
+    def _lose_guard(self, node: SimNode) -> None:
+        if (directory := self._guard_directories.pop(node.name, None)) is not None:
+            directory.lose()
 
     def _view_changed(self, _view: MembershipView) -> None:
         self._changed_at = self.now
@@ -273,8 +301,17 @@ class World(Stage):
         group = self._group(where)
         super().crash(group, silent=silent)
         for node in group:
-            if not silent and node.name in self.supervisors:
+            if silent:
+                self._lose_guard(node)
+            elif node.name in self.supervisors:
                 self.supervisors[node.name].send_report()
+
+    def change_address(self, where: Where | Iterable[Where]) -> None:
+        """Move stopped nodes to new hosts, like `Stage.change_address`."""
+        group = self._group(where)
+        super().change_address(group)
+        for node in group:
+            self._lose_guard(node)
 
     # -- clients
 

@@ -90,6 +90,7 @@ FOUND_BY = {
     "no-quiet": 43,
     "refusal-is-proof": 78,
     "crash-is-a-vote": 62,
+    "pause-is-an-exit": 71,
     "silence-is-contact": 62,
     "found-by-seeds-only": 2,
     "no-store-limit": 5,
