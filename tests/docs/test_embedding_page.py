@@ -73,7 +73,8 @@ def test_every_example_is_covered():
 @pytest.mark.linux("the kernel must prove a crash")
 def test_the_reports_continue_under_a_higher_token(tmp_path):
     (tmp_path / "service.py").write_text(block(PAGE, "service"))
-    (tmp_path / "cluster.toml").write_text(block(PAGE, "settings"))
+    settings = block(PAGE, "settings").replace("/dev/shm", str(tmp_path))
+    (tmp_path / "cluster.toml").write_text(settings)
     output = paste(ACCEPT_SIGTERM + on_free_ports(block(PAGE, "run")) + "echo $a $b", tmp_path)
     assert re.findall(r"(?m)^\d+$", output) == output.splitlines()[-1].split()
     reports = re.findall(r"(\w)\.log:report (\d+), token (\d+)", output)
@@ -82,10 +83,12 @@ def test_the_reports_continue_under_a_higher_token(tmp_path):
     assert set(numbers) == set(range(1, numbers[-1] + 1))
     tokens = {replica: int(token) for replica, _, token in reports}
     assert tokens["a"] < tokens["b"]
+    assert list(tmp_path.glob("tenure-*/")), "the replicas have created the guard's directory"
 
 
 def test_the_settings_for_several_machines_are_those_of_production():
-    production = tomllib.loads(block("docs/production.md", "settings"))
+    parts = [block("docs/production.md", marker) for marker in ("settings", "crash-guard")]
+    production = tomllib.loads("".join(parts))
     shown = tomllib.loads(block(PAGE, "production"))
     assert shown.pop("run_without_store_s") == Settings().lease_ttl_s
     assert shown.items() <= production.items()
@@ -105,7 +108,7 @@ def test_a_killed_sole_replica_restarts_within_two_ttls(where):
 def test_the_shown_test_touches_no_data_of_the_development_server(tmp_path):
     files = {"service.py": "service", "cluster.toml": "settings", "test_service.py": "testing"}
     for name, marker in files.items():
-        (tmp_path / name).write_text(block(PAGE, marker))
+        (tmp_path / name).write_text(block(PAGE, marker).replace("/dev/shm", str(tmp_path)))
     command = [sys.executable, "-B", "-m", "pytest", "-p", "no:cacheprovider", "--basetemp=own"]
     subprocess.run(command, cwd=tmp_path, check=True, timeout=300)
     assert {path.name for path in tmp_path.iterdir()} == {*files, "own"}

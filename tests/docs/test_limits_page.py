@@ -97,7 +97,10 @@ ROWS = {
         "An entity's id": "node.journal.store:KEY_BYTES_MAX",
         "An event": "node.journal.store:DATA_BYTES_MAX",
     },
-    "Leases": {"A lease's TTL": "lease.settings:MIN_TTL_S lease.record:MAX_TTL_S"},
+    "Leases": {
+        "A lease's TTL": "lease.settings:MIN_TTL_S lease.record:MAX_TTL_S",
+        "Leases of a member": "node.crash_guard.guard_file:LEASES_MAX",
+    },
     "Cluster": {
         "Members under": "node.cli.supervisor:PROCESSES_MAX",
         "A size": "node.settings.model:COUNT_MAX",

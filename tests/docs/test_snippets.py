@@ -12,7 +12,7 @@ import pytest
 from bench.__main__ import main as bench_main
 from lease.cli import main as lease_main
 from node.cli.entry import main as tenure_main
-from node.cli.parser import CHECK, DEV, FAILOVER, member_parser
+from node.cli.parser import CHECK, CRASH_GUARD, DEV, FAILOVER, member_parser
 from node.settings.loader import load_values
 from tests.docs.pages import block, blocks
 from tests.docs.test_reference import DOCUMENTS
@@ -56,7 +56,7 @@ def is_accepted(program: str, *words: str) -> bool:
     except ParserReachedError as reached:
         parser, arguments = reached.args
     try:
-        if PROGRAMS[program] is tenure_main and words[0] in (CHECK, DEV, FAILOVER):
+        if PROGRAMS[program] is tenure_main and words[0] in (CHECK, CRASH_GUARD, DEV, FAILOVER):
             member_parser().parse_args(parser.parse_known_args(arguments)[1])
         else:
             getattr(parser, "parse_in_any_order", parser.parse_args)(arguments)

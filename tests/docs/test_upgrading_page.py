@@ -5,6 +5,7 @@ import re
 from lease import membership, sqlite_tables
 from lease.version import VERSION
 from node.client import protocol
+from node.crash_guard import guard_file
 from node.discovery import record, state_file
 from node.journal import store
 from node.transport import wire
@@ -58,6 +59,7 @@ def test_the_last_column_has_the_current_versions():
         "Discovery record": record.FORMAT,
         "Membership record": membership.FORMAT,
         "State directory": state_file.FORMAT,
+        "Guard file": guard_file.VERSION,
     }
     assert {name: int(shown[name]) for name in current} == current
 

@@ -65,6 +65,7 @@ class Site:
         names |= {"127.0.0.1:8550": f"{host}:{self._http}"}
         names |= {
             "10.0.0.1": host,
+            "/dev/shm": str(Path.cwd()),
             "@db.example.com/": f"@{database.hostname}:{database.port}/",
             "PGHOST=db.example.com": f"PGHOST={database.hostname} PGPORT={database.port}",
         }
@@ -87,7 +88,7 @@ class Site:
     def install(self, app):
         shutil.copy(app.__file__, "app.py")
         self.save_password()
-        Path("cluster.toml").write_text(self.shown("settings"))
+        Path("cluster.toml").write_text(self.shown("settings") + self.shown("crash-guard"))
         assert self._shell(self.shown("secrets")).wait(PATIENCE_S) == 0
 
     def start(self, marker="start", page=PAGE):
