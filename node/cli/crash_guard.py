@@ -13,7 +13,7 @@ from node.cli.parser import CRASH_GUARD, member_parser, unknown_flag
 from node.cli.usage import Parser, fail
 from node.crash_guard import proof
 from node.crash_guard.directory import DirectoryGuard
-from node.crash_guard.exits import FINISH_S, Exits
+from node.crash_guard.exits import Exits
 from node.crash_guard.releases import Reported
 from node.errors import SettingsError
 from node.exit_codes import OK, USAGE
@@ -66,7 +66,8 @@ async def _guard(directory: Path, settings: Settings) -> None:
     guard = DirectoryGuard(directory, settings, exits)
     try:
         if settings.lease is not None:
-            exits.prepare(Reported(settings.lease, "tenure/crash-guard", "", FINISH_S))
+            unused = Reported(settings.lease, "tenure/crash-guard", "", settings.lease_ttl_s)
+            exits.prepare(unused, warns=True)
         guard.watch()
         logger.info("guarding the members of a directory", extra={"directory": str(directory)})
         await stopping.wait()

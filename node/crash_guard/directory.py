@@ -21,7 +21,9 @@ logger = logging.getLogger(__name__)
 POLL_S = 0.1
 IDLE_POLL_S = 1.0  # while no other process has a file
 
-_OTHER_CLUSTER = "it has another cluster name or lease store: pass its guard the same settings"
+_OTHER_CLUSTER = (
+    "it has another cluster name or lease store: pass both the same settings, with absolute paths"
+)
 _OTHER_USER = "it is not a file of this user with the mode 0600: run both as the same user"
 _OTHER_VERSION = "its file has an unknown version: run the same release in both"
 

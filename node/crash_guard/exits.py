@@ -28,9 +28,9 @@ class Exits:
         self._guard = Guard(open_store)
         self._tasks: set[asyncio.Task[None]] = set()
 
-    def prepare(self, lease: Reported) -> None:
+    def prepare(self, lease: Reported, *, warns: bool = False) -> None:
         """Load what a release in this lease's store needs."""
-        self._spawn(self._guard.prepare(lease))
+        self._spawn(self._guard.prepare(lease, warns=warns))
 
     def act(
         self, leases: Iterable[Reported], report: ExitReport | None, *, may_have_successor: bool

@@ -6,6 +6,7 @@ another release may read it: raise `VERSION` for any change of its lock or of a 
 
 from __future__ import annotations
 
+import errno
 import hashlib
 import json
 import logging
@@ -159,7 +160,8 @@ class GuardFile:
         descriptor = proof.open_file(path, os.O_WRONLY)
         try:
             if proof.identity_of(descriptor) != self._identity:
-                raise OSError("the member's file was replaced")
+                raise FileNotFoundError(errno.ENOENT, "it is another inode", str(path))
+            proof.check_private(descriptor)
         except OSError:
             os.close(descriptor)
             raise
@@ -184,5 +186,7 @@ class GuardFile:
 
 def _describe(error: OSError) -> str:
     if isinstance(error, FileNotFoundError) and str(error.filename).endswith(SUFFIX):
-        return "the member's file was deleted: keep cleaners out of there, and restart the member"
+        return "the member's file was deleted or replaced: prevent that, and restart the member"
+    if error.errno in (errno.ENOSPC, errno.EDQUOT, errno.EMFILE, errno.ENFILE):
+        return f"{error}: end that shortage, and restart the member"
     return f"{error}: {proof.REMEDY}"

@@ -49,6 +49,11 @@ class GuardedMember:
             self._others = DirectoryGuard(self.directory, self._settings, self._exits)
             self._others.watch()
 
+    async def finish(self) -> None:
+        """Give the releases some time after a failed start, which has used up their proof."""
+        if self._exits is not None:
+            await self._exits.finish()
+
     async def stop_guarding(self) -> None:
         """Call it before the stores close."""
         if self._others is not None:

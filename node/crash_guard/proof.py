@@ -76,14 +76,19 @@ def claim(path: Path) -> int:
     """
     descriptor = open_file(path, os.O_RDONLY)
     try:
-        status = os.fstat(descriptor)
-        if (status.st_mode, status.st_uid) != (stat.S_IFREG | _MODE, os.geteuid()):
-            raise PermissionError("a new file does not get this user and the mode 0600")
+        check_private(descriptor)
         fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except OSError:
         os.close(descriptor)
         raise
     return descriptor
+
+
+def check_private(descriptor: int) -> None:
+    """Raise `PermissionError` unless this is a regular file that no other user can write."""
+    status = os.fstat(descriptor)
+    if (status.st_mode, status.st_uid) != (stat.S_IFREG | _MODE, os.geteuid()):
+        raise PermissionError("a file there does not keep this user and the mode 0600")
 
 
 def open_file(path: Path, access: int) -> int:

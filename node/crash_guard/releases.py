@@ -11,8 +11,8 @@ Requests that the process had already sent to other services are not undone: use
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import logging
+import math
 import os
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -49,46 +49,52 @@ class Guard:
     def __init__(self, open_store: Callable[[str], LeaseStore] | None = None) -> None:
         self.looks = 0
         self._open_store = open_store
-        self._failing: set[str] = set()  # the stores whose failure has been logged
+        self._quiet_until: dict[str, float] = {}  # by store
         self._stores: dict[str, LeaseStore] = {}
         self._prepared: set[str] = set()
         self._tries = 0
 
-    async def prepare(self, lease: Reported) -> None:
-        """Read the record once, so that a release does not wait for the store's imports."""
+    async def prepare(self, lease: Reported, *, warns: bool = False) -> None:
+        """Read the record once, so that a release does not wait for the store's imports.
+
+        A supervisor need not warn of a failure, because its member uses the same URL and does.
+        """
         from lease import from_url
 
         if lease.url in self._prepared:
             return
         self._prepared.add(lease.url)
-        with contextlib.suppress(Exception):  # the member reports a store that fails
+        try:
             store = from_url(lease.url)
             try:
                 async with asyncio.timeout(lease.ttl_s):
                     await store.read(lease.name)
             finally:
                 await store.close()
+        except Exception as error:  # noqa: BLE001  # any store error; a release tries again
+            if warns:
+                text = "the crash guard cannot read the lease store; check its URL and credentials"
+                logger.warning(text, extra={"error": _describe(error)})
 
     async def give_back(self, lease: Reported) -> None:
         """Free the record whenever the dead process holds it during the next ttl."""
         loop = asyncio.get_running_loop()
         until = loop.time() + lease.ttl_s
-        self._failing.discard(lease.url)  # each exit gets one warning, however many leases it has
         while True:
             try:
                 await self._free(lease)
             except Exception as error:  # noqa: BLE001  # any store error; the lease will expire
-                self._warn(lease, error)
+                self._warn(lease, error, loop.time())
             self.looks += 1
             if loop.time() >= until:
                 return
             await asyncio.sleep(min(LOOK_S, max(0.0, until - loop.time())))
 
-    def _warn(self, lease: Reported, error: Exception) -> None:
-        if lease.url not in self._failing:
-            self._failing.add(lease.url)
-            why = redact_text(f"{type(error).__name__}: {error}")
-            extra = {"lease": lease.name, "error": why}
+    def _warn(self, lease: Reported, error: Exception, now: float) -> None:
+        """Log a store's failure once per ttl, however many leases and tries it affects."""
+        if now > self._quiet_until.get(lease.url, -math.inf):
+            self._quiet_until[lease.url] = now + lease.ttl_s + LOOK_S
+            extra = {"lease": lease.name, "error": _describe(error)}
             logger.warning("cannot release the lease of an exited process", extra=extra)
 
     async def _free(self, lease: Reported) -> None:
@@ -124,3 +130,7 @@ class Guard:
         for store in self._stores.values():
             await store.close()
         self._stores.clear()
+
+
+def _describe(error: Exception) -> str:
+    return redact_text(f"{type(error).__name__}: {error}")
