@@ -179,6 +179,9 @@ def test_crash_report_stops_the_record_only_if_it_names_no_other_member(nodes, i
         view, store = world["a"].view, world.lease_store.store
         world.run(record_crash(store, "tenure", view.cluster_id + 1, view.self_id))
         assert not decode(store.peek(RECORD)).is_stopped
+        predecessor = view.self_id._replace(uid=view.self_id.uid ^ 1)
+        world.run(record_crash(store, "tenure", view.cluster_id, predecessor))
+        assert not decode(store.peek(RECORD)).is_stopped
         world.run(record_crash(store, "tenure", view.cluster_id, view.self_id))
         assert decode(store.peek(RECORD)).is_stopped is is_stopped
 
