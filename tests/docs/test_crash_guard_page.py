@@ -6,6 +6,7 @@ import pytest
 
 from tests.docs.pages import block, markers
 from tests.docs.terminal import on_free_ports, paste
+from tests.support.guard_directory import local_tmp_path as local_tmp_path
 
 PAGE = "docs/crash-guard.md"
 RELEASED = "released the lease of an exited process"
@@ -30,21 +31,21 @@ def test_every_example_is_covered():
 
 
 @pytest.mark.slow
-def test_the_other_member_releases_the_lease(tmp_path):
-    assert RELEASED in fail_over(LONG_TTL + block(PAGE, "run"), tmp_path)
+def test_the_other_member_releases_the_lease(local_tmp_path):
+    assert RELEASED in fail_over(LONG_TTL + block(PAGE, "run"), local_tmp_path)
 
 
 @pytest.mark.slow
-def test_the_sidecar_releases_the_lease_of_a_member_without_a_sibling(tmp_path):
+def test_the_sidecar_releases_the_lease_of_a_member_without_a_sibling(local_tmp_path):
     sidecar = f"{block(PAGE, 'sidecar').strip()} 2>guard.log & guard=$!\n"
     apart = block(PAGE, "run").replace("2>b.log", "--crash-guard-dir elsewhere 2>b.log")
     script = LONG_TTL + sidecar + apart.replace(" b.log", " guard.log")
-    assert RELEASED in fail_over(script + "kill $guard; wait $guard\n", tmp_path)
+    assert RELEASED in fail_over(script + "kill $guard; wait $guard\n", local_tmp_path)
 
 
 @pytest.mark.slow
-def test_the_example_also_works_with_an_unusable_directory(tmp_path):
+def test_the_example_also_works_with_an_unusable_directory(local_tmp_path):
     unusable = "export TENURE_CRASH_GUARD_DIR=/proc/guard TENURE_LEASE_TTL_S=5\n"
-    output = fail_over(unusable + block(PAGE, "run"), tmp_path)
+    output = fail_over(unusable + block(PAGE, "run"), local_tmp_path)
     assert output.count("cannot use the guard directory") == 1
     assert RELEASED not in output
