@@ -26,7 +26,7 @@ from bench.workers.faults import PRESETS
 from bench.workers.guard_cluster import FAULTS, STORE_HOST, Containers, GuardCluster
 from node.transport.cluster_key import generate_file
 
-PAGE = Page("guard-faults.md", "The crash guard under faults", "Acts beside a successor.")
+PAGE = Page("crash-guard.md", "The crash guard under faults", "Acts beside a successor.")
 SIZES = {
     "rounds": (4, 1, "times that each cluster meets each fault"),
     "clusters": (2, 1, "clusters for each preset, which all run at once"),
