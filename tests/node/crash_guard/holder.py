@@ -54,7 +54,7 @@ async def end_main_thread(system):
                 time.sleep(0.01)
                 stat.seek(0)
         ready()
-        time.sleep(LIFE_S)
+        threading.Event().wait(LIFE_S)
 
     threading.Thread(target=go_on).start()
     ctypes.CDLL(None).pthread_exit(None)
