@@ -154,17 +154,28 @@ async def test_sidecar_warns_of_a_store_that_it_cannot_read(machine):
     assert sidecar.running
 
 
-async def test_sidecar_that_is_stopped_after_its_member_still_acts(machine):
-    program = (
-        "import sys; from node.cli import entry; from node.crash_guard import directory\n"
-        "directory.IDLE_POLL_S = 600; sys.exit(entry.main(['crash-guard']))"
-    )
-    sidecar = machine.run("-c", program)
+# It finds the exit only when it is stopped, and then tries each lease once, over a slow network.
+LATE_SIDECAR = """
+import asyncio, dataclasses, sys
+from node.cli import entry
+from node.crash_guard import directory, exits, releases
+async def slowly(guard, lease, give_back=releases.Guard.give_back):
+    await asyncio.sleep(0.2)
+    await give_back(guard, dataclasses.replace(lease, ttl_s=0))
+releases.Guard.give_back = slowly
+directory.IDLE_POLL_S = exits.FINISH_S = 600
+sys.exit(entry.main(["crash-guard"]))
+"""
+
+
+async def test_sidecar_that_is_stopped_after_its_member_still_releases(machine):
+    sidecar = machine.run("-c", LATE_SIDECAR)
     await until(lambda: "guarding the members" in sidecar.log())
     machine.kill(await machine.holder())
     sidecar.signal(signal.SIGTERM)
     assert machine.wait_end(sidecar) == 0
     assert "a guarded member has exited" in sidecar.log()
+    assert not await machine.is_held()
     assert machine.files() == []
 
 
