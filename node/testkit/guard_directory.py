@@ -5,6 +5,7 @@ The file and its lock are models. The rule for reports and the writes to the sto
 
 from __future__ import annotations
 
+import asyncio
 import math
 from typing import TYPE_CHECKING
 
@@ -62,16 +63,16 @@ class SimGuardFile:
         is_alive = self._node.running and self._node.loop is self._loop
         return is_alive or self._stage.now < self.forked_until
 
-    def act(self, loop: SimLoop, held_at: float) -> None:
+    def act(self, loop: SimLoop, held_at: float) -> list[asyncio.Task[None]]:
         """Act on the exit as the guard with this loop, which saw the lock held at `held_at`."""
         guard = Guard(self._open_store)
         if self._allows_report and rule.is_witness(held_at, loop.time()):
             self._reporter.send_report()
+        work = [guard.give_back(lease) for lease in self._leases]
         report, system = self._reporter.report, self._system
         if report is not None and system is not None and not system._has_exited:
-            loop.create_task(record_sole_exit(report, system.settings, guard.store))
-        for lease in self._leases:
-            loop.create_task(guard.give_back(lease))
+            work.insert(0, record_sole_exit(report, system.settings, guard.store))
+        return [loop.create_task(each) for each in work]
 
 
 class SimGuardDirectory:
@@ -85,6 +86,7 @@ class SimGuardDirectory:
         self.sidecar = SimLoop(stage.timeline, node.host.clock, node.name) if has_sidecar else None
         self._stage = stage
         self._node = node
+        self._tasks: list[asyncio.Task[None]] = []  # or one that hangs would be collected
         if self.sidecar is not None:
             stage._loops.append(self.sidecar)
             self.sidecar.call_soon(self._poll, self.sidecar, None, {})
@@ -114,6 +116,6 @@ class SimGuardDirectory:
             if file not in held:
                 self.withdraw(file)
                 self._stage.trace.note(self._stage.now, self._node.name, "guard acts")
-                file.act(loop, held_at.get(file, -math.inf))
+                self._tasks += file.act(loop, held_at.get(file, -math.inf))
         if held or own is None:  # a member has no more files to expect
             loop.call_later(POLL_S, self._poll, loop, own, held)
