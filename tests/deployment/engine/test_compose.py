@@ -3,20 +3,24 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
 import shutil
 import urllib.request
 
 import pytest
 
-from tests.deployment.engine import shop
+from tests.deployment.engine import shop, ticker
+from tests.deployment.engine.acts import LEASE_TTL_S, Acts
 from tests.deployment.engine.calls import Calls
 from tests.docs.pages import block
+from tests.support.containers.sandbox import http_get, until
 from tests.support.engine.commands import run, succeeds
 
 pytestmark = pytest.mark.containers
 
 MEMBERS = ("member-1", "member-2", "member-3")
+PORTS = dict(zip(MEMBERS, (8550, 8551, 8552), strict=True))
 
 
 def compose(*arguments: str) -> str:
@@ -48,7 +52,7 @@ def test_the_health_check_and_the_commands_compile_nothing(built_image) -> None:
 
 def test_the_documented_commands_start_a_cluster(project, checkout) -> None:
     run("sh", "-ec", block("docs/operations.md", "compose"), cwd=checkout)
-    for port in (8550, 8551, 8552):
+    for port in PORTS.values():
         with urllib.request.urlopen(f"http://127.0.0.1:{port}/cluster", timeout=60) as response:
             assert len(json.load(response)["members"]) == 3
     assert tenure("ask", "counter", "counter.add", '{"amount": 2}') == "2\n"
@@ -76,6 +80,36 @@ def test_an_upgrade_under_load_and_a_restart_lose_nothing(project, checkout, mon
     compose("up", "--wait")
     assert {name: int(tenure("ask", name, "total")) for name in totals} == totals
     assert "account.add" in tenure("state", "history", "account/0")  # it needs the token
+
+
+def test_a_sibling_releases_the_lease_of_a_killed_container(
+    project, checkout, tmp_path, monkeypatch
+) -> None:
+    """Docker does not restart a container after `kill`, so only a sibling can release its lease."""
+
+    def has_agreed() -> bool:
+        views = [json.loads(get(member, "/cluster")) for member in MEMBERS]
+        return [view["downing"]["agreed_members"] for view in views] == [3] * 3
+
+    def get(member: str, path: str) -> str:
+        return http_get(f"http://127.0.0.1:{PORTS[member]}{path}", 60)[1].decode()
+
+    shutil.copy(ticker.__file__, checkout / "examples")
+    settings = {"TENURE_APP": "examples.ticker", "TENURE_LEASE_TTL_S": LEASE_TTL_S}
+    override = tmp_path / "override.json"
+    services = {member: {"environment": settings} for member in MEMBERS}
+    override.write_text(json.dumps({"services": services}))
+    monkeypatch.setenv("COMPOSE_FILE", f"{checkout}/examples/docker/compose.yaml:{override}")
+    # An older image, which lacks the mount point, would leave such a volume: empty, and root's.
+    run("docker", "volume", "create", "tenure_guard")
+    compose("up", "--build", "--wait")
+    acts = Acts(lambda: compose("logs", *MEMBERS))
+
+    until("the cluster", has_agreed)
+    killed = acts.check_failover(lambda host: compose("kill", host))
+    metrics = "".join(get(member, "/metrics") for member in MEMBERS if member != killed)
+    counts = re.findall(r"(?m)^tenure_crash_guard_exits_total\S* (\S+)", metrics)
+    assert sorted(map(float, counts)) == [0, 1]
 
 
 def start_load() -> Calls:

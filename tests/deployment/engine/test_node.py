@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
+import re
 import string
 from pathlib import Path
 from typing import NamedTuple
@@ -12,9 +14,10 @@ import pytest
 import yaml
 
 from tests.deployment.engine import shop
+from tests.deployment.engine.acts import LEASE_TTL_S, Acts
 from tests.deployment.engine.calls import Calls
 from tests.deployment.records import cluster_of
-from tests.deployment.release import CHART, CORE, NAME, NAMESPACE, helm
+from tests.deployment.release import CHART, CORE, NAME, NAMESPACE, PASSWORD_FILE, helm
 from tests.docs.pages import block
 from tests.support.containers.sandbox import http_get, until
 from tests.support.engine.commands import run
@@ -24,6 +27,8 @@ from tests.support.engine.kubernetes import CTR, KUBECTL_FOLDER, single_node
 pytestmark = pytest.mark.containers
 
 HERE = Path(__file__).parent
+GUARDING = "guarding the members of a directory"
+RELEASED = "released the lease of an exited process.*/singleton/"
 VALUES = {
     "app": "shop",
     "image": {"repository": "localhost/shop", "tag": "1", "pullPolicy": "Never"},
@@ -78,6 +83,55 @@ def test_every_call_counts_once_through_changes_and_faults(api, home, namespace,
     assert "account.add" in tenure("state", "history", "account/0")
 
 
+@pytest.mark.parametrize("store", ["kubernetes", "postgresql"])
+def test_the_sidecar_releases_the_lease_of_a_killed_container(api, home, namespace, store) -> None:
+    def kill(host: str) -> None:
+        run(*CTR, "tasks", "kill", "--all", "--signal=KILL", members(api)[host].container)
+
+    values = VALUES | {"app": "ticker", "settings": {"lease_ttl_s": LEASE_TTL_S}}
+    if store == "postgresql":
+        address = api.must("GET", "/api/v1/namespaces/default/pods/database")["status"]["podIP"]
+        kubectl("create", "secret", "generic", "password", "--from-literal=password=secret")
+        url = f"postgresql://app@{address}/app?password_file={PASSWORD_FILE}"
+        values["settings"]["store"] = url
+        values["databasePassword"] = {"existingSecret": "password"}
+    helm(home, "install", NAME, CHART, values=values)
+    cluster = settle(api, 3)
+    flags = block("docs/kubernetes.md", "crash-guard").partition("--namespace shop")[2].split()
+    helm(home, "upgrade", NAME, CHART, *flags)
+    assert settle(api, 3) == cluster
+    for name in members(api):
+        wait_for_sidecar(NAMESPACE, name, GUARDING)
+
+    killed = Acts(lambda: logs(f"{NAMESPACE}_*/member")).check_failover(kill)
+    wait_for_sidecar(NAMESPACE, killed, RELEASED)  # and not the restarted member
+    until("the restart", lambda: members(api)[killed].restarts == 1)
+    assert settle(api, 3) == cluster
+    assert '"level": "warning"' not in logs(f"{NAMESPACE}_*/crash-guard")
+
+
+def test_the_commands_of_the_leaders_page_deploy_a_guarded_poller(api, checkout) -> None:
+    def polls() -> list[tuple[str, str]]:
+        command = block("docs/leader.md", "logs").replace("| grep polling", "")
+        return re.findall(r"pod/(.+?)/member\] polling under token (\d+)", run("sh", "-c", command))
+
+    def pods() -> dict[str, Member]:
+        return members(api, "/api/v1/namespaces/poller/pods")
+
+    deploy = block("docs/leader.md", "deploy")
+    run("bash", "-ec", deploy, cwd=checkout, env=os.environ | {"IMAGE": "localhost/shop:1"})
+    try:
+        until("the cluster", lambda: cluster_of(list(pods().values())))
+        ((leader, token),) = set(until("a poll", polls))
+        wait_for_sidecar("poller", leader, GUARDING)
+        run(*CTR, "tasks", "kill", "--all", "--signal=KILL", pods()[leader].container)
+        until("the next leader", lambda: any(int(each) > int(token) for _, each in polls()))
+        wait_for_sidecar("poller", leader, RELEASED)
+    finally:
+        print(logs("poller_*/*"))  # noqa: T201 - pytest shows it on failure
+        run("kubectl", "delete", "namespace", "poller")
+
+
 @pytest.fixture(scope="module")
 def home(tmp_path_factory):
     return tmp_path_factory.mktemp("node")
@@ -87,7 +141,7 @@ def home(tmp_path_factory):
 def api(built_image, home):
     tags = ["localhost/shop:1", "localhost/shop:2"]
     for release, tag in enumerate(tags, 1):
-        build(tag, f"FROM {built_image}\nCOPY shop.py /app/\nENV RELEASE={release}", HERE)
+        build(tag, f"FROM {built_image}\nCOPY shop.py ticker.py /app/\nENV RELEASE={release}", HERE)
     with single_node(home, [*tags, "postgres:17"]) as api, pytest.MonkeyPatch.context() as patch:
         patch.setenv("KUBECONFIG", str(home / "kubeconfig"))
         patch.setenv("PATH", str(KUBECTL_FOLDER), prepend=os.pathsep)
@@ -119,9 +173,11 @@ class Member(NamedTuple):
         return http_get(f"http://{self.address}:{port}{path}")
 
 
-def members(api) -> dict[str, Member]:
+def members(
+    api, path: str = f"{CORE}/pods?labelSelector=app.kubernetes.io/instance"
+) -> dict[str, Member]:
     found = {}
-    for pod in api.must("GET", f"{CORE}/pods?labelSelector=app.kubernetes.io/instance")["items"]:
+    for pod in api.must("GET", path)["items"]:
         (status,) = pod["status"].get("containerStatuses", [{}])
         found[pod["metadata"]["name"]] = Member(
             address=pod["status"].get("podIP"),
@@ -130,6 +186,19 @@ def members(api) -> dict[str, Member]:
             is_ready=status.get("ready", False) and "deletionTimestamp" not in pod["metadata"],
         )
     return found
+
+
+def logs(containers: str) -> str:
+    """Return what the containers `NAMESPACE_POD_UID/NAME` have printed, also before a restart."""
+    texts = []
+    for file in Path("/var/log/pods").glob(f"{containers}/*.log"):
+        with contextlib.suppress(FileNotFoundError):  # the kubelet deletes those of former pods
+            texts.append(file.read_text())
+    return "".join(texts)
+
+
+def wait_for_sidecar(namespace: str, pod: str, pattern: str) -> None:
+    until(pattern, lambda: re.search(pattern, logs(f"{namespace}_{pod}_*/crash-guard")))
 
 
 def settle(api, replicas: int) -> str:
