@@ -4,6 +4,7 @@ The member that dies is a real process. Its peer runs in the test's process, and
 """
 
 import asyncio
+import json
 import math
 import os
 import signal
@@ -14,8 +15,10 @@ import pytest
 
 from bench.harness.etcd import EtcdCluster
 from bench.harness.ports import free_port
+from lease import from_url
 from node import ActorSystem
 from node.crash_guard import rule
+from node.discovery.record import decode, record_name
 from node.transport import cluster_key
 from tests.node.crash_guard import holder
 from tests.node.crash_guard.machine import machine as machine
@@ -252,3 +255,30 @@ async def test_restart_of_the_only_member_waits_for_no_record_and_no_lease(machi
     machine.kill(await machine.holder(**values))
     await machine.holder(**values)
     assert await machine.is_held()
+
+
+async def test_only_member_that_was_downed_is_not_recorded_as_a_stopped_cluster(machine):
+    """Another cluster may have replaced it, whose end the record must not claim."""
+    values = {"store": machine.url, **LEASED}
+    machine.kill(await machine.holder(port=free_port(), **values))
+    (file,) = machine.files()
+    (kept := machine.directory / "kept").hardlink_to(file)
+    store = from_url(machine.url)
+    machine.stack.push_async_callback(store.close)
+
+    async def is_stopped():
+        return decode(await store.read(record_name("tenure"))).is_stopped
+
+    text = file.read_text()
+    file.write_text(json.dumps(json.loads(text) | {"has_ended": True}))
+    guard, exits = machine.guard(port=0, **values)
+    guard.poll()
+    await machine.until_released()
+    await exits.finish()
+    assert not await is_stopped()
+    kept.write_text(text)
+    file.hardlink_to(kept)
+    guard.poll()
+    async with asyncio.timeout(PATIENCE_S):
+        while not await is_stopped():
+            await asyncio.sleep(0.05)
