@@ -8,6 +8,7 @@ import sys
 import pytest
 
 from bench.failover import hosts, resume
+from bench.harness.facts import boottime_s
 from bench.harness.processes import spawn
 from node.persistence.hosting.fitness import GRACE_S
 
@@ -34,10 +35,12 @@ def test_a_crash_guard_replaces_every_timeout_after_a_killed_container(guard, ke
     with hosts.open_site(1, 3, "sqlite") as site, site.cluster() as cluster:
         cluster.start([*site.flags("lan", "lease"), "--processes", "1", *times], guard=guard)
         assert len({file.read_text() for file in cluster.directory.glob("*.boot")}) == kernels
+        cluster.wait_until(boottime_s() + 2.0)  # The guard must see the lock held.
         old = cluster.latest()["singleton"]
         cluster.kill(old.node)
         cluster.wait("a successor", lambda: cluster.latest()["singleton"] is not old, 120.0)
         assert cluster.steps.overlap_s() == 0
+        assert cluster.events()["downing_decided"] == 0
 
 
 def test_quick_run_reports_both_gaps(tmp_path) -> None:
