@@ -19,7 +19,6 @@ from node.settings.model import Settings
 logger = logging.getLogger(__name__)
 
 POLL_S = 0.1
-IDLE_POLL_S = 1.0  # while no other process has a file
 
 _OTHER_CLUSTER = (
     "it has another cluster name or lease store: pass both the same settings, with absolute paths"
@@ -43,8 +42,7 @@ class DirectoryGuard:
     def watch(self) -> None:
         """Poll now, and again until `close`."""
         self.poll()
-        wait_s = POLL_S if self._held_at else IDLE_POLL_S
-        self._timer = asyncio.get_running_loop().call_later(wait_s, self.watch)
+        self._timer = asyncio.get_running_loop().call_later(POLL_S, self.watch)
 
     def close(self) -> None:
         """Stop polling."""

@@ -166,7 +166,7 @@ async def slowly(guard, lease, give_back=releases.Guard.give_back):
     await asyncio.sleep(0.2)
     await give_back(guard, dataclasses.replace(lease, ttl_s=0))
 releases.Guard.give_back = slowly
-directory.IDLE_POLL_S = exits.FINISH_S = 600
+directory.POLL_S = exits.FINISH_S = 600
 sys.exit(entry.main(["crash-guard"]))
 """
 
