@@ -208,7 +208,7 @@ class StandInSystem:
     def journal_state(self) -> None:
         return None
 
-    def _work(self) -> None:
+    def _crash_guard(self) -> None:
         return None
 
     def counters(self) -> dict[str, float]:
