@@ -118,6 +118,13 @@ class Lifecycle:
         return isinstance(self._supervision, Restart)
 
     @property
+    def restarting_s(self) -> float:
+        """For how long a restart has left the actor without a started instance, or 0."""
+        if self._failures is None:
+            return 0.0
+        return max(0.0, self.cell.runtime.clock() - self._failures.restarting_since)
+
+    @property
     def silence(self) -> str:
         """Why an ask has no reply yet."""
         state = State.STOPPING if self.cell.closed else self.cell.state
@@ -453,7 +460,7 @@ class Lifecycle:
         self, error: BaseException, message: object, delay_s: float, reason: StopReason
     ) -> None:
         actor = self.cell.actor
-        self.cell.state = State.RESTARTING
+        self._begin_restart()
 
         def rebuild(failure: BaseException | None) -> None:
             self._report(failure, "pre_restart")
@@ -466,8 +473,13 @@ class Lifecycle:
 
     def replace(self, why: str, delay_s: float = 0.0) -> None:
         """Start a new instance without `pre_restart`. Supervision does not count this."""
-        self.cell.state = State.RESTARTING
+        self._begin_restart()
         self._rebuild(StopReason(StopCause.RESTARTED, why), delay_s)
+
+    def _begin_restart(self) -> None:
+        failures = self._ensure_failures()
+        failures.restarting_since = min(failures.restarting_since, self.cell.runtime.clock())
+        self.cell.state = State.RESTARTING
 
     def _rebuild(self, reason: StopReason, delay_s: float) -> None:
         cell = self.cell

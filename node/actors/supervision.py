@@ -157,13 +157,17 @@ DEFAULT_SUPERVISION = Restart(starts_only=True)
 class Failures:
     """The failure history of one actor."""
 
-    __slots__ = ("_ran_since", "_streak", "_waiting", "at", "count", "credit", "last", "poll_s")
+    __slots__ = (
+        "_ran_since", "_streak", "_waiting", "at", "count", "credit", "last", "poll_s",
+        "restarting_since",
+    )  # fmt: skip
 
     def __init__(self) -> None:
         self.at: deque[float] = deque()  # times that count against the restart limit
         self.count = 0  # since the last successful start
         self.last = ""
         self.poll_s = math.inf  # how often the current backoff checks for waiting messages
+        self.restarting_since = math.inf  # until an instance has started again
         self.credit = 0  # messages that arrived during the last backoff, when no instance ran
         self._waiting = 0  # the mailbox's length at the previous failure
         self._streak = 0
@@ -173,6 +177,7 @@ class Failures:
         """Record a successful start."""
         self.count = 0
         self.poll_s = math.inf
+        self.restarting_since = math.inf
         self._ran_since = now
         directive = policy.directive if isinstance(policy, AllForOne) else policy
         if isinstance(directive, Restart) and directive.starts_only:

@@ -68,6 +68,10 @@ class Failovers:
         events.subscribe(ShardsFreed, self._shards_freed)
         events.subscribe(StandInStarted, self._stand_in_started)
 
+    def troubled_s(self, node: NodeId) -> float | None:
+        """Return for how long a member has been suspect or unreachable, if it is."""
+        return self._clock() - self._troubled[node] if node in self._troubled else None
+
     def _view_changed(self, view: MembershipView) -> None:
         troubled = view.suspects | view.unreachable
         for node in self._troubled.keys() - troubled:

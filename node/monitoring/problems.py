@@ -6,20 +6,25 @@ Scripts gate on `tenure check`, so each rule waits for longer than a deploy or a
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from lease.sqlite_file import MOUNTED_ALONE
-from node.monitoring.report import CoordinatorRow, ProjectionRow, Report
+from node.monitoring.absences import (
+    Absence,
+    Reports,
+    absent_coordinators,
+    find_absences,
+    furthest,
+    singleton_rows,
+)
+from node.monitoring.report import ProjectionRow
 from sharding.settings import COORDINATOR_PREFIX
 
-ABSENT_S = 30.0
 FAILURES_MIN = 6
 SLOW_FAILURES_MIN = 2  # An attempt that times out takes long, so fewer count after `LAG_S`.
 LAG_S = 60.0
 NAMED_MAX = 5
-
-Reports = Mapping[str, Report]  # by address
 
 
 class Kind(enum.StrEnum):
@@ -27,13 +32,14 @@ class Kind(enum.StrEnum):
 
     STALLS = "stalls"
     COORDINATOR = "coordinator"
+    SINGLETON = "singleton"
     PROJECTION = "projection"
     TABLE_ROWS = "table-rows"
     JOURNAL_MOUNT = "journal-mount"
 
 
 class Problem(NamedTuple):
-    """`names` are those of members, types or projections. `explain` ends with the remedy."""
+    """`names` are those of members, types, singletons or projections. `explain` has the remedy."""
 
     kind: Kind
     names: list[str]
@@ -46,6 +52,7 @@ def find_problems(reports: Reports, *, is_complete: bool) -> list[Problem]:
     return [
         *_stalls(reports),
         *_absent_coordinators(reports, is_complete),
+        *_idle_singletons(reports, is_complete),
         *_failing_projections(reports),
         *_mounted_journals(reports),
     ]
@@ -62,19 +69,7 @@ def _stalls(reports: Reports) -> Iterator[Problem]:
 
 
 def _absent_coordinators(reports: Reports, is_complete: bool) -> Iterator[Problem]:
-    rows: dict[str, list[CoordinatorRow]] = {}
-    running: set[str] = set()
-    for report in reports.values():
-        is_complete &= report.coordinators is not None and not report.is_truncated
-        running.update(each.name for each in report.singletons if each.running_for_s is not None)
-        for row in report.coordinators or ():
-            rows.setdefault(row.name, []).append(row)
-    overdue = {
-        name.removeprefix(COORDINATOR_PREFIX): absent_s
-        for name in sorted(rows.keys() - running)
-        if (absent_s := _absent_s(rows[name], is_complete)) >= _allowed_s(rows[name])
-    }
-    if overdue:
+    if overdue := absent_coordinators(reports, is_complete=is_complete):
         text = (
             f"the coordinator of {_listed(list(overdue))} has been absent for "
             f"{min(overdue.values()):.0f} s or more, so no shard can start or move: check the "
@@ -83,14 +78,53 @@ def _absent_coordinators(reports: Reports, is_complete: bool) -> Iterator[Proble
         yield Problem(Kind.COORDINATOR, list(overdue), text)
 
 
-def _absent_s(rows: list[CoordinatorRow], is_complete: bool) -> float:
-    """A member without a row may have run it until now, unless another has been a candidate."""
-    sought_s = max(row.wanted_s if is_complete else row.candidate_s for row in rows)
-    return min(sought_s, *(row.ran_ago_s for row in rows))
+def _idle_singletons(reports: Reports, is_complete: bool) -> Iterator[Problem]:
+    texts = dict(_failing_tasks(reports))
+    for name, absence in find_absences(reports, is_complete=is_complete).items():
+        if absence.is_overdue and not name.startswith(COORDINATOR_PREFIX):
+            texts[name] = (
+                f"the singleton {name} has not run for {absence.absent_s:.0f} s or more, "
+                f"{_why_absent(name, absence, reports)}"
+            )
+    names = sorted(texts)
+    for name in names[:NAMED_MAX]:
+        yield Problem(Kind.SINGLETON, [name], texts[name])
+    if rest := names[NAMED_MAX:]:
+        text = f"further singletons are absent or keep failing ({_listed(rest)}): fix those above"
+        yield Problem(Kind.SINGLETON, rest, text)
 
 
-def _allowed_s(rows: list[CoordinatorRow]) -> float:
-    return max(ABSENT_S, *(2 * row.timeout_s for row in rows))
+def _why_absent(name: str, absence: Absence, reports: Reports) -> str:
+    if absence.starter is None:
+        address, row = furthest(singleton_rows(reports)[name])
+        return (
+            f"and is in the state {row.state} on {address} ({row.explain}); read the details in "
+            "`tenure status` on that member, and check the lease store"
+        )
+    where, last = f"its start on {absence.starter}", absence.last_failure
+    if last is not None and last.during in ("start", "recovery"):
+        return f"because {where} fails (last error: {last.error}): {_fix_the_cause(name)}"
+    error = "no error" if last is None else f"last error: {last.error} in {last.during}"
+    return (
+        f"because {where} has not finished ({error}): look for a call without a timeout in its "
+        "`pre_start`, and read that member's log"
+    )
+
+
+def _failing_tasks(reports: Reports) -> Iterator[tuple[str, str]]:
+    for address, report in reports.items():
+        for row in report.vacancies or ():
+            if (found := row.failing_task) is not None:
+                text = (
+                    f"the singleton {row.name} keeps failing on {address}, where its "
+                    f"{found.during} has raised {found.repeats} times in {found.span_s:.0f} s "
+                    f"(last error: {found.error}): {_fix_the_cause(row.name)}"
+                )
+                yield row.name, text
+
+
+def _fix_the_cause(name: str) -> str:
+    return f"fix the cause that `tenure inspect {name}` and that member's log show"
 
 
 def _failing_projections(reports: Reports) -> Iterator[Problem]:

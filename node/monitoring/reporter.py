@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
+from node.late_imports import import_inspection
 from node.monitoring.sources import Sources
 from node.serialization.messages import message
 
@@ -61,6 +62,7 @@ class Reporter(PathRouter):
     def __init__(self, monitor: Monitor, sources: Sources) -> None:
         self.sources = sources
         self.receivers: list[Callable[[NodeId, Report], None]] = []
+        self.failovers = monitor.failovers
         self._monitor = monitor
         self._runtime = sources.runtime
         self._latest: tuple[float, Report] | None = None
@@ -137,6 +139,8 @@ class Reporter(PathRouter):
                 receiver(node, content)
 
     async def _reply(self, inquiry: Inquiry, node: NodeId) -> None:
+        if self._responder is None:
+            await import_inspection()
         from node.monitoring.inspection.responder import Responder
 
         self._responder = self._responder or Responder(self._monitor, self.sources)

@@ -12,6 +12,7 @@ if TYPE_CHECKING:
     from node.cluster.api import Cluster
     from node.control.core import NodeCore
     from node.entities.router import Regions
+    from node.monitoring.losses import Losses
     from node.monitoring.stalls import Stalls
     from node.monitoring.vacancies import Vacancies
     from node.persistence.service import Persistence
@@ -34,3 +35,4 @@ class Sources:
     persistence: Callable[[], Persistence | None]  # it does not open the journal
     stalls: Stalls
     vacancies: Vacancies
+    losses: Losses

@@ -10,7 +10,7 @@ import math
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from lease.events import LeaseGranted
+from lease.events import LeaseAwaited, LeaseDenied, LeaseGranted
 from lease.machine import State
 from lease.settings import CLOCK_RATE_ERROR
 from node.actors.authority import Authority, Gate, LeasedAuthority
@@ -28,6 +28,7 @@ class SingletonLeases:
     def __init__(self, runtime: Runtime, feed: Callable[[object], None]) -> None:
         self.leases: dict[str, Lease] = {}
         self.tokens: dict[str, int] = {}  # each type's latest fencing token, kept after a release
+        self._expiries: dict[str, float] = {}  # of other holders' records, as last read
         self._runtime = runtime
         self._feed = feed
         self._gates: dict[str, Gate] = {}
@@ -48,6 +49,8 @@ class SingletonLeases:
         def on_event(fact: object) -> None:
             if isinstance(fact, LeaseGranted) and lease.token is not None:
                 self.tokens[type_name] = fact.token
+            if isinstance(fact, LeaseDenied | LeaseAwaited):
+                self._expiries[type_name] = runtime.clock() + fact.expires_in_s
             # The gate must close before anything learns that the lease is lost.
             self._update_gate(type_name)
             runtime.loop.call_soon(self._feed, LeaseTold(type_name, fact))
@@ -73,6 +76,14 @@ class SingletonLeases:
             return False
         lease = self.leases.get(type_name)
         return lease is None or lease.check_alive()
+
+    def wait_s(self, type_name: str) -> float | None:
+        """Return the time until a lease that this member waits for expires, unless renewed."""
+        lease = self.leases.get(type_name)
+        if lease is None or lease.state is not State.ACQUIRING:
+            return None
+        left_s = self._expiries.get(type_name, -math.inf) - self._runtime.clock()
+        return left_s if left_s > 0 else None
 
     def unguard(self, type_name: str) -> None:
         """Let the latest instance drain its mailbox although its lease is lost."""

@@ -7,7 +7,7 @@ import pytest
 
 from node import Actor, Ask, Settings, message, on
 from node.management.metrics import families
-from node.monitoring import monitor, texts
+from node.monitoring import losses, monitor, texts
 from node.monitoring.overview import Overview
 from node.testkit import World
 
@@ -234,3 +234,37 @@ def test_member_without_a_cluster_says_what_it_waits_for():
         state = Viewer(world, "b").read()
         assert (state["members"], state["converged"]) == ([], False)
         assert world["a"].address in state["explain"]
+
+
+def test_a_lost_host_its_lease_and_the_absence_are_shown_until_the_successor_runs():
+    settings = Settings(protection="downing+lease", lease="sqlite:leases.db", lease_ttl_s=40)
+    with World(seed=1, nodes="a b c", settings=settings, setup=setup) as world:
+        viewer = Viewer(world.until_all_up(), "c")
+        first = world.system("a").cluster.self_id.address
+        before = viewer.singleton(after_s=5)
+        assert (before["host"], before["absent_s"], before["lease_wait_s"]) == (first, None, None)
+        world.crash("a", silent=True)
+        world.run_until(lambda: len(world.system("c").cluster.view.members) == 2)
+        viewer.read()
+        state = viewer.read(after_s=3)
+        [lost] = state["lost"]
+        assert (lost["address"], lost["name"], lost["cause"]) == (first, "a", "downed")
+        for name in ("jobs", "sharding.cart"):
+            row = by_name(state["singletons"])[name]
+            assert (row["state"], row["lease"]["holder"]) == ("acquiring", first)
+            assert 3 < row["absent_s"] <= lost["ago_s"]
+        wait_s = by_name(state["singletons"])["jobs"]["lease_wait_s"]
+        assert viewer.singleton(after_s=wait_s - 1)["state"] == "acquiring"
+        after = viewer.singleton(after_s=2)
+        assert (after["state"], after["absent_s"], after["lease_wait_s"]) == ("running", None, None)
+
+
+def test_a_member_that_leaves_is_not_lost_and_a_loss_is_forgotten(monkeypatch):
+    monkeypatch.setattr(losses, "KEPT_S", 20.0)
+    with World(seed=1, nodes="a b c d", settings=LEASED) as world:
+        viewer = Viewer(world.until_all_up(), "d")
+        world.leave("a")
+        assert viewer.read(after_s=5)["lost"] == []
+        world.crash("b")
+        assert [row["name"] for row in viewer.read(after_s=15)["lost"]] == ["b"]
+        assert viewer.read(after_s=20)["lost"] == []

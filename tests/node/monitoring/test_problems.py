@@ -1,17 +1,14 @@
 """The lasting problems that `tenure status` and `tenure check --http` report, on any member."""
 
-import json
 from dataclasses import replace
 
 import pytest
 
 from node import Actor, Entity, Settings, command
-from node.management.checklist.report import CHECKS
-from node.management.messages import Request
 from node.management.metrics import exposition
-from node.management.routes import Routes
 from node.monitoring.problems import find_problems
 from node.testkit import World
+from tests.support.member_routes import get, readiness, reports
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
@@ -33,22 +30,8 @@ def carts(system, **options):
     system.cluster.sharding.start(type_name="cart", actor=Cart, shard_count=3, **options)
 
 
-def get(world, node, path, **query):
-    request = Request("GET", path, "", {}, b"", query)
-    return json.loads(world.run(Routes(world.system(node), None).answer(request), node=node).body)
-
-
 def problems(world, node="c"):
     return {row["kind"]: row["names"] for row in get(world, node, "/problems")["problems"]}
-
-
-def readiness(world, node="c"):
-    rows = get(world, node, "/check", ignore=",".join(set(CHECKS) - {"readiness"}))
-    return next(f"{row['status']} {row['explain']}" for row in rows if row["check"] == "readiness")
-
-
-def reports(world):
-    return {node.name: node.call(node.system.reporter.report) for node in world.running}
 
 
 def host(world):
