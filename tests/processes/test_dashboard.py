@@ -43,7 +43,7 @@ def test_dashboard_follows_a_failover_and_marks_stale_data(tmp_path):
         first.signal(signal.SIGKILL)
         assert shop.token_at("shop-2") > token
         shop.shows("#failovers li", "scheduler", "moved from shop-1 to shop-2", "crashed")
-        shop.shows("#summary", "3 of 3", "3 of 4")
+        shop.shows("#summary", "3 of 4 1 lost", "running 3 of 4")
         shop.shows("#sharded .type", "cart", "32 of 32 shards", "120 entities in memory")
         page.screenshot(tmp_path / "after-failover.png")
 

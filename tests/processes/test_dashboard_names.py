@@ -1,45 +1,15 @@
 """The dashboard's names and search on a real member. Node.js runs the scripts, so CI can too."""
 
-import json
 import re
-import subprocess
-from pathlib import Path
 
 import pytest
 
-from bench.harness import programs
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from tests.processes import slow_wallets
-from tests.support.dashboard import WAIT_S, get
+from tests.support.dashboard import WAIT_S, get, text_page
 
 pytestmark = [pytest.mark.core, pytest.mark.nodejs]
-
-SCRIPT = Path(__file__).with_name("dashboard_text.mjs")
-
-
-class Page:
-    def __init__(self, members, member, process):
-        self.members = members
-        self.member = member
-        self.process = process
-
-    def panels(self, *, search=None):
-        """Submit the search, if any, and return the text of each panel by its id."""
-        print(json.dumps({"search": search}), file=self.process.stdin, flush=True)
-        return json.loads(self.process.stdout.readline())
-
-    def shows(self, panel, text):
-        try:
-            self.members.wait(f"{panel} shows {text}", lambda: text in self.panels()[panel], WAIT_S)
-        except AssertionError as error:
-            error.add_note(json.dumps(self.panels(), indent=2))
-            raise
-
-    def search(self, text):
-        self.panels(search=text)
-        self.shows("page", "Overview")
-        return self.panels()["page"]
 
 
 @pytest.fixture(scope="module")
@@ -50,13 +20,7 @@ def page(tmp_path_factory):
     with Members(folder) as members:
         member = members.start("a", port=free_port(), app=app, http=True, arguments=flags)
         members.wait("the member serves", lambda: get(member, "/"), WAIT_S)
-        with subprocess.Popen(
-            [programs.find("node"), "--experimental-vm-modules", SCRIPT, f"http://{member.http}/"],
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-            encoding="utf-8",
-        ) as process:
-            page = Page(members, member, process)
+        with text_page(members, member) as page:
             page.shows("blocks", "pay")
             page.shows("methods", "wallets")
             yield page

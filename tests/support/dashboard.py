@@ -1,12 +1,18 @@
 """Reads the dashboard of real members, over HTTP or in a browser."""
 
+import contextlib
+import json
 import re
+import subprocess
 import urllib.request
+from pathlib import Path
 
+from bench.harness import programs
 from bench.harness.ports import free_ports
 from tests.processes import dashboard_app
 
 WAIT_S = 90.0
+SCRIPT = Path(dashboard_app.__file__).with_name("dashboard_text.mjs")
 
 
 def get(member, path):
@@ -19,6 +25,45 @@ def get(member, path):
         return None
 
 
+class TextPage:
+    """The dashboard's scripts in Node.js, which has no layout."""
+
+    def __init__(self, members, member, process):
+        self.members = members
+        self.member = member
+        self.process = process
+
+    def panels(self, *, search=None):
+        """Submit the search, if any, and return the text of each panel by its id."""
+        print(json.dumps({"search": search}), file=self.process.stdin, flush=True)
+        return json.loads(self.process.stdout.readline())
+
+    def texts(self, selector):
+        """Return the text of `#panel` or of `body`, as a browser's page does."""
+        panels = self.panels()
+        return list(panels.values()) if selector == "body" else [panels[selector.lstrip("#")]]
+
+    def shows(self, panel, text):
+        try:
+            self.members.wait(f"{panel} shows {text}", lambda: text in self.panels()[panel], WAIT_S)
+        except AssertionError as error:
+            error.add_note(json.dumps(self.panels(), indent=2))
+            raise
+
+    def search(self, text):
+        self.panels(search=text)
+        self.shows("page", "Overview")
+        return self.panels()["page"]
+
+
+@contextlib.contextmanager
+def text_page(members, member):
+    command = [programs.find("node"), "--experimental-vm-modules", SCRIPT, f"http://{member.http}/"]
+    pipe = subprocess.PIPE
+    with subprocess.Popen(command, stdin=pipe, stdout=pipe, encoding="utf-8") as process:
+        yield TextPage(members, member, process)
+
+
 class Shop:
     """Members with leases, of which only `shop-3` serves HTTP, and a browser tab."""
 
@@ -26,7 +71,7 @@ class Shop:
         self.members, self.page, self.ports = members, page, free_ports(5)
         members.poll_s = 0.2
 
-    def start(self, name):
+    def start(self, name, *, app=f"{dashboard_app.__name__}:setup", ttl_s=6):
         lease = f"sqlite://{self.members.directory}/leases.db"
         flags = ["--cluster-name", "shop", "--protection", "downing+lease", "--lease", lease]
         flags += ["--down-after-s", "120"]  # a paused member stays in the table
@@ -34,9 +79,9 @@ class Shop:
             name,
             port=self.ports[len(self.members.members)],
             seeds=self.ports[:2],
-            app=f"{dashboard_app.__name__}:setup",
+            app=app,
             http=name == "shop-3",
-            arguments=[*flags, "--lease-ttl-s", "6", "--acquire-retry-interval-s", "0.5"],
+            arguments=[*flags, "--lease-ttl-s", str(ttl_s), "--acquire-retry-interval-s", "0.5"],
         )
         self.members.wait(f"{name} is up", lambda: member.address in member.up_members(), WAIT_S)
         return member

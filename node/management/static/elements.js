@@ -35,7 +35,7 @@ export const byId = (id) => document.getElementById(id);
 export function element(tag, className, ...children) {
   const node = document.createElement(tag);
   if (className) node.className = className;
-  const present = children.flat(4).filter((child) => child != null && child !== false);
+  const present = children.flat(Infinity).filter((child) => child != null && child !== false);
   node.append(...present.map((child) => (typeof child === "string" ? visible(child) : child)));
   return node;
 }
@@ -79,10 +79,10 @@ export function member(address) {
   return titled(coloured(element("span", "member", label), address), `${name} ${address}`.trim());
 }
 
-export function learnMembers(rows) {
+export function learnMembers(rows, lost) {
   const labels = rows.map((row) => shortened(row.name, NAME_MAX));
   shared = new Set(labels.filter((label, at) => labels.indexOf(label) !== at));
-  for (const row of rows) names.set(row.address, row.name);
+  for (const row of [...lost, ...rows]) names.set(row.address, row.name);
   rows.sort((a, b) => byName(a.address, b.address));
   for (const row of rows) coloured(element("span"), row.address); // assigns colours in this order
 }
