@@ -110,3 +110,14 @@ def mark(label):
     """Give the event a time and a host, in a program that calls no service."""
     record = _records[-1]
     record.marks.append(record.new_call(label, 0))
+
+
+def marked(service):
+    """The labels of the service's marks, in order."""
+    return [each.label for each in _records[-1].marks if each.service == service]
+
+
+def slow_down_journal(s):
+    """Let each later request of this member to its journal take `s` seconds."""
+    world = _records[-1].world
+    world.journal_faults(world.here().name).delay_s = s

@@ -40,7 +40,8 @@ mailbox while one of these holds. `Admission.admit` checks them in this order:
 - The actor has too many unconfirmed commits, by number or size.
 - The handler is async, and an unconfirmed commit has changes or held messages. Its asks could
   reveal the former or overtake the latter. A plain handler need not wait: its output is held.
-  Reminders and piped results wait even so, and an outbox message waits after its admission.
+  Reminders and piped results wait even so, and an outbox message waits after its admission. The end
+  of a job's attempt waits if the actor has any handler for `JobEnded`.
 - The whole member has too many unconfirmed bytes.
 - Its key's receipt is being read or, if it comes from an outbox, the inbox's record of its sender.
 

@@ -40,7 +40,8 @@ from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.progress import Progress
 from node.persistence.work.job.queues import Promotion
 from node.persistence.work.job.resting_row import replay_jobs
-from node.persistence.work.job.state_watch import WatchedPipe
+from node.persistence.work.job.runs import JobEnded
+from node.persistence.work.job.state_watch import JobPipe, WatchedPipe
 from node.persistence.work.pending import MessageEntry, PendingWork
 from node.persistence.work.reminders import ReminderEntry
 from node.serialization.messages import KEYED, READ_ONLY
@@ -133,8 +134,12 @@ class Admission:
     def _may_await(self, kind: type) -> bool:
         """Return whether the handler of this kind of message is async, or could be."""
         executor = self._executor
-        if kind is Pipe or kind is WatchedPipe or kind is ReminderEntry:
+        if kind is Pipe or kind is ReminderEntry:
             return True
+        if kind is JobPipe or kind is WatchedPipe:
+            # A handler of `JobEnded` follows at once. Even a plain one can have an outside effect
+            # or end the process, and a crash would then repeat it for every unconfirmed end.
+            return executor.cell.handler_for(JobEnded) is not None
         if kind is Post:
             # If its handler turns out to be async, `Running._after_commits` delays that.
             return False

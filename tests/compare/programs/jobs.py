@@ -155,3 +155,42 @@ async def long_plain_def_job(client):
     scan = client.entities(Scan)["ann"]
     await scan.begin(13)
     return await outcome_of(scan.read, "text")
+
+
+class Mailing(Entity[None], name="compare.mailing", shard_count=3):
+    @command
+    def begin(self, count: int, commit_s: float) -> None:
+        for number in range(count):
+            self.send.start(str(number), number, commit_s)
+
+    @job(attempts=1)
+    async def send(self, run: Run, number: int, commit_s: float) -> None:
+        await outside.call(f"mail {number}")
+        outside.slow_down_journal(commit_s)
+
+
+async def outcomes_of(mailing, count, commit_s):
+    await mailing.begin(count, commit_s)
+    await asyncio.sleep(3)
+    return await asyncio.gather(*(outcome_of(mailing.send, str(each)) for each in range(count)))
+
+
+@program(Mailing, after="mail")
+async def jobs_that_return_together(client):
+    """The event follows the return of ten jobs by five commits."""
+    outcomes = await outcomes_of(client.entities(Mailing)["ann"], 10, 0.1)
+    return "some failed" if any(outcomes) else "none failed"
+
+
+class ReportedMailing(Mailing, name="compare.reported-mailing", shard_count=3):
+    @on(JobEnded)
+    def ended(self, ended: JobEnded) -> None:
+        outside.mark(f"report {ended.key}")
+
+
+@program(ReportedMailing, after="mail")
+async def handled_jobs_that_return_together(client):
+    """The event strikes before the first end is stored, and repeats at most one plain handler."""
+    await outcomes_of(client.entities(ReportedMailing)["ann"], 4, 0.8)
+    await outside.until(lambda: len(set(outside.marked("report"))) == 4)
+    return len(outside.marked("report")) - 4

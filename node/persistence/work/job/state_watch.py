@@ -21,7 +21,13 @@ class StateOwner(Protocol):
     def undo_change(self) -> bool: ...
 
 
-class WatchedPipe(Pipe):
+class JobPipe(Pipe):
+    """The pipe of an attempt. Unlike that of `pipe_to_self`, it brings no message of its own."""
+
+    __slots__ = ()
+
+
+class WatchedPipe(JobPipe):
     """Calls `on_change` after a resumption that changed the state, unless it is being cancelled."""
 
     __slots__ = ("_on_change", "_state", "_was_unchanged")
