@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import contextlib
 import math
+from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
+from node.actors.authority import ALWAYS, Authority
 from node.actors.gating.guard import Guard
 from node.actors.gating.scope import PARKED_SHARE, TaskScope
 
@@ -38,6 +41,18 @@ class Caller:
             return NEVER
         grace_s = min(scope.authority.grace_s, scope.runtime.gate.grace_limit_s)
         return Deadlines(self._until + PARKED_SHARE * grace_s, self._until + KILL_SHARE * grace_s)
+
+    @contextlib.contextmanager
+    def watched(self, moved: Callable[[], None]) -> Iterator[None]:
+        """Call `moved` whenever the gate moves, since the loop may stall before the next poll."""
+        guard = self._guard
+        scope = None if guard is None else guard.scope or guard.origin
+        authority = ALWAYS if scope is None else scope.authority
+        Authority.watch(authority, moved)  # `FencedAuthority.watch` would displace the watchdog
+        try:
+            yield
+        finally:
+            Authority.unwatch(authority, moved)
 
     def _scope(self) -> TaskScope | None:
         """Return the scope that gates the task, or may do so.

@@ -1,5 +1,6 @@
 """The examples of docs/workers.md, with real workers."""
 
+import asyncio
 import importlib
 import re
 import sys
@@ -8,8 +9,9 @@ import pytest
 
 from bench.harness.ports import free_port
 from bench.harness.processes import ProcessGroup
-from node import ActorSystem
+from node import ActorSystem, WorkerError, Workers
 from tests.docs.pages import block, output_of, type_check
+from tests.node.workers import functions
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("workers need Linux")]
 
@@ -45,6 +47,55 @@ async def test_a_worker_logs_its_key_and_token(tmp_path, monkeypatch, capfd):
     assert re.search(r"typesetting monday with key \S+ and token \d", capfd.readouterr().err)
 
 
+@pytest.fixture
+def example(tmp_path, monkeypatch):
+    """Import an example from a file, where its workers find it too."""
+    monkeypatch.syspath_prepend(tmp_path)
+
+    def imported(marker):
+        (tmp_path / f"example_{marker}.py").write_text(block(PAGE, marker))
+        return importlib.import_module(f"example_{marker}")
+
+    return imported
+
+
+@pytest.mark.core
+async def test_an_allocation_beyond_the_limit_fails_only_its_call(example):
+    workers = example("memory").WORKERS
+    with pytest.raises(MemoryError):
+        await workers.run(functions.allocate, 2**30)
+    assert await workers.run(functions.allocate, 2**29) == 2**29
+    assert await Workers(1).run(functions.allocate, 2**30) == 2**30
+
+
+@pytest.mark.core
+async def test_an_http_error_is_a_worker_error_unless_the_function_catches_it(example, monkeypatch):
+    async def refuse(reader, writer):
+        status = (await reader.readuntil(b"\r\n\r\n")).split()[1][1:]
+        writer.write(b"HTTP/1.0 %s Refused\r\n\r\n" % status)
+        writer.close()
+
+    monkeypatch.setenv("no_proxy", "*")
+    workers, download = Workers(1), example("errors").download
+    async with await asyncio.start_server(refuse, "127.0.0.1", 0) as server:
+        url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
+        assert await workers.run(download, f"{url}/404") is None
+        with pytest.raises(WorkerError, match="HTTP Error 503"):
+            await workers.run(download, f"{url}/503")
+
+
+@pytest.mark.core
+async def test_only_a_result_of_a_librarys_class_imports_it(tmp_path, monkeypatch):
+    (tmp_path / "slow_library.py").write_text("class Score(float): pass")
+    monkeypatch.syspath_prepend(tmp_path)
+    workers, score = Workers(1), "__import__('slow_library').Score(0.5)"
+    assert await workers.run(eval, f"float({score})", {}) == 0.5
+    assert "slow_library" not in sys.modules
+    assert await workers.run(eval, score, {}) == 0.5
+    assert sys.modules.pop("slow_library", None)
+
+
 @pytest.mark.dev_extra
 def test_arguments_and_results_are_typed(tmp_path):
-    type_check(tmp_path, block(PAGE, "primes") + MISTAKES, block(PAGE, "steps"))
+    others = [block(PAGE, marker) for marker in ("steps", "errors", "memory")]
+    type_check(tmp_path, block(PAGE, "primes") + MISTAKES, *others)

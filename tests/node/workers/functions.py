@@ -72,6 +72,10 @@ def segfault():
     ctypes.string_at(0)
 
 
+def allocate(size):
+    return len(bytes(size))  # no page is touched, so this takes only address space
+
+
 def fail(kind, *args):
     raise kind(*args)
 
@@ -95,6 +99,13 @@ def set_up(folder=None):
     if folder is not None:
         obedient(folder)
     SETUPS.append(os.getpid())
+
+
+def fail_to_set_up_once(folder):
+    is_first = not pids_in(folder)
+    set_up(folder)
+    if is_first:
+        raise ConnectionError("the database is away")
 
 
 def setups():

@@ -45,6 +45,7 @@ class SharedClient:
 
 class Mill(Entity[None], name="workers.mill", shard_count=1):
     def pre_start(self):
+        self.loop = asyncio.get_running_loop()
         LIVING_AT_START.append(set(living(map(int, filter(str.isdigit, os.listdir("/proc"))))))
 
     @command
@@ -53,7 +54,7 @@ class Mill(Entity[None], name="workers.mill", shard_count=1):
 
     @command
     async def begin(self, how: str, function: str, folder: str) -> None:
-        if how in ("step", "timed", "threaded"):
+        if how in ("step", "timed", "threaded", "handed"):
             getattr(self, how).start("job", function, folder)
             return
         call = WORKERS.run(FUNCTIONS[function], folder)
@@ -78,6 +79,10 @@ class Mill(Entity[None], name="workers.mill", shard_count=1):
     @job(attempts=1)
     def threaded(self, run: Run, function: str, folder: str) -> None:
         asyncio.run(WORKERS.run(os.getpid))
+
+    @job(attempts=1)
+    def handed(self, run: Run, function: str, folder: str) -> int:
+        return asyncio.run_coroutine_threadsafe(WORKERS.run(abs, -1), self.loop).result()
 
 
 FUNCTIONS = {each.__name__: each for each in (obedient, stubborn, swallowing, wait_for)}
@@ -107,17 +112,18 @@ async def end_authority(system, after_s=0.0):
 
 @pytest.mark.parametrize("how", ["handler", "step", "own task", "plain task"])
 async def test_a_call_dies_while_the_loop_is_blocked(system, tmp_path, how):
-    """I-1190."""
+    """I-1190. The loop gets no turn after the gate has moved."""
     pids = await begin(system, how, stubborn, tmp_path)
-    await end_authority(system, 0.2)
+    system.runtime.gate.extend(system.runtime.clock() + 0.2)
     block_until_dead(pids)
 
 
 async def test_the_grace_period_counts_only_as_far_as_the_peers_know_it(system, tmp_path):
     system.runtime.gate.grace_s = 600.0
-    system.runtime.gate.grace_limit_s = 0.2
     pids = await begin(system, "own task", obedient, tmp_path)
     await end_authority(system)
+    system.runtime.gate.grace_limit_s = 0.2  # only a poll notices this
+    await asyncio.sleep(0.06)
     block_until_dead(pids)
 
 
@@ -163,16 +169,26 @@ async def test_a_renewal_that_a_pause_delays_saves_no_call(system, tmp_path, mon
         await TASKS[-1]
 
 
-async def test_a_short_suspension_kills_nothing(system, tmp_path):
+async def test_a_short_suspension_kills_nothing(system, tmp_path, monkeypatch):
+    """A join closes the gate like this. The loop gets no turn after the gate has opened again."""
+    folders = [tmp_path / how for how in ("step", "own task", "plain task", "shared", "detached")]
+    monkeypatch.setitem(globals(), "WORKERS", Workers(len(folders)))
     gate = system.runtime.gate
     gate.grace_s = 5.0
-    await begin(system, "own task", obedient, tmp_path)
-    await end_authority(system)
-    over_at = gate.until + gate.grace_s
+    pids = []
+    for folder in folders:
+        folder.mkdir()
+        pids += await begin(system, folder.name, obedient, folder)
+    await end_authority(system, -math.inf)
+    over_at = gate.clock() + gate.grace_s
     gate.extend(over_at + 600)
-    await until(lambda: gate.clock() > over_at)
-    (tmp_path / "go").touch()
-    assert await TASKS[-1] == "whole"
+    block_until(lambda: gate.clock() > over_at)
+    assert living(pids) == pids
+    for folder in folders:
+        (folder / "go").touch()
+    assert (await asyncio.gather(*TASKS)).count("whole") == len(folders) - 1
+    await system.entities(Mill)["a"].step.result("job")
+    assert system.counters()["workers: kills"] == 0
 
 
 async def test_a_result_after_the_interruption_is_dropped(system, tmp_path):
@@ -193,6 +209,7 @@ async def test_an_idle_worker_has_no_deadline(system, tmp_path):
     await end_authority(system, 3.0)
     (tmp_path / "go").touch()
     await TASKS[-1]
+    gate.extend(gate.clock())
     await until(lambda: gate.clock() > gate.until + gate.grace_s)
     assert await WORKERS.run(os.getpid) == worker
 
@@ -243,5 +260,12 @@ async def test_a_hung_job_fails_and_frees_its_worker(system, tmp_path):
 async def test_a_jobs_thread_cannot_escape_the_gate_with_its_own_loop(system):
     mill = system.host(Mill)["a"]
     await mill.begin("threaded", "", "")
-    with pytest.raises(ActorFailedError, match="WrongThreadError"):
+    advice = r"WrongThreadError.*`async def`.*Do not.*run_coroutine_threadsafe"
+    with pytest.raises(ActorFailedError, match=advice):
         await mill.threaded.result("job")
+
+
+async def test_a_call_that_a_thread_hands_to_the_loop_is_not_refused(system):
+    mill = system.host(Mill)["a"]
+    await mill.begin("handed", "", "")
+    assert await mill.handed.result("job") == 1

@@ -1,10 +1,13 @@
-"""The deadlines that a leased singleton gives its calls."""
+"""The deadlines that actors give their calls, in simulated clusters."""
 
 import asyncio
+from types import SimpleNamespace
 
 import pytest
 
 from node import Settings, Singleton
+from node.actors.authority import Authority, Gate
+from node.actors.fenced import FencedAuthority, Reprieve
 from node.actors.gating.hook import running_guard
 from node.testkit import World
 from node.workers.deadlines import Caller
@@ -21,6 +24,23 @@ class Probe(Singleton[None], name="workers.probe"):
         )
 
 
+class Patient(Singleton[None], name="workers.patient"):
+    def pre_start(self):
+        self.context.create_task(self.follow())
+
+    async def follow(self):
+        """Note how much time a call had left whenever its keeper would get new deadlines."""
+        caller, now = Caller(running_guard(asyncio.get_running_loop())), self.context.now
+        sent = [caller.deadlines(now())]
+
+        def moved():
+            SEEN.append(sent[-1].interrupt_at - now())
+            sent.append(caller.deadlines(now()))
+
+        with caller.watched(moved):
+            await asyncio.Future()
+
+
 @pytest.mark.parametrize("preset", ["lan", "fast"])
 def test_the_interruption_and_the_kill_lie_within_the_grace_period(preset):
     SEEN.clear()
@@ -31,3 +51,27 @@ def test_the_interruption_and_the_kill_lie_within_the_grace_period(preset):
     valid_until, interrupt_at, kill_at, grace_s = SEEN[0]
     assert valid_until < interrupt_at < kill_at
     assert kill_at + (kill_at - interrupt_at) / 2 < valid_until + grace_s  # the kernel's timer
+
+
+@pytest.mark.parametrize(("nodes", "is_killed"), [("a b", True), ("a b c", False)])
+def test_a_pause_of_another_member_kills_a_call_only_among_two(nodes, is_killed):
+    SEEN.clear()
+    settings = Settings(protection="downing", downing="witness-majority", lease="sqlite:leases.db")
+    with World(seed=1, nodes=nodes, setup=[Patient], settings=settings) as world:
+        world.until_all_up().run_for(s=5)
+        world.pause("b", s=4.5)  # the oldest member, a, hosts the singleton
+        world.run_for(s=10)
+    assert (min(SEEN) < 0) is is_killed
+
+
+def test_a_call_does_not_displace_the_watchdog_of_a_type_with_stand_ins():
+    gate = Gate(lambda: 0.0, lambda _: None, lambda _: None)
+    authority = FencedAuthority(Authority(gate), Reprieve(gate, lambda _: None), "kind")
+    heard = []
+    authority.watch(lambda: heard.append("watchdog"))
+    guard = SimpleNamespace(scope=SimpleNamespace(authority=authority))
+    with Caller(guard).watched(lambda: heard.append("call")):
+        gate.extend(1.0)
+    assert heard == ["watchdog", "call"]
+    authority.bind(lambda: None)
+    assert heard[2:] == ["watchdog"]

@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import os
+import select
 import signal
 import sys
 import threading
@@ -120,6 +121,27 @@ async def test_a_starting_worker_survives_a_cancellation(tmp_path):
     (tmp_path / "go").touch()
     assert await workers.run(functions.setups) == [worker]
     assert not (tmp_path / "called").exists()
+
+
+@pytest.mark.parametrize(
+    ("setup", "stays"), [(functions.set_up, True), (functions.fail_to_set_up_once, False)]
+)
+async def test_only_a_ready_worker_outlasts_the_limit_of_its_start(
+    tmp_path, monkeypatch, setup, stays
+):
+    monkeypatch.setattr(process, "READY_CHECK_S", 0.01)
+    workers = Workers(1, setup=partial(setup, tmp_path))
+    call = asyncio.create_task(workers.run(os.getpid))
+    _, worker = await begun(tmp_path)
+    await cancel(call)
+    (tmp_path / "go").touch()
+    (starting,) = workers._pool._idle
+    replies = select.poll()
+    replies.register(starting._socket, select.POLLIN)
+    await until(lambda: replies.poll(0), "the worker has replied")
+    await asyncio.sleep(2 * process.READY_CHECK_S)  # timers run in order
+    monkeypatch.setattr(process, "now", lambda now=process.now: now() + process.START_S)
+    assert (await workers.run(os.getpid) == worker) is stays
 
 
 async def test_a_crash_fails_only_its_own_call_and_is_counted(tmp_path):
