@@ -9,7 +9,7 @@ import pytest_asyncio
 from node.management.checklist.report import run_checks, running
 from node.projections import tables
 from node.projections.errors import ProjectionError
-from tests.docs.pages import quoted
+from tests.docs.pages import block, quoted
 from tests.scenarios.persistence.tenants import Tenant, with_table
 from tests.support.checklist import shows
 from tests.support.tables import maps, member, rows
@@ -20,6 +20,10 @@ NOTES = '"My; notes"'
 CASCADE, DJANGO = "ON DELETE CASCADE", "DEFERRABLE INITIALLY DEFERRED"
 KEY = 'CONSTRAINT noted FOREIGN KEY ("Key", id) REFERENCES tenants_map (key, id)'
 PLACE = "ALTER TABLE tenants_map ADD place text GENERATED ALWAYS AS (value #>> '{}') STORED"
+# These tests' values are strings, so an entry's code comes from its key while it has a value.
+CODE_OF_ENTRY = "CASE WHEN value IS NOT NULL THEN id || key END"
+CODE = f"ALTER TABLE tenants_map ADD code text UNIQUE GENERATED ALWAYS AS ({CODE_OF_ENTRY}) STORED"
+DEFAULTED = block("docs/projections.md", "default").replace("value ->> 'code'", CODE_OF_ENTRY)
 PARTITIONED = f"PARTITION BY LIST (id); CREATE TABLE part PARTITION OF {NOTES} DEFAULT"
 
 
@@ -39,6 +43,17 @@ async def arrange(system, entity_id, keys):
         key.replace("\0", "\uffff0"): place for key, place in wanted.items()
     }
     assert await rows(system, "SELECT error FROM tenants WHERE error IS NOT NULL") == []
+
+
+async def run(system, code):
+    """Change the entity a, and return the ids that the table then refuses."""
+    await system.entities(Tenant)["a"].run(code)
+    await maps(system)
+    return [row[0] for row in await rows(system, "SELECT id FROM tenants WHERE error IS NOT NULL")]
+
+
+async def journal_check(system):
+    return (await run_checks(running(system, None)))["journal"]._asdict()
 
 
 async def rebuild(system):
@@ -203,6 +218,149 @@ async def test_entries_exchange_unique_values_and_take_their_notes_along_when_th
     assert sql(f"TABLE {NOTES}") == []
 
 
+async def test_keys_of_other_types_keep_their_rows(new_database, server, schema):
+    """No extension is on the search path, and the members may not use the schema `hidden`."""
+    keys = [
+        ('"My; types".ltree', '"My; types".text2ltree(key)', '"My; types".ltree', "'1'"),
+        ("hidden.citext", "key", "hidden.citext", "'2'"),
+        ("text", "key", "hidden.citext", "'3'"),
+        ("text", "key", "varchar(9)", "'4'"),
+        ("bigint", "key::bigint", "int", "5"),
+        ("numeric", "key::numeric", "int", "6"),
+        ("code", "key", "text", "'7'"),
+        ("text[]", "ARRAY[key]", "text[]", "'{8}'"),
+        ("size", "CASE key WHEN '9' THEN 'big'::size END", "size", "'big'"),
+    ]
+
+    def sql(text):
+        return server.ask(f"\\connect {schema}\nSET search_path = {schema};\n{text}")
+
+    async with member(new_database()) as system:
+        with_table(system)
+        await arrange(system, "a", "123456789")
+        script = """CREATE SCHEMA "My; types"; CREATE EXTENSION ltree SCHEMA "My; types";
+            CREATE SCHEMA hidden; CREATE EXTENSION citext SCHEMA hidden;
+            GRANT USAGE ON SCHEMA "My; types", hidden TO app;
+            CREATE DOMAIN code AS text; CREATE TYPE size AS ENUM ('big');"""
+        for n, (target, source, own, value) in enumerate(keys):
+            script += f"""
+                ALTER TABLE tenants_map ADD c{n} {target} UNIQUE
+                    GENERATED ALWAYS AS ({source}) STORED;
+                CREATE TABLE r{n} (c {own} REFERENCES tenants_map (c{n}) {CASCADE});
+                GRANT SELECT ON r{n} TO app; INSERT INTO r{n} VALUES ({value});"""
+        sql(f"{script} REVOKE USAGE ON SCHEMA hidden FROM app")
+        await arrange(system, "a", "0123456789")
+    assert sql("".join(f"SELECT count(*) FROM r{n};" for n in range(len(keys)))) == ["1"] * len(
+        keys
+    )
+
+
+@pytest.mark.parametrize(
+    ("column", "own", "left", "refused", "status"),
+    [
+        pytest.param(CODE, "", ["lost", "lost"], [], "warning", id="no remedy"),
+        pytest.param(CODE, "NOT NULL", ["ax", "ay"], ["a"], "ok", id="not null"),
+        pytest.param(DEFAULTED, "", ["ax", "ay"], [], "ok", id="default"),
+    ],
+)
+async def test_the_check_warns_unless_a_remedy_keeps_references_through_an_exchange(
+    system, sql, column, own, left, refused, status
+):
+    sql(f"""{PLACE}, ADD UNIQUE (id, place); {column}; SET ROLE app;
+        CREATE TABLE lines (code text {own} REFERENCES tenants_map (code) ON UPDATE CASCADE);
+        INSERT INTO lines VALUES ('ax'), ('ay')""")
+    assert (await journal_check(system))["status"] == status
+    assert await run(system, "self.invoices.update(x='1', y='0')") == refused
+    assert sql("SELECT coalesce(code, 'lost') FROM lines ORDER BY 1") == left
+
+
+async def test_the_check_names_only_the_keys_that_can_copy_a_null(system, schema, sql):
+    """The members can neither read the application's tables nor use their schema."""
+    private, follows = f"{schema}_private", "ON UPDATE CASCADE"
+    sql(f"""{CODE}, ADD UNIQUE (id, code);
+        ALTER TABLE tenants ADD name text UNIQUE GENERATED ALWAYS AS (state ->> 'name') STORED;
+        CREATE SCHEMA {private}; CREATE DOMAIN {private}.required AS text NOT NULL;
+        CREATE TABLE {private}.safe (
+            id text REFERENCES tenants {follows},
+            fixed text REFERENCES tenants (name),
+            revoked text REFERENCES tenants (name) ON UPDATE SET NULL,
+            by_domain {private}.required REFERENCES tenants (name) {follows},
+            code text NOT NULL,
+            FOREIGN KEY (id, code) REFERENCES tenants_map (id, code) {follows})""")
+    assert (await journal_check(system))["status"] == "ok"
+    sql(f"""CREATE TABLE {private}.{NOTES} (
+            id text NOT NULL, code text,
+            name text CONSTRAINT "{{0}}'; %s" REFERENCES tenants (name) {follows} {CASCADE},
+            CONSTRAINT pair FOREIGN KEY (id, code) REFERENCES tenants_map (id, code) {follows}
+        ) PARTITION BY LIST (id);
+        CREATE TABLE {private}.part PARTITION OF {private}.{NOTES} DEFAULT""")
+    found, place = await journal_check(system), f"of {private}.{NOTES} (to {schema}.tenants)"
+    named = f""""{{0}}'; %s" {place}"""
+    assert shows(found, "warning", f"key {named}: drop each")
+    assert shows(found, "warning", f"key {named}, pair {place}: declare your column NOT NULL, or")
+    assert "unique default" in found["explain"]
+
+
+async def test_an_exchange_succeeds_beside_following_keys_and_a_copying_trigger(system, sql):
+    """Each of these updates the application's rows during an exchange, or could."""
+    sql(f"""{notes("ON UPDATE CASCADE")} {PLACE}, ADD UNIQUE (id, place),
+            ADD name text UNIQUE GENERATED ALWAYS AS (id || key) STORED;
+        SET ROLE app;
+        CREATE TABLE lines (
+            name text NOT NULL REFERENCES tenants_map (name) ON UPDATE CASCADE, at text);
+        INSERT INTO lines VALUES ('ax', '0'), ('ay', '1');
+        CREATE FUNCTION copy_place() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+            UPDATE lines SET at = NEW.place WHERE name = NEW.name; RETURN NULL; END $$;
+        CREATE TRIGGER copy AFTER INSERT OR UPDATE ON tenants_map
+            FOR EACH ROW EXECUTE FUNCTION copy_place()""")
+    await arrange(system, "a", "yx")
+    assert sql(f"TABLE lines ORDER BY name; TABLE {NOTES}") == ["ax|1", "ay|0", "x|a"]
+
+
+@pytest.mark.parametrize(
+    ("own", "action", "left"),
+    [("NOT NULL", "CASCADE", ["b", "a"]), ("", "SET NULL", ["none", "none"])],
+    ids=["through a default", "revoked"],
+)
+async def test_references_follow_an_exchange_between_entities_or_are_revoked(
+    system, sql, own, action, left
+):
+    """Rows that refer to c stay as they are, although the table refuses c."""
+
+    async def name(**names):
+        for entity_id, wanted in names.items():
+            await system.entities(Tenant)[entity_id].run(f"self.state.old['name'] = {wanted!r}")
+        await maps(system)
+
+    await name(a="a", b="b", c="c", d="d")
+    slug = f"coalesce(state #>> '{{old,name}}', {'upper(id)' if own else 'NULL'})"
+    sql(f"""ALTER TABLE tenants ADD slug text UNIQUE GENERATED ALWAYS AS ({slug}) STORED;
+        SET ROLE app;
+        CREATE TABLE pages (n serial, slug text {own} REFERENCES tenants (slug) ON UPDATE {action});
+        CREATE TABLE bills (slug text REFERENCES tenants (slug) ON UPDATE CASCADE);
+        INSERT INTO pages (slug) VALUES ('a'), ('b'); INSERT INTO bills VALUES ('c')""")
+    await name(c="d", a="b", b="a")
+    await system.cluster.projections.get("table.tenants").retry()
+    await until(lambda: sql("SELECT id FROM tenants WHERE error IS NOT NULL") == ["c"])
+    assert sql("SELECT slug FROM tenants ORDER BY id") == ["b", "a", "c", "d"]
+    assert sql("SELECT coalesce(slug, 'none') FROM pages ORDER BY n; TABLE bills") == [*left, "c"]
+
+
+async def test_a_referred_entry_with_a_required_place_blocks_a_shift(system, sql):
+    sql(f"{notes(CASCADE)} {PLACE} NOT NULL, ADD UNIQUE (id, place)")
+    assert await run(system, "self.invoices.clear(); self.invoices.update(w='0', x='1')") == ["a"]
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
+
+
+async def test_a_maps_key_to_itself_cascades_in_a_write_of_single_entries(system, sql):
+    """The manual lists this among the risks to data. The parent of x changes from y to z."""
+    sql(f"""{notes(CASCADE)} ALTER TABLE tenants_map ADD parent text GENERATED ALWAYS AS (
+            CASE key WHEN 'x' THEN translate(value #>> '{{}}', '07', 'yz') END) STORED,
+        ADD FOREIGN KEY (id, parent) REFERENCES tenants_map {CASCADE}""")
+    assert await run(system, "self.invoices['x'] = '7'; del self.invoices['y']") == []
+    assert sql(f"TABLE {NOTES}") == []
+
+
 @pytest.mark.parametrize(
     ("action", "more", "left"),
     [(CASCADE, PARTITIONED, []), ("ON DELETE SET NULL", "", ["|"])],
@@ -211,13 +369,10 @@ async def test_entries_exchange_unique_values_and_take_their_notes_along_when_th
 async def test_a_rebuild_cascades_and_both_it_and_the_check_name_the_key(
     system, schema, sql, caplog, action, more, left
 ):
-    async def finding():
-        return (await run_checks(running(system, None)))["journal"]._asdict()
-
     sql(f"ALTER TABLE tenants_map ADD FOREIGN KEY (id) REFERENCES tenants {CASCADE}")
-    assert (await finding())["status"] == "ok"
+    assert (await journal_check(system))["status"] == "ok"
     sql(notes(action, more))
-    assert shows(await finding(), "warning", f"key noted of {schema}.{NOTES} (")
+    assert shows(await journal_check(system), "warning", f"key noted of {schema}.{NOTES} (")
     await rebuild(system)
     assert sorted(await maps(system)) == ["a", "b"]
     assert sql(f"TABLE {NOTES}") == left
