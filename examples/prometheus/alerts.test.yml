@@ -78,6 +78,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'tenure_singleton_failing{job="shop",instance="a",singleton="jobs"}'
+        values: 0 1 0x7 1 1 0x10
+      - series: 'tenure_singleton_failing{job="shop",instance="b",singleton="jobs"}'
+        values: 0x11 1x10
+    alert_rule_test:
+      - {alertname: TenureSingletonFailing, eval_time: 4m}
+      - alertname: TenureSingletonFailing
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: shop, singleton: jobs}
+            exp_annotations:
+              summary: "jobs keeps failing or cannot restart. tenure status gives the reason."
+
+  - interval: 1m
+    input_series:
       - series: 'tenure_singleton_running{job="shop",instance="a",singleton="jobs"}'
         values: 1 1 0x3 1x10
       - series: 'tenure_singleton_running{job="shop",instance="b",singleton="jobs"}'

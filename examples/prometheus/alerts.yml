@@ -38,6 +38,14 @@ groups:
         annotations:
           summary: "No member runs {{ $labels.singleton }}. The dashboard gives the reason."
 
+      - alert: TenureSingletonFailing
+        # The range bridges a move, after which the next host needs time to see the failures repeat.
+        expr: max by (job, singleton) (max_over_time(tenure_singleton_failing[1m])) == 1
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.singleton }} keeps failing or cannot restart. tenure status gives the reason."
+
       - alert: TenureSingletonRunsTwice
         # Members are scraped at different moments, so a hand-over can briefly look like this.
         expr: sum by (job, singleton) (tenure_singleton_running) > 1

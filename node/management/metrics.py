@@ -19,12 +19,14 @@ from node.entities.entity import PREFIX as ENTITIES
 from node.feeds.host.service import FeedHost
 from node.limits import status as limits
 from node.limits.bounds import DECLARED
+from node.monitoring.absences import ABSENT_S
 from node.singletons.proxy import PREFIX as SINGLETONS
 
 if TYPE_CHECKING:
     from prometheus_client import Metric
 
     from node.actors.meters import Histogram
+    from node.monitoring.vacancies import Vacancies
     from node.system.actor_system import ActorSystem
 
 CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8"
@@ -55,7 +57,8 @@ def families(system: ActorSystem) -> list[Metric]:
     found += _feeds(system)
     found += _stand_ins(system)
     if system.reporter is not None:
-        found += (*_cluster(system), *_sharding(system), *_projections(system), _failovers(system))
+        found += (*_cluster(system), *_singletons(system, system.reporter.sources.vacancies))
+        found += (*_sharding(system), *_projections(system), _failovers(system))
     if system.reporter is not None and DECLARED:
         found += _limits(limits.statuses(system.reporter.sources.persistence()))
         found.append(_limit_stalls(limits.stalls(system.reporter.sources.persistence())))
@@ -243,10 +246,21 @@ def _cluster(system: ActorSystem) -> Iterable[Metric]:
             for_s = math.inf if contact["for_s"] is None else contact["for_s"]
             text = "seconds until contact expires"
             yield from _with_alias(_gauge("contact_remaining_seconds", text, for_s))
+
+
+def _singletons(system: ActorSystem, vacancies: Vacancies) -> Iterable[Metric]:
     rows = system.cluster.singletons_state()
     running = {row["name"]: row["instance_id"] is not None for row in rows}
     text = "1 while the instance runs on this member"
     yield _gauges("singleton_running", text, "singleton", running)
+    # An instance counts as running while supervision restarts it, however long that takes.
+    failing = {
+        name: vacancies.failing_task(name) is not None
+        or (is_running and vacancies.starting_s(name) >= ABSENT_S)
+        for name, is_running in running.items()
+    }
+    text = "1 while a supervised task keeps raising here, or a restart does not finish"
+    yield _gauges("singleton_failing", text, "singleton", failing)
     unproven = {row["name"]: len(row["unproven"]) for row in rows}
     text = "other members that may still be running an instance"
     yield _gauges("singleton_unproven", text, "singleton", unproven)

@@ -119,6 +119,12 @@ def test_any_failing_command_fails_ci(tmp_path, failing):
     assert run_ci(tmp_path, "", failing)[0] == 1
 
 
+def test_ci_installs_promtool_and_runs_its_tests():
+    (installed,) = re.findall(r"(?s)install\.sh (.*?)&", (ROOT / ".ci/run").read_text())
+    assert "promtool" in installed.split()
+    assert "--promtool" in recipe(STAGES["processes"])[-1].split()
+
+
 def test_every_invariant_has_a_test_in_ci():
     listed = {number: invariants.named_in(row) for number, row in invariants.rows().items()}
     paths = {path for tests in listed.values() for path, _ in tests if path.startswith("tests/")}
