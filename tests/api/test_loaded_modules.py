@@ -1,12 +1,14 @@
 """A process pays at startup only for the parts of tenure that it uses."""
 
 import asyncio
+import json
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
+from bench.harness.ports import free_port
 from node import Actor, ActorSystem, Ask, message, on
 
 pytestmark = pytest.mark.core
@@ -93,3 +95,28 @@ def test_declaring_methods_loads_nothing_that_runs_them():
 
     stored_form = {"node.journal.store", "node.persistence"}  # a class statement checks its own
     assert not loaded & {*OPTIONAL, *OF_MEMBERS, "node.persistence.work.pending"} - stored_form
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("subject", "is_embedded"),
+    [("entity", False), ("entity", True), ("dashboard", False), ("check", True), ("inquiry", True)],
+)
+def test_no_turn_of_a_watched_loop_imports_many_modules(subject, is_embedded, tmp_path):
+    """Without cached bytecode, on a busy machine, a hundred modules look like a blocked loop."""
+    probe = "tests.api.import_probe"
+    variables = {
+        "PYTHONPATH": str(ROOT),
+        "SUBJECT": subject,
+        "TENURE_PORT": "0",
+        "TENURE_HTTP": f"127.0.0.1:{free_port()}",
+        "TENURE_STORE": "sqlite:leases.db",
+        "TENURE_PROTECTION": "downing+lease",
+        "TENURE_SEED_STABLE_S": "0.05",
+    }
+    command = [sys.executable, "-m", *([probe] if is_embedded else ["node", "--app", probe])]
+    output = subprocess.check_output(command, cwd=tmp_path, env=variables, timeout=120)
+    found = json.loads(output)
+
+    assert len(found["largest"]) <= 40, found["largest"]
+    assert ("node.persistence.instance.executor" in found["loaded"]) is (subject == "entity")
