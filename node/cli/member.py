@@ -217,7 +217,7 @@ async def _start(
         elif not leaving:
             leaving.append(loop.create_task(system.leave()))
 
-    signals.then(loop, leave)
+    signals.then(loop, leave, system._is_shutting_down)
     await opening
     if signals.first is not None and not leaving:
         leave()  # the setup swallowed the cancellation

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import contextvars
+import logging
 import os
 import signal
 import socket
@@ -14,8 +15,12 @@ from collections.abc import Callable, Iterator
 from types import FrameType
 from typing import Any, Self
 
+logger = logging.getLogger(__name__)
+
 HANDLED = (signal.SIGTERM, signal.SIGINT)
 NUDGE_S = 0.05
+# A handler may finish some work before it leaves, but Docker kills after 10 s by default.
+TAKEN_AFTER_S = 8.0
 
 
 class InterruptedBySignalError(BaseException):
@@ -34,6 +39,7 @@ class Signals:
         self._interrupting = False
         self._loop: asyncio.AbstractEventLoop | None = None
         self._act: Callable[[], None] | None = None
+        self._is_leaving: Callable[[], bool] = lambda: False
         # A handler has the context of the code that it interrupts, which may be an actor's.
         self._context = contextvars.copy_context()
         self._before: dict[signal.Signals, Any] = {}
@@ -82,6 +88,9 @@ class Signals:
             if loop_fd >= 0:
                 with contextlib.suppress(OSError):
                     os.write(loop_fd, numbers)
+            if signal.SIGTERM in numbers and (loop := self._loop) is not None:
+                with contextlib.suppress(RuntimeError):  # the loop is already closed
+                    loop.call_soon_threadsafe(loop.call_later, TAKEN_AFTER_S, self._warn_if_taken)
             if not any(number in HANDLED for number in numbers):
                 continue
             expected_calls += 1
@@ -93,8 +102,26 @@ class Signals:
                 signal.pthread_kill(main, signal.SIGURG)
             expected_calls = min(expected_calls, self._calls)
 
-    def then(self, loop: asyncio.AbstractEventLoop, act: Callable[[], None]) -> None:
-        """Call `act` in `loop` on the first signal, or now if it has already arrived."""
+    def _warn_if_taken(self) -> None:
+        """Another handler may pass the signal on or leave by itself, so only the outcome counts."""
+        if self.first is None and not self._is_leaving():
+            logger.warning(
+                "a handler of the application has taken SIGTERM, so this member is not leaving and "
+                "keeps its leases; turn off the library's signal handling, or call system.leave() "
+                "in the handler"
+            )
+
+    def then(
+        self,
+        loop: asyncio.AbstractEventLoop,
+        act: Callable[[], None],
+        is_leaving: Callable[[], bool] = lambda: False,
+    ) -> None:
+        """Call `act` in `loop` on the first signal, or now if it has already arrived.
+
+        Warn if another handler takes a SIGTERM, unless `is_leaving` soon after it.
+        """
+        self._is_leaving = is_leaving
         self._loop = loop
         self._act = act
         if self.first is not None:
