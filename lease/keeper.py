@@ -46,7 +46,10 @@ log = logging.getLogger(__name__)
 STUCK_RETRY_S = 0.01
 
 WATCH_RETRY_S = 1.0
-MAY_NOT_HOLD = "this node may not hold it now: it has no contact with enough members"
+MAY_NOT_HOLD = (
+    "this node may not hold it now: it has no contact with enough members, or the cluster cannot "
+    "write to its lease store"
+)
 
 
 class LeaseKeeper:

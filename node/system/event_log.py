@@ -162,7 +162,8 @@ class EventLog:
             case gossip.BootstrapBlocked():
                 fix = (
                     f"check that the other members are running and can reach this one at "
-                    f"{self._runtime.here.address}; if you are sure that no cluster is running, "
+                    f"{self._runtime.here.address}; if they belong to another application, give "
+                    f"this one its own --cluster-name; if you are sure that no cluster is running, "
                     f"{self._bootstrap_command()}"
                 )
                 for_s = round(event.for_s)
@@ -203,7 +204,9 @@ class EventLog:
                 self._both(INFO, "authority_gained", event.explain)
             case ContactChanged(is_early=True, explain=explain):
                 # In a healthy join, contact ends early until the new voter has replied.
-                self._both(INFO, "authority_lost", explain)
+                note = "normal for a moment while a member joins; a warning follows if it lasts"
+                _log(INFO, "authority lost", detail=explain, note=note)
+                self.write("authority_lost", explain)
                 self._suspended.begin(lambda: self._warn_if_suspended(explain))
             case ContactChanged():
                 self._both(WARNING, "authority_lost", event.explain)

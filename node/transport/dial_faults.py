@@ -13,6 +13,8 @@ log = logging.getLogger(__name__)
 FAULTS_MAX = 1024
 FAULT_REPEAT_S = 60.0
 FAULT_CHANGE_S = 20.0
+# Sharing the keys would merge two applications that have found each other through one store.
+_OR_RENAME = "; if it belongs to another application, give this one its own --cluster-name"
 
 
 class DialFaults:
@@ -60,6 +62,7 @@ def handshake_fault(
             return f"refused: key not trusted by {address}: {_no_shared_key(fingerprints)}"
         return (
             f"refused: key not trusted by {address}: add {own_key.hex()} to the trusted file there"
+            f"{_OR_RENAME}"
         )
     if event != zmq.EVENT_HANDSHAKE_FAILED_PROTOCOL:
         return None  # the peer may have exited; see `broken_off`
@@ -67,10 +70,11 @@ def handshake_fault(
         if own_key:
             return (
                 f"refused: {address} has no keys but this node does: use keys on all nodes or "
-                "on none"
+                f"on none{_OR_RENAME}"
             )
         return (
             f"refused: {address} requires keys but this node has none: use --keys or --cluster-key"
+            f"{_OR_RENAME}"
         )
     return f"refused: the handshake with {address} failed (ZMTP error {value:#x})"
 
@@ -82,9 +86,12 @@ def broken_off(address: str, own_key: bytes, fingerprints: str = "") -> str:
     if own_key:
         return (
             f"refused: {address} aborts every handshake: it has no keys, or its key differs from "
-            "the one in this node's trusted file"
+            f"the one in this node's trusted file{_OR_RENAME}"
         )
-    return f"refused: {address} aborts every handshake: it may require keys but this node has none"
+    return (
+        f"refused: {address} aborts every handshake: it may require keys but this node has none"
+        f"{_OR_RENAME}"
+    )
 
 
 def no_member_behind(address: str) -> str:
@@ -98,5 +105,5 @@ def no_member_behind(address: str) -> str:
 def _no_shared_key(fingerprints: str) -> str:
     return (
         f"its cluster key differs from this node's ({fingerprints}), or it has none; give all "
-        "members the same --cluster-key file"
+        f"members the same --cluster-key file{_OR_RENAME}"
     )

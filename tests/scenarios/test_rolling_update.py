@@ -107,6 +107,18 @@ def test_a_lasting_even_size_is_a_warning(caplog) -> None:
         assert [text.count("equal halves") for text in warnings(caplog)] == [1] * 4
 
 
+def test_a_short_loss_of_contact_in_a_join_says_that_it_is_normal(caplog) -> None:
+    with caplog.at_level(logging.INFO), Deployment(1, "lease-majority") as world:
+        world.until_all_up()
+        world.run_for(s=3)
+        world.shape("d", delay_s=(0.1, 0.1))  # so that it is up before its first grant arrives
+        world.start("d")
+        world.run_for(s=5)
+    notes = [each.note for each in caplog.records if each.message == "authority lost"]
+    assert notes
+    assert all("normal" in note for note in notes)
+
+
 def test_expired_contact_is_a_warning(caplog) -> None:
     with Deployment(1, "keep-majority") as world:
         world.until_all_up()

@@ -1124,6 +1124,7 @@ def test_member_without_the_store_for_a_ttl_becomes_unfit() -> None:
     assert at(made) is S.LATCHED, "nothing ran here: nobody waits for a store that is away"
     assert "not hosted here for now: the lease store has not replied" in made.explain(16.0)
     assert "CPU" in made.explain(16.0)
+    assert "full disk" in made.explain(16.0), "standbys can still read such a store"
 
 
 def test_unfitness_waits_for_the_peers_next_poll() -> None:

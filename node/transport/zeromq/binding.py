@@ -145,4 +145,9 @@ def bind_error(
             f"{what}: {host_key}={host!r} is not an address of this machine; use one that is, or "
             "--bind-host 0.0.0.0 if that address is forwarded to this machine"
         )
+    if code == errno.EINVAL and host.lower().startswith("fe80:"):
+        return SettingsError(
+            f"{what}: {host_key}={host!r} is a link-local address, which is not supported; use "
+            "another address of this machine"
+        )
     return SettingsError(f"{what}: {text}; choose another {host_key} or {key}")

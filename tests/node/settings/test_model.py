@@ -58,6 +58,7 @@ def test_every_field_rejects_other_types(name: str) -> None:
         ({"frame_bytes_max": 1000}, "frame_bytes_max=1000: expected an integer from 65536 to"),
         ({"state_dir": ""}, "state_dir='' is empty"),
         ({"cluster_name": ""}, "cluster_name='': expected 1 to 255 printable characters"),
+        ({"name": "a\xa0b"}, "only ordinary spaces"),
         ({"name": "x" * 256}, "expected 1 to 255 printable characters"),
         ({"roles": ["\udcff"]}, "printable characters"),
         ({"host": "a..b"}, "host='a..b': expected an IP address or host name"),

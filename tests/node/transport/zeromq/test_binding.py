@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import socket
 from contextlib import AsyncExitStack
 
@@ -12,7 +13,8 @@ from bench.harness.relays import Relays
 from node import Actor, ActorSystem, Ask, message, on
 from node.errors import AddressInUseError, SettingsError
 from node.settings.model import Settings
-from node.transport.zeromq.binding import Bind, bind_number, listens_at
+from node.transport.interface import Lane
+from node.transport.zeromq.binding import Bind, bind_error, bind_number, listens_at
 from tests.node.transport.zeromq.secure_stage import OLD, mount_secret
 from tests.node.transport.zeromq.stage import HOST, on_both_loops
 from tests.support.marks import SECOND_LOOPBACK
@@ -164,6 +166,11 @@ async def test_neither_address_may_leave_loopback_without_keys(host, bind_host, 
 )
 def test_an_address_is_direct_only_if_the_socket_listens_on_it(bound, advertised, is_direct):
     assert listens_at(bound, advertised) is is_direct
+
+
+def test_a_link_local_host_is_named_as_such():
+    error = bind_error(Lane.CONTROL, "fe80::5", 25520, Bind(), errno.EINVAL, "Invalid argument")
+    assert "host='fe80::5' is a link-local address" in str(error)
 
 
 async def test_a_failure_to_bind_names_the_setting(tmp_path):
