@@ -113,3 +113,34 @@ def test_option_table_lists_the_arguments_of_start():
     assert own == list(arguments)[: len(own)]
     shared = section("docs/methods.md", "Where options go")
     assert [name for name in arguments if name not in own and f"`{name}`" not in shared] == []
+
+
+@pytest.mark.parametrize("deploys", [["new"], [None, "new"]], ids=["one deploy", "two deploys"])
+def test_a_renamed_singleton_runs_twice_unless_it_takes_two_deploys(deploys):
+    class Leader(Actor):
+        def pre_start(self):
+            running.add(self)
+            counts.append(len(running))
+
+        def post_stop(self, reason):
+            running.remove(self)
+
+    def version(name):
+        def setup(system):
+            if name is not None:
+                system.cluster.singleton.start(type_name=name, actor=Leader)
+
+        return setup
+
+    running, counts = set(), []
+    settings = Settings(
+        store="sqlite:leases.db", protection="downing+lease", downing="witness-majority"
+    )
+    with World(1, "a b c", settings=settings, setup=version("old")) as world:
+        world.until_all_up()
+        for name in deploys:
+            world.deploy(version(name), rolling=True)
+        world.run_for(s=1)
+        assert len(running) == 1
+        assert world.lease_store.holder("tenure/singleton/new")
+    assert max(counts) == (2 if len(deploys) == 1 else 1)
