@@ -6,7 +6,8 @@ Each duration is a lower bound. `vacancies.py` keeps the evidence of one member.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple
+from dataclasses import replace
+from typing import NamedTuple, TypeVar
 
 from node.cluster.api import SUSPENDED
 from node.monitoring.report import CoordinatorRow, Report, SingletonRow, StreakRow, VacancyRow
@@ -20,6 +21,7 @@ _PROGRESS = (
 )  # fmt: skip
 _RANK: dict[str, int] = {state: rank for rank, state in enumerate(_PROGRESS)}
 
+Row = TypeVar("Row", CoordinatorRow, VacancyRow)
 Reports = Mapping[str, Report]  # by address
 Seen = list[tuple[str, SingletonRow]]  # each member's address and row
 
@@ -45,6 +47,20 @@ def singleton_rows(reports: Reports) -> dict[str, Seen]:
 def furthest(seen: Seen) -> tuple[str, SingletonRow]:
     """Return the member that is furthest along. It explains best why a singleton does not run."""
     return min(seen, key=lambda item: _RANK.get(item[1].state, len(_RANK)))
+
+
+def after_departure(report: Report, ago_s: float) -> Report:
+    """Return the report as if its member had seen the departure of another, `ago_s` ago.
+
+    A report can predate a departure, which removes the report of the member that ran a singleton.
+    """
+
+    def capped(rows: tuple[Row, ...] | None) -> tuple[Row, ...] | None:
+        return rows and tuple(row._replace(ran_ago_s=min(row.ran_ago_s, ago_s)) for row in rows)
+
+    return replace(
+        report, coordinators=capped(report.coordinators), vacancies=capped(report.vacancies)
+    )
 
 
 def find_absences(reports: Reports, *, is_complete: bool) -> dict[str, Absence]:

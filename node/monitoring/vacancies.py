@@ -81,6 +81,11 @@ class Vacancies:
         wanted_s = max(0.0, now - record.wanted_since) if self._is_wanted(name, record) else 0.0
         return now - ran_at, wanted_s, max(0.0, now - record.candidate_since)
 
+    @property
+    def departed_s(self) -> float:
+        """The time since a member last left or was downed."""
+        return self._clock() - self._departed_at
+
     def starting_s(self, name: str) -> float:
         """Return for how long this member has hosted the singleton without a started actor."""
         record = self._records.get(name, _Record())

@@ -7,6 +7,8 @@ from dataclasses import replace
 import pytest
 
 from node import Actor, Restart, Settings, Stop
+from node.monitoring import collector
+from node.monitoring.overview import Overview
 from node.monitoring.problems import find_problems
 from node.testkit import World
 from tests.support import leaders
@@ -21,6 +23,11 @@ LEASED = Settings(protection="downing+lease", lease="sqlite:leases.db", downing=
 class Once(Actor):
     def pre_start(self):
         self.context.stop(self.context.self)
+
+
+class Cart(Actor):
+    def __init__(self, entity_id):
+        pass
 
 
 class SlowToStop(Actor):
@@ -203,3 +210,19 @@ def test_many_absent_singletons_make_a_short_list_that_names_them_all():
     with World(1, "a", settings=LEASED, setup=setup) as world:
         world.until_all_up().run_for(s=40)
         assert [each.names for each in found(world)] == [*([n] for n in names[:5]), names[5:]]
+
+
+def test_reports_from_just_before_the_host_left_make_no_problem():
+    def setup(system):
+        hosting(Actor)(system)
+        system.cluster.sharding.start(type_name="cart", actor=Cart, shard_count=2)
+
+    with World(1, "a b c", settings=LEASED, setup=setup) as world:
+        world.until_all_up().run_for(s=40)
+        cluster, overview = world.system("c").cluster, Overview(world.system("c").reporter)
+        began = world.now
+        world.run(overview.read(), node="c")
+        world.leave("a")
+        world.run_until(lambda: len(cluster.view.members) == 2)
+        assert world.now - began < collector.INTERVAL_S  # so the reports are not read again
+        assert world.run(overview.read(), node="c")["problems"] == []
