@@ -209,7 +209,6 @@ async def test_an_idle_worker_has_no_deadline(system, tmp_path):
     await end_authority(system, 3.0)
     (tmp_path / "go").touch()
     await TASKS[-1]
-    gate.extend(gate.clock())
     await until(lambda: gate.clock() > gate.until + gate.grace_s)
     assert await WORKERS.run(os.getpid) == worker
 

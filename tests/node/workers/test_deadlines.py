@@ -74,4 +74,5 @@ def test_a_call_does_not_displace_the_watchdog_of_a_type_with_stand_ins():
         gate.extend(1.0)
     assert heard == ["watchdog", "call"]
     authority.bind(lambda: None)
-    assert heard[2:] == ["watchdog"]
+    gate.extend(2.0)  # the call has ended
+    assert heard[2:] == ["watchdog", "watchdog"]
