@@ -184,7 +184,8 @@ class StandInSystem:
         self.cluster = StandInCluster()
         self.is_ready = (False, "waiting for 127.0.0.1:25521")
         self.leaves = 0
-        self.reporter = object()
+        vacancies = SimpleNamespace(failing_task=lambda _: None, starting_s=lambda _: 0.0)
+        self.reporter = SimpleNamespace(sources=SimpleNamespace(vacancies=vacancies))
         self.runtime = SimpleNamespace(
             admission=SimpleNamespace(saturation=dict),
             waiting=(),

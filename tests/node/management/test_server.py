@@ -151,6 +151,7 @@ async def test_metrics_are_prometheus_text(api: Api) -> None:
         "tenure_contact_held 1.0",
         "tenure_contact_remaining_s 2.0",
         'tenure_singleton_running{singleton="counter"} 1.0',
+        'tenure_singleton_failing{singleton="counter"} 0.0',
         'tenure_shards{type="cart"} 2.0',
         'tenure_entities{type="cart"} 7.0',
         'tenure_shard_messages_held{type="cart"} 1.0',
