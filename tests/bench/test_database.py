@@ -89,7 +89,9 @@ def test_a_lost_or_doubled_write_fails_the_run(monkeypatch, kind, errors):
 
 
 @pytest.mark.postgresql
-@pytest.mark.parametrize("other", ["release", "release_methods", "release_production"])
+@pytest.mark.parametrize(
+    "other", ["release", "release_methods", "release_production", "release_backlog"]
+)
 def test_the_programs_also_run_on_the_previous_release(tmp_path, other):
     medians = medians_of(tmp_path, "database", "--against", other)
 

@@ -111,6 +111,11 @@ COMPARISONS = {  # by the other side
     "release_jobs": Comparison(
         "Jobs against the previous release", "jobs", dict.fromkeys(("job_one", "job_many"))
     ),
+    "release_backlog": Comparison(
+        "A backlog of blocking jobs against the previous release",
+        "backlog",
+        dict.fromkeys(("backlog_one", "backlog_many"), 1.0),
+    ),
     "dbos": Comparison("Jobs against DBOS workflows", "jobs", dict.fromkeys(JOBS)),
     "dbos_embedded": Comparison(
         "Jobs of an embedded member against DBOS workflows", "embedded", dict.fromkeys(JOBS)

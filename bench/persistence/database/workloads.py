@@ -41,6 +41,7 @@ class Workload(NamedTuple):
     callers: int
     accounts: int
     text: str
+    size: int = 1  # the requests that one call counts as
 
 
 WORKLOADS = {
@@ -73,6 +74,8 @@ WORKLOADS = {
     "job_many": Workload("job", 64, 1, "a new entity for each job, 64 callers"),
     "warm_one": Workload("warm", 1, 1, "jobs on a running entity, one caller"),
     "warm_many": Workload("warm", 64, 64, "jobs on 64 running entities, 64 callers"),
+    "backlog_one": Workload("long_backlog", 1, 1, "500 blocking jobs on one entity", 500),
+    "backlog_many": Workload("backlog", 64, 1, "20 blocking jobs on each of 64 entities", 20),
 }
 FEWER_CALLERS = (4, 16)
 """SQL also runs with these, as behind a smaller pool, because waiting for a row lock costs CPU."""
@@ -125,7 +128,7 @@ async def serve(
             workload = (WORKLOADS | NARROWED)[request["row"]]
             rate, done = await _measure(calls, workload, request["for_s"])
             made[workload.kind].update(_account(turn, workload) for turn in range(done))
-            say(rate=rate, count=done)
+            say(rate=rate * workload.size, count=done * workload.size)
 
 
 async def _verify(total: Callable[[int], Awaitable[int]], kind: str, made: Counter[int]) -> None:
