@@ -29,12 +29,12 @@ def note(name, number):
 
 
 def noted(name, pid=None):
-    """Return the numbers of the jobs that `began` or are `held`, in one process or in all."""
+    """Return the jobs that `began`, are `held` or have `returned`, in one process or in all."""
     lines = file(name).read_text().split("\n")[:-1] if file(name).exists() else []
     return [int(job) for job, by in map(str.split, lines) if pid in (None, int(by))]
 
 
-def work(number):
+def work(run, number):
     note("began", number)
     threading.Event().wait(0.1)  # This stands for the job's blocking call.
     if number >= NEVER_HELD and file("hold").exists():
@@ -42,6 +42,8 @@ def work(number):
         until = time.monotonic() + LIMIT_S
         while file("hold").exists() and time.monotonic() < until:
             time.sleep(0.05)
+    if not run.is_cancelled:
+        note("returned", number)
 
 
 class Order(Entity[None], name="backlog-order", shard_count=12):
@@ -52,15 +54,15 @@ class Order(Entity[None], name="backlog-order", shard_count=12):
 
     @job(attempts=1, drain_s=0)
     def mail(self, run: Run, number: int) -> None:
-        work(number)
+        work(run, number)
 
     @job(attempts=1, drain_s=0)
     def bill(self, run: Run, number: int) -> None:
-        work(number)
+        work(run, number)
 
     @job(attempts=1, drain_s=0, running_max=20)
     def ship(self, run: Run, number: int) -> None:
-        work(number)
+        work(run, number)
 
 
 class Office(Singleton[None], name="backlog-office"):
@@ -72,12 +74,12 @@ def setup(system):
     system.host(Office)
 
 
-async def submit(client, count):
-    for first in range(0, count, PER_ORDER):
+async def submit(client, count, start=0):
+    for first in range(start, start + count, PER_ORDER):
         await client.entities(Order)[str(first // PER_ORDER)].begin(first)
 
 
-async def failed_among(client, count):
+async def failed_among(client, count, start=0):
     """Wait for the end of each job, and return those that have failed. A lost job raises."""
     failed = set()
 
@@ -90,6 +92,6 @@ async def failed_among(client, count):
                 raise
             failed.add(number)
 
-    for first in range(0, count, PER_ORDER):
+    for first in range(start, start + count, PER_ORDER):
         await asyncio.gather(*map(wait_for, range(first, first + PER_ORDER)))
     return failed

@@ -3,11 +3,15 @@
 import asyncio
 import os
 import signal
+import sys
+from collections import Counter
 
 import pytest
 
 from tests.compat import backlog_app
 from tests.compat.backlog_app import THREADS, failed_among, file, noted, submit
+from tests.postgresql import metered_backlog_app
+from tests.postgresql.metered_backlog_app import COMMIT
 from tests.postgresql.production_site import HOSTS, Site, shell
 from tests.support.waiting import block_until
 
@@ -15,6 +19,9 @@ __all__ = ["shell"]
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.linux("binds a second loopback address")]
 JOBS, KILLS, BETWEEN_KILLS = 2000, 5, 100
+# The commits that can follow a job's return without its end: one is in flight, and another can
+# leave while the result passes from the thread to the event loop.
+COMMITS_MAX = 2
 
 
 async def test_no_job_is_lost_or_fails_without_a_thread(shell, url, capsys, tmp_path, monkeypatch):
@@ -52,3 +59,48 @@ async def test_no_job_is_lost_or_fails_without_a_thread(shell, url, capsys, tmp_
     assert set(noted("began")) == set(range(JOBS))
     assert failed & killed
     assert failed <= began_on_victims
+
+
+async def test_only_jobs_that_run_or_have_just_returned_fail(
+    shell, url, capsys, tmp_path, monkeypatch
+):
+    def kill_at_full_speed(wave):
+        def advanced():
+            return [pid for pid in pids if len(set(noted("returned", pid)) & wave) >= 2 * THREADS]
+
+        pids = site.member_pids()
+        file("meter").touch()
+        file("hold").unlink()
+        block_until(advanced, "a member whose threads have each ended two jobs")
+        victim = advanced()[0]
+        os.kill(victim, signal.SIGKILL)
+        file("meter").unlink()
+        block_until(lambda: not os.path.exists(f"/proc/{victim}"), "the member's end")
+        block_until(lambda: all(map(site.is_ready, HOSTS)), "ready members", pause_min_s=0.1)
+        site.settled_host()
+        return noted("returned", victim)
+
+    monkeypatch.setenv("BACKLOG", str(tmp_path))
+    site = Site(shell, url, capsys)
+    site.install(metered_backlog_app)
+    await asyncio.to_thread(site.start)
+    size, all_failed, report = JOBS // KILLS, set(), []
+    async with site.client() as client:
+        for start in range(0, JOBS, size):
+            wave = set(range(start, start + size))
+            file("hold").touch()
+            await submit(client, size, start)
+            returned = await asyncio.to_thread(kill_at_full_speed, wave)
+            failed = await failed_among(client, size, start)
+            lost = wave - failed - set(noted("returned"))
+            running = failed - set(returned)
+            by_commits = Counter(
+                returned[at:].count(COMMIT) for at, job in enumerate(returned) if job in failed
+            )
+            report.append(f"failed: {len(running)} running; returned, by commits: {by_commits}")
+            assert not lost
+            assert len(running) <= THREADS, report
+            assert max(by_commits, default=0) <= COMMITS_MAX, report
+            all_failed |= failed
+    assert all_failed, "no kill has struck a job"
+    sys.stdout.write("\n".join(report))  # `pytest -rP` shows it

@@ -1,0 +1,42 @@
+"""The backlog's application, whose members also note their commits among the jobs that return.
+
+While the file `meter` exists, an actor on each member makes one commit after another. A member
+writes one batch at a time, so these count the commits that have followed a job's return.
+"""
+
+import asyncio
+import os
+
+from node import Ask, DurableActor, message, on
+from tests.compat import backlog_app
+from tests.compat.backlog_app import LIMIT_S, file, note
+
+COMMIT = -1  # in place of a job's number
+_tasks = []
+
+
+@message("backlog-meter.tick")
+class Tick(Ask[None]):
+    pass
+
+
+class Meter(DurableActor[int]):
+    @on(Tick)
+    def tick(self, _: Tick) -> None:
+        self.state += 1
+
+
+async def note_commits(system):
+    meter = system.spawn(Meter, persistence_id=f"meter/{os.getpid()}")
+    async with asyncio.timeout(4 * LIMIT_S):
+        while True:
+            if file("meter").exists():
+                await meter.ask(Tick(), timeout_s=LIMIT_S)
+                note("returned", COMMIT)
+            else:
+                await asyncio.sleep(0.01)
+
+
+def setup(system):
+    backlog_app.setup(system)
+    _tasks.append(asyncio.create_task(note_commits(system)))
