@@ -6,11 +6,13 @@ import shlex
 import signal
 import subprocess
 import sys
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from bench.harness.ports import free_ports
 from bench.harness.processes import ROOT, clean_environment
+from tests.support.waiting import PATIENCE_S
 
 # uvicorn raises SIGTERM again after its graceful shutdown, so `wait` reports that signal.
 ACCEPT_SIGTERM = 'wait() { builtin wait "$@" || test $? = 143; }\n'
@@ -24,12 +26,11 @@ def on_free_ports(script: str) -> str:
     return re.sub(pattern, lambda port: str(ports[port[0]]), script)
 
 
-def paste(script: str, directory: Path) -> str:
-    """Return the script's standard output. The first command that fails ends the test."""
+def _start_shell(script: str, directory: Path) -> subprocess.Popen[bytes]:
     environment = clean_environment() | {"PYTHONPATH": str(ROOT), "no_proxy": "127.0.0.1"}
     environment["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{environment['PATH']}"
     with open(directory / "terminal.log", "w") as output:
-        shell = subprocess.Popen(
+        return subprocess.Popen(
             ["bash", "-ec", script],
             cwd=directory,
             env=environment,
@@ -37,6 +38,22 @@ def paste(script: str, directory: Path) -> str:
             stdout=output,
             start_new_session=True,
         )
+
+
+@contextmanager
+def in_foreground(command: str, directory: Path) -> Iterator[subprocess.Popen[bytes]]:
+    """Run one command that lasts until it is stopped. Its standard output is in `terminal.log`."""
+    process = _start_shell(f"exec {command}", directory)
+    try:
+        yield process
+    finally:
+        process.terminate()  # A killed supervisor would leave its members running.
+        process.wait(PATIENCE_S)
+
+
+def paste(script: str, directory: Path) -> str:
+    """Return the script's standard output. The first command that fails ends the test."""
+    shell = _start_shell(script, directory)
     try:
         shell.wait(timeout=280)
     finally:

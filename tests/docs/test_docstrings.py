@@ -150,7 +150,8 @@ def test_each_name_that_a_main_page_imports_has_an_example():
     text = page("README.md") + "".join(page(f"docs/{name}.md") for name in MAIN_PAGES)
     imported = ", ".join(re.findall(r"(?m)^from node import (.*)", text))
     assert "terminate_process" in example("embed")  # it is only ever passed to that function
-    assert set(imported.split(", ")) <= {*EXPLAINED, "terminate_process"}
+    low_level = {"Actor", "Restart"}  # of the README's leader, which docs/leader.md explains
+    assert set(imported.split(", ")) - set(EXPLAINED) == {"terminate_process", *low_level}
 
 
 def test_each_example_of_an_exported_name_is_run():

@@ -62,9 +62,10 @@ def save(monkeypatch):
     return save
 
 
-def test_the_readme_and_each_page_lead_along_the_path():
-    (required,) = re.findall(r"(?m)^\| Durable state \|.*", section("README.md", "tenure"))
-    assert re.findall(r"\]\((.+?)\)", required) == PATH
+def test_the_index_and_each_page_lead_along_the_path():
+    assert f"]({PATH[0]})" in section("README.md", "Documentation")
+    (required,) = re.findall(r"(?s)- \*\*Durable state:.*?\n\n", page("docs/README.md"))
+    assert re.findall(r"\]\((.+?)\.md\)", required) == [*NAMES]
     assert re.findall(r"(?m)^Next: .*\((.+)\.md\)", "".join(map(page, PATH))) == [*NAMES[1:]]
 
 

@@ -1,13 +1,17 @@
-"""The README's three uses work when their commands are pasted."""
+"""The README's leader and its three uses work when their commands are pasted."""
 
+import os
 import re
+import signal
 
 import pytest
 
+from bench.harness.ports import ports_in_a_row
 from node.simulation.failover import FAULTS
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page
-from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
+from tests.docs.terminal import ACCEPT_SIGTERM, in_foreground, on_free_ports, paste
+from tests.support.waiting import PATIENCE_S, block_until
 
 PAGE = "README.md"
 # On a busy machine, the simulation could reach its default time limit before the first round ends.
@@ -21,8 +25,8 @@ class EmbeddedError(Exception):
 
 
 def test_every_use_is_covered():
-    """The first two blocks install packages, which these tests already have."""
-    assert markers(PAGE, "sh") == ["", "install", "launch", "embed", "measure"]
+    """The second and third blocks install packages, which these tests already have."""
+    assert markers(PAGE, "sh") == ["first", "", "install", "launch", "embed", "measure"]
 
 
 def test_no_command_has_a_comment():
@@ -32,9 +36,43 @@ def test_no_command_has_a_comment():
     assert [script for script in scripts if "#" in script] == []
 
 
-@pytest.mark.parametrize(("marker", "module"), [("actor", "tally"), ("service", "service")])
+@pytest.mark.parametrize(
+    ("marker", "module"), [("leader", "first_leader"), ("actor", "tally"), ("service", "service")]
+)
 def test_the_commands_run_the_code_that_is_shown(marker, module):
     assert page(f"examples/{module}.py").partition("\n\n")[2] == block(PAGE, marker)
+
+
+def test_the_leader_is_installed_as_in_the_tutorial():
+    """`tests/style/test_wheel.py` installs the package."""
+    shown = block(PAGE, "first").replace(" && ", "\n")
+    assert shown.startswith(block("docs/getting-started.md", "install"))
+
+
+@pytest.mark.slow
+def test_another_process_polls_after_a_kill_without_waiting_for_the_lease(tmp_path):
+    def pollers():
+        output = (tmp_path / "terminal.log").read_text()
+        return [int(pid) for pid in re.findall(r"polling in process (\d+)\n", output)]
+
+    def has_joined():
+        histories = [path.read_text() for path in tmp_path.glob("history.?")]
+        return sum(each.count('"member_up"') >= 3 for each in histories) == 3
+
+    (tmp_path / "poller.py").write_text(block(PAGE, "leader"))
+    *_, command = block(PAGE, "first").rstrip().partition("pip install path/to/tenure\n")
+    # The lease outlasts the test, so only its release can explain a successor.
+    command += f" --port {ports_in_a_row(3)[0]} --history history --lease-ttl-s 600"
+    with in_foreground(command, tmp_path) as supervisor:
+        block_until(lambda: has_joined() and len(pollers()) >= 2, "a leader among three members")
+        first = pollers()[0]
+        assert set(pollers()) == {first}
+        os.kill(first, signal.SIGKILL)
+        block_until(lambda: len(pollers()) - pollers().count(first) >= 2, "a successor polls")
+        assert len(set(pollers())) == 2
+        assert pollers() == sorted(pollers(), key=lambda pid: pid != first)
+        supervisor.send_signal(signal.SIGINT)
+        assert supervisor.wait(PATIENCE_S) == 0
 
 
 @pytest.mark.slow

@@ -29,7 +29,7 @@ DOCUMENTS = sorted(
     ]
 )
 PYTHON_BLOCKS = {
-    "README.md": ["actor", "service"],
+    "README.md": ["leader", "actor", "service"],
     "docs/comparison.md": ["grain"],
     "docs/getting-started.md": ["app", "client"],
     "docs/observability.md": ["registry", "sentry", "events", "tracing"],
