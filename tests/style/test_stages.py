@@ -1,12 +1,17 @@
-"""`make test` covers every folder. CI runs each of its tests once, and tests every invariant."""
+"""`make test` covers every folder. CI runs each of its tests once, and tests every invariant.
+
+The release check runs every test once.
+"""
 
 import itertools
+import json
 import os
 import re
 import shlex
 import shutil
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -14,6 +19,7 @@ import yaml
 
 from tests.conftest import SERVERS
 from tests.mutants.campaign import SUITES
+from tests.runner.release import MAKE
 from tests.style import invariants
 from tests.style.sources import ROOT, files
 from tests.support import basic
@@ -47,6 +53,7 @@ def collect(root, *options):
     output = output_of(
         *(sys.executable, "-m", "pytest", "-p", "tests.conftest", "-p", "no:cacheprovider"),
         *("-c", "pyproject.toml", "--rootdir", root, root, "--collect-only", *options),
+        "--junitxml=",  # or this would replace the stage's report
     )
     return [line for line in output.splitlines() if "::" in line]
 
@@ -84,6 +91,117 @@ def test_the_stages_run_each_test_of_ci_once(tmp_path):
         staged += collect(tmp_path, *shlex.split(recipe(target)[-1].partition("-m pytest")[2]))
     expected = collect(tmp_path, "--postgresql", "--skip-unavailable", "-m", SUITES["ci"])
     assert sorted(staged) == sorted(expected)
+
+
+# One process collects for all commands, because pytest's start takes most of the time.
+COLLECT_EACH = """
+import json, sys, pytest
+
+class Selection:
+    def pytest_collection_finish(self, session):
+        found.append([item.nodeid for item in session.items])
+
+found = []
+for options in json.loads(sys.argv[1]):
+    options += ["--collect-only", "--skip-unavailable", "--junitxml=", "-p", "no:cacheprovider"]
+    assert pytest.main(options, [Selection()]) in (0, 5), options
+print("\\n", json.dumps(found))
+"""
+
+
+def release_commands(*parts):
+    """Yield the environment and the options of each run of pytest in these parts."""
+    for line in output_of(*MAKE, "--dry-run", *parts).replace("\\\n", "").splitlines():
+        if match := re.search(r"\.venv/(\S*?)/?bin/python -m pytest([^;]*)", line):
+            variants = re.findall(r"LOOP=(asyncio)|install.sh (postgresql\d+)", line)
+            environment = " ".join([match[1] or "pinned", *map("".join, variants)])
+            yield environment, tuple(shlex.split(match[2]))
+
+
+def collect_each(root, commands, *options):
+    lists = json.dumps([[*each, *options] for each in commands])
+    environment = os.environ | {"PYTHONPATH": str(ROOT)}
+    command = [sys.executable, "-c", COLLECT_EACH, lists]
+    done = subprocess.run(command, cwd=root, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout[-3000:] + done.stderr
+    return dict(zip(commands, json.loads(done.stdout.splitlines()[-1]), strict=True))
+
+
+def write_sample(path, *choices):
+    """Write a test for each way to pick one of each choice. A pick is any number of markers."""
+    source = "import pytest\n"
+    for picks in itertools.product(*choices):
+        markers = " ".join(picks).split()
+        source += "".join(f"@pytest.mark.{each}\n" for each in markers)
+        source += f"def test_{'_'.join(markers)}(): pass\n"
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(source)
+
+
+def test_the_release_check_runs_each_test_once_in_each_environment(tmp_path):
+    runs = list(release_commands(*output_of(*MAKE, "parts").split()))
+    tiers = ("", "core", "slow", "slow core", "core extended")
+    servers = {*SERVERS, "etcd postgresql", "etcd kubernetes"} - {"deployment", "containers"}
+    samples = {
+        FAILOVER: [tiers, ("", "asyncio_versions"), ("", "real_loop")],
+        "tests/test_servers.py": [tiers[2:], ("", "alone"), ("", *sorted(servers))],
+        "tests/node/actors/test_loop.py": [tiers, ["asyncio_versions real_loop"]],
+        "tests/style/test_style.py": [("", "slow")],
+        "tests/deployment/test_chart.py": [("", "deployment", "deployment alone")],
+        "tests/deployment/engine/test_node.py": [["containers"]],
+        "tests/docs/test_shell_commands.py": [("", "slow")],
+    }
+    for number in range(8):  # enough files for a test in each shard
+        samples[f"tests/scenarios/test_simulated_{number}.py"] = [(*tiers, "alone")]
+        samples[f"tests/test_real_{number}.py"] = [("slow", "alone")]
+    for path in {word for _, options in runs for word in options if word.startswith("tests/")}:
+        if path.endswith(".py"):
+            samples.setdefault(path, [("", "slow")])
+        else:
+            (tmp_path / path).mkdir(parents=True, exist_ok=True)
+    for path, choices in samples.items():
+        write_sample(tmp_path / path, *choices)
+    shutil.copy(ROOT / "pyproject.toml", tmp_path)
+
+    everything = tuple(f"--{server}" for server in SERVERS)
+    quick = ("--quick", "--ignore", "tests/style")
+    by_version = ("-m", "basic or asyncio_versions")
+    ((_, stock_loop),) = release_commands("test-stock-loop")
+    ((_, contracts),) = release_commands("test-postgresql-contracts")
+    commands = {everything, quick, by_version, stock_loop, contracts, *(each for _, each in runs)}
+    found = collect_each(tmp_path, sorted(commands), "-p", "tests.conftest")
+    assert [options for _, options in runs if not found[options]] == []
+    ran = Counter((environment, test) for environment, options in runs for test in found[options])
+    assert [each for each, count in ran.items() if count > 1] == []
+
+    versions = re.search(r"(?m)^VERSIONS := (.*)", (ROOT / "Makefile").read_text())[1].split()
+    required = [
+        ("pinned", everything),
+        ("pinned asyncio", stock_loop),
+        ("pinned postgresql14", contracts),
+        ("pinned postgresql18", contracts),
+        ("lowest", quick),
+        (f"python{versions[-1]}", quick),
+        *((f"python{version}", by_version) for version in versions),
+    ]
+    expected = {(environment, test) for environment, each in required for test in found[each]}
+    assert sorted(expected - ran.keys()) == []
+
+
+def test_the_release_check_has_the_commands_of_ci_and_of_a_release():
+    parts = output_of(*MAKE, "parts").split()
+    assert {"demo", "check", "docs", "compare", "dist", *STAGES.values()} <= set(parts)
+    assert ".ci/release v" in output_of(*MAKE, "--dry-run", "dist")
+
+
+@pytest.mark.linux("sets the affinity")
+@pytest.mark.parametrize("cores", [1, 2])
+def test_the_number_of_workers_follows_the_cores(cores):
+    allowed = sorted(os.sched_getaffinity(0))[:cores]
+    confined = ("taskset", "--cpu-list", ",".join(map(str, allowed)))
+    make = ("env", "-u", "WORKERS", "OMP_NUM_THREADS=7", "make", "--dry-run", *STAGES.values())
+    workers = re.findall(r"--numprocesses (\d+)", output_of(*confined, *make))
+    assert list(map(int, workers)) == [len(allowed), len(allowed), 2 * len(allowed)]
 
 
 def run_ci(folder, part, failing=""):

@@ -5,6 +5,7 @@
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
 #         pgbouncer, pgpool, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
 #         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0, redis-server,
+#         postgresql14 and postgresql18 (as root in /opt/tenure, which the user postgres can read),
 #         agents (ddtrace and OpenTelemetry, for the interpreter $PYTHON or else that of .venv)
 #
 # A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
@@ -13,11 +14,13 @@
 set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
+postgresqls=$programs
+[ "$(id -u)" != 0 ] || postgresqls=/opt/tenure
 here=$(dirname "$0")
 agents_python=${PYTHON:-$here/../../.venv/bin/python}
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
 known+=' chromium nginx promtool node uwsgi openapi-typescript'
-known+=' kubectl actionlint python3.11.0 pgpool agents redis-server'
+known+=' kubectl actionlint python3.11.0 pgpool agents redis-server postgresql14 postgresql18'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -38,6 +41,7 @@ candidates() {
     kubectl) echo "$programs/$1/bin/$1" ;; # its version must match the server's
     openapi-typescript) echo "$programs/$1/bin/$1" ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/initdb" || command -v initdb ;;
+    postgresql??) echo "$postgresqls/$1/bin/initdb" ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
     pgpool) command -v pgpool || echo /usr/sbin/pgpool ;;
     nginx) command -v nginx || echo /usr/sbin/nginx ;;
@@ -139,6 +143,7 @@ install() {
     openapi-typescript) from_npm "$1" openapi-typescript@7 openapi-fetch@0.17 typescript@5 ;;
     promtool) unpack_promtool ;;
     python3.*) from_conda_forge "$1" "python=${1#python}" ;;
+    postgresql??) programs=$postgresqls from_conda_forge "$1" "postgresql=${1#postgresql}" ;;
     postgresql | pgbouncer | iproute2 | tini | chromium) from_debian "$1" ;;
   esac
 }
