@@ -54,6 +54,8 @@ def old_source(request, tmp_path_factory):
 class Deployment:
     """Members at fixed addresses. Each process is named `SLOT-VERSION-NUMBER`."""
 
+    http = False  # whether the members serve the HTTP API
+
     def __init__(self, members, old_source, flags, *, application=app, has_seeds=True, slots="abc"):
         self.members = members
         members.poll_s = 0.05
@@ -109,6 +111,7 @@ class Deployment:
                 port=self.ports[slot],
                 seeds=self.seeds,
                 app=f"{self.application.__name__}:setup",
+                http=self.http,
                 arguments=[
                     *TIMINGS,
                     *self.flags,
