@@ -22,7 +22,18 @@ from tests.style.sources import WHEEL_PACKAGES
 # What neither the folders nor the planted bugs show.
 ALSO = {
     "gossip/": ["tests/scenarios/membership"],
+    "node/actors/flow/": ["tests/scenarios/flow", "tests/scenarios/overload"],
     "node/cluster/": ["tests/scenarios/membership"],
+    "node/entity_stores/": ["tests/scenarios/sharding"],
+    "node/environment/": ["tests/faults"],
+    "node/journal/": ["tests/compat/test_journal_format.py", "tests/postgresql/test_journal.py"],
+    "node/methods/": ["tests/scenarios/persistence"],
+    "node/persistence/formats/": ["tests/compat"],
+    "node/persistence/state/maps/": ["tests/scenarios/persistence/model"],
+    "node/persistence/work/job/": ["tests/scenarios/persistence"],
+    "node/serialization/": ["tests/compat"],
+    "node/testkit/": ["tests/scenarios/days"],
+    "node/transport/": ["tests/faults", "tests/compat/test_rolling_upgrade.py"],
     "examples/": ["tests/docs", "tests/deployment"],
     "docs/site/": ["tests/docs/test_site.py"],
     "pytest_tenure.py": ["tests/node/testkit"],
