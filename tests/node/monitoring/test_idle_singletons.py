@@ -35,6 +35,11 @@ class SlowToStop(Actor):
         await asyncio.sleep(50)
 
 
+class SlowToStartAndStop(SlowToStop):
+    async def pre_start(self):
+        await asyncio.sleep(5)
+
+
 def hosting(actor, *args, **options):
     def setup(system):
         fresh = tuple([] if each == [] else each for each in args)  # each member counts by itself
@@ -226,3 +231,37 @@ def test_reports_from_just_before_the_host_left_make_no_problem():
         world.run_until(lambda: len(cluster.view.members) == 2)
         assert world.now - began < collector.INTERVAL_S  # so the reports are not read again
         assert world.run(overview.read(), node="c")["problems"] == []
+
+
+def test_a_task_whose_failures_are_minutes_apart_is_no_problem():
+    failures = []
+
+    def setup(system):
+        leaders.start(system, "poller", Poller, 120.0, math.inf, failures, supervision=Restart())
+
+    with World(1, "a", settings=LEASED, setup=setup) as world:
+        world.until_all_up().run_for(s=370)
+        assert len(failures) == 3
+        stays(world, set(), 2)
+
+
+def test_the_wait_for_a_lease_with_a_long_ttl_is_no_problem():
+    settings = replace(LEASED, lease_ttl_s=60.0)
+    with World(1, "a b c", settings=settings, setup=hosting(Actor)) as world:
+        world.until_all_up().run_for(s=5)
+        assert host(world) == "a"
+        world.crash("a", silent=True)
+        stays(world, set(), 50)
+        assert host(world) is None
+        stays(world, set(), 30)
+        assert host(world) in ("b", "c")
+
+
+def test_a_slow_stop_does_not_count_towards_the_start_of_the_successor():
+    settings = replace(LEASED, stop_timeout_s=60.0, shutdown_timeout_s=120.0)
+    with World(1, "a b", settings=settings, setup=hosting(SlowToStartAndStop)) as world:
+        world.until_all_up().run_for(s=40)
+        singleton = world.system("a").cluster.singleton
+        world["a"].call(lambda: singleton.stop(type_name="poller"))
+        stays(world, set(), 60)
+        assert host(world) == "b"
