@@ -106,8 +106,8 @@ def _why_absent(name: str, absence: Absence, reports: Reports) -> str:
         return f"because {where} fails (last error: {last.error}): {_fix_the_cause(name)}"
     error = "no error" if last is None else f"last error: {last.error} in {last.during}"
     return (
-        f"because {where} has not finished ({error}): look for a call without a timeout in its "
-        "`pre_start`, and read that member's log"
+        f"because {where} has not finished ({error}): read that member's log, and if it shows no "
+        "cause, look for a call in `pre_start` that has no timeout"
     )
 
 
