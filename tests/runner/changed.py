@@ -24,14 +24,16 @@ ALSO = {
     "gossip/": ["tests/scenarios/membership"],
     "node/actors/flow/": ["tests/scenarios/flow", "tests/scenarios/overload"],
     "node/cluster/": ["tests/scenarios/membership"],
+    "node/entities/": ["tests/scenarios/sharding"],
     "node/entity_stores/": ["tests/scenarios/sharding"],
     "node/environment/": ["tests/faults"],
     "node/journal/": ["tests/compat/test_journal_format.py", "tests/postgresql/test_journal.py"],
+    "node/leases/": ["tests/scenarios/leases"],
     "node/methods/": ["tests/scenarios/persistence"],
+    "node/persistence/": ["tests/scenarios/persistence"],
     "node/persistence/formats/": ["tests/compat"],
-    "node/persistence/state/maps/": ["tests/scenarios/persistence/model"],
-    "node/persistence/work/job/": ["tests/scenarios/persistence"],
     "node/serialization/": ["tests/compat"],
+    "node/singletons/": ["tests/scenarios/singletons"],
     "node/testkit/": ["tests/scenarios/days"],
     "node/transport/": ["tests/faults", "tests/compat/test_rolling_upgrade.py"],
     "examples/": ["tests/docs", "tests/deployment"],
@@ -115,7 +117,7 @@ def rules(path: Path) -> Iterator[tuple[str, set[Path]]]:
     is_product = path.parts[0] in WHEEL_PACKAGES
     used_by = set() if is_product else users(path)
     if used_by:
-        yield "they use it", used_by
+        yield "tests import or name it", used_by
     if (is_product or not (used_by or is_test(path))) and (nearest := nearest_tests(path)):
         yield f"its tests are in {nearest[0].parent}/", set(nearest)
     nearby = areas_in(path.parent)
@@ -152,13 +154,13 @@ def main(base: str, folder: Path) -> None:
         reasons = []
         if is_test(path) and path.exists():
             edited.add(path)
-            reasons.append("all its slow tests: it is a test file")
+            reasons.append("it is a test file, so all its slow tests run")
         if str(path) in EVERYWHERE:
             reasons.append("NOT COVERED: it can affect any test, so run .ci/run")
         else:
             for reason, tests in rules(path):
                 areas.update(tests)
-                reasons.append(f"{len(tests)} test files: {reason}")
+                reasons.append(f"{reason} (test files: {len(tests)})")
         print(path, *(reasons or ["no slow test is known for it"]), sep="\n    ")
     # The style tests have no slow test in CI.
     areas = {path for path in areas - edited if not path.is_relative_to("tests/style")}

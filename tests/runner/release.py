@@ -159,6 +159,8 @@ class Run:
         seconds = f"{time.monotonic() - began:.0f}"
         if self._is_stopped and result == "failed":
             result = "interrupted"
+        if result == "failed" and not note:  # the record may go to a machine that lacks the log
+            note = summary("the log ends", log.read_text("utf-8", "replace").splitlines()[-2:])
         if (dirty := changes()) or output_of("git", "rev-parse", "HEAD") != self._commit:
             result = "void"
             note = summary("the checkout changed", dirty.splitlines() or ["another commit"])

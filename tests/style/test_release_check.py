@@ -78,6 +78,12 @@ def test_a_failure_ends_only_its_part_and_stays_in_the_table(checkout, tmp_path)
     assert "the cause" in (checkout / log).read_text()
 
 
+def test_a_failure_outside_tests_is_explained_by_the_end_of_its_log(checkout, tmp_path):
+    write(tmp_path, {"first.sh": r"printf 'no\tsuch program\n'; exit 1"})
+    assert check(checkout) == (False, ALL, ["failed", "passed", "passed"])
+    assert "no such program" in last_output(checkout)
+
+
 @pytest.mark.parametrize(
     ("reason", "result"),
     [("etcd: not installed", "incomplete"), ("bytecodes differ by version", "passed")],
