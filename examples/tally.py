@@ -1,4 +1,4 @@
-"""The first example of the README. `tenure dev examples.tally` runs it on three members."""
+"""The entity of the README. `tenure dev examples.tally` runs it on three members."""
 
 from node import Client, Entity, command
 
