@@ -88,6 +88,20 @@ class Becoming(Batch, name="job-ends.becoming"):
         self.context.become(self.note)
 
 
+class Piping(Batch, name="job-ends.piping"):
+    @command
+    def fetch(self) -> None:
+        self.context.pipe_to_self(work(0))
+
+    @command
+    def change(self) -> None:
+        self.state.append(1)
+
+    @on(int)
+    def fetched(self, number: int) -> None:
+        handled.append(list(self.state))
+
+
 PLAIN_HANDLERS = [Plain, Inheriting, Receiving, HandlingObjects, Becoming]
 
 
@@ -185,3 +199,18 @@ def test_no_caller_sees_an_end_before_it_is_stored(world, batch, cls):
     world.journal_faults("a").unavailable = False
     world.run_until(lambda: all(each.done() for each in callers))
     assert [each.result() for each in callers] == [0, 7, *([] if cls is Batch else [0]), 8, False]
+
+
+@pytest.mark.parametrize("cls", [Piping])
+def test_a_piped_result_is_no_job_end_and_waits_for_earlier_commits(world, batch):
+    """Even its plain handler could otherwise act on a change that a crash undoes."""
+    world.run(batch.fetch(), node="web")
+    world.run_for(s=0.5)
+    world.journal_faults("a").unavailable = True
+    changing = world["web"].call(asyncio.ensure_future, batch.change())
+    world.run_for(s=2)
+    assert (returned, handled) == ([0], [])
+
+    world.journal_faults("a").unavailable = False
+    world.run_until(lambda: handled and changing.done())
+    assert handled == [[1]]
