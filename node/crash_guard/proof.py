@@ -10,7 +10,6 @@ this kernel keeps. `identity_of` names that inode.
 from __future__ import annotations
 
 import contextlib
-import fcntl
 import os
 import stat
 from collections.abc import Callable, Iterable, Iterator
@@ -43,7 +42,7 @@ def create_locked(path: Path) -> str:
     try:
         os.fchmod(descriptor, _MODE)  # whatever the umask
         identity = identity_of(descriptor)
-        fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        _lock(descriptor, is_shared=True)
         _map_forever(map_file, descriptor)
     finally:
         os.close(descriptor)
@@ -77,7 +76,7 @@ def claim(path: Path) -> int:
     descriptor = open_file(path, os.O_RDONLY)
     try:
         check_private(descriptor)
-        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        _lock(descriptor, is_shared=False)
     except OSError:
         os.close(descriptor)
         raise
@@ -113,7 +112,7 @@ def share_lock(path: Path) -> int | None:
     except FileNotFoundError:
         return None
     try:
-        fcntl.flock(descriptor, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        _lock(descriptor, is_shared=True)
     except OSError:
         os.close(descriptor)
         raise
@@ -149,6 +148,12 @@ def identity_of(descriptor: int) -> str:
     status = os.fstat(descriptor)
     # btrfs gives a deleted subvolume's device number to the next snapshot, but not its fsid.
     return f"{boot_id}/{os.fstatvfs(descriptor).f_fsid}/{status.st_dev}/{status.st_ino}"
+
+
+def _lock(descriptor: int, *, is_shared: bool) -> None:
+    import fcntl  # A client's system may lack it, and `Workers` imports this module.
+
+    fcntl.flock(descriptor, (fcntl.LOCK_SH if is_shared else fcntl.LOCK_EX) | fcntl.LOCK_NB)
 
 
 def _libc(name: str) -> Callable[..., int]:

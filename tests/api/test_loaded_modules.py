@@ -98,6 +98,14 @@ def test_declaring_methods_loads_nothing_that_runs_them():
 
 
 @pytest.mark.slow
+def test_a_client_without_fcntl_can_import_a_module_that_declares_workers():
+    program = "import sys; sys.modules['fcntl'] = None; from node import Client, Entity, Workers"
+    [loaded] = printed_modules(f"{program}; print(*sys.modules)")
+
+    assert "node.workers.process" in loaded
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("subject", "is_embedded"),
     [("entity", False), ("entity", True), ("dashboard", False), ("check", True), ("inquiry", True)],

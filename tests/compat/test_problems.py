@@ -15,7 +15,7 @@ from bench.harness.processes import Members
 from node.monitoring.absences import ABSENT_S
 from node.monitoring.collector import INTERVAL_S
 from tests.compat import leaders_app, release
-from tests.support.dashboard import WAIT_S, get
+from tests.support.dashboard import WAIT_S, get, text_page
 from tests.support.rolling_upgrade import Deployment, old_source, version_of
 
 __all__ = ["old_source"]
@@ -144,6 +144,22 @@ def test_only_the_absent_leader_is_a_problem_and_only_for_the_checkout(old_sourc
             cluster.replace("a", version)
         assert [cluster.host(each) for each in ("roaming", "only-old")] == ["new", "old"]
         cluster.check_logs()
+
+
+@pytest.mark.core
+@pytest.mark.nodejs
+def test_each_dashboard_draws_the_data_of_the_other_release(old_source, tmp_path):
+    """A tab stays open through an upgrade and a rollback."""
+    with Members(tmp_path) as members:
+        cluster = Watched(members, old_source, slots="ab", runs_commands=False)
+        cluster.start("a", "old")
+        cluster.start("b", "new")
+        for member in cluster.running.values():
+            members.wait("the member serves", lambda it=member: get(it, "/"), WAIT_S)
+        for scripts, data in itertools.permutations(cluster.running.values()):
+            with text_page(members, scripts, data_from=data) as page:
+                page.shows("freshness", "Live")
+                page.shows("singletons", "roaming")
 
 
 def test_no_false_problem_through_an_upgrade_and_a_rollback(old_source, tmp_path):

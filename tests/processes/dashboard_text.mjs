@@ -47,7 +47,7 @@ class Node {
   after() {}
 }
 
-const base = process.argv[2];
+const [base, dataBase] = process.argv.slice(2);
 const fetchUrl = fetch;
 const download = async (url) => (await fetchUrl(url)).text();
 const html = await download(base);
@@ -72,7 +72,7 @@ Object.assign(globalThis, {
   sessionStorage: { getItem: () => null },
   getSelection: () => ({ isCollapsed: true, removeAllRanges() {} }),
   addEventListener: (name, listener) => window.addEventListener(name, listener),
-  fetch: (route, options) => fetchUrl(new URL(route, base), options),
+  fetch: (route, options) => fetchUrl(new URL(route, dataBase), options),
 });
 
 const modules = new Map();

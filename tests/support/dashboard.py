@@ -57,8 +57,10 @@ class TextPage:
 
 
 @contextlib.contextmanager
-def text_page(members, member):
-    command = [programs.find("node"), "--experimental-vm-modules", SCRIPT, f"http://{member.http}/"]
+def text_page(members, member, *, data_from=None):
+    """`data_from` is another member that gets the page's requests, as behind a load balancer."""
+    urls = [f"http://{each.http}/" for each in (member, data_from or member)]
+    command = [programs.find("node"), "--experimental-vm-modules", SCRIPT, *urls]
     pipe = subprocess.PIPE
     with subprocess.Popen(command, stdin=pipe, stdout=pipe, encoding="utf-8") as process:
         yield TextPage(members, member, process)
