@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import subprocess
 import sys
@@ -23,6 +24,7 @@ COMMITS = {
 }
 *_, LATEST = COMMITS
 PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")
+BYTECODE = ROOT / "build/release-bytecode"
 
 
 class ReleaseMissingError(Exception):
@@ -42,7 +44,20 @@ def extract(directory: Path, version: str = "0.1") -> Path:
         ) from error
     directory.mkdir(exist_ok=True)
     subprocess.run(["tar", "-x", "-C", directory], input=archive.stdout, check=True, timeout=60)
+    _share_bytecode(directory, BYTECODE / COMMITS[version])
     return directory
+
+
+def _share_bytecode(source: Path, store: Path) -> None:
+    """Let all copies of a release compile each module once.
+
+    Python still checks the bytecode against its source's size and time, which is the commit's.
+    """
+    for package in {file.parent for name in PRODUCT for file in (source / name).rglob("*.py")}:
+        shared = store / package.relative_to(source)
+        with contextlib.suppress(OSError):  # The checkout may be read-only, or the link may exist.
+            shared.mkdir(parents=True, exist_ok=True)
+            (package / "__pycache__").symlink_to(shared)
 
 
 def environment(source: Path) -> dict[str, str]:
