@@ -61,11 +61,9 @@ AGREED_WITHIN_S = 5.0
 READY_POLL_S = 0.1
 
 
-def build_system(
-    settings: Settings, environment: Environment, file: SimGuardFile | None = None
-) -> ActorSystem:
-    """Build a production system in a simulated environment. `file` learns of its leases."""
-    return ActorSystem(settings, environment=environment, report=cast("Report | None", file))
+def build_system(settings: Settings, environment: Environment) -> ActorSystem:
+    """Build a production system in a simulated environment."""
+    return ActorSystem(settings, environment=environment)
 
 
 class World(Stage):
@@ -200,7 +198,11 @@ class World(Stage):
         node.environment.stand_in_database = functools.partial(self._connect, node.loop)
         settings = self.settings_of(node)
         file = self._create_guard_file(node)
-        system = build_system(settings, node.environment, file)
+        if file is None:
+            system = build_system(settings, node.environment)
+        else:
+            report = cast("Report", file)
+            system = ActorSystem(settings, environment=node.environment, report=report)
         node.built = system
         lifespan = self._lifespans[node.name] = Lifespan(self.setup, system)
 
