@@ -11,12 +11,10 @@ import asyncio
 import json
 import logging
 from collections.abc import Awaitable, Callable
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from lease.connections.refused_logins import refused_login
 from node.errors import BootstrapRefusedError
-from node.late_imports import import_checklist, import_inspection
 from node.management import limits, projections, states
 from node.management.auth import authorize, has_token, restriction
 from node.management.dashboard import page_file
@@ -56,7 +54,7 @@ class Routes:
     def __init__(self, system: ActorSystem, token_file: str | None) -> None:
         self._system = system
         self._token_file = token_file
-        self._reports: tuple[Collector, Overview] | None = None
+        self._reports: tuple[Overview, Collector] | None = None
         self._desks: tuple[Inspector, WorkDesk] | None = None
         self._checking = asyncio.Lock()
         self._tasks: set[asyncio.Task[None]] = set()
@@ -92,77 +90,64 @@ class Routes:
             raise RequestError(404, "a local system has no cluster", "pass port= and seeds=")
         return self._system.reporter
 
-    def _monitoring(self) -> tuple[Collector, Overview]:
+    def _monitoring(self) -> tuple[Overview, Collector]:
         from node.monitoring.collector import Collector
         from node.monitoring.overview import Overview
 
         if self._reports is None:
             collector = Collector(self._reporter())
-            self._reports = collector, Overview(self._reporter(), collector)
+            self._reports = Overview(self._reporter(), collector), collector
         return self._reports
 
-    def _overview(self) -> Overview:
-        return self._monitoring()[1]
+    def _inspection(self) -> tuple[Inspector, WorkDesk]:
+        """These load the persistence code, which `tenure status` on a plain member must not."""
+        from node.monitoring.inspection.inspector import Inspector
+        from node.monitoring.inspection.work_desk import WorkDesk
 
-    async def _inspection(self) -> tuple[Inspector, WorkDesk]:
-        collector = self._monitoring()[0]
         if self._desks is None:
-            await import_inspection()
-        if self._desks is None:  # another request may have finished first
-            from node.monitoring.inspection.inspector import Inspector
-            from node.monitoring.inspection.work_desk import WorkDesk
-
-            inspector = Inspector(self._reporter(), collector)
+            inspector = Inspector(self._reporter(), self._monitoring()[1])
             self._desks = inspector, WorkDesk(self._reporter(), inspector)
         return self._desks
 
-    async def _inspector(self) -> Inspector:
-        return (await self._inspection())[0]
-
-    async def _work_desk(self) -> WorkDesk:
-        return (await self._inspection())[1]
-
     async def _dashboard_state(self, request: Request) -> Answer:
-        overview, desk = self._overview(), await self._work_desk()
+        overview, desk = self._monitoring()[0], self._inspection()[1]
         state, troubles = await asyncio.gather(overview.read(), desk.summary())
         return json_answer(state | {"work_list": troubles})
 
     async def _methods(self, request: Request) -> Answer:
-        return json_answer((await self._overview().read())["busy"])
+        return json_answer((await self._monitoring()[0].read())["busy"])
 
     async def _problems(self, request: Request) -> Answer:
-        return json_answer(await self._overview().problems())
+        return json_answer(await self._monitoring()[0].problems())
 
     async def _entities(self, request: Request) -> Answer:
         query = parse_query(request, "type", "after", "limit", "failing")
         limit = parse_count("limit", query["limit"], PAGE_DEFAULT, range(1, PAGE_MAX + 1))
         is_failing = bool(parse_count("failing", query["failing"], 0, range(2)))
-        inspector = await self._inspector()
+        inspector = self._inspection()[0]
         page = inspector.entities(query["type"], query["after"], limit, is_failing=is_failing)
         return json_answer(await _inspected(page))
 
     async def _find(self, request: Request) -> Answer:
         entity_id = parse_query(request, "id")["id"]
-        inspector = await self._inspector()
-        return json_answer(await _inspected(inspector.find(entity_id)))
+        return json_answer(await _inspected(self._inspection()[0].find(entity_id)))
 
     async def _inspect(self, request: Request) -> Answer:
         query = parse_query(request, "name", "member", "replay")
         replays = bool(parse_count("replay", query["replay"], 0, range(2)))
         restricted = restriction(request, self._token_file)
-        inspector = await self._inspector()
-        found = inspector.inspect(
+        found = self._inspection()[0].inspect(
             query["name"], query["member"], is_private=not restricted, replays=replays
         )
         return json_answer(await _inspected(found) | {"restricted": restricted})
 
     async def _work(self, request: Request) -> Answer:
         restricted = restriction(request, self._token_file)
-        found = list_work(await self._work_desk(), request, is_private=not restricted)
+        found = list_work(self._inspection()[1], request, is_private=not restricted)
         return json_answer(await _inspected(found) | {"restricted": restricted})
 
     async def _limits(self, request: Request) -> Answer:
-        return json_answer(limits.list_limits(await self._overview().read()))
+        return json_answer(limits.list_limits(await self._monitoring()[0].read()))
 
     async def _change_limit(self, request: Request) -> Answer:
         self._require_token(request)
@@ -196,7 +181,6 @@ class Routes:
         return json_answer(self._system.journal_state())
 
     async def _check(self, request: Request) -> Answer:
-        await import_checklist()
         from node.management.checklist import report
 
         query = parse_query(request, None, "grace_period_s", "ignore")
@@ -213,7 +197,7 @@ class Routes:
         if self._checking.locked():
             raise RequestError(429, "another check is running", "retry in a few seconds")
         async with self._checking:
-            overview = self._overview()
+            overview = self._monitoring()[0]
             deployment = report.running(self._system, grace_period_s)
             found = await report.run_checks(deployment, ignored, overview.read)
             return json_answer(report.as_rows(found, ignored))
@@ -290,46 +274,40 @@ class Routes:
 
     async def _change_work(self, request: Request) -> Answer:
         self._require_token(request)
-        return json_answer(await _inspected(change_work(await self._work_desk(), request)))
+        return json_answer(await _inspected(change_work(self._inspection()[1], request)))
 
-    async def _state_desks(self) -> Callable[[float], StateDesk]:
-        """Return a function that builds a desk with a timeout."""
-        inspector = await self._inspector()
+    def _state_desk(self, timeout_s: float) -> StateDesk:
         from node.monitoring.inspection.state_desk import StateDesk
 
-        return partial(StateDesk, self._reporter(), inspector)
+        inspector = self._inspection()[0]
+        assert self._system.reporter is not None
+        return StateDesk(self._system.reporter, inspector, timeout_s)
 
     async def _get_state(self, request: Request) -> Answer:
         self._require_token(request)
-        desks = await self._state_desks()
-        return json_answer(await _inspected(states.get_state(desks, request)))
+        return json_answer(await _inspected(states.get_state(self._state_desk, request)))
 
     async def _get_history(self, request: Request) -> Answer:
         self._require_token(request)
-        desks = await self._state_desks()
-        return json_answer(await _inspected(states.get_history(desks, request)))
+        return json_answer(await _inspected(states.get_history(self._state_desk, request)))
 
     async def _repair(self, request: Request) -> Answer:
         self._require_token(request)
-        desks = await self._state_desks()
-        return json_answer(await _inspected(states.repair(desks, request)))
+        return json_answer(await _inspected(states.repair(self._state_desk, request)))
 
     async def _set_state(self, request: Request) -> Answer:
         self._require_token(request)
-        desks = await self._state_desks()
-        return json_answer(await _inspected(states.set_state(desks, request)))
+        return json_answer(await _inspected(states.set_state(self._state_desk, request)))
 
     async def _migrate(self, request: Request) -> Answer:
         self._require_token(request)
-        desks = await self._state_desks()
-        return json_answer(await _inspected(states.migrate(desks, request)))
+        return json_answer(await _inspected(states.migrate(self._state_desk, request)))
 
     async def _erase_type(self, request: Request) -> Answer:
-        self._require_token(request)
-        inspector = await self._inspector()
         from node.management.retiring.route import erase_type
 
-        step = erase_type(self._system, inspector, request)
+        self._require_token(request)
+        step = erase_type(self._system, self._inspection()[0], request)
         return json_answer(await _inspected(step))
 
 

@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING, Any
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
-from node.late_imports import import_inspection
 from node.monitoring.sources import Sources
 from node.serialization.messages import message
 
@@ -139,8 +138,6 @@ class Reporter(PathRouter):
                 receiver(node, content)
 
     async def _reply(self, inquiry: Inquiry, node: NodeId) -> None:
-        if self._responder is None:
-            await import_inspection()
         from node.monitoring.inspection.responder import Responder
 
         self._responder = self._responder or Responder(self._monitor, self.sources)

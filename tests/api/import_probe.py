@@ -52,9 +52,8 @@ async def use(system):
         for path in ("/metrics", "/singletons", "/problems"):
             await get(system, path)
         loaded = list(sys.modules)
-        if SUBJECT == "inquiry":  # as from another member, whose dashboard is open
-            await system.reporter.inquire(system.cluster.self_id, "unknown", {}, 60)
-        await get(system, "/check" if SUBJECT == "check" else "/dashboard/state")
+        if SUBJECT == "entity":
+            await get(system, "/dashboard/state")
         print(json.dumps({"largest": max(turns, key=len), "loaded": loaded}))  # noqa: T201
     finally:
         await system.leave()

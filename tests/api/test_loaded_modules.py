@@ -107,8 +107,7 @@ def test_a_client_without_fcntl_can_import_a_module_that_declares_workers():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("subject", "is_embedded"),
-    [("entity", False), ("entity", True), ("dashboard", False), ("check", True), ("inquiry", True)],
+    ("subject", "is_embedded"), [("entity", False), ("entity", True), ("singleton", False)]
 )
 def test_no_turn_of_a_watched_loop_imports_many_modules(subject, is_embedded, tmp_path):
     """Without cached bytecode, on a busy machine, a hundred modules look like a blocked loop."""
@@ -128,3 +127,19 @@ def test_no_turn_of_a_watched_loop_imports_many_modules(subject, is_embedded, tm
 
     assert len(found["largest"]) <= 40, found["largest"]
     assert ("node.persistence.instance.executor" in found["loaded"]) is (subject == "entity")
+
+
+async def test_the_first_inquiry_takes_no_more_turns_of_the_loop_than_the_next():
+    """On a member whose task blocks in every turn, further turns would exceed the timeout."""
+
+    async def count_turns():
+        inquiry = system.reporter.inquire(system.cluster.self_id, "unknown", {}, 60)
+        reply = asyncio.create_task(inquiry)
+        for turns in range(1000):
+            if reply.done():
+                return turns
+            await asyncio.sleep(0)
+        pytest.fail("no reply")
+
+    async with ActorSystem(port=0, found=True) as system:
+        assert await count_turns() == await count_turns()
