@@ -10,7 +10,7 @@ class Poller(Actor):
     def pre_start(self) -> None:
         self.context.create_task(self.poll(), supervised=True)
 
-    async def poll(self) -> None:  # cancelled when this process loses the lease
+    async def poll(self) -> None:  # cancelled at an await if the lease is lost, so never block
         while True:
             print("polling in process", os.getpid(), flush=True)
             await asyncio.sleep(1)
