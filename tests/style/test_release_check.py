@@ -33,6 +33,13 @@ trap 'touch ../cleaned; exit 1' INT
 touch ../hangs
 for _ in $(seq 6000); do sleep 0.1; done
 """
+# The part's make leads its session, and the keeper is its parent.
+KILL_KEEPER = """
+read -r _ _ _ _ _ make _ </proc/$$/stat
+read -r _ _ _ keeper _ </proc/$make/stat
+grep -q keeper.py /proc/$keeper/cmdline && kill -KILL $keeper
+exit 0
+"""
 
 
 @pytest.fixture
@@ -82,6 +89,11 @@ def test_a_failure_outside_tests_is_explained_by_the_end_of_its_log(checkout, tm
     write(tmp_path, {"first.sh": r"printf 'no\tsuch program\n'; exit 1"})
     assert check(checkout) == (False, ALL, ["failed", "passed", "passed"])
     assert "no such program" in last_output(checkout)
+
+
+def test_a_part_whose_keeper_is_killed_fails(checkout, tmp_path):
+    write(tmp_path, {"first.sh": KILL_KEEPER})
+    assert check(checkout) == (False, ALL, ["failed", "passed", "passed"])
 
 
 @pytest.mark.parametrize(

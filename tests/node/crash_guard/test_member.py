@@ -10,7 +10,7 @@ import signal
 import pytest
 
 from bench.harness.ports import free_port
-from node import ActorSystem, Settings, embed
+from node import Actor, ActorSystem, Settings, embed
 from node.cli.entry import main
 from node.crash_guard.guard_file import LEASES_MAX
 from node.crash_guard.releases import Guard, Reported
@@ -39,6 +39,28 @@ async def test_file_is_private_names_no_store_and_ends_with_a_graceful_leave(mac
     assert "leases.db" not in file.read_text()
     await system.leave()
     assert machine.files() == []
+
+
+async def test_leave_that_times_out_keeps_its_held_lease_in_the_file(machine):
+    """The member may not release it beside a running actor, so a guard must after the exit."""
+    began = asyncio.Event()
+
+    class Stuck(Actor):
+        async def pre_start(self):
+            began.set()
+
+        async def post_stop(self, reason):
+            await asyncio.Event().wait()
+
+    system = await ActorSystem.start(**machine.values(shutdown_timeout_s=0.2))
+    lease = system.lease("job")
+    assert await lease.acquire()
+    system.spawn(Stuck)
+    await began.wait()
+    await system.leave()
+    assert await machine.is_held()
+    (file,) = machine.files()
+    assert json.loads(file.read_text())["leases"] == [["job", lease.holder, lease.settings.ttl_s]]
 
 
 async def test_closed_leases_make_room_in_the_file(machine):
