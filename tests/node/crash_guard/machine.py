@@ -57,11 +57,13 @@ class Machine(ProcessGroup):
 
     def end_later(self, pid):
         """Kill a process at the end of the test, unless it has exited."""
-        descriptor = os.pidfd_open(pid)
+        # Some builds of Python lack `os.pidfd_open`. This folder also stays bound to one process.
+        descriptor = os.open(f"/proc/{pid}", os.O_RDONLY | os.O_DIRECTORY)
 
         def end():
-            with contextlib.suppress(ProcessLookupError):
-                signal.pidfd_send_signal(descriptor, signal.SIGKILL)
+            with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+                os.stat("stat", dir_fd=descriptor)  # raises once the pid can be reused
+                os.kill(pid, signal.SIGKILL)
             os.close(descriptor)
 
         self.stack.callback(end)
