@@ -77,7 +77,7 @@ class Holder:
         """Report and cancel an exit that has timed out."""
         self._timer = self._scope.runtime.loop.call_later(self.timeout_s / 3, self._abandon)
         self._fail(TimeoutError(f"{self.manager!r} was not left within the stop timeout"))
-        self.task.cancel()
+        self._scope.cut_short(self)
 
     def _abandon(self) -> None:
         """Close an exit that has ignored its cancellation, so that the instance can end."""
