@@ -3,6 +3,7 @@
 import os
 import re
 import signal
+from itertools import groupby
 
 import pytest
 
@@ -73,6 +74,26 @@ def test_another_process_polls_after_a_kill_without_waiting_for_the_lease(tmp_pa
         assert pollers() == sorted(pollers(), key=lambda pid: pid != first)
         supervisor.send_signal(signal.SIGINT)
         assert supervisor.wait(PATIENCE_S) == 0
+
+
+@pytest.mark.slow
+def test_a_leader_that_blocks_polls_in_one_process_at_a_time(tmp_path):
+    def output():
+        return (tmp_path / "terminal.log").read_text()
+
+    def turns():
+        return [pid for pid, _ in groupby(re.findall(r"polling in process (\d+)\n", output()))]
+
+    program = block(PAGE, "leader").replace("await asyncio.sleep(1)", "time.sleep(0.1)")
+    (tmp_path / "poller.py").write_text(f"import time\n{program}")
+    *_, command = block(PAGE, "first").rstrip().partition("pip install path/to/tenure\n")
+    command += f" --port {ports_in_a_row(3)[0]} --lease-ttl-s 6 2>&1"
+    with in_foreground(command, tmp_path):
+        block_until(lambda: len(turns()) >= 2, "a successor")
+        block_until(lambda: len(turns()) >= 3, "the successor's successor")
+    assert len(set(turns())) == len(turns())
+    assert "time.sleep(0.1)" in output()
+    assert re.search(r"member exited .*starts_again=True cause=.*self-fencing", output())
 
 
 @pytest.mark.slow
