@@ -92,7 +92,7 @@ COMMANDS = (
     "node rebalance", "node keygen", "node simulate", "lease",
     "node ask", "node bootstrap", "node demo", "node journal", "node dev", "node entities",
     "node inspect", "node check", "node projection", "node work", "node migrate", "node state",
-    "node failover", "node limits",
+    "node failover", "node limits", "node crash-guard",
 )  # fmt: skip
 EXIT_CODES = {
     "node.cli.LEFT_IN_ORDER": 0,
@@ -169,4 +169,5 @@ RARE_EVENTS = {
 
 def observe_member(directory):
     journal = f"--journal=sqlite://{directory}/journal.db"
-    return observed.observe_member(directory, ROUTES, journal, app="setup_with_journal")
+    guard = f"--crash-guard-dir={directory}/guard"  # An unusable one gives the same names.
+    return observed.observe_member(directory, ROUTES, journal, guard, app="setup_with_journal")

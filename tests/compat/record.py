@@ -1,7 +1,8 @@
 """Write the data of the latest release by running its code: `python -m tests.compat.record`.
 
-This needs `etcd` on PATH, and PostgreSQL. The files are checked in and must not change, so the
-script refuses to overwrite them. To record a later release, add it to `release.COMMITS`.
+This needs `etcd` on PATH, PostgreSQL, and a temporary directory that can hold a guard file. The
+files are checked in and must not change, so the script refuses to overwrite them. To record a later
+release, add it to `release.COMMITS`.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ from __future__ import annotations
 import asyncio
 import dataclasses
 import json
+import os
 import shutil
 import signal
 import subprocess
@@ -23,6 +25,7 @@ from bench.harness.etcd import EtcdCluster
 from bench.harness.processes import Members
 from lease import LeaseRecord, from_url
 from node import ActorSystem, cli
+from node.crash_guard import guard_file, proof
 from node.discovery import record as discovery
 from node.entity_stores.urls import entity_store_of
 from node.leases import membership_record
@@ -212,6 +215,38 @@ def write_keys():
     shutil.copy(DATA / "keys" / "a" / "public", DATA / "keys" / "client" / "trusted")
 
 
+def read_guard_file(path):
+    """Return what a guard finds in the file of an exited member, as JSON values."""
+    descriptor = proof.claim(path)
+    try:
+        contents = guard_file.read_claimed(descriptor, "the store")
+    finally:
+        os.close(descriptor)
+    return json.loads(json.dumps(dataclasses.asdict(contents), default=bytes.hex))
+
+
+def write_guard_file(scratch):
+    """Kill a member that has a peer, a key and a lease. Keep its guard file and its lease store."""
+    folder = DATA / "guard"
+    folder.mkdir()
+    flags = ["--protection=downing+lease", "--downing=witness-majority"]
+    flags += [f"--lease=sqlite://{folder}/leases.sqlite"]
+    with Members(scratch) as members:
+        started = []
+        for name, port in zip("ab", PORTS, strict=False):
+            own = [f"--keys={DATA}/keys/{name}", f"--crash-guard-dir={scratch / name}"]
+            started.append(members.start(name, port=port, seeds=PORTS[:1], arguments=flags + own))
+            members.wait_all_up(started)
+        assert members.host_of("counter") is started[0]
+        (path,) = scratch.glob("a/*.guard")
+        members.wait("the file names the peer", lambda: f", {PORTS[1]}, " in path.read_text())
+        for member in started:
+            members.end(member, signal.SIGSTOP)  # so that no member sees another one die
+    save("expected-guard-file.json", read_guard_file(path))
+    shutil.copy(path, folder)
+    (folder / "leases.sqlite-shm").unlink()
+
+
 def save(name, value):
     (DATA / name).write_text(json.dumps(value, indent=1) + "\n")
 
@@ -240,6 +275,8 @@ def record(source):
         asyncio.run(write_last_journal(Path(scratch)))
     write_cluster_key()
     write_keys()
+    with tempfile.TemporaryDirectory() as scratch:
+        write_guard_file(Path(scratch))
     assert release.loaded_sources() == {source}
 
 

@@ -2,7 +2,6 @@
 
 import itertools
 import json
-import math
 import os
 import re
 import subprocess
@@ -13,7 +12,6 @@ import pytest
 from bench.harness.facts import boottime_s
 from bench.harness.processes import Members
 from node.monitoring.absences import ABSENT_S
-from node.monitoring.collector import INTERVAL_S
 from tests.compat import leaders_app, release
 from tests.support.dashboard import WAIT_S, get, text_page
 from tests.support.rolling_upgrade import Deployment, old_source, version_of
@@ -23,7 +21,6 @@ pytestmark = pytest.mark.slow
 # With the longer timings of `Deployment`, a singleton could be absent for two minutes.
 DEFAULT_TIMINGS = ["--lease-ttl-s=15", "--hand-over-timeout-s=10"]
 COMMANDS = list(itertools.product(("old", "new"), ("status", "check")))
-OUTDATED_S = 10.0  # longer than a member uses a report from before a leave
 HEALTHY = re.compile("roaming|only-old|only-new|cart|coordinator")
 
 
@@ -38,7 +35,6 @@ class Watched(Deployment):
         self.is_broken = False
         self._runs_commands = runs_commands
         self._polls = 0
-        self._left_at_s = -math.inf
 
     def start(self, slot, version, *roles):
         lease = f"--lease=sqlite://{self.members.directory}/leases.db"
@@ -48,9 +44,7 @@ class Watched(Deployment):
         super().start(slot, version)
 
     def replace(self, slot, version, *roles):
-        self._left_at_s = math.inf
         self.terminate(slot)
-        self._left_at_s = boottime_s()
         self.start(slot, version, *roles)
 
     def watch(self, s):
@@ -58,20 +52,15 @@ class Watched(Deployment):
 
     def problems(self, member):
         """Return the checked problems, or None unless the member has the reports of all."""
-        asked_at_s, reply = boottime_s(), get(member, "/problems")
+        reply = get(member, "/problems")
         if reply is None:
             return None
         document = json.loads(reply[1])
-        found = self._judge(member, document["problems"], asked_at_s)
+        found = self._judge(member, document["problems"])
         return None if document["omitted"] else found
 
-    def _judge(self, member, rows, asked_at_s):
-        allowed = []
-        if version_of(member.name) == "new":
-            allowed += [("singleton", ["hanging"])] * self.is_broken
-        elif asked_at_s < self._left_at_s + OUTDATED_S:
-            # Release 0.11 briefly misses a coordinator whose host has left, even on its own.
-            allowed.append(("coordinator", ["cart"]))
+    def _judge(self, member, rows):
+        allowed = [("singleton", ["hanging"])] * self.is_broken
         # A busy machine makes the members stall.
         found = [(row["kind"], row["names"]) for row in rows if row["kind"] != "stalls"]
         assert found in ([], allowed), (member.name, rows)
@@ -80,7 +69,6 @@ class Watched(Deployment):
     def command(self, version, name, member):
         """Check what a release's command says about a member. Return whether it found all well."""
         flags = ["--json", f"--http={member.http}", f"--timeout-s={WAIT_S}"]
-        asked_at_s = boottime_s()
         done = subprocess.run(
             [sys.executable, "-m", "node", name, *flags],
             env=os.environ | release.environment(self.sources[version]),
@@ -93,7 +81,7 @@ class Watched(Deployment):
             return False
         if name == "status":
             rows = json.loads(done.stdout)["problems"]
-            return rows is not None and self._judge(member, rows, asked_at_s) is not None
+            return rows is not None and self._judge(member, rows) is not None
         (row,) = (row for row in json.loads(done.stdout) if row["check"] == "readiness")
         assert not HEALTHY.search(row["explain"]), (version, member.name, row)
         return row["status"] in ("ok", "warning")
@@ -111,12 +99,9 @@ class Watched(Deployment):
         for each in COMMANDS:
             self.wait(f"{each} passes", lambda it=each: self.command(*it, self.running[slot]))
 
-    def check_hanging_leader(self, slot):
-        """The checkout reports it. `_poll` meanwhile checks that the release reports nothing."""
-        self.wait("the hanging leader is a problem", lambda: self.problems(self.running[slot]))
-        self.watch(2 * INTERVAL_S)  # The other members may hold a report from before.
+    def check_hanging_leader(self):
         for member in self.running.values():
-            self.wait("all members report", lambda it=member: self.problems(it) is not None)
+            self.wait(f"{member.name} reports the leader", lambda it=member: self.problems(it))
 
     def check_logs(self):
         """A busy machine causes other warnings, about stalls and suspects."""
@@ -131,14 +116,14 @@ class Watched(Deployment):
 
 
 @pytest.mark.core
-def test_only_the_absent_leader_is_a_problem_and_only_for_the_checkout(old_source, tmp_path):
+def test_only_the_absent_leader_is_a_problem_for_both_releases(old_source, tmp_path):
     """One wait covers a healthy leader on each release, because they are as old as the fault."""
     with Members(tmp_path) as members:
         cluster = Watched(members, old_source, slots="ab", runs_commands=False)
         cluster.start("a", "old")
         cluster.start("b", "new", "broken")
         assert [cluster.host(each) for each in ("roaming", "only-new")] == ["old", "new"]
-        cluster.check_hanging_leader("b")
+        cluster.check_hanging_leader()
         cluster.check_commands("b")
         for version in ("new", "old"):
             cluster.replace("a", version)
@@ -178,7 +163,7 @@ def test_no_false_problem_through_an_upgrade_and_a_rollback(old_source, tmp_path
                 cluster.replace(slot, after)
             cluster.watch(ABSENT_S + 5)
         cluster.replace("c", "new", "broken")
-        cluster.check_hanging_leader("c")
+        cluster.check_hanging_leader()
         cluster.check_commands("a")
         cluster.check_commands("c")
         cluster.check_logs()
