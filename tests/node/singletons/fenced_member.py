@@ -18,7 +18,7 @@ import time
 from lease import Lease, LeaseSettings
 from lease.host_clock import boot_time_s
 from node import Actor, ActorSystem, Restart, Singleton, Stop, command, message
-from tests.support.waiting import PATIENCE_S, until
+from tests.support.waiting import PATIENCE_S, block_until, until
 
 # A scene that waits for no timer has a long lease, so that a stall cannot end it.
 LONG = {"ttl_s": 600}
@@ -72,7 +72,7 @@ class Impatient(Leader):
 class Blocking(Leader):
     def post_stop(self, reason):
         say("stopping")
-        time.sleep(PATIENCE_S)  # the blocking line
+        block_until(lambda: False, "the end of this process")
 
 
 class Hanging(Leader):
@@ -95,7 +95,8 @@ class Ignoring(Leader):
 
 class Slow(Leader):
     async def post_stop(self, reason):
-        await asyncio.sleep(SHORT["ttl_s"] + 1)
+        expires_at = boot_time_s() + SHORT["ttl_s"]
+        await until(lambda: boot_time_s() > expires_at)
         say("stopped")
 
 
@@ -193,10 +194,11 @@ class Member:
     def block(self):
         self.act_in_a_thread()
         say("blocking")
-        time.sleep(PATIENCE_S)  # the blocking line
+        block_until(lambda: False, "the end of this process")  # the blocking line
 
     def outlast_the_lease(self):
-        time.sleep(self.timings["ttl_s"])
+        expires_at = boot_time_s() + self.timings["ttl_s"]
+        block_until(lambda: boot_time_s() > expires_at)
 
 
 # The lease expires.
