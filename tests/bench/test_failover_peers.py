@@ -6,19 +6,21 @@ import json
 import os
 import sys
 import tempfile
+import threading
 from pathlib import Path
 from unittest.mock import MagicMock
 
 import pytest
 
 from bench import __main__ as main
-from bench.failover.contest import trial
+from bench.failover.contest import acts, trial
 from bench.failover.contest.acts import Act, count_late, gap_s
 from bench.failover.contest.caller import Caller
-from bench.failover.contest.command import Tally
+from bench.failover.contest.command import Tally, order_of
+from bench.failover.contest.deployment import Deployment
 from bench.failover.contest.lane import Plan
 from bench.failover.contest.results import COSTS, SIDECAR_COSTS, Results
-from bench.failover.contest.roster import CONTESTANTS
+from bench.failover.contest.roster import CONTESTANTS, FAULTS
 from bench.failover.contest.rounds import Round
 from bench.harness.processes import ProcessGroup
 from bench.reporting import report
@@ -35,7 +37,7 @@ def acts_of(text: str) -> list[Act]:
 
 
 @pytest.mark.parametrize(
-    ("acts", "late"),
+    ("text", "late"),
     [
         ("a a - b b", 0),
         ("a b a b a", 2),
@@ -45,8 +47,8 @@ def acts_of(text: str) -> list[Act]:
         ("a1 b2 b3 a2", 1),
     ],
 )
-def test_an_act_is_late_once_a_successor_has_reached_it(acts: str, late: int) -> None:
-    assert count_late(acts_of(acts)) == late
+def test_an_act_is_late_once_a_successor_has_reached_it(text: str, late: int) -> None:
+    assert count_late(acts_of(text)) == late
 
 
 def test_the_gap_is_the_longest_silence_even_after_the_successors_start() -> None:
@@ -54,7 +56,7 @@ def test_the_gap_is_the_longest_silence_even_after_the_successors_start() -> Non
     assert gap_s(acts_of("a - b"), 9) == 7
 
 
-def figures_of(fault: str, text: str, monkeypatch) -> dict[str, float]:
+def figures_of(fault: str, text: str, monkeypatch, name: str = "advisory") -> dict[str, float]:
     """Run a trial in virtual time. It sees only the acts that it has waited for."""
     script = acts_of(text)
     now_s = 0.0
@@ -72,16 +74,52 @@ def figures_of(fault: str, text: str, monkeypatch) -> dict[str, float]:
     deployment.acts_since = lambda at_s: [act for act in script if at_s <= act.at_s <= now_s]
     monkeypatch.setattr(trial, "boottime_s", lambda: now_s)
     monkeypatch.setattr(trial, "WATCH_S", 2)
-    return trial.Trial(CONTESTANTS["advisory"], deployment, None).run(fault)
+    monkeypatch.setattr(trial, "BLOCK_S", 3)
+    return trial.Trial(CONTESTANTS[name], deployment, None).run(fault)
 
 
 def test_a_lost_machines_acts_can_be_late_but_shorten_no_gap(monkeypatch) -> None:
     assert figures_of("lost", "a a a b a b", monkeypatch) == {"gap_s": 3, "late_acts": 1}
 
 
-@pytest.mark.parametrize("fault", ["pause", "store"])
+def test_the_acts_of_blocked_code_can_be_late_but_shorten_no_gap(monkeypatch) -> None:
+    assert figures_of("block", "a a a b a b b b", monkeypatch) == {"gap_s": 3, "late_acts": 1}
+
+
+@pytest.mark.parametrize(
+    ("text", "successors", "late"), [("a1 a2 a2 a2 a3 a4", 0, 0), ("a1 a2 b2 a2 b3 b4", 1, 1)]
+)
+def test_a_tool_that_keeps_blocked_code_gets_no_gap(text, successors, late, monkeypatch) -> None:
+    figures = figures_of("block", text, monkeypatch, "restate")
+    assert figures == {"successors": successors, "late_acts": late}
+
+
+def test_only_the_chosen_instance_blocks_and_it_keeps_acting(tmp_path, monkeypatch) -> None:
+    monkeypatch.setenv(acts.DIRECTORY, str(tmp_path))
+    monkeypatch.setenv(acts.REPLICA, "r1")
+    holder, successor = acts.Recorder(), acts.Recorder()
+    thread = threading.Thread(target=holder.act, daemon=True)
+    with Deployment(tmp_path, MagicMock(), sys.executable) as deployment:
+        holder.act()
+        [first] = deployment.wait("the first act", lambda: deployment.acts)
+        request, _ = acts.block_files(tmp_path, first.instance)
+        request.touch()  # The thread acts only once, so the request must precede it.
+        thread.start()
+        with deployment.blocked(first.instance):
+            successor.act()
+            deployment.wait("late acts", lambda: count_late(deployment.acts) >= 3)
+        deployment.wait("the block ends", lambda: not thread.is_alive())
+
+
+@pytest.mark.parametrize("fault", ["pause", "store", "block"])
 def test_a_late_act_after_the_end_of_a_fault_is_counted(fault: str, monkeypatch) -> None:
     assert figures_of(fault, "a - b b b a b", monkeypatch) == {"gap_s": 2, "late_acts": 1}
+
+
+def test_the_rows_with_and_without_self_fencing_take_turns_to_go_first() -> None:
+    names = ["tenure", "tenure-fenced", "restate"]
+    assert order_of(names, 0) == ["restate", "tenure", "tenure-fenced"]
+    assert order_of(names, 1) == ["restate", "tenure-fenced", "tenure"]
 
 
 def test_a_call_that_counts_twice_is_an_error() -> None:
@@ -99,6 +137,43 @@ def test_the_tables_show_failed_rounds_and_the_worst_overlap() -> None:
     assert gaps.endswith("| failed | 15 (14–16), 2 of 3 rounds |")
     assert late.endswith("| failed | **7**, 2 of 3 rounds |")
     assert report.exit_code(tally.rows()) == 1
+
+
+@pytest.mark.parametrize(
+    ("name", "failing"),
+    [
+        ("tenure-fenced", set(FAULTS)),
+        ("tenure", set(FAULTS) - {"block"}),
+        ("tenure-sidecar", set(FAULTS) - {"block"}),
+        ("tenure-fast", set(FAULTS) - {"block"}),
+        ("tenure-stand-ins", set()),
+        ("redis", set()),
+    ],
+)
+def test_a_late_act_fails_the_run_only_where_tenure_promises_none(name, failing) -> None:
+    def fails(fault: str) -> bool:
+        tally = Tally({name: [fault]}, rounds=3)
+        for late in (0, 1, 0):
+            tally.record(name, fault, {"gap_s": 0.1, "call_s": 0.1, "late_acts": late})
+        return report.exit_code(tally.rows()) == 1
+
+    assert set(filter(fails, FAULTS)) == failing
+
+
+@pytest.mark.parametrize(
+    ("successors", "text"), [(0, "no successor in 30 s"), (1, "a successor in some rounds")]
+)
+def test_a_gap_without_an_end_is_shown_as_its_reason(successors: int, text: str) -> None:
+    tally = Tally({"restate": ["idle", "block"]}, rounds=2)
+    for count in (0, successors):
+        tally.record("restate", "idle", dict.fromkeys(COSTS, 1.0))
+        tally.record("restate", "block", {"successors": count, "late_acts": 0})
+    results = Results(tally.rows())
+    gaps, late, _idle = results.tables()
+    assert gaps.endswith(f"| Restate, three nodes | {text} |")
+    assert late.endswith("| Restate, three nodes | 0 |")
+    assert f"{text}</text>" in results.chart()
+    assert report.exit_code(tally.rows()) == 0
 
 
 def test_a_crash_guard_is_held_to_its_targets_without_failing_the_run() -> None:
@@ -168,6 +243,19 @@ def test_a_crash_guard_outlives_the_killed_container_and_gets_its_own_page(folde
     cpu, rss, pss, without_files = (medians[f"tenure_sidecar_idle_{key}"] for key in SIDECAR_COSTS)
     assert cpu > 0
     assert rss > pss > without_files > 0
+
+
+@pytest.mark.namespaces
+@pytest.mark.postgresql
+def test_only_self_fencing_prevents_the_late_acts_of_blocked_code(folder: Path) -> None:
+    command = [sys.executable, "-m", "bench", "failover-peers", "--quick", "--faults", "block,term"]
+    command += ["--only", "tenure,tenure-fenced,advisory-4", "--json", str(folder / "x.json")]
+    with ProcessGroup(folder) as group:
+        run = group.spawn("run", command, TMPDIR=str(folder))
+        assert group.wait_end(run, 500) == 0, run.log()
+    rows = json.loads((folder / "x.json").read_text())["rows"]
+    late = [row["metric"] for row in rows if row["metric"].endswith("late_acts") and row["max"]]
+    assert late == ["tenure_block_late_acts", "advisory_4_block_late_acts"]
 
 
 @pytest.mark.namespaces

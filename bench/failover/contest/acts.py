@@ -8,6 +8,7 @@ from __future__ import annotations
 import itertools
 import os
 import secrets
+import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -38,13 +39,32 @@ class Recorder:
     """Writes the acts of one new instance. Each is one append, so SIGKILL loses none."""
 
     def __init__(self) -> None:
-        self._about = f"{os.environ[REPLICA]} {secrets.token_hex(8)} {os.getpid()}"
-        self._path = Path(os.environ[DIRECTORY], FILE)
+        directory, instance = Path(os.environ[DIRECTORY]), secrets.token_hex(8)
+        self._about = f"{os.environ[REPLICA]} {instance} {os.getpid()}"
+        self._path = directory / FILE
+        self._request, self._block = block_files(directory, instance)
 
     def act(self, number: int = 0) -> None:
+        """Act once, or on request keep acting without returning. That is the fault `block`."""
+        self._write(number)
+        if self._request.exists():
+            self._request.rename(self._block)
+            while self._block.exists():
+                time.sleep(TICK_S)
+                self._write(number)
+
+    def _write(self, number: int) -> None:
         line = f"{boottime_s():.6f} {self._about} {number}\n"
         with self._path.open("ab", buffering=0) as file:
             file.write(line.encode())
+
+
+def block_files(directory: Path, instance: str) -> tuple[Path, Path]:
+    """Return the file that asks an instance to block, and the name that the instance gives it.
+
+    The block lasts until that file is deleted. No successor blocks, even in the same replica.
+    """
+    return directory / f"{instance}.block", directory / f"{instance}.blocked"
 
 
 def ready_file(directory: Path, replica: str) -> Path:

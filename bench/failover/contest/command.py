@@ -103,6 +103,15 @@ def _versions(pythons: Mapping[str, str]) -> dict[str, str]:
     }
 
 
+def order_of(names: Sequence[str], number: int) -> list[str]:
+    """Return the order of the first faults in a round, with the slowest contestant first.
+
+    Equally slow ones alternate, so that none always meets the restarts of the one before it.
+    """
+    turned = names[::-1] if number % 2 else names
+    return sorted(turned, key=lambda name: -CONTESTANTS[name].settle_s)
+
+
 def _measure(
     steps: Mapping[str, list[str]], pythons: Mapping[str, str], rounds: int, idle_s: float
 ) -> list[Row]:
@@ -110,13 +119,12 @@ def _measure(
     directory = Path(tempfile.mkdtemp(prefix="tenure-"))
     directory.chmod(0o755)  # PostgreSQL runs below it as another user.
     print(f"the logs are in {directory}, which stays if the run fails", file=sys.stderr)
-    slowest_first = sorted(steps, key=lambda name: -CONTESTANTS[name].settle_s)
     for number in range(rounds):
         print(f"round {number + 1} of {rounds}: starting the contestants", file=sys.stderr)
         phase = (number + 0.5) / rounds
         plans = [
             Plan(name, pythons[name], steps[name], phase, idle_s, place * STAGGER_S)
-            for place, name in enumerate(slowest_first)
+            for place, name in enumerate(order_of(list(steps), number))
         ]
         try:
             with Round(directory, tally.record) as one:

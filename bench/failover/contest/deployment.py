@@ -127,6 +127,15 @@ class Deployment(ProcessGroup):
         for link in links:
             self._hosts.heal(*link)
 
+    @contextlib.contextmanager
+    def blocked(self, instance: str) -> Iterator[None]:
+        """Keep an instance in a loop that acts and sleeps, and never returns to its tool."""
+        request, block = acts.block_files(self.directory, instance)
+        request.touch()
+        self.wait("the scheduler blocks", block.exists)
+        yield
+        block.unlink()
+
     def close(self) -> None:
         super().close()
         self.resources.close()

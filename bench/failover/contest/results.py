@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bench.failover.contest.lane import IDLE
 from bench.failover.contest.roster import CONTESTANTS, FAULTS
+from bench.failover.contest.trial import BLOCK_S
 from bench.reporting import plots
 from bench.reporting.report import Metric, Row
 
@@ -48,8 +49,10 @@ def metrics_of(name: str, step: str) -> dict[str, Metric]:
     times = {"gap_s": Metric(_metric(name, step, "gap_s"), "s", target=target_s)}
     if contestant.has_calls:
         times["call_s"] = Metric(_metric(name, step, "call_s"), "s")
+    if step == "block" and not contestant.replaces_blocked_code:
+        times = {"successors": Metric(_metric(name, step, "successors"))}
     late = Metric(_metric(name, step, "late_acts"))
-    if contestant.is_guarded:
+    if contestant.is_guarded(step):
         late = Metric(late.name, target=0, by_worst=True, is_guard=True)
     return times | {"late_acts": late}
 
@@ -71,6 +74,17 @@ def _with_range(row: Row) -> str:
     return middle if low == high else f"{middle} ({low}–{high})"
 
 
+def _is_time(gap: Row) -> bool:
+    """Return False for the count of successors, which replaces a gap that has no end."""
+    return gap.unit == "s"
+
+
+def _gap(row: Row) -> str:
+    if _is_time(row):
+        return _with_range(row)
+    return "a successor in some rounds" if row.max else f"no successor in {BLOCK_S:g} s"
+
+
 def _worst(row: Row) -> str:
     return f"**{row.max:.0f}**" if row.max else "0"
 
@@ -88,7 +102,10 @@ class Results:
         ]
 
     def _row(self, name: str, step: str, key: str) -> Row | None:
-        return self._rows.get(_metric(name, step, key))
+        row = self._rows.get(_metric(name, step, key))
+        if row is None and key == "gap_s":
+            return self._row(name, step, "successors")
+        return row
 
     def tables(self) -> list[str]:
         """Return the Markdown tables of the gaps, late acts, calls and idle costs."""
@@ -100,7 +117,7 @@ class Results:
             return {head: (IDLE, key) for key, head in costs.items()}
 
         tables = [
-            self._table("Gap, seconds", by_fault("gap_s"), _with_range),
+            self._table("Gap, seconds", by_fault("gap_s"), _gap),
             self._table("Late acts, worst round", by_fault("late_acts"), _worst),
             self._table("Longest call, seconds", by_fault("call_s"), _with_range),
             self._table("Idle", idle(COSTS), _with_range),
@@ -128,17 +145,19 @@ class Results:
 
     def chart(self) -> str:
         """Return the SVG text of the gaps, with one panel per fault and one scale for all."""
-        columns = min(3, len(self._faults))
+        columns = min(4, len(self._faults))
         lines = -(-len(self._faults) // columns)
-        figure = plots.new_figure(9.0, 0.7 + lines * (0.5 + 0.23 * len(self._names)))
+        figure = plots.new_figure(10.5, 0.9 + lines * (0.5 + 0.23 * len(self._names)))
         panels = list(figure.subplots(lines, columns, sharey=True, squeeze=False).flat)
-        longest_s = max(row.max or 1.0 for name, row in self._rows.items() if "gap_s" in name)
+        gaps_s = [row.max for name, row in self._rows.items() if "gap_s" in name and row.max]
+        longest_s = max(gaps_s, default=1.0)
         for axes, fault in zip(panels, self._faults, strict=False):
             self._draw_panel(axes, fault)
-            axes.set_xlim(0, longest_s * 1.45)  # The labels stand to the right of the bars.
+            axes.set_xlim(0, longest_s * 1.6)  # The labels stand to the right of the bars.
         for axes in panels[len(self._faults) :]:
             axes.set_visible(False)
-        figure.suptitle("Seconds without an acting scheduler: median and range, shorter is better")
+        title = "Seconds without an acting scheduler: median and range, shorter is better"
+        figure.suptitle(f"{title}\nThe acts of a lost machine or of blocked code do not count")
         legend = (
             "Red: a former holder still acted after its successor (late acts in the worst round)"
         )
@@ -153,13 +172,16 @@ class Results:
                 text = " failed" if gap else " has no separate store"
                 axes.text(0, place, text, va="center", fontsize=8, color="dimgray")
                 continue
-            text = rounded(gap.median)
+            text = rounded(gap.median) if _is_time(gap) else _gap(gap)
             colour = TENURE_COLOUR if name.startswith("tenure") else PEER_COLOUR
-            ink = "black"
+            ink = "black" if _is_time(gap) else "dimgray"
             if late is not None and late.max:
                 text += f", {late.max:.0f} late"
                 colour = LATE_COLOUR
                 ink = LATE_COLOUR
+            if not _is_time(gap):
+                axes.text(0, place, f" {text}", va="center", fontsize=8, color=ink)
+                continue
             axes.barh(place, gap.median, 0.7, color=colour)
             axes.hlines(place, gap.min, gap.max, color="black", linewidth=0.8)
             axes.annotate(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import signal
+from collections.abc import Callable
 
 from bench.failover.contest import acts, usage
 from bench.failover.contest.acts import Act
@@ -14,6 +15,7 @@ from bench.harness.facts import boottime_s
 WATCH_S = 4.0  # A former holder gets this long to act late, which caps the count.
 STEADY_S = 1.5
 FAILOVER_TIMEOUT_S = 90.0
+BLOCK_S = 30.0  # A block lasts this long if no successor is expected. It is twice the longest TTL.
 
 
 def settle(contestant: Contestant, deployment: Deployment, ready_s: float, phase: float) -> None:
@@ -56,6 +58,7 @@ class Trial:
             "lost": self._lose_machine,
             "store": self._cut_off_store,
             "pause": self._pause,
+            "block": self._block,
         }[fault]()
 
     def _terminate(self) -> dict[str, float]:
@@ -86,7 +89,7 @@ class Trial:
             deployment.cut(self._victim, range(HOST_COUNT)),
         ):
             self._watch_failover()
-            figures = self._figures(is_lost=True)
+            figures = self._figures(is_useless=lambda act: act.replica == self._victim)
             deployment.kill(self._victim)
         return figures
 
@@ -102,6 +105,25 @@ class Trial:
         send(self._pids, signal.SIGCONT)
         self._deployment.wait_until(boottime_s() + WATCH_S)
         return self._figures()
+
+    def _block(self) -> dict[str, float]:
+        deployment = self._deployment
+
+        def is_blocked(act: Act) -> bool:
+            return act.instance == self._last.instance
+
+        with deployment.blocked(self._last.instance):
+            if self._contestant.replaces_blocked_code:
+                self._watch_failover(is_restarted=True)
+            else:
+                deployment.wait_until(boottime_s() + BLOCK_S)
+            successors = {act.instance for act in self._acts() if not is_blocked(act)}
+        deployment.wait_until(boottime_s() + WATCH_S)
+        figures = self._figures(is_useless=is_blocked)
+        if self._contestant.replaces_blocked_code:
+            return figures
+        # Without a successor, the gap and the longest call would only measure `BLOCK_S`.
+        return {"successors": len(successors), "late_acts": figures["late_acts"]}
 
     def _watch_failover(self, *, is_announced: bool = False, is_restarted: bool = False) -> None:
         def is_successor(act: Act) -> bool:
@@ -130,11 +152,12 @@ class Trial:
     def _acts(self) -> list[Act]:
         return self._deployment.acts_since(self._last.at_s)
 
-    def _figures(self, *, is_lost: bool = False) -> dict[str, float]:
+    def _figures(self, is_useless: Callable[[Act], bool] = lambda _: False) -> dict[str, float]:
         self._wait_for_service()
         seen = self._acts()
-        # The acts of a lost machine can be late, but they serve no user and so shorten no gap.
-        useful = [act for act in seen if not (is_lost and act.replica == self._victim)]
+        # The acts of a lost machine or of blocked code can be late. They shorten no gap, because
+        # that holder serves no user.
+        useful = [act for act in seen if not is_useless(act)]
         figures = {
             "gap_s": acts.gap_s([self._last, *useful], seen[-1].at_s),
             "late_acts": acts.count_late(seen),

@@ -29,8 +29,11 @@ class AdvisoryLock(Contestant):
 
     def __init__(self, label: str, ttl_s: int, *, is_planted: bool = False) -> None:
         super().__init__(label)
-        self.is_guarded = is_planted
+        self._is_planted = is_planted
         self._arguments = (str(ttl_s), "planted" if is_planted else "sound")
+
+    def is_guarded(self, fault: str) -> bool:
+        return self._is_planted
 
     def start(self, deployment: Deployment) -> None:
         url = deployment.start_postgresql()

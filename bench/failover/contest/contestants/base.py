@@ -25,7 +25,7 @@ class Contestant(ABC):
     has_calls = False
     is_supervised = False
     crash_guard: CrashGuard | None = None
-    is_guarded = False  # If set, a late act fails the run.
+    replaces_blocked_code = True  # Otherwise the fault `block` does not wait for a successor.
     renewal_s = acts.TICK_S
     settle_s = 1.0  # A fault waits this long after all replicas are ready.
     handover_s = 0.0  # A failover can go on this long, although a successor already acts.
@@ -41,6 +41,10 @@ class Contestant(ABC):
         """Return whether every replica could take over."""
         files = (acts.ready_file(deployment.directory, name) for name in deployment.addresses)
         return all(file.exists() for file in files)
+
+    def is_guarded(self, fault: str) -> bool:
+        """Return whether a late act under this fault fails the run."""
+        return False
 
     def connect(self, deployment: Deployment) -> Callable[[], int]:
         """With `has_calls`: start any stored schedule, and return a call that counts up from 1."""

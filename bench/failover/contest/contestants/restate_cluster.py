@@ -54,6 +54,7 @@ class RestateCluster(Contestant):
     )
     library = "restate-sdk"
     has_calls = True
+    replaces_blocked_code = False  # Its inactivity and abort timeouts are 1 and 10 minutes.
     settle_s = 30.0  # A node that returns gets its partitions back, and then their logs.
 
     def start(self, deployment: "Deployment") -> None:

@@ -62,7 +62,7 @@ class StoredScheduler(Singleton[int], name="stored-scheduler"):
 
 
 class TenureCluster(Contestant):
-    """Three members on PostgreSQL. Stand-ins allow two instances, so their late acts pass."""
+    """Three members on PostgreSQL."""
 
     peer = Peer(name="tenure")
     library = "asyncpg"
@@ -76,17 +76,22 @@ class TenureCluster(Contestant):
         preset: str = "lan",
         *,
         has_stand_ins: bool = False,
+        is_self_fencing: bool = False,
         crash_guard: CrashGuard | None = None,
     ) -> None:
         super().__init__(label)
         settings = Config(values={"preset": preset}).settings()
         self._preset = preset
         self._has_stand_ins = has_stand_ins
+        self._is_self_fencing = is_self_fencing
         self.crash_guard = crash_guard
-        self.is_guarded = not has_stand_ins
         self.renewal_s = settings.lease_ttl_s / 3
         self.settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
         self.handover_s = settings.lease_ttl_s if has_stand_ins else 0.0
+
+    def is_guarded(self, fault: str) -> bool:
+        """Stand-ins allow two instances, and only self-fencing stops code that blocks."""
+        return self._is_self_fencing if fault == "block" else not self._has_stand_ins
 
     def start(self, deployment: Deployment) -> None:
         tenure = [deployment.python, "-m", "node"]
@@ -104,6 +109,7 @@ class TenureCluster(Contestant):
             *("--protection", "downing+lease", "--downing", "witness-majority"),
             *("--preset", self._preset, "--processes", "1", *cluster_key),
             *("--port", "25520", "--data-port", "25521", "--http-token-file", str(token_file)),
+            *(["--self-fencing"] if self._is_self_fencing else []),
         ]
         for replica, address in deployment.addresses.items():
             own = ["--host", address, "--http", f"{address}:{HTTP_PORT}"]
