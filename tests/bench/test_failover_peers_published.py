@@ -6,6 +6,7 @@ import json
 import re
 
 from bench.failover.contest.results import CRASH_GUARD_GAP_S, Results
+from bench.failover.contest.roster import FAULTS
 from bench.harness.processes import ROOT
 from bench.reporting.report import Row
 from tests.docs.pages import page, section
@@ -58,3 +59,9 @@ def test_the_table_of_the_readme_has_the_measured_gaps_and_agrees_with_the_chart
             gaps_s[-1] = chart[f"{contestant}_gap_s"]
         rounded = [f"{gap_s:.2f}" if gap_s < 1 else f"{gap_s:.2g}" for gap_s in gaps_s]
         assert line.strip("| ").split(" | ")[1:] == rounded
+
+
+def test_the_published_run_shows_blocked_code_with_and_without_self_fencing() -> None:
+    worst = {row.metric: row.max for row in peer_rows()}
+    assert worst["tenure_block_late_acts"] > 0
+    assert [worst[f"tenure_fenced_{fault}_late_acts"] for fault in FAULTS] == [0] * len(FAULTS)
