@@ -243,6 +243,16 @@ async def test_no_other_guard_acts_while_the_supervisor_lives(machine):
     assert machine.files() == []
 
 
+async def test_member_that_has_lost_its_supervisor_is_still_guarded_as_its_log_says(machine):
+    sibling = {"crash_guard_dir": machine.guard_dir}
+    process, _, pid = await pair(machine, "supervised", peer=sibling, **LEASED)
+    process.signal(signal.SIGKILL)
+    await until(lambda: "the supervisor has exited" in process.log())
+    assert "unless another crash guard releases them" in process.log()
+    os.kill(pid, signal.SIGKILL)
+    assert await leaders(machine, 2) == [pid, os.getpid()]
+
+
 async def test_supervisor_acts_for_a_predecessor_before_its_member_has_started(machine):
     machine.kill(await machine.holder())
     supervisor = machine.run(*LAUNCHES["supervised"], port=free_port(), app="no_such_module")
