@@ -1,6 +1,7 @@
 """What proves the exit of a real process, and what does not."""
 
 import json
+import math
 import os
 import shutil
 import signal
@@ -9,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from lease.host_clock import clock_identity
-from node.crash_guard import proof
+from node.crash_guard import proof, rule
 from tests.support.waiting import until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core, pytest.mark.linux("the lock gives the proof")]
@@ -129,6 +130,40 @@ async def test_torn_file_proves_nothing_and_is_deleted(machine):
         file.write_bytes(torn)
         assert not machine.finds_exit()
         assert machine.files() == []
+
+
+@pytest.mark.parametrize("fault", ["torn", "another boot id"])
+async def test_guard_warns_when_it_discards_a_file_that_it_saw_locked(
+    machine, fault, caplog, monkeypatch
+):
+    monkeypatch.setattr(rule, "FRESH_S", math.inf)  # a stall must not spoil the witness
+    holder = await machine.holder()
+    guard, exits = machine.guard()
+    guard.poll()
+    machine.kill(holder)
+    (file,) = machine.files()
+    boot_id = clock_identity().partition("/")[0]
+    file.write_text("{" if fault == "torn" else file.read_text().replace(boot_id, "another"))
+    guard.poll()
+    (record,) = caplog.records
+    assert (record.levelname, record.file) == ("WARNING", str(file))
+    assert "its leases must expire" in record.why
+    assert (exits.count, machine.files()) == (0, [])
+
+
+async def test_neither_a_copy_nor_a_proven_exit_causes_a_warning(machine, caplog, monkeypatch):
+    monkeypatch.setattr(rule, "FRESH_S", math.inf)
+    holder = await machine.holder()
+    (file,) = machine.files()
+    guard, exits = machine.guard()
+    guard.poll()
+    shutil.copy2(file, file.with_stem(f"{file.stem}0"))
+    guard.poll()
+    assert (exits.count, machine.files()) == (0, [file])
+    machine.kill(holder)
+    guard.poll()
+    await machine.until_released()
+    assert [record for record in caplog.records if record.levelname != "INFO"] == []
 
 
 async def test_guard_that_cannot_delete_the_file_does_not_act(machine, monkeypatch):
