@@ -13,7 +13,6 @@ from pathlib import Path
 
 import pytest
 
-from bench.harness.etcd import EtcdCluster
 from bench.harness.ports import free_port
 from lease import from_url
 from node import ActorSystem
@@ -23,8 +22,7 @@ from node.transport import cluster_key
 from tests.node.crash_guard import holder
 from tests.node.crash_guard.machine import machine as machine
 from tests.support.guard_directory import local_tmp_path as local_tmp_path
-from tests.support.servers.apiserver import ApiServer
-from tests.support.servers.postgresql import Postgresql
+from tests.support.servers.lease_stores import url as url
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core, pytest.mark.linux("the lock gives the proof")]
@@ -113,29 +111,6 @@ async def test_sibling_reports_the_exit_and_takes_over(machine, launch, level):
     await until(lambda: reports(peer))
     assert await leaders(machine, 2) == [pid, os.getpid()]
     assert len(machine.files()) == 1
-
-
-@pytest.fixture(
-    params=[
-        "sqlite",
-        *(
-            pytest.param(kind, marks=getattr(pytest.mark, kind))
-            for kind in ("postgresql", "etcd", "kubernetes")
-        ),
-    ]
-)
-def url(request, tmp_path):
-    if request.param == "postgresql":
-        with Postgresql(tcp=True) as server:
-            yield server.url("schema=guarded")
-    elif request.param == "etcd":
-        with EtcdCluster(tmp_path) as cluster:
-            yield cluster.store_url
-    elif request.param == "kubernetes":
-        with ApiServer(tmp_path) as api:  # its service account has the documented role
-            yield api.store_url(api.token_file("member", api.service_token()))
-    else:
-        yield f"sqlite://{tmp_path}/store.db"
 
 
 async def test_sidecar_releases_in_each_store(url, machine):
