@@ -82,34 +82,50 @@ def test_an_upgrade_under_load_and_a_restart_lose_nothing(project, checkout, mon
     assert "account.add" in tenure("state", "history", "account/0")  # it needs the token
 
 
-def test_a_sibling_releases_the_lease_of_a_killed_container(
-    project, checkout, tmp_path, monkeypatch
-) -> None:
+def test_a_sibling_releases_the_lease_of_a_killed_container(start_tickers) -> None:
     """Docker does not restart a container after `kill`, so only a sibling can release its lease."""
+    # An older image, which lacks the mount point, would leave such a volume: empty, and root's.
+    run("docker", "volume", "create", "tenure_guard")
+    acts = start_tickers(environment={"TENURE_LEASE_TTL_S": LEASE_TTL_S})
+    killed = acts.check_failover(lambda host: compose("kill", host))
+    metrics = "".join(get(member, "/metrics") for member in MEMBERS if member != killed)
+    counts = re.findall(r"(?m)^tenure_crash_guard_exits_total\S* (\S+)", metrics)
+    assert sorted(map(float, counts)) == [0, 1]
+
+
+def test_self_fencing_ends_a_blocked_process_1_before_its_successor_acts(start_tickers) -> None:
+    """Process 1 ignores the timer's SIGKILL, and here no init or supervisor stands in for it."""
+    member = ["python", "-m", "node", "--self-fencing"]
+    acts = start_tickers(entrypoint=member, restart="no")
+    blocked = acts.check_failover(lambda host: compose("exec", host, "touch", str(ticker.BLOCK)))
+    exit_code = ("ps", "--all", "--status=exited", "--format", "{{.ExitCode}}", blocked)
+    assert until("the exit", lambda: compose(*exit_code).strip()) == "13"
+    assert "process 1 ignores SIGKILL" in compose("logs", blocked)
+
+
+@pytest.fixture
+def start_tickers(project, checkout, tmp_path, monkeypatch):
+    """Start the Compose file with `ticker.py`, and with the given keys in each member's service."""
 
     def has_agreed() -> bool:
         views = [json.loads(get(member, "/cluster")) for member in MEMBERS]
         return [view["downing"]["agreed_members"] for view in views] == [3] * 3
 
-    def get(member: str, path: str) -> str:
-        return http_get(f"http://127.0.0.1:{PORTS[member]}{path}", 60)[1].decode()
+    def start(**service: object) -> Acts:
+        override.write_text(json.dumps({"services": dict.fromkeys(MEMBERS, service)}))
+        compose("up", "--build", "--wait")
+        until("the cluster", has_agreed)
+        return Acts(lambda: compose("logs", *MEMBERS))
 
     shutil.copy(ticker.__file__, checkout / "examples")
-    settings = {"TENURE_APP": "examples.ticker", "TENURE_LEASE_TTL_S": LEASE_TTL_S}
     override = tmp_path / "override.json"
-    services = {member: {"environment": settings} for member in MEMBERS}
-    override.write_text(json.dumps({"services": services}))
+    monkeypatch.setenv("TENURE_APP", "examples.ticker")
     monkeypatch.setenv("COMPOSE_FILE", f"{checkout}/examples/docker/compose.yaml:{override}")
-    # An older image, which lacks the mount point, would leave such a volume: empty, and root's.
-    run("docker", "volume", "create", "tenure_guard")
-    compose("up", "--build", "--wait")
-    acts = Acts(lambda: compose("logs", *MEMBERS))
+    return start
 
-    until("the cluster", has_agreed)
-    killed = acts.check_failover(lambda host: compose("kill", host))
-    metrics = "".join(get(member, "/metrics") for member in MEMBERS if member != killed)
-    counts = re.findall(r"(?m)^tenure_crash_guard_exits_total\S* (\S+)", metrics)
-    assert sorted(map(float, counts)) == [0, 1]
+
+def get(member: str, path: str) -> str:
+    return http_get(f"http://127.0.0.1:{PORTS[member]}{path}", 60)[1].decode()
 
 
 def start_load() -> Calls:

@@ -29,6 +29,9 @@ pytestmark = pytest.mark.containers
 HERE = Path(__file__).parent
 GUARDING = "guarding the members of a directory"
 RELEASED = "released the lease of an exited process.*/singleton/"
+FENCED = "(?s:self-fencing is armed.*)member exited.*self-fencing"
+# Only the supervisor's child has this flag. With the brackets, the shell does not find itself.
+PAUSE_THE_MEMBER = "kill -STOP $(grep -ls 'guard-f[d]' /proc/[0-9]*/cmdline | cut -d/ -f3)"
 VALUES = {
     "app": "shop",
     "image": {"repository": "localhost/shop", "tag": "1", "pullPolicy": "Never"},
@@ -110,7 +113,7 @@ def test_the_sidecar_releases_the_lease_of_a_killed_container(api, home, namespa
     assert '"level": "warning"' not in logs(f"{NAMESPACE}_*/crash-guard")
 
 
-def test_the_commands_of_the_leaders_page_deploy_a_guarded_poller(api, checkout) -> None:
+def test_the_leaders_page_deploys_a_guarded_and_fenced_poller(api, checkout) -> None:
     def polls() -> list[tuple[str, str]]:
         command = block("docs/leader.md", "logs").replace("| grep polling", "")
         return re.findall(r"pod/(.+?)/member\] polling under token (\d+)", run("sh", "-c", command))
@@ -127,6 +130,15 @@ def test_the_commands_of_the_leaders_page_deploy_a_guarded_poller(api, checkout)
         run(*CTR, "tasks", "kill", "--all", "--signal=KILL", pods()[leader].container)
         until("the next leader", lambda: any(int(each) > int(token) for _, each in polls()))
         wait_for_sidecar("poller", leader, RELEASED)
+
+        until("the container's return", lambda: cluster_of(list(pods().values())))
+        leader, token = max(until("a poll", polls), key=lambda poll: int(poll[1]))
+        container = pods()[leader].container
+        run("kubectl", "--namespace", "poller", "exec", leader, "--", "sh", "-c", PAUSE_THE_MEMBER)
+        until("the exit", lambda: re.search(FENCED, logs(f"poller_{leader}_*/member")))
+        until("the next leader", lambda: any(int(each) > int(token) for _, each in polls()))
+        until("the member's return", lambda: cluster_of(list(pods().values())))
+        assert pods()[leader].container == container  # the supervisor has restarted the member
     finally:
         print(logs("poller_*/*"))  # noqa: T201 - pytest shows it on failure
         run("kubectl", "delete", "namespace", "poller")

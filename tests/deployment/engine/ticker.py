@@ -3,10 +3,13 @@
 import asyncio
 import os
 import time
+from pathlib import Path
 
 from node import Actor
 
 INTERVAL_S = 0.02
+BLOCK = Path("/dev/shm/block")
+"""While this file is in its container, the singleton acts without awaiting."""
 
 
 class Ticker(Actor):
@@ -17,7 +20,10 @@ class Ticker(Actor):
         token, host = self.context.authority.token, os.environ["TENURE_NAME"]
         while True:
             os.write(1, f"act {time.monotonic():.6f} {token} {host}.\n".encode())
-            await asyncio.sleep(INTERVAL_S)
+            if BLOCK.exists():  # noqa: ASYNC240 - it must not await
+                time.sleep(INTERVAL_S)  # noqa: ASYNC251 - the fault under test
+            else:
+                await asyncio.sleep(INTERVAL_S)
 
 
 def setup(system):
