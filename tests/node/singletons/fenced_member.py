@@ -184,7 +184,7 @@ class Member:
 
         def act():
             nonlocal takeover_at
-            for _ in range(int(PATIENCE_S / 0.02)):
+            while True:  # a daemon thread, which ends with the process
                 takeover_at = max(takeover_at, lease.valid_until + lease.settings.margin_s)
                 os.write(1, f"act {boot_time_s()} {takeover_at}\n".encode())
                 time.sleep(0.02)
