@@ -13,6 +13,7 @@ from lease.connections.credentials import SecretFile, TlsFiles
 from lease.connections.paths import expand_home
 from lease.connections.postgresql_dsn import is_postgresql
 from lease.connections.redaction import redact_error, redact_url
+from lease.connections.shortages import is_shortage
 from lease.connections.url_typos import check_separators
 from lease.memory import MemoryStore
 from lease.sqlite import SqliteStore
@@ -200,6 +201,8 @@ def _tls(what: str, parameters: dict[str, str]) -> TlsFiles | None:
     try:
         return TlsFiles(ca, certificate, key)
     except OSError as error:  # includes ssl.SSLError
+        if is_shortage(error):
+            raise
         raise ValueError(f"{what}: the files for TLS cannot be used: {error}") from error
 
 
@@ -247,6 +250,8 @@ def _secret_file(what: str, name: str, file: str) -> SecretFile:
     try:
         secret.read()
     except OSError as error:
+        if is_shortage(error):
+            raise
         raise ValueError(f"{what}: {name}={file!r} cannot be read: {error}") from error
     return secret
 

@@ -8,6 +8,8 @@ import ssl
 from collections.abc import Iterable
 from pathlib import Path
 
+from lease.connections.shortages import is_shortage
+
 log = logging.getLogger(__name__)
 
 FilePath = str | os.PathLike[str]
@@ -68,6 +70,8 @@ class TlsFiles:
             try:
                 self._context = self._load()
             except OSError as error:
+                if is_shortage(error):
+                    self._fingerprint = ()  # the next call loads them again
                 files = [str(file) for file in self._files if file is not None]
                 log.warning(
                     "cannot load the changed TLS files; the previous ones stay in use",
