@@ -1,0 +1,72 @@
+"""What a member opens or imports only once does not stay broken after one failure."""
+
+import asyncio
+import contextlib
+import subprocess
+import sys
+
+import pytest
+
+from bench.harness.ports import free_port
+from bench.harness.processes import ROOT
+from node import ActorSystem, Entity, command
+from tests.support.descriptors import no_free_descriptor
+from tests.support.waiting import PATIENCE_S, until
+
+pytestmark = [pytest.mark.core, pytest.mark.slow]
+
+
+@pytest.mark.parametrize(
+    "member",
+    [
+        "first_job_after_the_release_was_deleted",
+        "first_job_of_a_class_that_the_setup_declared",
+        "limit_that_was_declared_after_the_start",
+        "first_remembered_entity_after_the_release_was_deleted",
+        "first_downing_decision_in_a_shortage",
+        "http_after_a_shortage_at_the_start",
+        "leave_while_http_cannot_be_imported",
+        "http_waits_for_the_default_executor_only_twice",
+        "plain_member_loads_nothing_for_an_unused_limit",
+    ],
+)
+def test_in_a_new_interpreter(member, tmp_path):
+    (tmp_path / "release").symlink_to(ROOT)
+    program = [sys.executable, "-P", ROOT / "tests/processes/late_opens.py", member]
+    variables = {"PYTHONPATH": str(tmp_path / "release")}
+    subprocess.run(program, cwd=tmp_path, env=variables, check=True, timeout=3 * PATIENCE_S)
+
+
+class Tally(Entity[int], name="late-opens.tally"):
+    @command
+    def add(self) -> int:
+        self.state += 1
+        return self.state
+
+
+async def test_types_are_hosted_after_the_password_file_could_not_be_opened(tmp_path, caplog):
+    (tmp_path / "password").write_text("secret")
+    lease = f"etcd://app@127.0.0.1:1?password_file={tmp_path}/password"
+    async with ActorSystem(port=0, found=True, lease=lease, journal="memory:") as system:
+        system.host(Tally)
+        with no_free_descriptor():
+            await until(lambda: any(each.levelname == "ERROR" for each in caplog.records))
+
+        assert await system.entities(Tally)["a"].add.options(timeout_s=PATIENCE_S)() == 1
+
+
+async def test_a_sole_member_restarts_its_cluster_after_a_shortage_in_its_setup(tmp_path, caplog):
+    port = free_port()
+    settings = {"port": port, "seeds": [f"127.0.0.1:{port}"], "state_dir": str(tmp_path)}
+    with contextlib.ExitStack() as shortage:
+        opening = asyncio.create_task(
+            ActorSystem.start(
+                **settings, before_join=lambda: shortage.enter_context(no_free_descriptor())
+            )
+        )
+        await until(lambda: any(each.levelname == "WARNING" for each in caplog.records))
+    system = await opening
+    try:
+        await system.cluster.up(timeout_s=PATIENCE_S)
+    finally:
+        await system.leave()
