@@ -1,0 +1,196 @@
+"""Put shortages of file descriptors on supervised members, and wait until they have recovered."""
+
+import contextlib
+import http.client
+import json
+import os
+import re
+import signal
+import sys
+from pathlib import Path
+
+from bench.harness.facts import boottime_s
+from bench.harness.ports import free_ports
+from bench.harness.processes import ROOT, Member, NotSeenError
+from node.transport.cluster_key import derive, fingerprints
+
+RECOVERY_S = 60.0
+PATHS = ("/health/ready", "/metrics", "/problems")
+
+
+class Shortages:
+    """Each method that is named after a moment puts one shortage on a member that `rng` draws.
+
+    `source` is the directory of the code that the members run.
+    """
+
+    def __init__(self, members, rng, store, source, loop):
+        self._members = members
+        self._rng = rng
+        self._directory = members.directory
+        self._running = {}
+        self._id_count = 6
+        self._source = source
+        self._flags = ["--store", store, "--loop", loop, "--protection", "downing+lease"]
+        self._flags += ["--downing", "witness-majority", "--app", "shortage_app"]
+        if store.startswith("sqlite:"):
+            self._flags += ["--journal", f"sqlite:{self._directory}/journal.db"]
+        self._flags += ["--cluster-key", str(self._directory / "cluster.key")]
+        self._old, self._new = (rng.randbytes(32).hex() for _ in range(2))
+        self._write_keys(self._old)
+        (self._directory / "shortage_app.py").symlink_to(ROOT / "tests/processes/shortage_app.py")
+
+    def at_the_start(self):
+        victim = self._rng.choice("ab")
+        shortage = self._order_shortage(victim, after_s=self._rng.choice((0, 0, 0.02, 0.1, 0.5)))
+        self._start("a")
+        self._start("b")
+        self._wait_out(victim, shortage)
+        self._recover("at the start", victim, shortage)
+
+    def during_a_join(self):
+        victim, after_s = self._rng.choice("abc"), self._rng.uniform(0, 0.5)
+        self._link("c", "gate").symlink_to("closed")
+        self._start("c")
+        self._wait_for("c", "waiting")
+        # A shortage that begins later finds the control links open, but not yet the data links.
+        shortage = self._order_shortage(victim, after_s=self._rng.choice((0, after_s)))
+        self._link("c", "gate").unlink()
+        self._id_count += 3
+        self._wait_out(victim, shortage)
+        self._recover("during a join", victim, shortage)
+
+    def under_load(self):
+        victim = self._rng.choice("abc")
+        for name in self._running:
+            self._order(name, "load", peers=self._addresses())
+            self._wait_for(name, "loaded")
+        shortage = self._order_shortage(victim, after_s=self._rng.uniform(0, 1))
+        self._wait_out(victim, shortage)
+        self._recover("under load", victim, shortage)
+        for name in self._running:
+            self._link(name, "loaded").unlink()
+
+    def during_a_change_of_keys(self):
+        victim, old, new = self._rng.choice("abc"), self._old, self._new
+        *earlier, last = [(old, new), (new, old), (new,)][: self._rng.randint(1, 3)]
+        for secrets in earlier:
+            self._write_keys(*secrets)
+            self._members.wait("all have the keys", lambda: not self._lacking_keys())
+        shortage = self._order_shortage(victim, after_s=0)
+        self._wait_for(victim, "began")
+        self._write_keys(*last)
+        self._wait_out(victim, shortage)
+        self._recover("during a change of keys", victim, shortage)
+
+    def close(self):
+        """Kill the members, which would outlive their supervisors."""
+        for supervisor in self._running.values():
+            if supervisor.running:
+                supervisor.signal(signal.SIGSTOP)
+                pid = supervisor.process.pid
+                for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split():
+                    os.kill(int(child), signal.SIGKILL)
+
+    def _start(self, name):
+        port, http_port = free_ports(2)
+        command = [sys.executable, "-m", "node", "--processes", "1", "--port", str(port)]
+        command += ["--http", f"127.0.0.1:{http_port}", *self._flags]
+        variables = {
+            "MEMBER": name,
+            "DIRECTORY": str(self._directory),
+            "PYTHONPATH": f"{self._source}:{self._directory}",
+            "PYTHONSAFEPATH": "1",
+        }
+        member = Member(name, command, self._directory, f"127.0.0.1:{port}", **variables)
+        member.http = f"127.0.0.1:{http_port}"
+        self._running[name] = member
+        self._members.processes.append(member)
+
+    def _addresses(self):
+        return [member.address for member in self._running.values()]
+
+    def _write_keys(self, *secrets):
+        draft = self._directory / "next.key"
+        draft.touch(0o600)
+        draft.write_text("".join(f"{each}\n" for each in secrets))
+        draft.replace(self._directory / "cluster.key")
+        self._fingerprints = fingerprints([derive(each) for each in secrets])
+
+    def _link(self, name, what):
+        return self._directory / f"{name}.{what}"
+
+    def _order(self, name, what, **order):
+        draft = self._directory / "order"
+        draft.symlink_to(json.dumps(order))
+        draft.replace(self._link(name, what))
+        return order
+
+    def _wait_for(self, name, what):
+        self._members.wait(f"{name} is {what}", self._link(name, what).is_symlink)
+
+    def _order_shortage(self, victim, after_s):
+        free, for_s = self._rng.randint(0, 3), round(self._rng.uniform(1.5, 7), 1)
+        return self._order(victim, "shortage", free=free, for_s=for_s, after_s=after_s)
+
+    def _wait_out(self, victim, shortage):
+        self._wait_for(victim, "began")
+        self._link(victim, "began").unlink()
+        self._members.wait_until(boottime_s() + shortage["for_s"])
+
+    def _recover(self, moment, victim, shortage):
+        what, ended_at_s, faults = f"{moment}, on {victim}: {shortage}", boottime_s(), []
+        while True:
+            found = self._faults(until_s=ended_at_s + RECOVERY_S)
+            took_s = boottime_s() - ended_at_s
+            if took_s > RECOVERY_S:
+                break
+            if not (faults := found):
+                sys.stdout.write(f"recovered in {took_s:.1f} s {what}\n")
+                return
+            self._members.wait_until(boottime_s() + 1)
+        raise NotSeenError(f"no recovery {what}: {faults or found}\n{self._members.logs()}")
+
+    def _faults(self, until_s):
+        """Return what does not work. A type works if all reply for it, and no call fails."""
+        names, members = sorted(self._running), self._running.values()
+        if faults := self._lacking_keys() or [f for each in members for f in _http_faults(each)]:
+            return faults
+        for name in names:
+            self._link(name, "checked").unlink(missing_ok=True)
+            self._order(name, "check", peers=self._addresses(), ids=self._id_count)
+        marks = [self._link(name, "checked") for name in names]
+        with contextlib.suppress(NotSeenError):  # a member that restarts forgets its order
+            timeout_s = min(20, until_s - boottime_s())
+            self._members.wait("checks", lambda: all(map(Path.is_symlink, marks)), timeout_s)
+        for name, mark in zip(names, marks, strict=True):
+            if not mark.is_symlink():
+                return [f"{name} has not finished its calls"]
+            replies = json.loads(os.readlink(mark))
+            for to, got in replies.items():
+                is_wrong = got[0] not in names if to in ("leader", "job") else got != names
+                faults += [f"{name} calls {to}: {got}"] * is_wrong
+        if faults and not any("failed" in each for each in faults):
+            self._id_count += 2  # their new shards go to the members that have the fewest
+        return faults
+
+    def _lacking_keys(self):
+        pattern = r"loaded the cluster key.*fingerprints=(\S+)"
+        return [
+            f"{name} lacks the current keys"
+            for name, member in self._running.items()
+            if re.findall(pattern, member.log())[-1:] != [self._fingerprints]
+        ]
+
+
+def _http_faults(member):
+    for path in PATHS:
+        try:
+            with contextlib.closing(http.client.HTTPConnection(member.http, timeout=5)) as server:
+                server.request("GET", path)
+                status = server.getresponse().status
+        except (OSError, http.client.HTTPException) as error:
+            status = repr(error)
+        if status != 200:
+            return [f"{path} of {member.name}: {status}"]
+    return []
