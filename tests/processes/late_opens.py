@@ -103,16 +103,15 @@ async def first_remembered_entity_after_the_release_was_deleted():
 
 
 async def first_downing_decision_in_a_shortage():
-    with open("password", "w") as file:
-        file.write("secret")
     lease = "etcd://app@127.0.0.1:1?password_file=password"
     async with node.ActorSystem(**ALONE, lease=lease, downing="lease-majority") as it:
         arbiter = it._node.arbiter
         with no_free_descriptor():
             arbiter.ask(AskArbiter(1))
             arbiter.update_list(UpdateDownedList())
-            await until(lambda: arbiter.problem)
-        assert arbiter._tasks  # the update is being repeated
+            [update] = arbiter._tasks
+            await logged("cannot read the password file")
+        assert not update.done()  # it is being repeated
 
 
 def http_settings():

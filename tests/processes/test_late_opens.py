@@ -32,6 +32,7 @@ pytestmark = [pytest.mark.core, pytest.mark.slow]
 )
 def test_in_a_new_interpreter(member, tmp_path):
     (tmp_path / "release").symlink_to(ROOT)
+    (tmp_path / "password").write_text("secret")
     program = [sys.executable, "-P", ROOT / "tests/processes/late_opens.py", member]
     variables = {"PYTHONPATH": str(tmp_path / "release")}
     subprocess.run(program, cwd=tmp_path, env=variables, check=True, timeout=3 * PATIENCE_S)
