@@ -114,6 +114,15 @@ async def first_downing_decision_in_a_shortage():
         assert not update.done()  # it is being repeated
 
 
+async def join_while_the_release_is_deleted():
+    def setup(_):
+        asyncio.get_running_loop().call_soon(os.unlink, "release")
+
+    settings = node.Settings(port=0, store="sqlite:store.db", seed_stable_s=0.05)
+    async with node.embed(settings, setup=setup) as system:
+        await system.cluster.up(timeout_s=PATIENCE_S)
+
+
 def http_settings():
     return node.Settings(**ALONE, http=f"127.0.0.1:{free_port()}")
 

@@ -24,6 +24,7 @@ pytestmark = [pytest.mark.core, pytest.mark.slow]
         "limit_that_was_declared_after_the_start",
         "first_remembered_entity_after_the_release_was_deleted",
         "first_downing_decision_in_a_shortage",
+        "join_while_the_release_is_deleted",
         "http_after_a_shortage_at_the_start",
         "leave_while_http_cannot_be_imported",
         "http_waits_for_the_default_executor_only_twice",
