@@ -52,7 +52,7 @@ async def test_types_are_hosted_after_the_password_file_could_not_be_opened(tmp_
     async with ActorSystem(port=0, found=True, lease=lease, journal="memory:") as system:
         system.host(Tally)
         with no_free_descriptor():
-            await until(lambda: any(each.levelname == "ERROR" for each in caplog.records))
+            await until(lambda: "a journal request failed" in caplog.text)
 
         assert await system.entities(Tally)["a"].add.options(timeout_s=PATIENCE_S)() == 1
 
@@ -66,7 +66,7 @@ async def test_a_sole_member_restarts_its_cluster_after_a_shortage_in_its_setup(
                 **settings, before_join=lambda: shortage.enter_context(no_free_descriptor())
             )
         )
-        await until(lambda: any(each.levelname == "WARNING" for each in caplog.records))
+        await until(lambda: opening.done() or "waiting for file descriptors" in caplog.text)
     system = await opening
     try:
         await system.cluster.up(timeout_s=PATIENCE_S)
