@@ -118,9 +118,10 @@ async def join_while_the_release_is_deleted():
     def setup(_):
         asyncio.get_running_loop().call_soon(os.unlink, "release")
 
-    settings = node.Settings(port=0, store="sqlite:store.db", seed_stable_s=0.05)
-    async with node.embed(settings, setup=setup) as system:
-        await system.cluster.up(timeout_s=PATIENCE_S)
+    # The join yields to the loop while it dials this store.
+    async with node.embed(node.Settings(port=0, store="postgresql://a@127.0.0.1:1/a"), setup=setup):
+        assert "release" not in os.listdir()
+        await logged("the discovery store is unavailable")
 
 
 def http_settings():
