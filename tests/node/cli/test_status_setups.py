@@ -1,4 +1,4 @@
-"""The report of lasting problems does not break the status of unusual set-ups."""
+"""`tenure status` and `tenure check` on unusual set-ups."""
 
 import asyncio
 import json
@@ -11,11 +11,12 @@ from aiohttp.test_utils import RawTestServer
 
 from node import ActorSystem
 from node.cli import main
+from node.cli.status import print_status
 from node.journal.memory import MemoryJournal
 from node.management.server import reserve, start_management
 from node.monitoring.overview import Overview
 from tests.node.cli.test_mounted_journal import Notes
-from tests.support.waiting import PATIENCE_S
+from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
@@ -45,3 +46,31 @@ async def test_the_location_of_a_custom_journal_may_be_a_path():
         await system.host(Notes)["a"].add.options(timeout_s=PATIENCE_S)()
         overview = await Overview(system.reporter).read()
     assert [each["report"] for each in overview["members"]] == ["fresh"]
+
+
+@pytest.mark.parametrize(("word", "status"), [("on", "ok"), ("off", "skipped")])
+async def test_status_and_check_say_whether_self_fencing_is_on(word, status, tmp_path, capsys):
+    async def output(*words):
+        await asyncio.to_thread(main, words)
+        return capsys.readouterr().out
+
+    store, is_on = f"sqlite:{tmp_path}/store.db", word == "on"
+    settings = {"store": store, "protection": "downing+lease", "self_fencing": is_on}
+    planned = [f"--store={store}", "--protection=downing+lease", *["--self-fencing"] * is_on]
+    async with ActorSystem(port=0, **settings) as system:
+        await until(lambda: system.ready()[0])
+        server = await start_management(system, reserve("127.0.0.1", 0))
+        running = [f"--http={server.address}", f"--timeout-s={PATIENCE_S}"]
+        try:
+            text = await output("status", *running)
+            cluster = json.loads(await output("status", "--json", *running))
+            checks = [await output("check", "--json", *flags) for flags in (planned, running)]
+        finally:
+            await server.close()
+    assert f"self-fencing of this member: {word}\n" in text
+    for rows in map(json.loads, checks):
+        [row] = (row for row in rows if row["check"] == "self-fencing")
+        assert (row["status"], row["explain"].partition(":")[0]) == (status, word)
+    assert cluster.pop("self_fencing") is is_on
+    print_status(cluster, [], [], [])  # as a member of 0.12 replies
+    assert "self-fencing" not in capsys.readouterr().out

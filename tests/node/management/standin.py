@@ -180,6 +180,7 @@ class StandInSystem:
     """`ActorSystem`."""
 
     def __init__(self) -> None:
+        self.settings = SimpleNamespace(self_fencing=False)
         self.leases = StandInLeases()
         self.cluster = StandInCluster()
         self.is_ready = (False, "waiting for 127.0.0.1:25521")

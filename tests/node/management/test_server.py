@@ -100,7 +100,8 @@ async def test_ready_returns_503_with_a_reason_until_ready(api: Api) -> None:
 
 async def test_state_routes_return_the_system_state(api: Api) -> None:
     reply = await api.ask("GET", "/cluster")
-    assert (reply.status, reply.value) == (200, STATE | {"refused_login": "", "crash_guard": None})
+    own = {"refused_login": "", "crash_guard": None, "self_fencing": False}
+    assert (reply.status, reply.value) == (200, STATE | own)
     assert reply.headers["content-type"] == "application/json"
     assert (await api.ask("GET", "/singletons")).value == SINGLETONS
     assert (await api.ask("GET", "/leases")).value == LEASES
