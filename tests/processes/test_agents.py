@@ -1,5 +1,6 @@
 """Members under the real `opentelemetry-instrument` and `ddtrace-run`."""
 
+import re
 import sys
 
 import pytest
@@ -106,7 +107,13 @@ def test_a_commit_that_no_standby_has_confirmed_fails_through_proxies(agents):
 def test_a_second_import_of_asyncio_is_explained_and_so_are_the_tasks_that_it_ends(agents):
     options = ("--seed", "127.0.0.1:25520", "--port", "25520", "--app", "examples.tally")
     variable = "DD_UNLOAD_MODULES_FROM_SITECUSTOMIZE"
-    agents.start("ddtrace", "-m", "node", *options, log="log", **{variable: "1"})
+    options += ("--http", "127.0.0.1:8550")
+    member = agents.start("ddtrace", "-m", "node", *options, log="log", **{variable: "1"})
     log = (agents.folder / "log").read_text
     block_until(lambda: "has ended before its member" in log(), "the death of the poller")
     assert log().count(f"{variable}=0") == 1
+    # The member stays ready, so the check passes.
+    check = "check --http=127.0.0.1:8550 --timeout-s=60 --ignore=members --ignore=journal"
+    output = agents.run("", "-m", "node", *check.split())
+    assert re.search("warning +readiness +tenure's own tasks have ended", output)
+    assert member.poll() is None
