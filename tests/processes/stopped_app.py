@@ -19,7 +19,7 @@ class Tally(Entity[int], name="stopped.tally"):
 def setup(system):
     async def use(tally):
         await tally.add.options(timeout_s=60)()
-        print("the entity has replied", file=sys.stderr, flush=True)
+        sys.stderr.write("the entity has replied\n")
 
     TASKS.append(asyncio.create_task(use(system.host(Tally)["a"])))
 

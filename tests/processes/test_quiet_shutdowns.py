@@ -36,7 +36,7 @@ def test_a_shutdown_reports_no_ended_task(program, number, tmp_path):
             stderr=output,
             start_new_session=True,
             # A test run in the background would pass SIGINT on as ignored.
-            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # noqa: PLW1509
+            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
         )
     try:
         block_until(lambda: "the entity has replied" in log.read_text(), "a reply")
