@@ -109,7 +109,7 @@ class ViewPublisher:
             return f"converged{self._advice_for_joiner(view)}"
         blocked_by = self.blocked_by
         if not blocked_by:
-            return "waiting for the leader to acknowledge this view"
+            return "waiting for the member that manages the membership to acknowledge this view"
         undecided = [node.address for node in blocked_by if node in view.unreachable]
         if undecided:
             has_strategy = self._state.settings.downing
