@@ -1,54 +1,38 @@
 """Members in containers, with a crash guard beside each, and the faults that strike them.
 
-A host is a network namespace with a guard directory. A container is a PID namespace on a host, so
-no peer has the kernel's evidence of a crash. Requires root.
+Each host has a guard directory. Requires root.
 """
 
 from __future__ import annotations
 
-import contextlib
-import os
 import random
 import signal
-import sys
 from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path
 
-from bench.harness.cluster import PORT, Life, NamespaceNetwork
+from bench.harness.cluster import Life
 from bench.harness.facts import boottime_s
-from bench.harness.namespaces import Hosts
 from bench.harness.processes import Process
 from bench.workers.acts import ALL_KINDS, KINDS, Acts
-from bench.workers.faults import SUBJECTS, TIMEOUT_S, WorkerCluster
+from bench.workers.containers import (
+    INIT_DEPTH,
+    MAIN_DEPTH,
+    ContainerCluster,
+    Containers,
+    send,
+    send_to_member,
+)
+from bench.workers.faults import SUBJECTS, TIMEOUT_S
 
 FAULTS = ("kill", "kill-paused", "pause", "stall", "partition", "crash-loop", "sidecar", "deploy")
-STORE_HOST = 0
 STALL_S = {"lan": 2.0, "fast": 0.7}  # a member keeps its authority for longer
 TAKEOVER_S = {"lan": 12.0, "fast": 4.0}  # about as long as a failover without a proof
 CRASHES = 3  # of the restarts in a crash loop
 _READY = "guarding the members of a directory"
-_CONTAINER = ("setpriv", "--pdeathsig", "KILL", "unshare", "--pid", "--mount-proc", "--kill-child")
-# The init outlives its child. Otherwise the kernel would end a killed member's workers for it.
-_INIT = ("sh", "-c", '"$@"; code=$?; sleep 1; exit $code', "init")
-_INIT_DEPTH, _MAIN_DEPTH = 1, 2  # generations below `unshare`
 
 
-class Containers(NamespaceNetwork):
-    """Runs each command in a container of its own, and accepts exit reports."""
-
-    def __init__(self, hosts: Hosts, numbers: range) -> None:
-        super().__init__(hosts, numbers)
-        self.numbers = numbers
-
-    def command(self, host: int, program: Sequence[str] = ("node",)) -> Sequence[str]:
-        number = self.numbers[host]
-        container = [*self.hosts.prefix(number), *_CONTAINER, *_INIT]
-        address = ["--host", self.hosts.addresses[number], "--port", str(PORT)]
-        return [*container, sys.executable, "-m", *program, *address]
-
-
-class GuardCluster(WorkerCluster):
+class GuardCluster(ContainerCluster):
     """Three members, some of them supervised, whose tasks, threads and workers act.
 
     With `ignores_lock`, the struck host's sidecar takes its member for dead as each fault begins.
@@ -64,17 +48,12 @@ class GuardCluster(WorkerCluster):
         rng: random.Random,
         ignores_lock: bool = False,
     ) -> None:
-        self._flags = [*arguments, "--preset", preset]
-        super().__init__(directory, network, [*self._flags, "--discovery=lease"])
+        super().__init__(directory, network, arguments, preset=preset, rng=rng)
         self.acts = Acts(KINDS)
-        self._containers = network
-        self._preset = preset
-        self._rng = rng
         self._ignores_lock = ignores_lock
         self._sidecars: dict[int, Process] = {}
         self._struck: set[Process] = set()
         self._counted: Counter[str] = Counter()
-        self._victim: int | None = None  # the host on which only the fault starts members
 
     def variables(self, host: int, name: str) -> dict[str, str]:
         own = {ALL_KINDS: "1", "TENURE_CRASH_GUARD_DIR": str(self._guard_dir(host))}
@@ -87,18 +66,9 @@ class GuardCluster(WorkerCluster):
 
     def start_one(self, host: int) -> Life:
         self._trigger(host).unlink(missing_ok=True)
-        self.guarded = self._rng.random() < 1 / 3
         return super().start_one(host)
 
-    def poll(self) -> None:
-        """Restart the members that have exited, as a kubelet does."""
-        super().poll()
-        running = {life.host for life in self.running}
-        for host in {life.host for life in self.lives} - running - {self._victim}:
-            self.start_one(host)
-
     def inject(self, fault: str) -> Counter[str]:
-        """Strike a member, wait until the cluster is whole again, and count what has happened."""
         hosts, began_s = self._wait_until_whole(), boottime_s()
         others = sorted(set(hosts.values()) - {hosts["pump"]})
         # A member without the singleton holds no lease, so only a report hastens its successors.
@@ -134,26 +104,26 @@ class GuardCluster(WorkerCluster):
     def _kill(self, life: Life) -> None:
         """Kill the container or only the member. The restart comes too late to be the guard."""
         if self._rng.random() < 2 / 3:
-            _send(life.member, _INIT_DEPTH, signal.SIGKILL)
+            send(life.member, INIT_DEPTH, signal.SIGKILL)
         else:
-            _send_to_member(life, signal.SIGKILL)
+            send_to_member(life, signal.SIGKILL)
         self.wait("a guard takes the file", lambda: not self._files(life.host), TIMEOUT_S)
         self._wait_until_replaced(life)
 
     def _kill_paused(self, life: Life) -> None:
-        _send_to_member(life, signal.SIGSTOP)
+        send_to_member(life, signal.SIGSTOP)
         self._sleep(0, TAKEOVER_S[self._preset])
         self._kill(life)
 
     def _pause(self, life: Life) -> None:
-        _send_to_member(life, signal.SIGSTOP)
+        send_to_member(life, signal.SIGSTOP)
         self._wait_for_acts(without=life.member.name)
         self._resume(life)
         self._wait_until_replaced(life)
 
     def _stall(self, life: Life) -> None:
         """Pause the member so briefly that it resumes with authority, and needs no successor."""
-        _send_to_member(life, signal.SIGSTOP)
+        send_to_member(life, signal.SIGSTOP)
         self._sleep(STALL_S[self._preset] / 2, STALL_S[self._preset])
         self._resume(life)
 
@@ -162,19 +132,10 @@ class GuardCluster(WorkerCluster):
         if self._files(life.host):
             with (self.directory / "acts").open("a") as file:
                 file.write(f"resume - - {life.member.name}\n")
-        _send_to_member(life, signal.SIGCONT)
+        send_to_member(life, signal.SIGCONT)
 
     def _partition(self, life: Life) -> None:
-        """Isolate the host from its peers, and in half of the cases from the store."""
-        hosts, numbers = self._containers.hosts, self._containers.numbers
-        own = numbers[life.host]
-        others = [number for number in numbers if number != own]
-        others += [STORE_HOST] if self._rng.random() < 0.5 else []
-        with contextlib.ExitStack() as repairs:
-            for other in others:
-                for link in ((own, other), (other, own)):
-                    hosts.cut(*link)
-                    repairs.callback(hosts.heal, *link)
+        with self._partitioned(life):
             self._wait_for_acts(without=life.member.name)
         self._wait_until_replaced(life)
 
@@ -182,13 +143,13 @@ class GuardCluster(WorkerCluster):
         """Kill each restart too, while it starts, joins or takes over shards."""
         life = first
         for _ in range(CRASHES):
-            _send(life.member, _INIT_DEPTH, signal.SIGKILL)
+            send(life.member, INIT_DEPTH, signal.SIGKILL)
             self.wait_end(life.member, TIMEOUT_S)
             life = self._restart_until_locked(life.host)
             self._sleep(0, 3)
             if life.running:
                 self._struck.add(life.member)
-        _send(life.member, _INIT_DEPTH, signal.SIGKILL)
+        send(life.member, INIT_DEPTH, signal.SIGKILL)
         self._wait_until_replaced(life)
 
     def _restart_until_locked(self, host: int) -> Life:
@@ -199,21 +160,21 @@ class GuardCluster(WorkerCluster):
 
     def _kill_sidecar(self, life: Life) -> None:
         """Replace the sidecar of a living member. Then kill both, the sidecar a moment later."""
-        self._stop_sidecar(life.host, _INIT_DEPTH, signal.SIGKILL)
+        self._stop_sidecar(life.host, INIT_DEPTH, signal.SIGKILL)
         self._start_sidecar(life.host)
         self._sleep(0.5, 1.5)
-        _send(life.member, _INIT_DEPTH, signal.SIGKILL)
+        send(life.member, INIT_DEPTH, signal.SIGKILL)
         self._sleep(0, 0.15)
-        self._stop_sidecar(life.host, _INIT_DEPTH, signal.SIGKILL)
+        self._stop_sidecar(life.host, INIT_DEPTH, signal.SIGKILL)
         self.wait_end(life.member, TIMEOUT_S)
         self.start_one(life.host)
         self._wait_until_replaced(life)
         self._start_sidecar(life.host)
 
     def _deploy(self, life: Life) -> None:
-        _send(life.member, _MAIN_DEPTH, signal.SIGTERM)
+        send(life.member, MAIN_DEPTH, signal.SIGTERM)
         self._wait_until_replaced(life)
-        self._stop_sidecar(life.host, _MAIN_DEPTH, signal.SIGTERM)
+        self._stop_sidecar(life.host, MAIN_DEPTH, signal.SIGTERM)
         self._start_sidecar(life.host)
 
     def _start_sidecar(self, host: int) -> None:
@@ -226,7 +187,7 @@ class GuardCluster(WorkerCluster):
 
     def _stop_sidecar(self, host: int, depth: int, number: signal.Signals) -> None:
         self._struck.add(self._sidecars[host])
-        _send(self._sidecars[host], depth, number)
+        send(self._sidecars[host], depth, number)
         self.wait_end(self._sidecars[host], TIMEOUT_S)
 
     def _wait_until_replaced(self, life: Life) -> None:
@@ -245,9 +206,6 @@ class GuardCluster(WorkerCluster):
         self.wait("every subject acts, and each host has one guard file", is_whole, TIMEOUT_S)
         return self.acts.hosts()
 
-    def _sleep(self, low_s: float, high_s: float) -> None:
-        self.wait_until(boottime_s() + self._rng.uniform(low_s, high_s))
-
     def _guard_dir(self, host: int) -> Path:
         return self.directory / f"h{host}.guards"
 
@@ -256,17 +214,3 @@ class GuardCluster(WorkerCluster):
 
     def _trigger(self, host: int) -> Path:
         return self.directory / f"h{host}.sabotage"
-
-
-def _send_to_member(life: Life, number: signal.Signals) -> None:
-    _send(life.member, _MAIN_DEPTH + life.is_guarded, number)
-
-
-def _send(container: Process, depth: int, number: signal.Signals) -> None:
-    """Signal the descendant that is `depth` generations down, unless it has exited."""
-    if container.running:
-        pid = container.process.pid
-        with contextlib.suppress(FileNotFoundError, ProcessLookupError, IndexError):
-            for _ in range(depth):
-                pid = int(Path(f"/proc/{pid}/task/{pid}/children").read_text().split()[0])
-            os.kill(pid, number)

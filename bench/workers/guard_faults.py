@@ -2,176 +2,44 @@
 
 from __future__ import annotations
 
-import argparse
-import contextlib
 import random
-import shutil
-import sys
-import tempfile
-import threading
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass, field
 from pathlib import Path
 
-from bench.harness import flags
-from bench.harness.databases import Store
-from bench.harness.namespaces import Hosts, NotPossibleError, can_make_networks
-from bench.harness.processes import NotSeenError
 from bench.reporting.pages import Page
-from bench.reporting.report import Metric, Row, draw, publish
 from bench.workers.acts import KINDS
-from bench.workers.faults import PRESETS
-from bench.workers.guard_cluster import FAULTS, STORE_HOST, Containers, GuardCluster
-from node.transport.cluster_key import generate_file
+from bench.workers.campaigns import BaseCampaign, Command, Measure
+from bench.workers.containers import Containers
+from bench.workers.guard_cluster import FAULTS, GuardCluster
 
 PAGE = Page("crash-guard.md", "The crash guard under faults", "Acts beside a successor.")
-SIZES = {
-    "rounds": (4, 1, "times that each cluster meets each fault"),
-    "clusters": (2, 1, "clusters for each preset, which all run at once"),
-}
-MEMBERS = 3
-CONNECTIONS_MAX = 500
 
 
-@dataclass
-class Campaign:
-    """The faults of one cluster, and the counts of those that it has recovered from."""
-
-    preset: str
-    seed: int
-    faults: Sequence[str]
-    ignores_lock: bool = False
-    counts: list[Counter[str]] = field(default_factory=list)
-    failures: list[str] = field(default_factory=list)
-
-    def run(
-        self, directory: Path, network: Containers, arguments: Sequence[str], stop: threading.Event
-    ) -> None:
-        directory.mkdir()
-        rng = random.Random(f"{self.preset} {self.seed}")
-        with GuardCluster(
+class Campaign(BaseCampaign):
+    def cluster(
+        self, directory: Path, network: Containers, arguments: Sequence[str], rng: random.Random
+    ) -> GuardCluster:
+        return GuardCluster(
             directory,
             network,
             arguments,
             preset=self.preset,
             rng=rng,
-            ignores_lock=self.ignores_lock,
-        ) as cluster:
-            try:
-                cluster.start()
-                for number, fault in enumerate(self.faults, 1):
-                    if stop.is_set():
-                        return
-                    self.counts.append(counts := cluster.inject(fault))
-                    progress = f"{directory.name}, {number} of {len(self.faults)}"
-                    print(f"{progress}: {fault} {dict(+counts)}", file=sys.stderr)
-            except NotSeenError as error:
-                print(f"{directory.name}, {cluster.acts.late} late acts: {error}", file=sys.stderr)
-                self.failures.append(str(error).partition("\n")[0])
+            ignores_lock=self.is_sabotaged,
+        )
 
 
-def run_all(campaigns: Sequence[Campaign], directory: Path) -> None:
-    """Run the campaigns at once, with the recommended protection. Raises `NotPossibleError`."""
-    if not can_make_networks():
-        raise NotPossibleError("containers need root, iproute2 and util-linux")
-    key = directory / "cluster.key"
-    generate_file(key)
-    arguments = ["--cluster-key", str(key), "--protection", "downing+lease"]
-    arguments += ["--downing", "witness-majority"]
-    stop = threading.Event()
-    with (
-        Hosts(1 + MEMBERS * len(campaigns)) as hosts,
-        _open_store(hosts, directory) as store,
-        ThreadPoolExecutor(len(campaigns)) as threads,
-    ):
-        started = [
-            threads.submit(
-                campaign.run,
-                directory / f"{campaign.preset}-{campaign.seed}",
-                Containers(hosts, range(1 + MEMBERS * index, 1 + MEMBERS * (index + 1))),
-                [*arguments, "--store", store.new_url()],
-                stop,
-            )
-            for index, campaign in enumerate(campaigns)
-        ]
-        try:
-            for each in started:
-                each.result()
-        finally:
-            stop.set()  # after Ctrl-C, each cluster finishes only its current fault
-
-
-@contextlib.contextmanager
-def _open_store(hosts: Hosts, directory: Path) -> Iterator[Store]:
-    from tests.support.servers.postgresql import Postgresql
-
-    with contextlib.ExitStack() as stack:
-        with hosts.inside(STORE_HOST):
-            server = stack.enter_context(Postgresql(tcp=True, address=hosts.addresses[STORE_HOST]))
-            server.ask(f"ALTER SYSTEM SET max_connections = {CONNECTIONS_MAX}")
-            server.restart()
-        yield Store(directory, server)
-
-
-def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--faults", type=flags.names(FAULTS), help=", ".join(FAULTS))
-    parser.add_argument("--presets", type=flags.names(PRESETS), help=", ".join(PRESETS))
-    parser.add_argument("--seed", type=int, default=0, help="of each preset's first cluster (0)")
-    text = "test the checker with sidecars that ignore the lock"
-    parser.add_argument("--sabotage", action="store_true", help=text)
-    flags.add_sizes(parser, SIZES)
-    flags.add_outputs(parser, results=True)
-
-
-def run(arguments: argparse.Namespace) -> int:
-    sizes = flags.chosen_sizes(arguments, SIZES)
-    kinds, presets = arguments.faults or FAULTS, arguments.presets or PRESETS
-    faults = list(kinds) * sizes["rounds"]
-    campaigns = [
-        Campaign(preset, seed, random.Random(seed).sample(faults, len(faults)), arguments.sabotage)
-        for preset in presets
-        for seed in range(arguments.seed, arguments.seed + sizes["clusters"])
-    ]
-    directory = Path(tempfile.mkdtemp(prefix="tenure-guard-faults-"))
-    try:
-        run_all(campaigns, directory)
-    except NotPossibleError as error:
-        shutil.rmtree(directory)
-        print(error, file=sys.stderr)
-        return 1
-    rows = [row for preset in presets for fault in kinds for row in _rows(campaigns, preset, fault)]
-    draw("bench guard-faults", rows, with_p95=False)
-    if arguments.results is not None:
-        given = flags.spelled(arguments, "faults", "presets", "seed", "sabotage", "quick", *SIZES)
-        section = "Sidecars that ignore the lock" if arguments.sabotage else "Faults"
-        PAGE.write(arguments.results, section, f"python -m bench guard-faults{given}", rows)
-    code = publish(arguments.json, "guard-faults", sizes | {"seed": arguments.seed}, rows)
-    if code:
-        print(f"the logs and acts are in {directory}", file=sys.stderr)
-    else:
-        shutil.rmtree(directory)
-    return code
-
-
-def _rows(campaigns: Sequence[Campaign], preset: str, fault: str) -> Iterator[Row]:
-    own = [campaign for campaign in campaigns if campaign.preset == preset]
-    expected = sum(campaign.faults.count(fault) for campaign in own)
-    failures = [failure for campaign in own for failure in campaign.failures]
-    found = [
-        counts
-        for campaign in own
-        for name, counts in zip(campaign.faults, campaign.counts, strict=False)
-        if name == fault
-    ]
+def _measures(found: Sequence[Counter[str]]) -> Iterator[Measure]:
     total = sum(found, Counter[str]())
     notes = [f"{total[kind]} by {kind}s" for kind in KINDS if total[kind]]
     notes += [f"{total['begun']} more had begun before the pause"] if total["begun"] else []
     notes += [f"{total['proven']} with an exit report"] if total["proven"] else []
-    for what, note, values in (
-        ("late acts", "; ".join(notes), [sum(each[kind] for kind in KINDS) for each in found]),
-        ("other exits", "", [each["exits"] for each in found]),
-    ):
-        metric = Metric(f"{fault}, {preset}: {what}", "", note, 0, by_worst=True, is_guard=True)
-        yield metric.row(values, expected, failures)
+    yield "late acts", "; ".join(notes), [sum(each[kind] for kind in KINDS) for each in found]
+    yield "other exits", "", [each["exits"] for each in found]
+
+
+COMMAND = Command(
+    "guard-faults", PAGE, FAULTS, Campaign, _measures, "sidecars that ignore the lock"
+)
+add_arguments, run = COMMAND.add_arguments, COMMAND.run
