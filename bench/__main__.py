@@ -38,7 +38,7 @@ from bench.sharding import command as sharding
 from bench.size import command as size
 from bench.workers import cost as worker_cost
 from bench.workers import faults as worker_faults
-from bench.workers import guard_faults
+from bench.workers import fencing_faults, guard_faults
 
 # Each module defines `add_arguments(parser)` and `run(arguments) -> exit code`.
 BENCHMARKS = {
@@ -71,6 +71,7 @@ BENCHMARKS = {
     "worker-cost": (worker_cost, "CPU time per call, memory and leaks of worker processes"),
     "worker-faults": (worker_faults, "acts of worker processes beside a successor, under faults"),
     "guard-faults": (guard_faults, "acts beside a successor with the crash guard, under faults"),
+    "fencing-faults": (fencing_faults, "late acts and needless exits with self-fencing"),
     "growth": (growth, "the cost of routine work with a million passivated entities"),
     "imports": (imports, "the CPU time to import a client and a member"),
     "inspection": (inspection, "pauses of a member while a million entities are listed"),

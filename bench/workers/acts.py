@@ -1,7 +1,8 @@
 """A function that is hard to stop, and the file in which it acts.
 
 All processes append to one file, so its order shows an overlap without any clock. A line is
-`EVENT SUBJECT INSTANCE MEMBER`. The event is `start`, one of `KINDS` for an act, or `resume`.
+`EVENT SUBJECT INSTANCE MEMBER`. The event is `start`, one of `KINDS` for an act, `resume`, or
+`stopped` for the end of `post_stop`.
 """
 
 from __future__ import annotations
@@ -47,6 +48,8 @@ class Acts:
     def __init__(self, kinds: Sequence[str] = (WORKER,)) -> None:
         self.late_by_kind: Counter[str] = Counter()
         self.begun = 0
+        self.stopped: set[str] = set()  # instances
+        self.last_on: dict[str, str] = {}  # the newest instance of each member
         self._kinds = kinds
         self._newest: dict[str, tuple[str, str]] = {}
         self._counts: Counter[tuple[str, str]] = Counter()
@@ -61,6 +64,9 @@ class Acts:
         for event, subject, instance, member in map(str.split, lines):
             if event == "start":
                 self._newest[subject] = instance, member
+                self.last_on[member] = instance
+            elif event == "stopped":
+                self.stopped.add(instance)
             elif event == "resume":
                 self._resumed = {thread for thread in self._threads if thread[0] == member}
             else:
