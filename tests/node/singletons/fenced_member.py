@@ -17,7 +17,7 @@ import time
 
 from lease import Lease, LeaseSettings
 from lease.host_clock import boot_time_s
-from node import Actor, ActorSystem, Restart, Singleton, Stop, command, message
+from node import Actor, ActorSystem, DurableActor, Restart, Singleton, Stop, command, message
 from tests.support.waiting import PATIENCE_S, block_until, until
 
 # A scene that waits for no timer has a long lease, so that a stall cannot end it.
@@ -45,6 +45,11 @@ def scene(lease, **settings):
 
 @message("fenced.fail")
 class Fail:
+    pass
+
+
+@message("fenced.add")
+class Add:
     pass
 
 
@@ -135,6 +140,23 @@ class Stored(Leader, Singleton[int], name="a"):
     def add(self) -> None:
         self.state += 1
         say("added")
+
+
+class StoredChild(DurableActor[int]):
+    def pre_start(self):
+        say("started")
+
+    def receive(self, msg):
+        self.state += 1
+        say("added")
+
+
+class ParentOfStored(Leader):
+    def pre_start(self):
+        self.child = self.context.spawn(StoredChild, persistence_id="child")
+
+    def receive(self, msg):
+        self.child.tell(msg)
 
 
 async def ignore_cancellation():
@@ -248,6 +270,14 @@ async def post_stop_waits_in_a_store_outage(member):
 async def a_block_follows_the_stop_of_another_singleton(member):
     await member.start(Leader)
     await member.start(Leader, "b")
+    await member.stop("b")
+    member.block()
+
+
+@scene(SHORT)
+async def a_block_follows_the_stop_of_an_earlier_singleton(member):
+    await member.start(Leader, "b")
+    await member.start(Leader)
     await member.stop("b")
     member.block()
 
@@ -395,6 +425,26 @@ async def a_commit_waits_when_the_lease_is_lost(member):
         call = asyncio.ensure_future(member.system.singleton(Stored).add())
         await member.next("stopped")
         call.cancel()
+
+
+@scene(WIDE, stop_timeout_s=600)
+async def the_commit_of_a_child_waits_when_the_lease_is_lost(member):
+    ref = await member.start(ParentOfStored)
+    with contextlib.closing(lock("journal.db")), contextlib.closing(lock("leases.db")):
+        ref.tell(Add())
+        await member.next("stopped")
+
+
+@scene(SHORT)
+async def a_block_follows_a_failed_spawn(member):
+    runtime, machines = member.system.runtime, member.system._node.core.singletons
+    occupant = runtime.spawn_at("/singleton/a", Actor)  # any spawn at this path now raises
+    starting = asyncio.ensure_future(member.start(Leader))
+    await until(lambda: "a" in machines and machines["a"].attempt > 1, "a second attempt")
+    runtime.stop(occupant)
+    await starting
+    await member.stop()
+    member.outlast_the_lease()
 
 
 @scene(WIDE)
