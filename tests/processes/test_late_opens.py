@@ -10,7 +10,7 @@ import pytest
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT
 from node import ActorSystem, Entity, command
-from tests.support.descriptors import no_free_descriptor
+from tests.support.descriptors import free_descriptors, no_free_descriptor
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.core, pytest.mark.slow]
@@ -57,17 +57,46 @@ async def test_types_are_hosted_after_the_password_file_could_not_be_opened(tmp_
         assert await system.entities(Tally)["a"].add.options(timeout_s=PATIENCE_S)() == 1
 
 
-async def test_a_sole_member_restarts_its_cluster_after_a_shortage_in_its_setup(tmp_path, caplog):
+@pytest.mark.parametrize("free", [0, 1, 2])
+async def test_a_sole_member_restarts_its_cluster_after_a_shortage_in_its_setup(
+    tmp_path, caplog, free
+):
     port = free_port()
     settings = {"port": port, "seeds": [f"127.0.0.1:{port}"], "state_dir": str(tmp_path)}
+    async with ActorSystem(**settings) as earlier:
+        await earlier.cluster.up(timeout_s=PATIENCE_S)
     with contextlib.ExitStack() as shortage:
         opening = asyncio.create_task(
             ActorSystem.start(
-                **settings, before_join=lambda: shortage.enter_context(no_free_descriptor())
+                **settings, before_join=lambda: shortage.enter_context(free_descriptors(free))
             )
         )
         await until(lambda: opening.done() or "waiting for file descriptors" in caplog.text)
     system = await opening
+    try:
+        await system.cluster.up(timeout_s=PATIENCE_S)
+    finally:
+        await system.leave()
+    assert not [each for each in caplog.records if each.levelname == "ERROR"]
+
+
+async def test_a_member_that_never_has_many_free_descriptors_joins():
+    with contextlib.ExitStack() as shortage:
+        async with asyncio.timeout(PATIENCE_S):
+            system = await ActorSystem.start(
+                port=0, found=True, before_join=lambda: shortage.enter_context(free_descriptors(3))
+            )
+            await system.cluster.up(timeout_s=PATIENCE_S)
+    await system.leave()
+
+
+@pytest.mark.parametrize("downing", ["none", "keep-majority"])
+async def test_a_setup_may_hide_the_password_of_a_store_that_it_does_not_use(tmp_path, downing):
+    (tmp_path / "password").write_text("secret")
+    url = f"etcd://user@127.0.0.1:{free_port()}?password_file={tmp_path}/password"
+    system = await ActorSystem.start(
+        port=0, found=True, lease=url, downing=downing, before_join=(tmp_path / "password").unlink
+    )
     try:
         await system.cluster.up(timeout_s=PATIENCE_S)
     finally:
