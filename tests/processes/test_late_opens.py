@@ -80,6 +80,24 @@ async def test_a_sole_member_restarts_its_cluster_after_a_shortage_in_its_setup(
     assert not [each for each in caplog.records if each.levelname == "ERROR"]
 
 
+async def test_discovery_starts_although_a_shortage_begins_during_the_join(tmp_path, caplog):
+    (tmp_path / "password").write_text("secret")
+    url = f"postgresql://app@127.0.0.1:{free_port()}/app?password_file={tmp_path}/password"
+    seeds = [f"127.0.0.1:{free_port()}"]  # the join yields to the loop while it resolves them
+    settings = {"port": 0, "lease": url, "discovery": "lease", "downing": "none", "seeds": seeds}
+    with contextlib.ExitStack() as shortage:
+
+        def setup():
+            soon = asyncio.get_running_loop().call_soon
+            shortage.callback(soon(shortage.enter_context, no_free_descriptor()).cancel)
+
+        system = await ActorSystem.start(**settings, before_join=setup)
+    try:
+        await until(lambda: "the discovery store is unavailable" in caplog.text)
+    finally:
+        await system.leave()
+
+
 async def test_a_member_that_never_has_many_free_descriptors_joins():
     with contextlib.ExitStack() as shortage:
         async with asyncio.timeout(PATIENCE_S):

@@ -1,7 +1,10 @@
 """A shortage of file descriptors is not taken for a fault of a store's files, nor remembered."""
 
+import errno
+import os
 import subprocess
 import sys
+from unittest import mock
 
 import pytest
 
@@ -9,7 +12,8 @@ from bench.harness.processes import ROOT
 from lease import from_url
 from lease.connections.credentials import TlsFiles
 from lease.connections.postgresql_tls import tls_context
-from tests.support.descriptors import no_free_descriptor
+from lease.connections.shortages import check_descriptors
+from tests.support.descriptors import free_descriptors, no_free_descriptor
 from tests.support.servers.certificates import Authority
 
 
@@ -32,6 +36,27 @@ def test_tls_files_that_changed_during_a_shortage_are_loaded_afterwards(authorit
 
     assert trusted_names(during) == ["old"]
     assert sorted(trusted_names(files.context())) == ["new", "old"]
+
+
+@pytest.mark.parametrize("code", [errno.ENFILE, errno.ENOMEM], ids=errno.errorcode.get)
+def test_tls_files_are_loaded_after_a_shortage_of_the_whole_machine(authorities, tmp_path, code):
+    old, new = (each.file.read_text() for each in authorities)
+    (tmp_path / "ca").write_text(old)
+    files = TlsFiles(tmp_path / "ca")
+    (tmp_path / "ca").write_text(new + old)
+    with mock.patch.object(files, "_load", side_effect=OSError(code, os.strerror(code))):
+        assert trusted_names(files.context()) == ["old"]
+
+    assert sorted(trusted_names(files.context())) == ["new", "old"]
+
+
+def test_a_failed_check_frees_the_descriptors_that_it_took():
+    """A member repeats the check before it joins, and would take each one that becomes free."""
+    with free_descriptors(1):
+        with pytest.raises(OSError, match="Too many open files"):
+            check_descriptors(2)
+
+        check_descriptors(1)
 
 
 def test_the_roots_of_the_system_are_loaded_after_a_shortage(authorities, monkeypatch):
