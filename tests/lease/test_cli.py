@@ -10,58 +10,20 @@ import sqlite3
 import subprocess
 import sys
 import time
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from lease import from_url
 from tests.lease.membership_record import SECOND, request
+from tests.lease.shell import Shell, has_signal
+from tests.lease.shell import shell as shell
 from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = pytest.mark.slow
 
 SHORT = ("--ttl-s", "9", "--wait-s", "60")
 """For a holder whose renewal or expiry a test waits for. It survives a stall of half the ttl."""
-
-
-class Shell:
-    """Runs commands on one store, and kills the processes that it started."""
-
-    def __init__(self, folder: Path) -> None:
-        self.url = f"sqlite://{folder / 'leases.db'}"
-        self.folder = folder
-        self.started: list[subprocess.Popen[str]] = []
-
-    def words(self, *words: str) -> list[str]:
-        command, *rest = words
-        return [sys.executable, "-m", "lease", command, self.url, *rest]
-
-    def run(self, *words: str) -> tuple[int, str, str]:
-        done = subprocess.run(self.words(*words), capture_output=True, text=True, timeout=60)
-        return done.returncode, done.stdout, done.stderr
-
-    def start(self, *words: str) -> subprocess.Popen[str]:
-        process = subprocess.Popen(
-            self.words(*words), stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
-        )
-        self.started.append(process)
-        return process
-
-    def show(self, name: str = "demo") -> dict[str, object]:
-        code, out, _ = self.run("show", name, "--json")
-        assert code == 0
-        found: dict[str, object] = json.loads(out)
-        return found
-
-
-@pytest.fixture
-def shell(tmp_path: Path) -> Iterator[Shell]:
-    one = Shell(tmp_path)
-    yield one
-    for process in one.started:
-        process.kill()
-        process.communicate()
 
 
 def line(process: subprocess.Popen[str]) -> str:
@@ -292,15 +254,8 @@ def test_signal_while_waiting_runs_no_command(shell: Shell, tmp_path: Path) -> N
     line(holder)
     ran = tmp_path / "ran"
     waiting = shell.start("acquire", "demo", "--wait-s", "60", "--", "touch", str(ran))
-    block_until(lambda: _sleeps(waiting.pid), "it waits")
+    block_until(lambda: has_signal(waiting.pid, "SigCgt", signal.SIGTERM), "it waits")
     waiting.send_signal(signal.SIGTERM)
     assert waiting.wait(timeout=PATIENCE_S) == 130
     assert shell.show()["held"] is True
     assert not ran.exists()
-
-
-def _sleeps(pid: int) -> bool:
-    """Return whether the process has a SIGTERM handler (bit 14 of the mask)."""
-    status = Path(f"/proc/{pid}/status").read_text()
-    caught = int(next(x for x in status.splitlines() if x.startswith("SigCgt")).split()[1], 16)
-    return bool(caught >> 14 & 1)
