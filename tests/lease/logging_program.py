@@ -27,7 +27,8 @@ def main(path, *options):
             signal.Signals[name], lambda *_, name=name: os.write(log, f"{name} ".encode())
         )
     os.write(log, f"{os.getpid()} {company} ".encode())
-    for _ in range(6000):
+    give_up_at = time.monotonic() + 300
+    while time.monotonic() < give_up_at:
         if os.fstat(end).st_size:
             return 5
         time.sleep(0.05)

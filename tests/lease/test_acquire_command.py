@@ -345,12 +345,13 @@ def test_slow_shutdown_survives_a_short_pause_and_a_locked_store(shell, program)
     holder.terminate()
     block_until(first.signals, "the command is told to stop")
     wait_for_renewal(shell)
-    holder.send_signal(signal.SIGSTOP)
-    time.sleep(1)
-    holder.send_signal(signal.SIGCONT)
+    due_at = time.monotonic() + 4  # a third of the ttl
     with database(shell) as store:
         store.execute("BEGIN EXCLUSIVE")
-        time.sleep(1)
+        holder.send_signal(signal.SIGSTOP)
+        block_until(lambda: time.monotonic() > due_at, "the next renewal is overdue")
+        holder.send_signal(signal.SIGCONT)
+        block_until(lambda: time.monotonic() > due_at + 0.5, "the renewal has met the lock")
     for _ in range(2):  # three renewals take a whole ttl
         wait_for_renewal(shell)
     assert (first.runs(), second.logged()) == (True, [])
