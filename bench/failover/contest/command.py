@@ -7,7 +7,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from importlib.util import find_spec
 from pathlib import Path
@@ -22,7 +22,7 @@ from bench.harness.namespaces import can_make_networks
 from bench.harness.processes import NotSeenError
 from bench.reporting import report
 from bench.reporting.pages import Page
-from bench.reporting.report import Row, Samples
+from bench.reporting.report import Metric, Row, Samples
 
 NAME = "failover-peers"
 STAGGER_S = 1.5  # The contestants' first faults lie this far apart, so that restarts seldom meet.
@@ -52,7 +52,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 class Tally:
     """Collects the outcomes of each contestant's `steps`, and prints each one as progress."""
 
-    def __init__(self, steps: Mapping[str, Sequence[str]], rounds: int) -> None:
+    def __init__(
+        self,
+        steps: Mapping[str, Sequence[str]],
+        rounds: int,
+        metrics_of: Callable[[str, str], dict[str, Metric]] = metrics_of,
+    ) -> None:
+        self._metrics_of = metrics_of
         cells = [(name, step) for name in steps for step in steps[name]]
         self._metrics = [metric for cell in cells for metric in metrics_of(*cell).values()]
         self._total = len(cells) * rounds
@@ -61,7 +67,7 @@ class Tally:
         self.samples.expect(*(metric.name for metric in self._metrics), count=rounds)
 
     def record(self, name: str, step: str, outcome: Outcome) -> None:
-        metrics = metrics_of(name, step)
+        metrics = self._metrics_of(name, step)
         if isinstance(outcome, str):
             self.samples.fail(outcome, *(metric.name for metric in metrics.values()))
             text = f"FAILED: {outcome}"
@@ -76,15 +82,20 @@ class Tally:
         return self.samples.rows(self._metrics)
 
 
-def _check_machine(names: Sequence[str], *, draws: bool) -> None:
-    """Raise `NotAvailableError` with the remedy, before any time is spent."""
-    from tests.support.servers.postgresql import find_programs
-
+def check_hosts() -> None:
+    """Raise `NotAvailableError` unless this machine can emulate hosts."""
     if not can_make_networks() or not all(map(shutil.which, ("setpriv", "unshare", "openssl"))):
         raise NotAvailableError("the emulated hosts need root, iproute2, util-linux and openssl")
     probe = subprocess.run([*CONFINED, "true"], capture_output=True, text=True, timeout=60)
     if probe.returncode:
         raise NotAvailableError(f"root cannot create namespaces here: {probe.stderr.strip()}")
+
+
+def _check_machine(names: Sequence[str], *, draws: bool) -> None:
+    """Raise `NotAvailableError` with the remedy, before any time is spent."""
+    from tests.support.servers.postgresql import find_programs
+
+    check_hosts()
     servers = sorted({server for name in names for server in CONTESTANTS[name].servers})
     found = {one: find_programs() if one == "postgresql" else programs.find(one) for one in servers}
     if missing := " ".join(one for one in servers if not found[one]):
@@ -115,26 +126,44 @@ def order_of(names: Sequence[str], number: int) -> list[str]:
 def _measure(
     steps: Mapping[str, list[str]], pythons: Mapping[str, str], rounds: int, idle_s: float
 ) -> list[Row]:
-    tally = Tally(steps, rounds)
-    directory = Path(tempfile.mkdtemp(prefix="tenure-"))
-    directory.chmod(0o755)  # PostgreSQL runs below it as another user.
-    print(f"the logs are in {directory}, which stays if the run fails", file=sys.stderr)
-    for number in range(rounds):
-        print(f"round {number + 1} of {rounds}: starting the contestants", file=sys.stderr)
+    def plans_of(number: int) -> list[list[Plan]]:
         phase = (number + 0.5) / rounds
         plans = [
             Plan(name, pythons[name], steps[name], phase, idle_s, place * STAGGER_S)
             for place, name in enumerate(order_of(list(steps), number))
         ]
+        return [plans]
+
+    return run_rounds(Tally(steps, rounds), rounds, plans_of)
+
+
+def run_rounds(
+    tally: Tally, rounds: int, plans_of: Callable[[int], Iterable[Sequence[Plan]]]
+) -> list[Row]:
+    """Run each round's groups of plans in turn. The lanes of a group run at once."""
+    directory = Path(tempfile.mkdtemp(prefix="tenure-"))
+    directory.chmod(0o755)  # PostgreSQL runs below it as another user.
+    print(f"the logs are in {directory}, which stays if the run fails", file=sys.stderr)
+    for number in range(rounds):
+        print(f"round {number + 1} of {rounds}: starting the contestants", file=sys.stderr)
         try:
-            with Round(directory, tally.record) as one:
-                one.run(plans)
+            for plans in plans_of(number):
+                with Round(directory, tally.record) as one:
+                    one.run(plans)
         except NotSeenError as error:
             tally.samples.fail(error)
     rows = tally.rows()
     if report.exit_code(rows) == 0:
         shutil.rmtree(directory)
     return rows
+
+
+def print_misses(rows: Iterable[Row]) -> None:
+    for row in rows:
+        if report.exit_code([row]):
+            print(f"{row.metric}: {row.error or 'two instances acted at once'}", file=sys.stderr)
+        elif row.met is False:
+            print(f"{row.metric}: missed its target, {report.target_of(row)}", file=sys.stderr)
 
 
 def run(arguments: argparse.Namespace) -> int:
@@ -158,11 +187,7 @@ def run(arguments: argparse.Namespace) -> int:
     rows = _measure(steps, pythons, **sizes)
     results = Results(rows)
     print("\n\n".join(results.tables()))
-    for row in rows:
-        if report.exit_code([row]):
-            print(f"{row.metric}: {row.error or 'two instances acted at once'}", file=sys.stderr)
-        elif row.met is False:
-            print(f"{row.metric}: missed its target, {report.target_of(row)}", file=sys.stderr)
+    print_misses(rows)
     settings = {"steps": steps, "versions": versions, **sizes}
     if (directory := arguments.results) is not None:
         directory.mkdir(parents=True, exist_ok=True)

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import json
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from bench.failover.contest import usage
 from bench.failover.contest.caller import Caller
-from bench.failover.contest.contestants.base import START_TIMEOUT_S
+from bench.failover.contest.contestants.base import START_TIMEOUT_S, Contestant
 from bench.failover.contest.deployment import CLIENT_HOST, HOST_COUNT, INIT, Deployment
 from bench.failover.contest.roster import CONTESTANTS
 from bench.failover.contest.trial import Trial, settle
@@ -49,7 +49,9 @@ class Plan:
     delay_s: float
 
     def command(self, directory: Path) -> list[str]:
-        return [*CONFINED, sys.executable, "-m", __name__, json.dumps(asdict(self)), str(directory)]
+        """Return the command of the lane, whose module is the one that defines the plan's class."""
+        arguments = (json.dumps(asdict(self)), str(directory))
+        return [*CONFINED, sys.executable, "-m", type(self).__module__, *arguments]
 
 
 def _measure_idle(deployment: Deployment, for_s: float) -> dict[str, float]:
@@ -75,19 +77,25 @@ def _measure_idle(deployment: Deployment, for_s: float) -> dict[str, float]:
     return figures
 
 
-def _measure(plan: Plan, deployment: Deployment) -> Iterator[dict[str, float]]:
-    contestant = CONTESTANTS[plan.name]
+def _wait_ready(contestant: Contestant, deployment: Deployment) -> float:
+    deployment.wait("ready replicas", lambda: contestant.is_ready(deployment), START_TIMEOUT_S)
+    return boottime_s()
 
-    def wait_ready() -> float:
-        deployment.wait("ready replicas", lambda: contestant.is_ready(deployment), START_TIMEOUT_S)
-        return boottime_s()
 
+def start(contestant: Contestant, deployment: Deployment) -> float:
+    """Start a contestant, wait for the other lanes, and return when its replicas were ready."""
     contestant.start(deployment)
-    ready_s = wait_ready()
+    ready_s = _wait_ready(contestant, deployment)
     (deployment.directory / STARTED).touch()
     deployment.wait(
         "the other contestants", (deployment.directory / GO).exists, 3 * START_TIMEOUT_S
     )
+    return ready_s
+
+
+def _measure(plan: Plan, deployment: Deployment) -> Iterator[dict[str, float]]:
+    contestant = CONTESTANTS[plan.name]
+    ready_s = start(contestant, deployment)
     if IDLE in plan.steps:
         deployment.wait_until(boottime_s() + plan.idle_s / 2)  # The work of the start ends first.
         yield _measure_idle(deployment, plan.idle_s)
@@ -98,11 +106,17 @@ def _measure(plan: Plan, deployment: Deployment) -> Iterator[dict[str, float]]:
         deployment.wait("the first reply", lambda: caller.has_reply_after(0.0))
     deployment.wait_until(boottime_s() + plan.delay_s)
     for number, fault in enumerate(step for step in plan.steps if step != IDLE):
-        settle(contestant, deployment, wait_ready() if number else ready_s, plan.phase)
+        if number:
+            ready_s = _wait_ready(contestant, deployment)
+        settle(contestant, deployment, ready_s, plan.phase)
         yield Trial(contestant, deployment, caller).run(fault)
 
 
-def main(plan: Plan, directory: Path) -> None:
+def main(
+    plan: Plan,
+    directory: Path,
+    measure: Callable[[Plan, Deployment], Iterator[dict[str, float]]] = _measure,
+) -> None:
     """Write each step's figures as an object, or the reason for its failure as a string."""
     with (
         (directory / RESULTS).open("a", buffering=1) as results,
@@ -111,7 +125,7 @@ def main(plan: Plan, directory: Path) -> None:
         Deployment(directory, hosts, plan.python) as deployment,
     ):
         try:
-            for figures in _measure(plan, deployment):
+            for figures in measure(plan, deployment):
                 print(json.dumps(figures), file=results)
         except Exception as error:
             print(json.dumps(str(error).partition("\n")[0] or repr(error)), file=results)

@@ -39,25 +39,25 @@ def metrics_of(name: str, step: str) -> dict[str, Metric]:
         keys += SIDECAR_COSTS if contestant.crash_guard == "sidecar" else ()
         return {
             key: Metric(
-                _metric(name, step, key),
+                metric_name(name, step, key),
                 "%" if "cpu" in key else "MB",
                 target=SIDECAR_TARGETS.get(key),
             )
             for key in keys
         }
     target_s = CRASH_GUARD_GAP_S if contestant.crash_guard and step == "container" else None
-    times = {"gap_s": Metric(_metric(name, step, "gap_s"), "s", target=target_s)}
+    times = {"gap_s": Metric(metric_name(name, step, "gap_s"), "s", target=target_s)}
     if contestant.has_calls:
-        times["call_s"] = Metric(_metric(name, step, "call_s"), "s")
+        times["call_s"] = Metric(metric_name(name, step, "call_s"), "s")
     if step == "block" and not contestant.replaces_blocked_code:
-        times = {"successors": Metric(_metric(name, step, "successors"))}
-    late = Metric(_metric(name, step, "late_acts"))
+        times = {"successors": Metric(metric_name(name, step, "successors"))}
+    late = Metric(metric_name(name, step, "late_acts"))
     if contestant.is_guarded(step):
         late = Metric(late.name, target=0, by_worst=True, is_guard=True)
     return times | {"late_acts": late}
 
 
-def _metric(name: str, step: str, key: str) -> str:
+def metric_name(name: str, step: str, key: str) -> str:
     return f"{name}_{step}_{key}".replace("-", "_")
 
 
@@ -69,7 +69,7 @@ def rounded(value: float | None) -> str:
     return f"{value:.{decimals}f}"
 
 
-def _with_range(row: Row) -> str:
+def with_range(row: Row) -> str:
     low, middle, high = map(rounded, (row.min, row.median, row.max))
     return middle if low == high else f"{middle} ({low}–{high})"
 
@@ -81,12 +81,29 @@ def _is_time(gap: Row) -> bool:
 
 def _gap(row: Row) -> str:
     if _is_time(row):
-        return _with_range(row)
+        return with_range(row)
     return "a successor in some rounds" if row.max else f"no successor in {BLOCK_S:g} s"
 
 
-def _worst(row: Row) -> str:
+def worst(row: Row) -> str:
     return f"**{row.max:.0f}**" if row.max else "0"
+
+
+def table(
+    heads: Sequence[str], rows: Mapping[str, Sequence[Row | None]], show: Callable[[Row], str]
+) -> str:
+    """Return a Markdown table with a line for each label that has a row, or "" if none has."""
+
+    def cell(row: Row | None) -> str:
+        if row is None:
+            return ""
+        if not row.n:
+            return "failed"
+        return show(row) + (f", {row.n} of {row.expected} rounds" if row.error else "")
+
+    body = [[label, *map(cell, own)] for label, own in rows.items() if any(own)]
+    lines = [heads, ["---", *["---:"] * (len(heads) - 1)], *body]
+    return "\n".join(f"| {' | '.join(line)} |" for line in lines) if body else ""
 
 
 class Results:
@@ -102,7 +119,7 @@ class Results:
         ]
 
     def _row(self, name: str, step: str, key: str) -> Row | None:
-        row = self._rows.get(_metric(name, step, key))
+        row = self._rows.get(metric_name(name, step, key))
         if row is None and key == "gap_s":
             return self._row(name, step, "successors")
         return row
@@ -118,30 +135,21 @@ class Results:
 
         tables = [
             self._table("Gap, seconds", by_fault("gap_s"), _gap),
-            self._table("Late acts, worst round", by_fault("late_acts"), _worst),
-            self._table("Longest call, seconds", by_fault("call_s"), _with_range),
-            self._table("Idle", idle(COSTS), _with_range),
-            self._table("One idle sidecar", idle(SIDECAR_COSTS), _with_range),
+            self._table("Late acts, worst round", by_fault("late_acts"), worst),
+            self._table("Longest call, seconds", by_fault("call_s"), with_range),
+            self._table("Idle", idle(COSTS), with_range),
+            self._table("One idle sidecar", idle(SIDECAR_COSTS), with_range),
         ]
         return [table for table in tables if table]
 
     def _table(
         self, title: str, columns: Mapping[str, tuple[str, str]], show: Callable[[Row], str]
     ) -> str:
-        def cell(row: Row | None) -> str:
-            if row is None:
-                return ""
-            if not row.n:
-                return "failed"
-            return show(row) + (f", {row.n} of {row.expected} rounds" if row.error else "")
-
-        body = []
-        for name in self._names:
-            cells = [cell(self._row(name, *column)) for column in columns.values()]
-            if any(cells):
-                body.append([CONTESTANTS[name].label, *cells])
-        lines = [[title, *columns], ["---", *["---:"] * len(columns)], *body]
-        return "\n".join(f"| {' | '.join(line)} |" for line in lines) if body else ""
+        rows = {
+            CONTESTANTS[name].label: [self._row(name, *column) for column in columns.values()]
+            for name in self._names
+        }
+        return table([title, *columns], rows, show)
 
     def chart(self) -> str:
         """Return the SVG text of the gaps, with one panel per fault and one scale for all."""
