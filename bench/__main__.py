@@ -12,6 +12,7 @@ from bench import imports, inspection, smoke, tracing, web
 from bench.client import command as client
 from bench.failover import command as failover
 from bench.failover.contest import command as failover_peers
+from bench.failover.wrappers import command as one_instance
 from bench.feeds import command as feeds
 from bench.gossip import command as gossip
 from bench.harness.processes import run_main
@@ -52,6 +53,7 @@ BENCHMARKS = {
     "store-load": (store_load, "the load of the downing strategy `store` on PostgreSQL"),
     "failover": (failover, "failover time for each protection level and fault"),
     "failover-peers": (failover_peers, "failover beside locks, a leader election and Restate"),
+    "one-instance": (one_instance, "a program under `lease acquire` and under `etcdctl lock`"),
     "sharding": (sharding, "entity overhead, rolling restarts, crashes and lease loss"),
     "scale": (scale, "join, rebalance, leave and crash with many entities and shards"),
     "size": (size, "the cost of a member, of joins and of a crash as the cluster grows"),
