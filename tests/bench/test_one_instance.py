@@ -11,8 +11,9 @@ import pytest
 from bench.failover.contest.command import Tally
 from bench.failover.wrappers.results import metrics_of, tables
 from bench.failover.wrappers.trial import FAULTS
-from bench.harness.processes import ProcessGroup
+from bench.harness.processes import ROOT, ProcessGroup
 from bench.reporting import report
+from tests.docs.pages import page
 
 
 def rows_of(name: str, step: str, *rounds: dict[str, float]) -> list[report.Row]:
@@ -47,6 +48,15 @@ def test_every_round_is_held_to_the_targets_without_failing_the_run() -> None:
 def test_an_ignored_sigterm_is_not_shown_as_a_short_gap(successors: int, text: str) -> None:
     faults, _costs = tables(rows_of("etcdctl", "term", {}, {"successors": successors}))
     assert faults.splitlines()[2:] == [f"| SIGTERM to the wrapper | {text} | 0 |"]
+
+
+def test_the_manual_shows_the_committed_results_and_they_meet_their_targets() -> None:
+    published = json.loads((ROOT / "bench/results/one-instance.json").read_text())
+    rows = [report.Row(**row) for row in published["rows"]]
+    assert [row.metric for row in rows if row.error or row.met is False] == []
+    for path in ("docs/benchmarks.md", "bench/results/one-instance.md"):
+        for table in tables(rows):
+            assert f"\n\n{table}\n\n" in page(path), path
 
 
 @pytest.mark.core
