@@ -18,6 +18,7 @@ from pathlib import Path
 import pytest
 
 import lease
+from lease import process_group
 from tests.lease import logging_program
 from tests.lease.shell import has_signal
 from tests.lease.shell import shell as shell
@@ -180,6 +181,29 @@ def test_backstop_survives_signals_to_every_process_of_a_service(shell, program)
     block_until(lambda: not first.runs(), "the program is killed")
 
 
+def test_acquire_that_is_killed_during_a_shutdown_takes_the_group_with_it(shell, program):
+    """A supervisor sends SIGKILL when its grace period ends."""
+    first = program()
+    waiting_script = ("sh", "-c", 'trap : TERM; "$@"; echo ended', "sh")
+    holder = hold(shell, first, *LONG, through=waiting_script)
+    holder.terminate()
+    block_until(first.signals, "the program is told to stop")
+    holder.kill()
+    block_until(lambda: not first.runs(), "the program is killed")
+
+
+def test_backstop_reads_its_deadline_on_the_clock_of_the_lease(monkeypatch):
+    """The wall clock is far ahead of the monotonic one, as the boot clock is after a suspend."""
+    monkeypatch.setattr(process_group, "CLOCK", time.CLOCK_REALTIME)
+    with (
+        subprocess.Popen(["cat"], stdin=subprocess.PIPE, process_group=0) as command,
+        contextlib.closing(process_group.Backstop(pytest.fail)) as backstop,
+    ):
+        backstop.cover(command.pid)
+        backstop.kill_at(time.time())
+        block_until(lambda: command.poll() == -signal.SIGKILL, "the command is killed")
+
+
 def test_command_survives_a_backstop_that_has_stopped_reading(shell, program):
     """Hours of renewals would fill its pipe, and leave only outdated deadlines in it."""
     first = program()
@@ -253,6 +277,15 @@ def test_command_runs_without_a_backstop_and_only_a_standby_reports_that(shell, 
     assert ("cannot be started" if installation is deleted else "as a script") in errors
     assert "no backstop" in errors
     assert not (shell.folder / "application.started").exists()
+
+
+def test_standby_runs_its_command_although_its_warning_cannot_be_written(shell):
+    reader, writer = os.pipe()
+    os.close(reader)  # as after the exit of a log collector
+    words = ("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran")
+    standby = shell.start(*words, stderr=writer, **deleted(shell.folder))
+    os.close(writer)
+    assert result(standby)[1] == "ran\n"
 
 
 # -- waiting
