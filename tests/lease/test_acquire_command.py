@@ -279,13 +279,20 @@ def test_command_runs_without_a_backstop_and_only_a_standby_reports_that(shell, 
     assert not (shell.folder / "application.started").exists()
 
 
-def test_standby_runs_its_command_although_its_warning_cannot_be_written(shell):
+def test_standby_runs_its_command_although_its_warning_cannot_be_written(shell, monkeypatch):
+    monkeypatch.delenv("PYTHONUNBUFFERED", raising=False)
     reader, writer = os.pipe()
     os.close(reader)  # as after the exit of a log collector
     words = ("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran")
     standby = shell.start(*words, stderr=writer, **deleted(shell.folder))
     os.close(writer)
-    assert result(standby)[1] == "ran\n"
+    assert result(standby)[:2] == (0, "ran\n")
+
+
+def test_warning_without_a_stderr_stays_out_of_the_commands_output(shell):
+    setup = deleted(shell.folder)["setup"] + "; sys.stderr = None"  # as after `2>&-`
+    standby = shell.start("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran", setup=setup)
+    assert result(standby) == (0, "ran\n", "")
 
 
 # -- waiting
