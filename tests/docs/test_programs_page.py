@@ -49,7 +49,7 @@ def test_the_unit_runs_the_tested_command():
     unit = dict(re.findall(r"(?m)^(\w+)=(.*)", block(PAGE, "unit").replace("\\\n", " ")))
     assert words_of(unit["ExecStart"].replace(BIN, "")) == words_of(block(PAGE, "replica"))
     assert unit["RequiresMountsFor"] == os.path.dirname(SCHEDULE)
-    assert unit["SuccessExitStatus"] == str(INTERRUPTED)
+    assert unit["SuccessExitStatus"] == f"{INTERRUPTED} {128 + signal.SIGTERM}"
 
 
 def test_the_deployment_runs_the_tested_command_on_the_shared_volume():

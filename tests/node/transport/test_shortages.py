@@ -102,13 +102,14 @@ def reloads_after_a_shortage(keys):
     return [keys.reread() for _ in range(2)] == [True, False]
 
 
-def test_a_changed_cluster_key_is_loaded_after_a_shortage(tmp_path):
+def test_a_changed_cluster_key_is_loaded_after_a_shortage(tmp_path, caplog):
     old, new = new_secret(), new_secret()
     keys = ClusterKey(mount_secret(tmp_path, new, old))
     mount_secret(tmp_path, new)
 
     assert reloads_after_a_shortage(keys)
     assert [key.secret for key in keys.keys] == [new]
+    assert "close files" in caplog.records[0].error
 
 
 def test_a_peer_that_was_revoked_during_a_shortage_is_distrusted_afterwards(tmp_path):
