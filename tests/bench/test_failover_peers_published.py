@@ -16,8 +16,8 @@ HEADLINES = [
     ("under the supervisor", "supervised", "tenure_process"),
     ("without a supervisor", "container", "tenure_container"),
     ("in a sidecar", "sidecar", "tenure_sidecar_container"),
-    (": machine lost", "lost", "tenure_lost"),
-    ("two of three", "majority", None),
+    ("Machine lost", "lost", "tenure_lost"),
+    ("Two of three", "majority", None),
 ]
 
 
