@@ -45,7 +45,9 @@ def shown_default(field: dataclasses.Field[object]) -> str:
     by_preset = ("seed_stable_s", "probe_interval_s", "ack_timeout_s", "down_after_s", "contact_s")
     if field.name in by_preset:
         return "by preset"
-    if field.default is None or field.default is False:
+    if field.default is None:
+        return "not set"  # A reader who copied "off" would name a path.
+    if field.default is False:
         return "off"
     if field.default in ("", ()):
         return "none"
