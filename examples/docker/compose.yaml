@@ -23,8 +23,8 @@ x-settings: &settings
   TENURE_HTTP: 0.0.0.0:8550
   TENURE_HTTP_TOKEN_FILE: /var/lib/tenure/http.token
   # Through this shared volume, the others release the leases of a killed member (docs/crash-guard.md).
-  # A subprocess or an earlier process pool holds no lock, so its work can run beside the successor:
-  # use `Workers`, and keep one member per container. Remove the setting for a rollback to 0.11.
+  # A subprocess or process pool can then run beside the successor. Use `Workers` for such work, or
+  # keep the member or its supervisor the main process of its container, as the image does.
   TENURE_CRASH_GUARD_DIR: /var/lib/tenure-guard
   PGPASSWORD: ${POSTGRES_PASSWORD:?choose a password for the database}
 
@@ -93,5 +93,7 @@ services:
 
 volumes:
   database:
+  # This is on disk because a tmpfs volume ends with its last container, so a single replica's restart
+  # would find no file. A stalled disk can stall the members, but here it stalls PostgreSQL anyway.
   guard:
   key:
