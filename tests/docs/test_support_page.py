@@ -7,6 +7,7 @@ import tomllib
 from packaging.requirements import Requirement
 
 from node.journal.sqlite_database import VERSION_MIN
+from tests.compat.release import COMMITS
 from tests.docs.pages import page, section
 from tests.style.sources import ROOT, WHEEL_PACKAGES, files
 
@@ -19,6 +20,11 @@ def test_each_command_installs_what_its_extra_does():
     extras = PROJECT["optional-dependencies"]
     public = extras.keys() - {"test", "dev", "docs", "bench"}
     assert {name: shlex.split(words) for name, words in rows} == {e: extras[e] for e in public}
+
+
+def test_the_listed_commits_are_the_pinned_ones():
+    rows = re.findall(r"(?m)^\| ([\d.]+) \| `(\w+)` \|$", section(PAGE, "Installing a release"))
+    assert rows == list(reversed(COMMITS.items()))
 
 
 def test_the_import_names_are_those_of_the_wheel():
