@@ -289,6 +289,17 @@ def test_standby_runs_its_command_although_its_warning_cannot_be_written(shell, 
     assert result(standby)[:2] == (0, "ran\n")
 
 
+def test_standby_runs_its_command_although_nobody_reads_its_warning(shell):
+    reader, writer = os.pipe()
+    with open(reader, "rb"), open(writer, "wb", buffering=0) as full:
+        os.set_blocking(writer, False)
+        full.write(bytes(1 << 24))  # the pipe takes as much as it can hold
+        os.set_blocking(writer, True)
+        words = ("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran")
+        standby = shell.start(*words, stderr=writer, **deleted(shell.folder))
+        assert result(standby)[:2] == (0, "ran\n")
+
+
 def test_warning_without_a_stderr_stays_out_of_the_commands_output(shell):
     setup = deleted(shell.folder)["setup"] + "; sys.stderr = None"  # as after `2>&-`
     standby = shell.start("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran", setup=setup)
