@@ -1,7 +1,8 @@
 """Open and import what a member needs only once, before it joins.
 
-The application's setup may have left no free file descriptor for a while. A failure here can be
-repeated, whereas a later one would leave the member without a cluster or a downing decision.
+The application's setup may have left no free file descriptor for a while. The member then waits,
+but only for what the join cannot do without. Nothing here fails a start, because the member may
+never need the module or the store. If it does, it meets the fault again.
 """
 
 from __future__ import annotations
@@ -21,36 +22,39 @@ logger = logging.getLogger(__name__)
 
 RETRY_S = 0.1
 STATE_DESCRIPTORS = 2  # the join locks this member's file in the state directory, and reads one
+_FAULTS = (OSError, ImportError, SettingsError)
 
 
 async def prepare_join(settings: Settings, leases: Leases, *, has_journal: bool) -> None:
-    """Return once no shortage of descriptors prevents the preparation."""
+    """Return once no shortage of descriptors prevents the join."""
     for attempt in itertools.count():
         try:
-            _prepare(settings, leases, has_journal=has_journal)
-        except OSError as error:
+            _open_for_join(settings, leases)
+            break
+        except _FAULTS as error:
             if not is_shortage(error):
-                raise
+                break
             if not attempt:
                 logger.warning(
                     "waiting for file descriptors before the join; close files, or raise the limit",
                     extra={"error": str(error)},
                 )
-        else:
-            return
         await asyncio.sleep(RETRY_S)
+    with contextlib.suppress(*_FAULTS):
+        _open_for_later(settings, leases, has_journal=has_journal)
 
 
-def _prepare(settings: Settings, leases: Leases, *, has_journal: bool) -> None:
-    check_descriptors(1 if settings.state_dir is None else STATE_DESCRIPTORS)
-    if has_journal:
-        import_persistence_if_declared()
-    has_arbiter = settings.lease is not None and settings.strategy() is not None
-    if has_arbiter:
-        import_arbiter()
+def _open_for_join(settings: Settings, leases: Leases) -> None:
+    if settings.state_dir is not None:
+        check_descriptors(STATE_DESCRIPTORS)
     if settings.discovery == "lease":
         import_discovery()
-    if has_arbiter or settings.discovery == "lease":
-        # The store reads its credential files. Its first user reports any other fault in them.
-        with contextlib.suppress(SettingsError):
-            leases.store()
+        leases.store()  # it reads its credential files
+
+
+def _open_for_later(settings: Settings, leases: Leases, *, has_journal: bool) -> None:
+    if has_journal:
+        import_persistence_if_declared()
+    if settings.lease is not None and settings.strategy() is not None:
+        import_arbiter()
+        leases.store()

@@ -124,6 +124,22 @@ async def join_while_the_release_is_deleted():
         await logged("the discovery store is unavailable")
 
 
+async def leader_whose_setup_loses_access_to_the_release():
+    started = asyncio.Event()
+
+    class Leader(node.Actor):
+        def pre_start(self):
+            started.set()
+
+    def setup(system):
+        system.cluster.singleton.start(type_name="leader", actor=Leader)
+        os.unlink("release")  # dropping root can have the same effect
+
+    settings = node.Settings(**ALONE, lease="sqlite:leases.db", protection="downing+lease")
+    async with node.embed(settings, setup=setup):
+        await started.wait()
+
+
 def http_settings():
     return node.Settings(**ALONE, http=f"127.0.0.1:{free_port()}")
 

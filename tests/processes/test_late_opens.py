@@ -25,6 +25,7 @@ pytestmark = [pytest.mark.core, pytest.mark.slow]
         "first_remembered_entity_after_the_release_was_deleted",
         "first_downing_decision_in_a_shortage",
         "join_while_the_release_is_deleted",
+        "leader_whose_setup_loses_access_to_the_release",
         "http_after_a_shortage_at_the_start",
         "leave_while_http_cannot_be_imported",
         "http_waits_for_the_default_executor_only_twice",
@@ -98,12 +99,14 @@ async def test_discovery_starts_although_a_shortage_begins_during_the_join(tmp_p
         await system.leave()
 
 
-async def test_a_member_that_never_has_many_free_descriptors_joins():
+@pytest.mark.parametrize("free", [0, 3])
+async def test_a_member_that_never_has_many_free_descriptors_joins(free):
+    def setup():
+        shortage.enter_context(free_descriptors(free))
+
     with contextlib.ExitStack() as shortage:
         async with asyncio.timeout(PATIENCE_S):
-            system = await ActorSystem.start(
-                port=0, found=True, before_join=lambda: shortage.enter_context(free_descriptors(3))
-            )
+            system = await ActorSystem.start(port=0, found=True, before_join=setup)
             await system.cluster.up(timeout_s=PATIENCE_S)
     await system.leave()
 
