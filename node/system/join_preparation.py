@@ -2,7 +2,7 @@
 
 The application's setup may have left no free file descriptor for a while. The member then waits,
 but only for what the join cannot do without. Nothing here fails a start, because the member may
-never need the module or the store. If it does, it meets the fault again.
+never need the module. If it does, it meets the fault again.
 """
 
 from __future__ import annotations
@@ -41,7 +41,7 @@ async def prepare_join(settings: Settings, leases: Leases, *, has_journal: bool)
                 )
         await asyncio.sleep(RETRY_S)
     with contextlib.suppress(*_FAULTS):
-        _open_for_later(settings, leases, has_journal=has_journal)
+        _import_for_later(settings, has_journal=has_journal)
 
 
 def _open_for_join(settings: Settings, leases: Leases) -> None:
@@ -52,9 +52,8 @@ def _open_for_join(settings: Settings, leases: Leases) -> None:
         leases.store()  # it reads its credential files
 
 
-def _open_for_later(settings: Settings, leases: Leases, *, has_journal: bool) -> None:
+def _import_for_later(settings: Settings, *, has_journal: bool) -> None:
     if has_journal:
         import_persistence_if_declared()
     if settings.lease is not None and settings.strategy() is not None:
-        import_arbiter()
-        leases.store()
+        import_arbiter()  # but not the store, whose relative path resolves at its first use

@@ -105,6 +105,7 @@ async def first_remembered_entity_after_the_release_was_deleted():
 async def first_downing_decision_in_a_shortage():
     lease = "etcd://app@127.0.0.1:1?password_file=password"
     async with node.ActorSystem(**ALONE, lease=lease, downing="lease-majority") as it:
+        it._leases.store()  # as discovery or a singleton's lease does
         arbiter = it._node.arbiter
         with no_free_descriptor():
             arbiter.ask(AskArbiter(1))

@@ -122,3 +122,13 @@ async def test_a_setup_may_hide_the_password_of_a_store_that_it_does_not_use(tmp
         await system.cluster.up(timeout_s=PATIENCE_S)
     finally:
         await system.leave()
+
+
+async def test_a_relative_store_path_resolves_at_its_first_use(tmp_path, monkeypatch):
+    (tmp_path / "data").mkdir()
+    monkeypatch.chdir(tmp_path)
+    settings = {"port": 0, "found": True, "lease": "sqlite:leases.db", "downing": "keep-majority"}
+    async with ActorSystem(**settings) as system:
+        monkeypatch.chdir("data")
+        assert await system.lease("jobs").acquire()
+    assert list(tmp_path.rglob("leases.db")) == [tmp_path / "data/leases.db"]
