@@ -1,16 +1,21 @@
 """The kernel timers of self-fencing, each set far from the other so that it alone can fire."""
 
+import contextlib
+import re
 import signal
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
+from lease.host_clock import CLOCK
 from node.exit_codes import SELF_FENCED
-from node.singletons.exit_timer import is_same_clock
+from node.singletons.exit_timer import ExitTimer, is_same_clock
 
 pytestmark = pytest.mark.linux("the timers are those of Linux")
 
+TIMERS = Path("/proc/self/timers")
 PROGRAM = """
 import ctypes, os, signal, sys, time
 from lease.host_clock import boot_time_s
@@ -50,6 +55,19 @@ def test_a_timer_ends_its_own_process(steps, code):
     command = [sys.executable, "-W", "ignore", "-c", PROGRAM + steps]
     done = subprocess.run(command, capture_output=True, text=True, timeout=120)
     assert done.returncode == code, done.stderr
+
+
+@pytest.mark.skipif(not TIMERS.exists(), reason="this kernel does not list a process's timers")
+def test_both_timers_run_on_the_clock_of_the_lease():
+    """The monotonic clock agrees with it until a suspend, after which a timer would fire late."""
+
+    def clocks():
+        return dict(re.findall(r"(?ms)^ID: (\d+)$.*?^ClockID: (-?\d+)$", TIMERS.read_text()))
+
+    before = clocks()
+    with contextlib.closing(ExitTimer()):
+        added = [int(clock) for timer, clock in clocks().items() if timer not in before]
+    assert added == [CLOCK, CLOCK]
 
 
 def test_a_pause_between_readings_does_not_make_clocks_differ():
