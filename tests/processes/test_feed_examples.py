@@ -27,14 +27,14 @@ MARKUP = "<img src=x onerror=alert(1)>"
 
 
 @contextlib.contextmanager
-def served(members, directory, app, web, workers):
+def served(members, directory, app, web, workers, *options):
     """Start three members and the web workers, and yield the members and the workers' address."""
     flags = ["--journal", f"sqlite://{directory}/journal.db"]
     started, port = members.start_three(http=True, app=app, arguments=flags), free_port()
     members.poll_s = 0.05
     uvicorn = members.spawn(
         "uvicorn",
-        [sys.executable, "-m", "uvicorn", web, f"--workers={workers}", f"--port={port}"],
+        [sys.executable, "-m", "uvicorn", web, f"--workers={workers}", f"--port={port}", *options],
         TENURE_SEEDS=",".join(each.address for each in started),
         UVICORN_TIMEOUT_WORKER_HEALTHCHECK="120",
     )

@@ -30,7 +30,7 @@ CHECKS = (
 @pytest.fixture
 def site(members, tmp_path):
     module = "tests.node.web.claims"
-    with served(members, tmp_path, module, f"{module}:served", 1) as found:
+    with served(members, tmp_path, module, f"{module}:served", 1, "--factory") as found:
         yield found
 
 

@@ -28,7 +28,7 @@ http {
 
 @pytest.fixture
 def url(members, tmp_path):
-    with served(members, tmp_path, ACTORS, WEB, 1) as (_, address):
+    with served(members, tmp_path, ACTORS, WEB, 1, "--factory") as (_, address):
         yield f"http://{address}"
 
 
@@ -71,7 +71,7 @@ def test_the_manuals_page_misses_nothing_through_a_restart_and_an_outage(members
         return members.start(name, port=seed, app=ACTORS, arguments=flags)
 
     def start_web(name, port):
-        command = [sys.executable, "-m", "uvicorn", WEB, f"--port={port}"]
+        command = [sys.executable, "-m", "uvicorn", WEB, "--factory", f"--port={port}"]
         process = members.spawn(name, command, TENURE_SEEDS=f"127.0.0.1:{seed}")
         members.wait(name, lambda: is_serving(port), LONG_S)
         return process
