@@ -160,6 +160,8 @@ def test_a_late_act_fails_the_run_only_where_tenure_promises_none(name, failing)
     assert set(filter(fails, FAULTS)) == failing
 
 
+@pytest.mark.core
+@pytest.mark.dev_extra  # the chart needs matplotlib
 @pytest.mark.parametrize(
     ("successors", "text"), [(0, "no successor in 30 s"), (1, "a successor in some rounds")]
 )
