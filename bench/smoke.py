@@ -23,7 +23,11 @@ from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, Samples
 from node.system.history import boottime_s
 
-PAGE = Page("smoke.md", "Startup and memory", "Real processes run on one machine, at level none.")
+PAGE = Page(
+    "smoke.md",
+    "Startup and memory",
+    "Real processes run on one machine, with the defaults.",
+)
 SINGLETON = "counter"
 IDLE_S = 5.0
 
@@ -53,7 +57,7 @@ METRICS = (
     Metric("imports3_s", "s", "three processes that only import"),
     Metric("join3_s", "s", "first process start until all see three members up", 0.6),
     Metric("join3_http_s", "s", "the same, with --http", 1.0),
-    Metric("kill9_gap_s", "s", "SIGKILL of the host to the successor's start, level none", 0.5),
+    Metric("kill9_gap_s", "s", "SIGKILL of the host to the successor's start", 0.5),
     Metric("leave_gap_ms", "ms", "old instance stopped to new instance started", 50),
     Metric("idle_rss_mb", "MB", "5 s after up, the largest of three", 36),
     Metric("idle_rss_http_mb", "MB", "the same, with --http", 52),
@@ -72,7 +76,12 @@ def run(arguments: argparse.Namespace) -> int:
     if arguments.results is not None:
         command = "python -m bench smoke" + flags.spelled(arguments, "quick")
         PAGE.write(arguments.results, "Results", command, rows)
-    settings = {"quick": arguments.quick, "loop": "uvloop", "protection": "none", "preset": "lan"}
+    settings = {
+        "quick": arguments.quick,
+        "loop": "uvloop",
+        "protection": "downing",
+        "preset": "lan",
+    }
     return report.publish(arguments.json, "smoke", settings, rows)
 
 

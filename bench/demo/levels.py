@@ -114,11 +114,8 @@ def play(console: Console, directory: Path) -> list[tuple[str, float, float]]:
 def _start(stack: ExitStack, directory: Path) -> list[Level]:
     flags = {
         "none": ("--protection", "none"),
-        "downing": ("--protection", "downing", *FAST_DOWNING),
-        "downing + lease": (
-            *("--protection", "downing+lease", *FAST_DOWNING),
-            *("--lease", f"sqlite://{directory}/leases.db"),
-        ),
+        "downing": FAST_DOWNING,
+        "downing + lease": ("--lease", f"sqlite://{directory}/leases.db", *FAST_DOWNING),
     }
     hosts = stack.enter_context(Hosts(NODES * len(flags))) if can_make_networks() else None
     levels = []

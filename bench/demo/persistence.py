@@ -62,6 +62,7 @@ def play(console: Console, directory: Path) -> None:
                         recoveries.append(line)
             return len(charged)
 
+        members.wait_all_up(three)
         members.wait("the first charges", lambda: show() >= KILL_AFTER, 60)
         # A charge is printed before its commit.
         members.wait("a stored charge", lambda: asyncio.run(_has_stored_charge(journal)))

@@ -31,7 +31,6 @@ ROUND_S = 0.05  # Pause between two asks to one cart.
 PAUSE_S = 1.5
 POLL_S = 0.02
 APP = "examples.carts:setup"
-FLAGS = ("--protection", "downing", *stalls.FLAGS)
 COLOURS = {"a": "cyan", "b": "magenta", "c": "yellow", "d": "green"}
 
 
@@ -122,9 +121,9 @@ class Stage:
 
 async def play(members: Members, console: Console, live: Live) -> bool:
     """Run the scenes and return whether all required asks succeeded."""
-    three = members.start_three(app=APP, arguments=FLAGS)
+    three = members.start_three(app=APP, arguments=stalls.FLAGS)
     port, seed = free_port(), three[0].address
-    system = ActorSystem(port=port, seeds=[seed], protection="downing", **stalls.SETTINGS)
+    system = ActorSystem(port=port, seeds=[seed], **stalls.SETTINGS)
     async with system:
         carts = system.cluster.sharding.start_proxy(type_name="cart", shard_count=SHARD_COUNT)
         stage = Stage(members, system, console, live)
@@ -148,7 +147,7 @@ async def joins(members: Members, stage: Stage, client: Client, seed: str) -> bo
     stage.say("A fourth member joins. Shards move to it, a few at a time.")
     client.scene = scene = Scene()
     port = free_port()
-    members.start("d", port=port, seeds=[seed], app=APP, arguments=FLAGS)
+    members.start("d", port=port, seeds=[seed], app=APP, arguments=stalls.FLAGS)
     await stage.wait("the shards are rebalanced", lambda: stage.is_even("abcd"))
     await stage.calm()
     return summarize(stage, scene)

@@ -113,6 +113,7 @@ def play(members: Members, stage: Stage) -> tuple[float, float]:
     stage.say("Part 1: three members form a cluster and run one counter as a singleton.")
     three = members.start_three()
     stage.wait("all see three up", lambda: all(len(one.up_members()) == 3 for one in three))
+    members.wait_all_up(three)
     first: Member = stage.wait("a host", lambda: members.host_now(SINGLETON))
     stage.pause()
 

@@ -150,8 +150,7 @@ def _wait_rounds(lab: Lab, levels: Sequence[str]) -> list[list[float]]:
 def resumption(lab: Lab) -> list[Row]:
     """Time calls and stored work through each of `resume.FAULTS`."""
     jobs = min(lab.plan.jobs, len(resume.FAULTS))
-    downing = lab.plan.downing or resume.STRATEGY
-    return resume.measure(lab.site, lab.new_database, lab.plan.rounds, jobs, downing)
+    return resume.measure(lab.site, lab.new_database, lab.plan.rounds, jobs, lab.plan.downing)
 
 
 def load(lab: Lab) -> list[Row]:

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from bench.failover import callers, comparison, config, hosts, pages, resume
+from bench.failover import callers, comparison, config, hosts, pages
 from bench.failover.cells import CUT, UNDER_LEASE, Cell, measure_all
 from bench.failover.prediction import Windows, unavailable_s
 from bench.failover.rounds import FAULTS, CellSamples, Picture, metrics_of
@@ -65,7 +65,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--presets", type=flags.names(hosts.PRESETS), default=hosts.PRESETS, metavar="NAME,…",
         help=", ".join(hosts.PRESETS))  # fmt: skip
     add("--downing", choices=hosts.STRATEGIES,
-        help=f"the strategy (keep-majority; {resume.STRATEGY} for --callers resume)")  # fmt: skip
+        help="the strategy (witness-majority with a lease, else keep-majority)")  # fmt: skip
     add("--soak-s", type=flags.above(0, float), metavar="S",
         help="count false downings under load, at the last preset and level")  # fmt: skip
     group = parser.add_argument_group(

@@ -29,6 +29,7 @@ from bench.harness.steps import longest_gap_s
 from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, Samples
+from downing.strategies import StoreDecides, Strategy, WitnessMajority
 from node.simulation.failover import SETTLE_PROBES
 from node.transport.cluster_key import generate_file
 
@@ -74,16 +75,19 @@ class Cell:
         return self.config or _config_of(self.preset, self.downing)
 
     @property
+    def strategy(self) -> Strategy | None:
+        return self.timings.settings(LEVELS[self.level]).strategy()
+
+    @property
     def applies(self) -> bool:
         """Whether a successor is expected. Without a store, a minority stays down."""
-        is_store = self.timings.values.get("downing") == "store"
+        is_store = isinstance(self.strategy, StoreDecides)
         return self.fault != "majority" or self.level == "none" or is_store or self.bootstraps
 
     @property
     def bootstraps(self) -> bool:
         """Whether the survivors exit, and start a new cluster through the store after a restart."""
-        is_witness = self.timings.values.get("downing") == "witness-majority"
-        return self.fault == "majority" and self.level != "none" and is_witness
+        return self.fault == "majority" and isinstance(self.strategy, WitnessMajority)
 
     def metric(self, what: str) -> str:
         return f"{self.preset}_{self.fault}_{self.level}_{what}_s".replace("-", "_")

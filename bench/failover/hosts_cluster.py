@@ -71,10 +71,11 @@ class HostedCluster(ProcessGroup):
         for name, number in self._numbers.items():
             machine = self.directory / ("siblings" if guard == "sibling" else name)
             prefix = container_prefix(self._hosts, number, machine.with_suffix(".boot"))
+            state = self.directory / f"{name}.state"
             tenure = (*prefix, sys.executable, "-m", "node")
             settings = (
                 *("--app", f"{app}:setup", "--cluster-name", self.directory.name, "--name", name),
-                *(("--seed", self.seed) if has_seed else ()),
+                *(("--seed", self.seed, "--state-dir", str(state)) if has_seed else ()),
                 *("--host", self._hosts.addresses[number], "--port", str(PORT)),
                 *(("--crash-guard-dir", str(machine)) if guard else ()),
                 *("--history", str(self.directory / f"{name}.history"), *flags),

@@ -28,7 +28,6 @@ from node.settings.model import Settings
 from node.simulation.failover import SETTLE_PROBES
 
 HOSTS = 4  # the client has that of `m3`
-STRATEGY = "witness-majority"  # that of docs/production.md
 ENTITIES = 60
 RATE = 8.0  # calls per second
 SPREAD_S = 2.5, 4.5  # before each cluster's fault, so that the takeovers do not coincide
@@ -71,12 +70,12 @@ class Trial:
     """One cluster and its fault. Call the methods in the order of their definition."""
 
     def __init__(
-        self, site: Site, hosted: HostedCluster, url: str, fault: Fault, downing: str
+        self, site: Site, hosted: HostedCluster, url: str, fault: Fault, downing: str | None
     ) -> None:
         self._hosted = hosted
         self._fault = fault
         self._fault_at_s = math.inf
-        flags = ["--store", url, "--protection", "downing+lease", "--downing", downing]
+        flags = ["--store", url, *(["--downing", downing] if downing else [])]
         flags += ["--cluster-key", str(site.key), "--processes", "1"]
         self._commands = hosted.commands(resume_app.__name__, flags, has_seed=False)
         self._names = list(self._commands)[: fault.members]
@@ -149,7 +148,7 @@ class Trial:
 
 
 def measure(
-    site: Site, new_database: Callable[[str], str], rounds: int, jobs: int, downing: str = STRATEGY
+    site: Site, new_database: Callable[[str], str], rounds: int, jobs: int, downing: str | None
 ) -> list[Row]:
     """Try each fault in each round, `jobs` at a time."""
     samples, queue = Samples(), FAULTS * rounds
@@ -167,7 +166,7 @@ def measure(
 
 
 def _side_by_side(
-    site: Site, new_database: Callable[[str], str], faults: Sequence[Fault], downing: str
+    site: Site, new_database: Callable[[str], str], faults: Sequence[Fault], downing: str | None
 ) -> list[float]:
     with contextlib.ExitStack() as stack:
         trials = []

@@ -59,7 +59,7 @@ class Fleet(Cluster):
     def __init__(self, directory: Path, network: Network, plan: Plan) -> None:
         self.url = f"sqlite:{directory}/journal.db"
         flags = ["--app", "bench.feeds.participant:setup", "--journal", self.url]
-        flags += ["--hand-over-timeout-s", "1"]
+        flags += ["--protection", "none", "--hand-over-timeout-s", "1"]
         variables = {
             participant.DIRECTORY: str(directory),
             participant.SABOTAGE: plan.sabotage or "",

@@ -48,7 +48,7 @@ class Side:
         own = [sys.executable, "-m", "node", "--port", str(port), "--seed", f"127.0.0.1:{seed}"]
         # Logging each event would add to the measurement; the peer logs nothing.
         more = ["--app", MEMBER_APP, "--loop", self.loop, "--log-level", "warning"]
-        return [*own, *more, *self.arguments]
+        return [*own, "--protection", "none", *more, *self.arguments]
 
 
 class Fact(NamedTuple):

@@ -93,13 +93,15 @@ async def probe(transport: TappedTransport, target: NodeId, for_s: float) -> Fig
 
 
 async def member(seed: str) -> None:
-    """Join through the member to be probed, and serve requests."""
+    """Join through the member to be probed, which must be at level none, and serve requests."""
     loop = asyncio.get_running_loop()
     environment = real_environment(loop=loop, port=0)
     assert environment.transport is not None
     transport = TappedTransport(environment.transport)
     environment.transport = cast(Transport, transport)
-    async with ActorSystem(port=0, seeds=[seed], environment=environment) as system:
+    async with ActorSystem(
+        port=0, seeds=[seed], protection="none", environment=environment
+    ) as system:
         view = await system.cluster.up(2)
         [target] = [one.id for one in view.members if one.id.address == seed]
 

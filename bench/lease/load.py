@@ -78,7 +78,7 @@ def run(arguments: argparse.Namespace) -> int:
 def _measure(url: str, folder: Path, arguments: argparse.Namespace) -> dict[str, float]:
     count = arguments.singletons
     (folder / "singletons").write_text(str(count))
-    lease = ("--protection", "downing+lease", "--lease", url, "--lease-ttl-s", str(arguments.ttl_s))
+    lease = ("--lease", url, "--lease-ttl-s", str(arguments.ttl_s))
     with Members(folder) as members:
         three = members.start_three(http=True, app=APP, arguments=lease)
         members.wait(

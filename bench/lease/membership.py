@@ -76,6 +76,7 @@ def run(arguments: argparse.Namespace) -> int:
 def _measure(server: Postgresql, group: Members, arguments: argparse.Namespace) -> list[Row]:
     url, ports = server.url("sslmode=disable"), free_ports(arguments.nodes)
     options = ["--downing=store", f"--lease={url}", f"--cluster-name={CLUSTER}"]
+    options += ["--protection=downing"]  # so that no singleton's lease adds to the load
     members = group.members
     group.poll_s = 0.2
     for number, port in enumerate(ports, 1):

@@ -174,9 +174,11 @@ class Bench:
         *,
         app: str = PLAIN_APP,
         port: int = 0,
+        protection: Sequence[str] = ("--protection", "none"),
         each: Sequence[Sequence[str]] = ((), ()),
     ) -> _Pair:
         """Start two members. `each` holds the extra flags of the receiver and the driver."""
+        each = [[*protection, *own] for own in each]
         receiver = self._member(stack, app, "receive", ["--port", str(port), "--found", *each[0]])
         address = receiver.reply()["address"]
         driver = self._member(stack, app, "drive", ["--port", "0", "--seed", address, *each[1]])
@@ -198,9 +200,8 @@ class Bench:
     def _production_pair(self, stack: ExitStack) -> _Pair:
         key = str(self._directory / "cluster.key")
         _keygen("--cluster-key", key)
-        flags = ["--cluster-key", key, "--protection", "downing+lease"]
-        flags += ["--lease", f"sqlite:///{self._directory / 'leases.db'}"]
-        return _encrypted(self._pair(stack, app=PRODUCTION_APP, each=(flags, flags)))
+        flags = ["--cluster-key", key, "--lease", f"sqlite:///{self._directory / 'leases.db'}"]
+        return _encrypted(self._pair(stack, app=PRODUCTION_APP, protection=flags))
 
     def _peer_pair(self, peer: Peer, stack: ExitStack) -> _Pair:
         """Start a peer's driver, and its receiver if that is a separate program."""

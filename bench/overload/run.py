@@ -25,7 +25,6 @@ from bench.overload import member
 from bench.overload.load import FACTOR, Load
 from node import ActorSystem
 
-PROTECTION = "downing"
 START_WITHIN_S = DRAIN_WITHIN_S = 120.0
 SAMPLE_S = 0.5
 FILES = ("handled", "refused", "dead")
@@ -74,7 +73,7 @@ class Hosts(Members):
         self.exit_codes: list[int] = []
 
     def launch(self, slot: str) -> None:
-        flags = ["--protection", PROTECTION, "--role", member.HOST, *self._flags]
+        flags = ["--role", member.HOST, *self._flags]
         if slot != "steady":
             flags += ["--role", member.ROLLING]
         started = self.current[slot] = self.start(
@@ -111,7 +110,7 @@ async def _drive(plan: Plan, hosts: Hosts) -> Outcome:
     outcome, is_over = Outcome(exit_codes=hosts.exit_codes), threading.Event()
     seed = hosts.current["steady"].address
     timings = stalls.SETTINGS if plan.tolerates_stalls else {}
-    async with ActorSystem(port=0, seeds=[seed], protection=PROTECTION, **timings) as system:
+    async with ActorSystem(port=0, seeds=[seed], **timings) as system:
         async with asyncio.timeout(START_WITHIN_S):
             await system.cluster.up(4)
         load = Load(system, hosts.directory)

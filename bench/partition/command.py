@@ -27,7 +27,7 @@ from bench.harness.proxies import open_network
 from bench.harness.rounds import run_rounds
 from bench.partition.results import PAGE, rows_of
 from bench.partition.rounds import EVERY_ROUND, FAULTS, PartitionRounds
-from bench.partition.virtual import frames_per_s, needs_store
+from bench.partition.virtual import frames_per_s, level_of, needs_store
 from bench.reporting import report
 from bench.reporting.report import Row, Samples
 
@@ -289,6 +289,7 @@ def _cluster(
     """Yield an unstarted cluster. With `one_host` it runs on loopback, where crashes are proven."""
     kind = "proxies" if arguments.delay_ms or not can_make_networks() else "namespaces"
     options = ["--downing", arguments.downing, "--preset", arguments.preset]
+    options += ["--protection", level_of(arguments.downing)]
     with tempfile.TemporaryDirectory(prefix="tenure-bench-") as name, ExitStack() as stack:
         if needs_store(arguments.downing):
             options += ["--lease", f"sqlite://{name}/leases.db"]  # every side reaches it

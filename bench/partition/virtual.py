@@ -23,6 +23,11 @@ def needs_store(downing: str) -> bool:
     return isinstance(parse(downing), LeaseMajority | StoreDecides)
 
 
+def level_of(downing: str) -> str:
+    """Return the level at which a strategy runs alone, without the singletons' leases."""
+    return "none" if parse(downing) is None else "downing"
+
+
 def frames_per_s(members: int, downing: str, preset: str) -> float:
     """Return the control frames per member and second while each member hosts a singleton."""
 
@@ -31,7 +36,7 @@ def frames_per_s(members: int, downing: str, preset: str) -> float:
         system.cluster.singleton.start(type_name=f"idle-{name}", actor=Idle)
 
     lease = "sqlite:leases.db" if needs_store(downing) else None  # a world simulates it
-    settings = Settings(downing=downing, preset=preset, lease=lease)
+    settings = Settings(protection=level_of(downing), downing=downing, preset=preset, lease=lease)
     with World(1, nodes=members, setup=setup, settings=settings) as world:
         world.until_all_up(within_s=JOIN_WITHIN_S)
         world.run_for(s=SETTLING_S)

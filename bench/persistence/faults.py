@@ -77,7 +77,7 @@ class Fleet(Cluster):
 
     def __init__(self, directory: Path, url: str, network: Network, plan: Plan) -> None:
         flags = ["--app", "bench.persistence.member:setup"]
-        flags += ["--hand-over-timeout-s", str(HAND_OVER_TIMEOUT_S)]
+        flags += ["--protection", "none", "--hand-over-timeout-s", str(HAND_OVER_TIMEOUT_S)]
         self.stand_ins = directory / "stand-ins"
         self.stand_ins.touch()
         variables = {

@@ -53,8 +53,7 @@ class Trial:
             members.wait_end(
                 members.spawn("keygen", [sys.executable, "-m", "node", "keygen", *keys])
             )
-        flags = [key, f"--store={server.url()}"]
-        flags += ["--protection=downing+lease", "--downing=witness-majority"]
+        flags = [key, f"--store={server.url()}", "--cluster-name=tenure"]
         self._alive = [
             members.start(name, port=port, seeds=None, app=app.__name__, http=True, arguments=flags)
             for name, port in zip("abc", free_ports(3), strict=True)

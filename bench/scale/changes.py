@@ -66,7 +66,7 @@ class Cluster(ProcessGroup):
 
     def _start(self, name: str, *flags: str) -> Child:
         command = [sys.executable, "-m", "node", "--app", APP, "--port", "0", "--name", name]
-        command += ["--protection", "downing", "--log-level", "warning", *flags]
+        command += ["--log-level", "warning", *flags]
         child = Child(command, self.directory / f"{name}.log")
         self.processes.append(child)
         self._addresses[child.reply()["ready"]["address"]] = child

@@ -22,7 +22,6 @@ from bench.reporting.report import Samples
 from node.system.history import boottime_s
 from sharding.settings import shard_of
 
-DOWNING = ("--protection", "downing")
 WARM_S = 2.0
 REST_S = 1.0
 WATCHED_S = 2.0
@@ -32,7 +31,7 @@ NUMBERS_EACH = 10_000_000
 """The size of each asker's range of message numbers."""
 
 
-def _fleet(directory: Path, hosts: int, flags: tuple[str, ...] = DOWNING) -> Fleet:
+def _fleet(directory: Path, hosts: int, flags: tuple[str, ...] = ()) -> Fleet:
     fleet = Fleet(directory, "walker", flags=flags)
     try:
         for _ in range(hosts):
@@ -81,7 +80,7 @@ def rolling(
     The next replacement waits until the new host has `share` of an even share of the shards. The
     client asks at `per_s`, and the hosts together add a tenth of that.
     """
-    with _fleet(directory, hosts, (*DOWNING, *timings)) as fleet:
+    with _fleet(directory, hosts, timings) as fleet:
         answers = list[dict[str, Any]]()
         own_per_s = per_s * HOSTS_ASK / hosts
         fleet.first.ask("load", ids=ids, per_s=per_s)
@@ -232,7 +231,7 @@ def lease_loss(
 ) -> None:
     """Lock the store until the coordinator has been without its lease for `lost_s`."""
     store = SqliteFile(directory / "leases.db")
-    flags = ("--protection", "downing+lease", "--lease", store.url, "--lease-ttl-s", f"{ttl_s:g}")
+    flags = ("--lease", store.url, "--lease-ttl-s", f"{ttl_s:g}")
     known = _shards(ids)
     new = islice((f"w{n}" for n in count(ids) if shard_of(f"w{n}", SHARDS) not in known), new_ids)
     with _fleet(directory, hosts, (*flags, *timings)) as fleet:

@@ -74,13 +74,12 @@ class BaseCampaign(ABC):
 
 
 def run_all(campaigns: Sequence[BaseCampaign], directory: Path) -> None:
-    """Run the campaigns at once, with the recommended protection. Raises `NotPossibleError`."""
+    """Run the campaigns at once, with the default protection. Raises `NotPossibleError`."""
     if not can_make_networks():
         raise NotPossibleError("containers need root, iproute2 and util-linux")
     key = directory / "cluster.key"
     generate_file(key)
-    arguments = ["--cluster-key", str(key), "--protection", "downing+lease"]
-    arguments += ["--downing", "witness-majority"]
+    arguments = ["--cluster-key", str(key), "--cluster-name", "tenure"]
     stop = threading.Event()
     with (
         Hosts(1 + MEMBERS * len(campaigns)) as hosts,

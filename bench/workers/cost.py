@@ -60,7 +60,7 @@ async def _in_singleton(calls: int, kills: int) -> list[Row]:
 
     with tempfile.TemporaryDirectory() as directory:
         lease = f"sqlite:{directory}/leases.db"
-        system = ActorSystem(port=0, found=True, protection="downing+lease", lease=lease)
+        system = ActorSystem(port=0, found=True, lease=lease)
         async with system:
             system.cluster.singleton.start(type_name="caller", actor=Caller)
             return await (await started)

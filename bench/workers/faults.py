@@ -100,9 +100,8 @@ class WorkerCluster(Cluster):
 
 @contextlib.contextmanager
 def worker_cluster(directory: Path, store: str, preset: str) -> Iterator[WorkerCluster]:
-    """Start a cluster with the recommended protection, on a PostgreSQL store."""
+    """Start a cluster with the default protection, on a PostgreSQL store."""
     arguments = ["--lease", store, "--journal", store, "--preset", preset]
-    arguments += ["--protection", "downing+lease", "--downing", "witness-majority"]
     with contextlib.ExitStack() as stack:
         network = open_network(stack, "proxies", 3)
         cluster = stack.enter_context(WorkerCluster(directory, network, arguments))

@@ -23,7 +23,7 @@ from node.cli.usage import Parser, fail
 from node.errors import SettingsError
 from node.exit_codes import FAILED, INTERRUPTED, OK, OUTPUT_CLOSED, USAGE
 from node.settings.loader import load_values
-from node.settings.model import LEVELS, RECOMMENDED_STRATEGY, Settings, setting_types
+from node.settings.model import LEASED_LEVEL, LEVELS, Settings, setting_types
 from node.simulation.failover import (
     FAULTS,
     OUTLASTS_S,
@@ -99,9 +99,12 @@ def _report(settings: Mapping[str, Settings], arguments: argparse.Namespace) -> 
         "preset": settings["downing"].preset,
         "downing": str(settings["downing"].strategy()),
         "rounds": rounds,
-        "windows": [_summary(cell, each[: rounds or 1]) for cell, each in found.items()],
+        "windows": [
+            _summary(fault, settings[level], each[: rounds or 1])
+            for (fault, level), each in found.items()
+        ],
     }
-    text = json.dumps(report, indent=2) if arguments.json else f"\n{_table(report)}"
+    text = json.dumps(report, indent=2) if arguments.json else f"\n{_table(report, settings)}"
     for line in text.split("\n") if found else ():
         show(line, flush=True)
     return rounds
@@ -136,21 +139,21 @@ def _measure(task: tuple[Settings, int, str, int]) -> Window:
     return measure(*task)
 
 
-def _summary(cell: tuple[str, str], windows: Sequence[Window]) -> dict[str, Any]:
+def _summary(fault: str, settings: Settings, windows: Sequence[Window]) -> dict[str, Any]:
     """The gaps are None if any round had no takeover."""
-    fault, level = cell
     gaps = [window.gap_s for window in windows if window.gap_s is not None]
     has_gaps = len(gaps) == len(windows)
     return {
         "fault": fault,
-        "level": level,
+        "level": settings.protection,
+        "downing": str(settings.strategy() or "none"),
         "median_gap_s": round(statistics.median(gaps), 2) if has_gaps else None,
         "worst_gap_s": round(max(gaps), 2) if has_gaps else None,
         "overlap_s": round(max(window.overlap_s for window in windows), 2),
     }
 
 
-def _table(report: Mapping[str, Any]) -> str:
+def _table(report: Mapping[str, Any], settings: Mapping[str, Settings]) -> str:
     rows = [("Fault", "Level", "Median gap", "Worst gap", "Overlap")]
     for each in report["windows"]:
         fault = FAULTS[each["fault"]] if each["level"] == LEVELS[0] else ""
@@ -160,17 +163,17 @@ def _table(report: Mapping[str, Any]) -> str:
         rows.append((fault, each["level"], median, worst, overlap))
     title = (
         "Simulated failover of a singleton: {members} members on separate machines, preset "
-        "{preset}, {downing}, {rounds} of {all} rounds\n"
+        "{preset}, {rounds} of {all} rounds\n"
     ).format(**report, all=len(PHASES))
     lines = ["{:<26}{:<14}{:>12}{:>13}{:>9}".format(*row) for row in rows]
-    return "\n".join([title, *lines, _LEGEND, "", _strategy_note(report["downing"])])
+    return "\n".join([title, *lines, _LEGEND, "", _strategy_note(settings)])
 
 
-def _strategy_note(strategy: str) -> str:
-    simulated = f"The levels with downing were simulated with the strategy {strategy}"
-    if strategy.partition(":")[0] == RECOMMENDED_STRATEGY:
-        return f"{simulated}, which is recommended."
-    return f"{simulated}.\nFor the recommended one, pass --downing {RECOMMENDED_STRATEGY}."
+def _strategy_note(settings: Mapping[str, Settings]) -> str:
+    plain, leased = (str(settings[level].strategy()) for level in ("downing", LEASED_LEVEL))
+    if plain == leased:
+        return f"Both levels with downing ran the strategy {plain}."
+    return f"Level downing ran the strategy {plain}, and {LEASED_LEVEL} ran {leased}."
 
 
 def _parser() -> argparse.ArgumentParser:
@@ -178,8 +181,7 @@ def _parser() -> argparse.ArgumentParser:
         prog=f"tenure {FAILOVER}",
         description=f"{FAILOVER_TEXT}. It takes the timings and the downing strategy from a "
         "member's flags, TENURE_* variables and --config FILE, and connects to nothing. The "
-        f"default strategy is keep-majority; --downing {RECOMMENDED_STRATEGY} selects the "
-        "recommended one.",
+        "default strategy is witness-majority with a lease store, and keep-majority without.",
         allow_abbrev=False,
     )
     add = parser.add_argument

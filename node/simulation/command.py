@@ -81,17 +81,17 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--downing",
         type=strategy_text,
-        default="keep-majority",
         metavar="STRATEGY",
-        help="strategy (keep-majority)",
+        help="strategy (witness-majority with a lease store, else keep-majority, as with "
+        "--sabotage)",
     )
     parser.add_argument(
         "--protection",
         type=str.lower,
         choices=LEVELS,
-        help="protection level (downing, or what --sabotage needs); downing+lease adds lease "
-        "store faults; none needs --subject persistence, feeds or sharding (it only counts "
-        "overlaps)",
+        help="protection level (downing+lease if the strategy or the discovery needs a lease "
+        "store, else downing, or what --sabotage needs); downing+lease adds lease store faults; "
+        "none needs --subject persistence, feeds or sharding (it only counts overlaps)",
     )
     parser.add_argument(
         "--discovery",
@@ -142,10 +142,12 @@ def main(argv: Sequence[str]) -> int:
     add_arguments(parser)
     arguments = parser.parse_args(argv)
     arguments.stand_ins |= arguments.sabotage in OF_STAND_INS
-    if arguments.protection is None:
+    if arguments.sabotage is not None and arguments.protection is None:
         needs_lease = arguments.sabotage in UNDER_A_LEASE
         usual = LEVELS[0] if arguments.sabotage in OF_PERSISTENCE else LEVELS[1]
         arguments.protection = LEASED_LEVEL if needs_lease else usual
+    if arguments.sabotage is not None and arguments.downing is None:
+        arguments.downing = "keep-majority"  # with which every bug is known to be detected
     if arguments.discovery is None:
         arguments.discovery = "lease" if arguments.sabotage in OF_DISCOVERY else "seeds"
     if arguments.subject is None and arguments.sabotage in OF_PERSISTENCE:
@@ -155,6 +157,7 @@ def main(argv: Sequence[str]) -> int:
     elif arguments.subject is None:
         arguments.subject = SUBJECTS[arguments.sabotage in OF_SHARDING]
     try:
+        _fill_in_defaults(arguments)
         settings = _settings(arguments)
     except SettingsError as error:
         note(str(error))
@@ -178,23 +181,39 @@ def main(argv: Sequence[str]) -> int:
     return OK if found is (arguments.sabotage is not None) else FAILED
 
 
+def _fill_in_defaults(arguments: argparse.Namespace) -> None:
+    """Take the level and the strategy of a member that has a lease store only if it needs one."""
+    given: dict[str, Any] = {"protection": arguments.protection}
+    has_store = arguments.protection == LEASED_LEVEL or arguments.discovery == "lease"
+    if arguments.protection != LEVELS[0] and arguments.downing is not None:
+        given["downing"] = arguments.downing
+        has_store |= _needs_store(Settings(downing=arguments.downing, lease=STORE_URL))
+    member = Settings(**given, lease=STORE_URL if has_store else None)
+    arguments.protection = str(member.protection)
+    arguments.downing = str(member.downing)
+
+
+def _needs_store(settings: Settings) -> bool:
+    return isinstance(settings.strategy(), LeaseMajority | StoreDecides)
+
+
 def _settings(arguments: argparse.Namespace) -> Settings:
     if arguments.stand_ins and arguments.subject not in stand_ins.WORLDS:
         raise SettingsError(
             "--stand-ins needs --subject persistence or feeds: only persistent actors have them"
         )
-    if arguments.protection == LEVELS[0]:
-        if arguments.subject == SUBJECTS[0]:
-            raise SettingsError(
-                "protection='none' needs --subject sharding, persistence or feeds: at this level "
-                "two instances of a singleton may run throughout a partition"
-            )
-        arguments.downing = "none"
-    settings = Settings(downing=arguments.downing, preset=arguments.preset, lease=STORE_URL)
-    if arguments.protection != LEVELS[0]:
-        _check(settings, arguments.nodes)
-    needs_store = isinstance(settings.strategy(), LeaseMajority | StoreDecides)
-    if needs_store or arguments.discovery == "lease":
+    if arguments.protection == LEVELS[0] and arguments.subject == SUBJECTS[0]:
+        raise SettingsError(
+            "protection='none' needs --subject sharding, persistence or feeds: at this level "
+            "two instances of a singleton may run throughout a partition"
+        )
+    # At downing+lease, a run adds the leases itself, so that it can make their store faulty.
+    level = "downing" if arguments.protection == LEASED_LEVEL else arguments.protection
+    settings = Settings(
+        protection=level, downing=arguments.downing, preset=arguments.preset, lease=STORE_URL
+    )
+    _check(settings, arguments.nodes)
+    if _needs_store(settings) or arguments.discovery == "lease":
         return dataclasses.replace(settings, discovery=arguments.discovery)
     return dataclasses.replace(settings, lease=None)
 
@@ -202,11 +221,6 @@ def _settings(arguments: argparse.Namespace) -> Settings:
 def _check(settings: Settings, nodes: int | None) -> None:
     """Raise `SettingsError` for a strategy that cannot be simulated."""
     strategy = settings.strategy()
-    if strategy is None:
-        raise SettingsError(
-            f"downing={settings.downing!r} is not simulated: use keep-majority, keep-oldest, "
-            "keep-referee, static-quorum, witness-majority, lease-majority, store or down-all"
-        )
     if getattr(strategy, "role", ""):
         raise SettingsError(
             f"downing={settings.downing!r}: simulated members have no custom roles; omit the role"
@@ -328,9 +342,10 @@ def _show(runs: Sequence[Run], result: dict[str, Any]) -> None:
     planted = f", injected bug {settings['sabotage']}" if settings["sabotage"] else ""
     print(
         f"{result['scenario']}, {result['subject']}: {result['runs']} runs of "
-        f"{settings['nodes']} members, {settings['downing']}, preset "
-        f"{settings['preset']}{planted}: {result['violations']} with "
-        f"a violation, {result['empty']} with no member left, in {result['took_s']:.0f} s"
+        f"{settings['nodes']} members, level {settings['protection']}, strategy "
+        f"{settings['downing']}, preset {settings['preset']}{planted}: "
+        f"{result['violations']} with a violation, {result['empty']} with no member left, "
+        f"in {result['took_s']:.0f} s"
     )
     for found in result["found"]:
         print(f"  seed {found['seed']} ({found['kind']}, {found['nodes']} members): "

@@ -53,7 +53,8 @@ class Window(NamedTuple):
 def settings_at(level: str, values: Mapping[str, Any], lease: str) -> dict[str, Any]:
     """Return the settings that give the timings and the strategy among `values` at `level`.
 
-    Addresses, keys, paths and stores are left out. `lease` is used where a store is needed.
+    Addresses, keys, paths and stores are left out. `lease` is used where a store is needed. Without
+    a strategy among `values`, each level has the one that a member would get.
     """
     found = {name: values[name] for name in TIMINGS if name in values} | {"protection": level}
     named = values.get("downing", "none")
@@ -61,6 +62,8 @@ def settings_at(level: str, values: Mapping[str, Any], lease: str) -> dict[str, 
     strategy = None if level == "none" else parse(named)
     if strategy is not None:
         found["downing"] = named
+    elif level != "none" and (values.get("store") or values.get("lease")):
+        found["lease"] = lease  # which selects the default strategy
     if role := getattr(strategy, "role", ""):
         found["roles"] = (role,)
     if level == LEASED_LEVEL or isinstance(strategy, LeaseMajority | StoreDecides):

@@ -16,7 +16,6 @@ SIBLINGS = "tenure-sibling"  # Its replicas share one machine, so it could not s
 ON_REQUEST = (SIBLINGS, PLANTED)
 CONTESTANTS: dict[str, Contestant] = {
     "tenure": TenureCluster("tenure, TTL 15 s"),
-    "tenure-fenced": TenureCluster("tenure `--self-fencing`, 15 s", is_self_fencing=True),
     "tenure-sidecar": TenureCluster("tenure, crash guard in a sidecar", crash_guard="sidecar"),
     SIBLINGS: TenureCluster("tenure, crash guard in a sibling", crash_guard="sibling"),
     "advisory": AdvisoryLock("Advisory lock, 15 s", 15),

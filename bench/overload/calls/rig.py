@@ -42,7 +42,7 @@ class Rig:
         url = self._relayed() if is_relayed else self._url
         flags = ["--journal", url]
         if count > 1:
-            flags = ["--store", url, "--protection=downing+lease", "--downing=witness-majority"]
+            flags = ["--store", url, "--cluster-name", "tenure"]
         for index, port in enumerate(free_ports(count)):
             seeds = None if count > 1 else ()
             app = "bench.overload.calls.app:setup"

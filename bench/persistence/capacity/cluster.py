@@ -19,6 +19,7 @@ from bench.persistence.growth.journal import GrownJournal, order_id
 from bench.persistence.timing import TIMEOUT_S, require
 from bench.reporting.report import Metric
 from node import Client
+from node.settings.loader import flag_name
 
 RECEIPTS_PER_ENTITY = 10
 FIRST_WRITES = 2  # the second gives an entity its row of marks
@@ -103,7 +104,7 @@ async def running(store: Store, setup: str) -> AsyncIterator[Cluster]:
     url = store.new_url()
     cluster_key, client_key = create_keys(store.directory)
     flags = ["--store", url, "--cluster-key", cluster_key]
-    flags += [f"--{setting}={value}" for setting, value in RECOMMENDED.items()]
+    flags += [f"{flag_name(setting)}={value}" for setting, value in RECOMMENDED.items()]
     application = f"{app.__name__}:{setup}"
     directory = store.directory / store.latest
     directory.mkdir()

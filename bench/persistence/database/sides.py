@@ -17,6 +17,7 @@ from bench.harness.facts import cpu_s
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT
 from bench.persistence.database.workloads import NARROWED, PRODUCTION_MEMBERS, RECOMMENDED
+from node.settings.loader import flag_name
 
 DBOS = environments.Peer(name="dbos", requirement="dbos>=3.9,<3.10")
 PACKAGE = "bench.persistence.database"
@@ -72,11 +73,13 @@ def start(name: str, store: Store, peers: Path, stack: ExitStack) -> Side:
     module = f"{PACKAGE}.{application}"
     count = PRODUCTION_MEMBERS if application == "production" else 1
     flags = ["--store", url, "--cluster-key", cluster_key]
-    flags += [f"--{setting}={value}" for setting, value in RECOMMENDED.items()]
+    flags += [f"{flag_name(setting)}={value}" for setting, value in RECOMMENDED.items()]
+    if name.startswith("release"):  # whose defaults may differ
+        flags += ["--protection", "downing+lease", "--downing", "witness-majority"]
     keys = [client_key]
     if application == "bytecodes":
         # Counting slows the member so much that it could lose a lease.
-        flags = ["--found", "--journal", url, "--protection", "downing"]
+        flags = ["--found", "--journal", url]
         keys = []
     ports = [str(free_port()) for _ in range(count)]
     member = [*python, "node", *flags, "--app", f"{module}:setup"]

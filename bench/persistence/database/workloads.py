@@ -21,11 +21,7 @@ SHARDS = 32
 JOB_STEPS = 3
 PRODUCTION_MEMBERS = 3
 TELLS = 500
-RECOMMENDED: dict[str, Any] = {
-    "host": "127.0.0.1",
-    "protection": "downing+lease",
-    "downing": "witness-majority",
-}
+RECOMMENDED: dict[str, Any] = {"host": "127.0.0.1", "cluster_name": "tenure"}
 """With a store and a cluster key, these are the settings of `docs/production.md`."""
 
 Calls = Mapping[str, Callable[[int], Awaitable[int]]]

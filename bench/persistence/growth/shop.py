@@ -127,8 +127,7 @@ class Shop(Members):
         self.wait("the table has the last write", is_shown, COMMAND_MAX_S)
 
     def _add_member(self) -> None:
-        arguments = ["--protection=downing+lease", "--downing=witness-majority"]
-        arguments += [f"--journal={self.journal.url}", f"--lease={self.journal.lease_url}"]
+        arguments = [f"--journal={self.journal.url}", f"--lease={self.journal.lease_url}"]
         self.start(
             f"m{len(self.members)}",
             port=free_port(),

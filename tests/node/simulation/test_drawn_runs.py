@@ -25,7 +25,7 @@ def play(campaign, seed, sizes):
             super().wait(least_s * scale, most_s * scale)
 
     dice = random.Random(f"drawn run {seed}")
-    settings = draw_settings(seed)
+    settings = replace(draw_settings(seed), protection="downing")  # the run adds any leases
     scale = settings.down_after_s / DOWN_AFTER_S  # so faults end both before and after a decision
     if dice.random() < 0.3:
         settings = replace(settings, discovery="lease", lease=STORE_URL)

@@ -22,7 +22,6 @@ PATIENT = ("--timeout-s", "3600")
 PRODUCTION = """
 app = "missing"
 store = "postgresql://app@127.0.0.1:1/app"
-protection = "downing+lease"
 cluster_key = "missing.key"
 history = "history.jsonl"
 state_dir = "state"
@@ -58,7 +57,8 @@ def test_gaps_are_within_a_fifth_of_the_published_ones_of_real_processes(preset,
     for fault in ("killed", "killed-async", "lost"):
         metric = f"{preset}_{fault}_{level.rpartition('+')[2]}_singleton_s".replace("-", "_")
         real = re.search(rf"`{metric}` \| ([\d.]+) s", page("bench/results/failover-hosts.md"))
-        assert window(level, fault, preset=preset) == (pytest.approx(float(real[1]), rel=0.2), 0)
+        simulated = window(level, fault, preset=preset, downing="keep-majority")
+        assert simulated == (pytest.approx(float(real[1]), rel=0.2), 0)
 
 
 @pytest.mark.parametrize(
@@ -140,8 +140,11 @@ def test_the_command_takes_only_the_timings_of_a_production_file(tmp_path, monke
     report = json.loads(out)
     windows = {(each.pop("fault"), each.pop("level")): each for each in report.pop("windows")}
     assert report == {
-        "simulated": True, "members": 4, "preset": "fast", "downing": "keep-majority", "rounds": 2,
+        "simulated": True, "members": 4, "preset": "fast", "downing": "witness-majority",
+        "rounds": 2,
     }  # fmt: skip
+    strategies = {(level, each.pop("downing")) for (_, level), each in windows.items()}
+    assert strategies == set(zip(LEVELS, ("none", *["witness-majority"] * 2), strict=True))
     assert list(windows) == [(fault, level) for fault in FAULTS for level in LEVELS]
     assert windows["killed", "none"]["worst_gap_s"] == pytest.approx(2, abs=0.2)
     assert windows["killed", "downing+lease"] == pytest.approx(
@@ -211,16 +214,28 @@ def test_the_table_shows_the_worst_round_and_says_that_it_is_simulated(monkeypat
     assert "downing+lease no takeover no takeover 0.50 s" in lines
 
 
-def test_the_table_names_its_strategy_and_selects_the_recommended_one(monkeypatch, capsys):
-    windows = [Window(1.0, 0.0)] * len(FAULTS) * len(LEVELS)
-    monkeypatch.setattr(command, "_simulate", lambda *_: (each for each in windows))
-    assert main(["failover"]) == 0
-    *_, simulated, advice = capsys.readouterr().out.splitlines()
-    assert "strategy keep-majority" in simulated
-    assert main(["failover", *advice.rstrip(".").partition("pass ")[2].split()]) == 0
-    simulated = capsys.readouterr().out.splitlines()[-1]
-    assert "strategy witness-majority" in simulated
-    assert "is recommended" in simulated
+@pytest.mark.parametrize(
+    ("flags", "plain", "leased"),
+    [
+        ("", "keep-majority", "witness-majority"),
+        ("--protection none", "keep-majority", "witness-majority"),
+        ("--store sqlite:leases.db", "witness-majority", "witness-majority"),
+        ("--store sqlite:leases.db --downing keep-majority", "keep-majority", "keep-majority"),
+    ],
+)
+def test_each_level_has_the_strategy_of_a_member_and_the_table_names_it(
+    flags, plain, leased, monkeypatch, capsys
+):
+    def simulate(settings, *_):
+        ran.extend(settings[level].downing for level in LEVELS)
+        yield from [Window(1.0, 0.0)] * len(FAULTS) * len(LEVELS)
+
+    ran = []
+    monkeypatch.setattr(command, "_simulate", simulate)
+    assert main(["failover", *flags.split()]) == 0
+    assert ran == ["none", plain, leased]
+    note = capsys.readouterr().out.splitlines()[-1]
+    assert re.findall(r"\w+-majority", note) == list(dict.fromkeys((plain, leased)))
 
 
 @pytest.mark.parametrize(

@@ -67,7 +67,35 @@ def test_discovery_through_a_partitioned_store_causes_no_violation(
 
 
 def test_downed_members_exit_although_a_joiner_links_them_to_the_only_survivor():
-    assert simulate.main(["--downing=witness-majority", "--first=57", "--seeds=1", "--jobs=1"]) == 0
+    flags = ["--protection=downing", "--downing=witness-majority", "--first=57"]
+    assert simulate.main([*flags, "--seeds=1", "--jobs=1"]) == 0
+
+
+@pytest.mark.parametrize(
+    ("flags", "level", "strategy"),
+    [
+        ("", "downing", "keep-majority"),
+        ("--protection=downing+lease", "downing+lease", "witness-majority"),
+        ("--discovery=lease", "downing+lease", "witness-majority"),
+        ("--discovery=lease --protection=downing", "downing", "witness-majority"),
+        ("--downing=store", "downing+lease", "store"),
+        ("--downing=keep-oldest", "downing", "keep-oldest"),
+        ("--protection=none --subject=sharding", "none", "none"),
+        ("--downing=none --subject=sharding", "none", "none"),
+    ],
+)
+def test_the_command_has_the_defaults_of_a_member_and_prints_what_ran(
+    flags, level, strategy, monkeypatch, capsys
+):
+    def record(settings, *_, leased, **__):
+        ran.append((settings.downing, leased))
+        return []
+
+    ran = []
+    monkeypatch.setattr(simulate, "run_all", record)
+    assert simulate.main(flags.split()) == 0
+    assert ran == [(strategy, level == "downing+lease")]
+    assert f"level {level}, strategy {strategy}," in capsys.readouterr().out
 
 
 def test_two_of_seven_that_outlive_proven_crashes_are_no_healthy_majority():
@@ -121,7 +149,8 @@ def test_each_injected_bug_is_detected(fault: str, capsys: pytest.CaptureFixture
 @pytest.mark.parametrize(
     ("flags", "word"),
     [
-        (["--downing", "none"], "downing='none' is not simulated"),
+        (["--downing", "none"], "protection='none' needs --subject"),
+        (["--downing", "none", "--protection", "downing"], "conflicts with downing='none'"),
         (["--downing", "keep-majority:role=core"], "omit the role"),
         (["--nodes", "2"], "no side is a majority"),
         (["--seeds", "0"], "'0': expected an integer from 1"),

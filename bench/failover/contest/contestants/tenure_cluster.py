@@ -1,4 +1,4 @@
-"""A singleton of tenure, with the settings of the production page and the supervisor."""
+"""A singleton of tenure, with the default protection and the supervisor."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from bench.harness.environments import Peer
 from node import BlockingClient, Singleton, command
 from node.simulation.failover import SETTLE_PROBES
 
+CLUSTER_NAME = "scheduler"
 HTTP_PORT = 8550
 
 
@@ -73,25 +74,23 @@ class TenureCluster(Contestant):
     def __init__(
         self,
         label: str,
-        preset: str = "lan",
+        preset: str | None = None,
         *,
         has_stand_ins: bool = False,
-        is_self_fencing: bool = False,
         crash_guard: CrashGuard | None = None,
     ) -> None:
         super().__init__(label)
-        settings = Config(values={"preset": preset}).settings()
+        settings = Config(values={"preset": preset} if preset else {}).settings()
         self._preset = preset
         self._has_stand_ins = has_stand_ins
-        self._is_self_fencing = is_self_fencing
         self.crash_guard = crash_guard
         self.renewal_s = settings.lease_ttl_s / 3
         self.settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
         self.handover_s = settings.lease_ttl_s if has_stand_ins else 0.0
 
     def is_guarded(self, fault: str) -> bool:
-        """Stand-ins allow two instances, and only self-fencing stops code that blocks."""
-        return self._is_self_fencing if fault == "block" else not self._has_stand_ins
+        """Stand-ins allow two instances, but none starts beside a member that only blocks."""
+        return fault == "block" or not self._has_stand_ins
 
     def start(self, deployment: Deployment) -> None:
         tenure = [deployment.python, "-m", "node"]
@@ -106,10 +105,9 @@ class TenureCluster(Contestant):
         actor = StoredScheduler if self._has_stand_ins else Scheduler
         flags = [
             *("--app", f"{__name__}:{actor.__name__}", "--store", f"{url}&schema=tenure"),
-            *("--protection", "downing+lease", "--downing", "witness-majority"),
-            *("--preset", self._preset, "--processes", "1", *cluster_key),
+            *("--cluster-name", CLUSTER_NAME, "--processes", "1", *cluster_key),
             *("--port", "25520", "--data-port", "25521", "--http-token-file", str(token_file)),
-            *(["--self-fencing"] if self._is_self_fencing else []),
+            *(["--preset", self._preset] if self._preset else []),
         ]
         for replica, address in deployment.addresses.items():
             own = ["--host", address, "--http", f"{address}:{HTTP_PORT}"]
@@ -125,7 +123,8 @@ class TenureCluster(Contestant):
 
     def connect(self, deployment: Deployment) -> Callable[[], int]:
         key = str(deployment.directory / "client.key")
-        client = BlockingClient(seeds=list(deployment.addresses.values()), client_key=key)
+        seeds = list(deployment.addresses.values())
+        client = BlockingClient(seeds=seeds, cluster_name=CLUSTER_NAME, client_key=key)
         deployment.resources.callback(client.close)
         if self._has_stand_ins:
             client.singleton(StoredScheduler).begin()

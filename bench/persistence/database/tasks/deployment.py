@@ -22,6 +22,7 @@ from bench.persistence.database.sides import create_keys
 from bench.persistence.database.tasks import task
 from bench.persistence.database.workloads import RECOMMENDED
 from bench.persistence.timing import TIMEOUT_S
+from node.settings.loader import flag_name
 
 if TYPE_CHECKING:
     from tests.support.servers.postgresql import Postgresql
@@ -122,7 +123,7 @@ class Deployment(ProcessGroup):
         for host, address in enumerate(addresses, 1):
             history = self.directory / f"worker{host}.history"
             settings = RECOMMENDED | {"host": address, "history": history}
-            flags = [f"--{setting}={value}" for setting, value in settings.items()]
+            flags = [f"{flag_name(setting)}={value}" for setting, value in settings.items()]
             self._start_worker([*member, *flags], url)
         self._wait_for_workers()
         self._start_producer([*program, client_key, *seeds], url)
