@@ -105,6 +105,16 @@ def is_loopback(number: str) -> bool:
     return packed[0] == 127 if len(packed) == 4 else packed == b"\0" * 15 + b"\1"
 
 
+def is_local(host: str) -> bool:
+    """Return whether only this machine can reach `host`. No name is resolved."""
+    return host.lower() == "localhost" or is_loopback(host)
+
+
+def is_dns_name(host: str) -> bool:
+    """Return whether the addresses of `host` can change."""
+    return packed_number(host) is None and not is_local(host)
+
+
 def share_ports(first: str, second: str) -> bool:
     """Return whether two hosts certainly share their ports. No name is resolved."""
     if is_wildcard(first) or is_wildcard(second):

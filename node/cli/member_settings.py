@@ -8,12 +8,18 @@ from dataclasses import replace
 
 from node.settings.loader import load_settings
 from node.settings.model import DEFAULT_PORT, Settings, setting_types
+from node.settings.one_cluster import check_one_cluster
 
 
 def member_settings(parsed: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
     """`parsed` comes from `member_parser`. Raises `SettingsError`."""
-    if parsed.processes is None:
-        return _load(parsed, environ)
+    is_supervised = parsed.processes is not None
+    settings = _supervised_settings(parsed, environ) if is_supervised else _load(parsed, environ)
+    check_one_cluster(settings)
+    return settings
+
+
+def _supervised_settings(parsed: argparse.Namespace, environ: Mapping[str, str]) -> Settings:
     from node.cli.supervisor import UNNAMED_SEEDS, check_processes
 
     settings = _load(parsed, environ, seeds=UNNAMED_SEEDS)

@@ -5,12 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from gossip.membership import Member, Status
-from node.addresses import is_loopback
-
-
-def is_local(host: str) -> bool:
-    """Return whether only this machine can reach `host`. No name is resolved."""
-    return host.lower() == "localhost" or is_loopback(host)
+from node.addresses import is_local
 
 
 def host_of(member: Member) -> str:

@@ -13,7 +13,7 @@ from collections.abc import Callable, Sequence
 
 from gossip.events import Address, SeedsResolved
 from lease.connections.resolver import look_up
-from node.addresses import packed_number, without_brackets
+from node.addresses import is_dns_name, without_brackets
 from node.errors import SettingsError
 from node.settings.model import split_seed
 
@@ -35,8 +35,7 @@ class SeedResolver:
     @property
     def has_names(self) -> bool:
         """True if the addresses of a seed can change."""
-        hosts = (host for host, _ in self._seeds.values())
-        return any(packed_number(host) is None and host.lower() != "localhost" for host in hosts)
+        return any(is_dns_name(host) for host, _ in self._seeds.values())
 
     async def start(self) -> SeedsResolved:
         """Look up all seeds for the first time. `follow` retries those that fail."""

@@ -74,7 +74,7 @@ async def _judge_copy(settings: Settings) -> Finding:
 
 
 async def _is_store_refused(settings: Settings) -> bool:
-    if settings.discovery != "lease" or not settings.lease or not await _has_tables(settings.lease):
+    if settings.discovery != "lease" or not settings.lease or not await has_tables(settings.lease):
         return False
     try:
         async with Client(
@@ -115,7 +115,7 @@ def _why_changed(journal: Journal, found: Survey | None, last: LastJournal | Non
 
 async def _in_lease_store(url: str, cluster: str) -> LastJournal | None:
     async with asyncio.timeout(TIMEOUT_S):
-        if not await _has_tables(url):
+        if not await has_tables(url):
             return None
         store = from_url(url)
         try:
@@ -124,7 +124,7 @@ async def _in_lease_store(url: str, cluster: str) -> LastJournal | None:
             await store.close()
 
 
-async def _has_tables(url: str) -> bool:
+async def has_tables(url: str) -> bool:
     """A read would create them."""
     match store_kind(url.partition(":")[0]):
         case "postgresql":

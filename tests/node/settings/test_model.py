@@ -27,7 +27,7 @@ WRONG_VALUES: dict[type, list[object]] = {
 def test_every_field_rejects_other_types(name: str) -> None:
     """I-148: the error names the key and stays short, however long the value is."""
     for value in [*WRONG_VALUES[setting_types()[name]], None]:
-        if value is None and getattr(Settings(), name) is None:
+        if value is None and Settings.__dataclass_fields__[name].default is None:
             continue
         if (name, value) == ("run_without_store_s", math.inf):
             continue

@@ -99,12 +99,12 @@ def test_an_embedded_system_loads_the_environment_and_a_file_from_windows(tmp_pa
 
 
 def test_only_variables_without_effect_count_as_ignored():
-    environ = {"TENURE_PROTECTION": "Downing", "TENURE_KEYS": "/keys", "TENURE_DOWNING": "none"}
+    environ = {"TENURE_PROTECTION": "None", "TENURE_KEYS": "/keys"}
     assert ignored_variables(Settings(), environ) == ["TENURE_PROTECTION", "TENURE_KEYS"]
-    assert ignored_variables(Settings(protection="none", keys="/keys/"), environ) == [
-        "TENURE_PROTECTION"
-    ]
-    assert ignored_variables(Settings(protection="downing", keys="/keys"), environ) == []
+    assert ignored_variables(Settings(downing="none", keys="/keys/"), environ) == []
+    environ = {"TENURE_PROTECTION": "Downing", "TENURE_DOWNING": "keep-majority"}
+    assert ignored_variables(Settings(), environ) == []
+    assert ignored_variables(Settings(downing="keep-oldest"), environ) == ["TENURE_DOWNING"]
 
 
 def test_a_strategy_in_a_file_may_be_in_capitals(tmp_path):
