@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 
-from gossip.agreement import STORE_KEY, Agreement
+from gossip.agreement import STORE_KEY, Agreement, readable
 from gossip.bootstrap import Bootstrap
 from gossip.data_ports import PortChecks, blocked_text
 from gossip.events import (
@@ -323,7 +323,7 @@ class Joiner:
             if may_pass:
                 self._postpone(advice, now)
                 return
-            reason += advice and f". {advice[0].upper()}{advice[1:]}"
+            reason = readable(reason) + (advice and f". {advice[0].upper()}{advice[1:]}")
         state.out.append(Exit(REFUSED_EXIT, f"join refused by {sender.address}: {reason}"))
 
     def _advance(self, now: float) -> None:
