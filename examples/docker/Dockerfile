@@ -3,7 +3,6 @@
 #   docker build --file examples/docker/Dockerfile --tag tenure:dev .
 #
 # To add your application, start another Dockerfile with `FROM tenure:dev` and copy it to /app.
-# Start it with `docker run --stop-timeout 30`, because a leave can outlast Docker's default of 10 s.
 
 FROM python:3.13-slim AS build
 WORKDIR /src

@@ -16,8 +16,7 @@ x-image: &image
 x-settings: &settings
   TENURE_APP: ${TENURE_APP:-examples.counter:setup}
   TENURE_STORE: postgresql://app@postgres/app
-  TENURE_PROTECTION: downing+lease
-  TENURE_DOWNING: witness-majority
+  TENURE_CLUSTER_NAME: tenure # stored state belongs to this name, so do not change it later
   TENURE_CLUSTER_KEY: /var/lib/tenure/cluster.key
   TENURE_DATA_PORT: "25521"
   TENURE_HTTP: 0.0.0.0:8550

@@ -5,7 +5,7 @@
 #   kubectl apply --namespace my-namespace --filename lease-rbac.yaml
 #
 # Run the pods with `serviceAccountName: tenure`, and start members with
-# `--lease kubernetes://my-namespace`.
+# `--store kubernetes://my-namespace --cluster-name my-app`.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

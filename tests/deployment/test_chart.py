@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+from pathlib import Path
 
 import pytest
 import yaml
 
+from node import Settings
 from node.settings.loader import load_settings
 from tests.deployment.release import CHART, CORE, IMAGE, KEY, NAME, NAMESPACE, PASSWORD_FILE, helm
 from tests.docs.pages import block, section
@@ -47,6 +49,13 @@ def variables(objects: dict[str, dict]) -> dict[str, str]:
     }
 
 
+def member_settings(objects: dict[str, dict], folder: Path) -> Settings:
+    api = ApiServer(folder)  # never started; its address and files replace those of a pod
+    url, rendered = api.store_url(api.admin_token_file, NAMESPACE), variables(objects)
+    assert url.startswith(rendered["TENURE_STORE"] + "?")
+    return load_settings({"host": "127.0.0.1"}, rendered | {"TENURE_STORE": url})
+
+
 def test_the_chart_passes_lint(tmp_path) -> None:
     assert "0 chart(s) failed" in helm(tmp_path, "lint", "--strict", CHART, values={"image": IMAGE})
 
@@ -77,11 +86,32 @@ def test_the_defaults_are_protected_and_unprivileged(render) -> None:
             "verbs": ["get", "create", "update", "watch"],
         }
     ]
-    assert variables(objects).items() >= {
-        ("TENURE_PROTECTION", "downing+lease"),
-        ("TENURE_DOWNING", "witness-majority"),
-        ("TENURE_STORE", f"kubernetes://{NAMESPACE}"),
-    }
+    rendered = variables(objects)
+    assert rendered["TENURE_STORE"] == f"kubernetes://{NAMESPACE}"
+    assert rendered["TENURE_CLUSTER_NAME"] == NAME
+    assert rendered.keys().isdisjoint({"TENURE_PROTECTION", "TENURE_DOWNING"})
+
+
+@pytest.mark.parametrize(
+    ("values", "level", "strategy"),
+    [
+        ({}, "downing+lease", "witness-majority"),
+        ({"protection": None, "downing": None}, "downing+lease", "witness-majority"),
+        ({"protection": "downing"}, "downing", "witness-majority"),
+        ({"downing": "keep-majority"}, "downing+lease", "keep-majority"),
+    ],
+)
+def test_one_value_does_not_change_the_other(render, tmp_path, values, level, strategy) -> None:
+    """A cluster refuses a pod with another level or strategy, so an upgrade must keep both."""
+    settings = member_settings(render(**values), tmp_path)
+    assert (settings.protection, settings.downing) == (level, strategy)
+
+
+@pytest.mark.parametrize("value", [False, True])
+def test_a_switch_reaches_the_member(render, tmp_path, value) -> None:
+    objects = render(settings={"self_fencing": value, "new_application": value})
+    settings = member_settings(objects, tmp_path)
+    assert (settings.self_fencing, settings.new_application) == (value, value)
 
 
 @pytest.mark.parametrize("values", [{}, {"crashGuard": GUARD}], ids=["default", "guarded"])
@@ -257,11 +287,7 @@ def test_helm_itself_creates_the_secrets_in_a_cluster_with_argos_api(tmp_path) -
 def test_the_strategy_store_needs_no_other_value_or_verb(render, tmp_path) -> None:
     """The strategy's tests on Kubernetes run with the role of `MANIFEST`."""
     objects = render(downing="store", replicas=2)
-    api = ApiServer(tmp_path)  # never started; its address and files replace those of a pod
-    url, rendered = api.store_url(api.admin_token_file, NAMESPACE), variables(objects)
-    assert url.startswith(rendered["TENURE_STORE"] + "?")
-    settings = load_settings({"host": "127.0.0.1"}, rendered | {"TENURE_STORE": url})
-    assert (str(settings.strategy()), settings.lease) == ("store", url)
+    assert str(member_settings(objects, tmp_path).strategy()) == "store"
     (role,) = (each for each in yaml.safe_load_all(MANIFEST.read_text()) if each["kind"] == "Role")
     assert objects["Role"]["rules"] == role["rules"]
 

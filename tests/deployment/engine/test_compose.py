@@ -95,7 +95,7 @@ def test_a_sibling_releases_the_lease_of_a_killed_container(start_tickers) -> No
 
 def test_self_fencing_ends_a_blocked_process_1_before_its_successor_acts(start_tickers) -> None:
     """Process 1 ignores the timer's SIGKILL, and here no init or supervisor stands in for it."""
-    member = ["python", "-m", "node", "--self-fencing"]
+    member = ["python", "-m", "node"]
     acts = start_tickers(entrypoint=member, restart="no")
     blocked = acts.check_failover(lambda host: compose("exec", host, "touch", str(ticker.BLOCK)))
     exit_code = ("ps", "--all", "--status=exited", "--format", "{{.ExitCode}}", blocked)

@@ -96,8 +96,11 @@ With --reuse-values, a release of an older chart has no crashGuard.
 {{- fail (printf "settings.%s is set by the chart: remove it, and see values.yaml for the value that controls it" $name) }}
 {{- end }}
 {{- end }}
-{{- if eq (lower .Values.downing) "none" }}
-{{- fail "downing=none is not possible at the chart's protection levels: name a strategy, such as witness-majority" }}
+{{- range $name := list "protection" "downing" }}
+{{- if not (get $managed $name) }}{{ $_ := unset $managed $name }}{{ end }}
+{{- end }}
+{{- if eq (lower (toString .Values.downing)) "none" }}
+{{- fail "downing=none is not possible at the chart's protection levels: remove it, or name a strategy" }}
 {{- end }}
 {{- /* `kubectl port-forward` connects to the pod's loopback address, so members bind every one. */}}
 {{- $defaults := dict
