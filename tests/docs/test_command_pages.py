@@ -57,7 +57,8 @@ def test_the_commands_work_on_the_tutorials_member(tmp_path):
             assert "retry" in run(block(CLI, "help"))
             run("tenure members --http 127.0.0.1:8550 --timeout-s 60")
             assert run(block(CLI, "ask")) == "1\n1\n"
-            assert "page/home" in run(block(CLI, "status"))
+            with_token = "export TENURE_HTTP_TOKEN_FILE=http.token\n"
+            assert "page/home" in run(with_token + block(CLI, "status"))
             assert '"home"' in run(block(CLI, "journal"))
             entities, work, change, state, formats = map(run, blocks("docs/http-api.md", "sh"))
             assert '"home"' in entities

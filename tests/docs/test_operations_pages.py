@@ -16,6 +16,7 @@ from node.methods.calls import TIMEOUT_S
 from node.persistence.work.job.runs import job
 from node.settings.loader import load_settings
 from node.settings.model import DEFAULT_PORT
+from node.settings.one_cluster import check_one_cluster
 from tests.docs.pages import block, blocks, section
 
 PAGES = ("bootstrap", "operations", "security")
@@ -34,6 +35,7 @@ def test_the_members_shown_have_valid_settings(name: str) -> None:
         for own in ("loop", "config", "processes", "no_restart", "guard_fd"):
             del flags[own]
         settings = load_settings(flags, {}, None, defaults=defaults)
+        check_one_cluster(settings)
         assert settings.host == "127.0.0.1" or settings.cluster_key or settings.keys, command
         assert not (settings.app or "").startswith("examples"), "the wheel has no examples"
 
@@ -43,6 +45,7 @@ def test_the_settings_file_is_valid(tmp_path: Path, monkeypatch) -> None:
     (tmp_path / "db.password").write_text("secret\n")
     (file := tmp_path / "cluster.toml").write_text(block("docs/production.md", "settings"))
     settings = load_settings({}, {}, str(file), defaults={"port": DEFAULT_PORT})
+    check_one_cluster(settings)
     assert settings.leases_singletons
     assert settings.journal == settings.lease == settings.store
 

@@ -45,6 +45,10 @@ def shown_default(field: dataclasses.Field[object]) -> str:
     by_preset = ("seed_stable_s", "probe_interval_s", "ack_timeout_s", "down_after_s", "contact_s")
     if field.name in by_preset:
         return "by preset"
+    if field.name in ("protection", "downing"):
+        return "by store"
+    if field.name == "self_fencing":
+        return "on"
     if field.default is None:
         return "not set"  # A reader who copied "off" would name a path.
     if field.default is False:

@@ -9,6 +9,7 @@ import shlex
 import shutil
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -24,6 +25,7 @@ from tests.support.waiting import PATIENCE_S, block_until
 
 PAGE = "docs/production.md"
 BACKUPS = "docs/journal-stores.md"
+CLUSTER = tomllib.loads(block(PAGE, "settings"))["cluster_name"]
 LOG = Path("members.log")
 HOSTS = ("127.0.0.1", "127.0.0.2", "127.0.0.3")
 
@@ -147,7 +149,8 @@ class Site:
 
     def client(self, kind=Client):
         seeds = list(self.supervisors)
-        return kind(seeds=seeds, client_key="client.key", connect_timeout_s=PATIENCE_S)
+        options = {"cluster_name": CLUSTER, "client_key": "client.key"}
+        return kind(seeds=seeds, connect_timeout_s=PATIENCE_S, **options)
 
 
 def child_of(pid):

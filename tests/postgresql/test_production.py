@@ -75,13 +75,13 @@ def test_a_leader_deployed_as_documented_loses_no_trade(
     monkeypatch.setenv("EXCHANGE_PORT", site.spare_port)
     site.install(leader)
     report = run(shown("start").splitlines()[0], 1)  # It fails because of fsync=off.
-    assert "10 ok, 1 failed" in report
+    assert "11 ok, 1 failed" in report
     assert "warning  journal" in report  # The database also has another schema's journal.
     exchange = shell("exec python app.py")
     site.start()
     _, check = site.verifications()
     assert "fsync=off" in run(check, 1)
-    assert "9 ok, 0 failed" in run(f"{check} --ignore replication")
+    assert "10 ok, 0 failed" in run(f"{check} --ignore replication")
     asyncio.run(connect_client(site))
     block_until(lambda: sql("SELECT to_regclass('trades') IS NULL")[-1] == "f", "the table")
     progresses(leaders=1)

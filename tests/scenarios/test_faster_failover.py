@@ -5,13 +5,11 @@ from __future__ import annotations
 import asyncio
 import dataclasses
 import itertools
-import tomllib
 
 import pytest
 
 from node import Entity, Settings, command
 from node.testkit import World
-from tests.docs.pages import block
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
@@ -34,10 +32,7 @@ class Deployment(World):
     """The page's cluster under load. A member starts with the `option` that is set at that time."""
 
     def __init__(self, seed: int) -> None:
-        page = tomllib.loads(block("docs/production.md", "settings"))
-        settings = Settings(
-            store="sqlite:leases.db", protection=page["protection"], downing=page["downing"]
-        )
+        settings = Settings(store="sqlite:leases.db")
         self.option = None
         self.replies: list[list[tuple[float, int]]] = [[] for _ in range(IDS)]
         super().__init__(seed, " ".join(NAMES), settings=settings, setup=self.offer)

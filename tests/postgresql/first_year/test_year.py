@@ -31,7 +31,7 @@ from tests.postgresql.first_year.books import (
     poll,
     read_all,
 )
-from tests.postgresql.production_site import BACKUPS, HOSTS, LOG, PAGE, Site, shell
+from tests.postgresql.production_site import BACKUPS, CLUSTER, HOSTS, LOG, PAGE, Site, shell
 from tests.support.servers.pgbouncer import PgBouncer
 from tests.support.servers.postgresql import Postgresql, find_programs
 from tests.support.waiting import PATIENCE_S
@@ -225,7 +225,7 @@ class Year:
         poll(lambda: self.site.is_ready(DRILL_HOST), "the drill's member is ready")
         (url,) = re.findall("COPY_URL='(.*)'", restore)
         options = {"client_key": "drill-client.key", "connect_timeout_s": PATIENCE_S}
-        with BlockingClient(store=url, **options) as client:
+        with BlockingClient(store=url, cluster_name=CLUSTER, **options) as client:
             yield client
         member.terminate()
         assert member.wait(PATIENCE_S) == 0
