@@ -11,10 +11,10 @@ from gossip.membership import NodeId, Status
 from gossip.messages import JoinRefused, JoinRequest, RefusalKind, Welcome
 from gossip.state import GossipState, Throttle
 
-RELEASE = "0.13"
+RELEASE = "0.14"
 # The earlier releases that share a protocol with this one, oldest first. Only the last is supported
 # beside it, so an upgrade goes through each of them.
-ADMITTED_RELEASES = ("0.8", "0.9", "0.10", "0.11", "0.12")
+ADMITTED_RELEASES = ("0.8", "0.9", "0.10", "0.11", "0.12", "0.13")
 REPORT_EVERY_S = 60.0  # for each address, because a refused process is usually restarted
 _OLD_REFUSAL = "upgrade the older side"  # how earlier releases end the refusal of a protocol
 

@@ -105,6 +105,7 @@ EXIT_CODES = {
     "downing.machine.DOWNED_EXIT": 10,
     "downing.machine.BY_OPERATOR_EXIT": 11,
     "gossip.admission.GONE_EXIT": 12,
+    "node.exit_codes.SELF_FENCED": 13,
     "node.exit_codes.DAMAGED": 65,
     "node.exit_codes.NOT_FOUND": 66,
     "node.client.NOT_REACHABLE": 69,

@@ -22,6 +22,7 @@ COMMITS = {
     "0.10": "bd9ae72a32ab5db0d4d8e0f788b618d5447b0fb9",
     "0.11": "733841db390083c8f2f8cd615fd4df7a231cfa71",
     "0.12": "7f7dc4ebb1a6c2d5b2074b1043b27cbc964c65b6",
+    "0.13": "de6aed20aa9ceafe155132a80f2c0f299a970c52",
 }
 *_, LATEST = COMMITS
 PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")

@@ -39,9 +39,10 @@ APPLICATIONS = {
     "0.9": methods_app,
     "0.10": methods_app,
     "0.11": methods_app,
+    "0.12": methods_app,
 }
 REFUSED = [version for version in APPLICATIONS if version not in skew.ADMITTED_RELEASES]
-ADVICE = "go through 0.8 and then 0.9 and then 0.10 and then 0.11 and then 0.12 on all members"
+ADVICE = f"go through {' and then '.join(list(release.COMMITS)[7:])} on all members"
 
 
 def start_pair(members, old_source, is_joiner_old):

@@ -11,7 +11,7 @@ from node.testkit import World
 from node.transport.wire import DATA_VERSION_MIN
 
 VERSIONS = {"older": (1, DATA_VERSION_MIN - 1), "previous": (1, DATA_VERSION_MIN)}
-ADVICE = "go through 0.8 and then 0.9 and then 0.10 and then 0.11 and then 0.12 on all members"
+ADVICE = "0.8 and then 0.9 and then 0.10 and then 0.11 and then 0.12 and then 0.13 on all members"
 
 pytestmark = pytest.mark.parametrize("level", ["none", "downing"])
 
