@@ -41,7 +41,14 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Declare the marker, and support pytest-asyncio's strict mode if that plugin is active."""
+    """Declare the marker, and support pytest-asyncio's strict mode if that plugin is active.
+
+    Also turn off the defaults that would end this process without its report: see
+    `node.settings.process_ends`.
+    """
+    patch = pytest.MonkeyPatch()
+    patch.setattr(sys, "_tenure_spared_pid", os.getpid(), raising=False)
+    config.add_cleanup(patch.undo)
     text = "tenure(**arguments): arguments of the World behind the `world` and `system` fixtures"
     config.addinivalue_line("markers", text)
     if any(map(config.pluginmanager.has_plugin, ("asyncio", "pytest_asyncio.plugin"))):

@@ -1,23 +1,25 @@
 """Whether the defaults that end the process apply: self-fencing, and `embed` without `on_end`.
 
-A host program that must outlive its members, such as a test runner, turns both off by putting its
-own pid into `SPARED_PID`. That needs no import of `node`, and its subprocesses keep the defaults.
+A host program that must outlive its members, such as a test runner, turns both off by setting the
+attribute `SPARED_PID` of `sys` to its own pid. That needs no import of `node`, survives code that
+clears the environment, and leaves the defaults to its subprocesses, including forked ones.
 """
 
 from __future__ import annotations
 
 import os
+import sys
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from node.settings.model import Settings
 
-SPARED_PID = "_TENURE_SPARED_PID"
+SPARED_PID = "_tenure_spared_pid"
 
 
 def may_end_by_default() -> bool:
     """Return whether a default may end this process. Explicit settings always apply."""
-    return os.environ.get(SPARED_PID) != str(os.getpid())
+    return getattr(sys, SPARED_PID, None) != os.getpid()
 
 
 def is_self_fencing(settings: Settings) -> bool:
