@@ -49,7 +49,6 @@ class Acts:
         self.late_by_kind: Counter[str] = Counter()
         self.begun = 0
         self.stopped: set[str] = set()  # instances
-        self.last_on: dict[str, str] = {}  # the newest instance of each member
         self._kinds = kinds
         self._newest: dict[str, tuple[str, str]] = {}
         self._counts: Counter[tuple[str, str]] = Counter()
@@ -64,7 +63,6 @@ class Acts:
         for event, subject, instance, member in map(str.split, lines):
             if event == "start":
                 self._newest[subject] = instance, member
-                self.last_on[member] = instance
             elif event == "stopped":
                 self.stopped.add(instance)
             elif event == "resume":
@@ -85,8 +83,11 @@ class Acts:
 
     def hosts(self) -> dict[str, str]:
         """Return the member of each subject whose newest instance has acted for a while."""
-        return {
-            name: member
-            for name, (instance, member) in self._newest.items()
-            if all(self._counts[kind, instance] >= 10 for kind in self._kinds)
-        }
+        found = {name: self.acting(name, self._kinds) for name in self._newest}
+        return {name: each[1] for name, each in found.items() if each is not None}
+
+    def acting(self, subject: str, kinds: Sequence[str]) -> tuple[str, str] | None:
+        """Return a subject's newest instance and its member, if it has acted for a while."""
+        instance, member = self._newest.get(subject, ("", ""))
+        has_acted = all(self._counts[kind, instance] >= 10 for kind in kinds)
+        return (instance, member) if has_acted else None

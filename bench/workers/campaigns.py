@@ -18,6 +18,7 @@ from pathlib import Path
 
 from bench.harness import flags
 from bench.harness.databases import Store
+from bench.harness.etcd import EtcdServer
 from bench.harness.namespaces import Hosts, NotPossibleError, can_make_networks
 from bench.harness.processes import NotSeenError
 from bench.reporting.pages import Page
@@ -31,6 +32,7 @@ SIZES = {
     "clusters": (2, 1, "clusters for each preset, which all run at once"),
 }
 MEMBERS = 3
+STORE = "postgresql"
 CONNECTIONS_MAX = 500
 
 
@@ -47,6 +49,10 @@ class BaseCampaign(ABC):
     is_sabotaged: bool = False
     counts: list[Counter[str]] = field(default_factory=list)
     failures: list[str] = field(default_factory=list)
+
+    @property
+    def name(self) -> str:
+        return f"{self.preset}-{self.seed}"
 
     @abstractmethod
     def cluster(
@@ -73,25 +79,27 @@ class BaseCampaign(ABC):
                 self.failures.append(str(error).partition("\n")[0])
 
 
-def run_all(campaigns: Sequence[BaseCampaign], directory: Path) -> None:
+def run_all(campaigns: Sequence[BaseCampaign], directory: Path, store: str = STORE) -> None:
     """Run the campaigns at once, with the default protection. Raises `NotPossibleError`."""
     if not can_make_networks():
         raise NotPossibleError("containers need root, iproute2 and util-linux")
     key = directory / "cluster.key"
     generate_file(key)
-    arguments = ["--cluster-key", str(key), "--cluster-name", "tenure"]
+    arguments = ["--cluster-key", str(key)]
+    if store != "postgresql":  # which also holds the journal
+        arguments += ["--journal", f"sqlite://{directory}/journal.db"]
     stop = threading.Event()
     with (
         Hosts(1 + MEMBERS * len(campaigns)) as hosts,
-        _open_store(hosts, directory) as store,
+        _open_store(store, hosts, directory) as new_url,
         ThreadPoolExecutor(len(campaigns)) as threads,
     ):
         started = [
             threads.submit(
                 campaign.run,
-                directory / f"{campaign.preset}-{campaign.seed}",
+                directory / campaign.name,
                 Containers(hosts, range(1 + MEMBERS * index, 1 + MEMBERS * (index + 1))),
-                [*arguments, "--store", store.new_url()],
+                [*arguments, "--cluster-name", campaign.name, "--store", new_url()],
                 stop,
             )
             for index, campaign in enumerate(campaigns)
@@ -104,15 +112,36 @@ def run_all(campaigns: Sequence[BaseCampaign], directory: Path) -> None:
 
 
 @contextlib.contextmanager
-def _open_store(hosts: Hosts, directory: Path) -> Iterator[Store]:
-    from tests.support.servers.postgresql import Postgresql
-
+def _open_store(kind: str, hosts: Hosts, directory: Path) -> Iterator[Callable[[], str]]:
+    """Run a store on its host. Yield a function that returns the URL for another cluster."""
     with contextlib.ExitStack() as stack:
         with hosts.inside(STORE_HOST):
-            server = stack.enter_context(Postgresql(tcp=True, address=hosts.addresses[STORE_HOST]))
-            server.ask(f"ALTER SYSTEM SET max_connections = {CONNECTIONS_MAX}")
-            server.restart()
-        yield Store(directory, server)
+            new_url = _start_store(kind, hosts.addresses[STORE_HOST], directory, stack)
+        yield new_url
+
+
+def _start_store(
+    kind: str, address: str, directory: Path, stack: contextlib.ExitStack
+) -> Callable[[], str]:
+    from tests.support.servers.apiserver import ApiServer
+    from tests.support.servers.postgresql import Postgresql
+
+    if kind == "sqlite":
+        return Store(directory, None).new_url
+    if kind == "postgresql":
+        server = stack.enter_context(Postgresql(tcp=True, address=address))
+        server.ask(f"ALTER SYSTEM SET max_connections = {CONNECTIONS_MAX}")
+        server.restart()
+        return Store(directory, server).new_url
+    if kind == "etcd":
+        etcd = EtcdServer(directory, "etcd", 2379, 2380, address=address)
+        stack.callback(etcd.kill)
+        etcd.start([etcd])
+        etcd.wait()
+        return lambda: etcd.url.replace("http", "etcd")
+    api = stack.enter_context(ApiServer(directory, address))
+    url = api.store_url(api.token_file("member", api.service_token()))
+    return lambda: url
 
 
 @dataclass(frozen=True)
@@ -125,10 +154,12 @@ class Command:
     campaign: Callable[[str, int, Sequence[str], bool], BaseCampaign]
     measures: Callable[[Sequence[Counter[str]]], Iterable[Measure]]
     sabotage: str
+    stores: Sequence[str] = (STORE,)
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         parser.add_argument("--faults", type=flags.names(self.faults), help=", ".join(self.faults))
         parser.add_argument("--presets", type=flags.names(PRESETS), help=", ".join(PRESETS))
+        parser.add_argument("--store", choices=self.stores, help=f"the lease store ({STORE})")
         text = "of each preset's first cluster (0)"
         parser.add_argument("--seed", type=int, default=0, help=text)
         text = f"test the checker with {self.sabotage}"
@@ -139,6 +170,8 @@ class Command:
     def run(self, arguments: argparse.Namespace) -> int:
         sizes = flags.chosen_sizes(arguments, SIZES)
         kinds, presets = arguments.faults or self.faults, arguments.presets or PRESETS
+        if arguments.store == "sqlite":  # no partition cuts a file off
+            kinds = [kind for kind in kinds if kind != "outage"]
         faults = list(kinds) * sizes["rounds"]
         campaigns = [
             self.campaign(
@@ -149,7 +182,7 @@ class Command:
         ]
         directory = Path(tempfile.mkdtemp(prefix=f"tenure-{self.name}-"))
         try:
-            run_all(campaigns, directory)
+            run_all(campaigns, directory, arguments.store or STORE)
         except NotPossibleError as error:
             shutil.rmtree(directory)
             print(error, file=sys.stderr)
@@ -158,9 +191,10 @@ class Command:
         rows = [row for preset, fault in cells for row in self.rows(campaigns, preset, fault)]
         draw(f"bench {self.name}", rows, with_p95=False)
         if arguments.results is not None:
-            names = ("faults", "presets", "seed", "sabotage", "quick", *SIZES)
+            names = ("store", "faults", "presets", "seed", "sabotage", "quick", *SIZES)
             command = f"python -m bench {self.name}{flags.spelled(arguments, *names)}"
             section = self.sabotage.capitalize() if arguments.sabotage else "Faults"
+            section += f", with {arguments.store}" if arguments.store else ""
             self.page.write(arguments.results, section, command, rows)
         code = publish(arguments.json, self.name, sizes | {"seed": arguments.seed}, rows)
         if code:

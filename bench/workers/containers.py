@@ -16,7 +16,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from bench.harness.cluster import PORT, Life, NamespaceNetwork, links_between
+from bench.harness.cluster import NO_SEEDS, PORT, Life, NamespaceNetwork, links_between
 from bench.harness.facts import boottime_s
 from bench.harness.namespaces import Hosts
 from bench.harness.processes import Process
@@ -56,7 +56,7 @@ class ContainerCluster(WorkerCluster, ABC):
         rng: random.Random,
     ) -> None:
         self._flags = [*arguments, "--preset", preset]
-        super().__init__(directory, network, [*self._flags, "--discovery=lease"])
+        super().__init__(directory, network, [*self._flags, NO_SEEDS])
         self._containers = network
         self._preset = preset
         self._rng = rng

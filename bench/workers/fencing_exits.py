@@ -17,7 +17,7 @@ def judge(fault: str, code: int | None, *, can_stop: bool, has_stopped: bool) ->
 
     `fault` is empty for a member that was not struck, and `code` is None for one that still runs.
     `can_stop` says that the fault and the join let its last instance stop in time. `has_stopped`
-    says that this instance has recorded the end of its `post_stop`.
+    says that this instance has recorded the end of its `post_stop`, or of its block.
     """
     if code in (SELF_FENCED, KILLED):
         return NEEDLESS if can_stop or has_stopped else None

@@ -1,4 +1,4 @@
-"""Strike leaders that have self-fencing, and count late acts and needless exits. Requires root."""
+"""Strike members with the defaults, and count late acts and needless exits. Requires root."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from bench.lease.servers import KINDS as STORES
 from bench.reporting.pages import Page
 from bench.workers.campaigns import BaseCampaign, Command, Measure
 from bench.workers.containers import Containers
@@ -24,10 +25,8 @@ class Campaign(BaseCampaign):
     def cluster(
         self, directory: Path, network: Containers, arguments: Sequence[str], rng: random.Random
     ) -> FencingCluster:
-        has_timers = not self.is_sabotaged
-        return FencingCluster(
-            directory, network, arguments, preset=self.preset, rng=rng, has_timers=has_timers
-        )
+        arguments = [*arguments, "--no-self-fencing"] if self.is_sabotaged else arguments
+        return FencingCluster(directory, network, arguments, preset=self.preset, rng=rng)
 
 
 def _measures(found: Sequence[Counter[str]]) -> Iterator[Measure]:
@@ -40,5 +39,5 @@ def _measures(found: Sequence[Counter[str]]) -> Iterator[Measure]:
     yield UNEXPECTED, "", [each[UNEXPECTED] for each in found]
 
 
-COMMAND = Command("fencing-faults", PAGE, FAULTS, Campaign, _measures, "disabled timers")
+COMMAND = Command("fencing-faults", PAGE, FAULTS, Campaign, _measures, "self-fencing off", STORES)
 add_arguments, run = COMMAND.add_arguments, COMMAND.run

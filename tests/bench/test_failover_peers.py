@@ -16,7 +16,7 @@ from bench import __main__ as main
 from bench.failover.contest import acts, trial
 from bench.failover.contest.acts import Act, count_late, gap_s
 from bench.failover.contest.caller import Caller
-from bench.failover.contest.command import Tally, order_of
+from bench.failover.contest.command import Tally, order_of, with_kept_rows
 from bench.failover.contest.deployment import Deployment
 from bench.failover.contest.lane import Plan
 from bench.failover.contest.results import COSTS, SIDECAR_COSTS, Results
@@ -116,10 +116,10 @@ def test_a_late_act_after_the_end_of_a_fault_is_counted(fault: str, monkeypatch)
     assert figures_of(fault, "a - b b b a b", monkeypatch) == {"gap_s": 2, "late_acts": 1}
 
 
-def test_the_rows_with_and_without_self_fencing_take_turns_to_go_first() -> None:
-    names = ["tenure", "tenure-fenced", "restate"]
-    assert order_of(names, 0) == ["restate", "tenure", "tenure-fenced"]
-    assert order_of(names, 1) == ["restate", "tenure-fenced", "tenure"]
+def test_equally_slow_contestants_take_turns_to_go_first() -> None:
+    names = ["tenure", "tenure-sidecar", "restate"]
+    assert order_of(names, 0) == ["restate", "tenure", "tenure-sidecar"]
+    assert order_of(names, 1) == ["restate", "tenure-sidecar", "tenure"]
 
 
 def test_a_call_that_counts_twice_is_an_error() -> None:
@@ -142,11 +142,10 @@ def test_the_tables_show_failed_rounds_and_the_worst_overlap() -> None:
 @pytest.mark.parametrize(
     ("name", "failing"),
     [
-        ("tenure-fenced", set(FAULTS)),
-        ("tenure", set(FAULTS) - {"block"}),
-        ("tenure-sidecar", set(FAULTS) - {"block"}),
-        ("tenure-fast", set(FAULTS) - {"block"}),
-        ("tenure-stand-ins", set()),
+        ("tenure", set(FAULTS)),
+        ("tenure-sidecar", set(FAULTS)),
+        ("tenure-fast", set(FAULTS)),
+        ("tenure-stand-ins", {"block"}),
         ("redis", set()),
     ],
 )
@@ -193,6 +192,23 @@ def test_a_crash_guard_is_held_to_its_targets_without_failing_the_run() -> None:
     assert Results(rows).tables()[-1].splitlines()[2:] == [
         "| tenure, crash guard in a sidecar | 0.60 | 40 | 25 | 20 |"
     ]
+
+
+def test_kept_rows_name_their_version_and_give_way_to_new_ones() -> None:
+    def rows_of(names: list[str], gap_s: float) -> list[report.Row]:
+        tally = Tally({name: ["term"] for name in names}, rounds=1)
+        for name in names:
+            tally.record(name, "term", {"gap_s": gap_s, "late_acts": 0})
+        return tally.rows()
+
+    earlier = report.report("", {}, rows_of(["advisory", "redis"], 1.0)) | {"version": "0.1"}
+    rows = with_kept_rows(rows_of(["advisory"], 2.0), earlier)
+    again = with_kept_rows([], report.report("", {}, rows))
+    assert [(row.metric, row.median, row.note) for row in rows if row.unit == "s"] == [
+        ("advisory_term_gap_s", 2.0, ""),
+        ("redis_term_gap_s", 1.0, "from a run of 0.1"),
+    ]
+    assert again[-1] == rows[-1]
 
 
 def test_a_user_without_root_is_told_so(monkeypatch, capsys) -> None:
@@ -249,15 +265,15 @@ def test_a_crash_guard_outlives_the_killed_container_and_gets_its_own_page(folde
 
 @pytest.mark.namespaces
 @pytest.mark.postgresql
-def test_only_self_fencing_prevents_the_late_acts_of_blocked_code(folder: Path) -> None:
+def test_blocked_code_acts_late_under_a_lock_but_not_under_the_defaults(folder: Path) -> None:
     command = [sys.executable, "-m", "bench", "failover-peers", "--quick", "--faults", "block,term"]
-    command += ["--only", "tenure,tenure-fenced,advisory-4", "--json", str(folder / "x.json")]
+    command += ["--only", "tenure,advisory-4", "--json", str(folder / "x.json")]
     with ProcessGroup(folder) as group:
         run = group.spawn("run", command, TMPDIR=str(folder))
         assert group.wait_end(run, 500) == 0, run.log()
     rows = json.loads((folder / "x.json").read_text())["rows"]
     late = [row["metric"] for row in rows if row["metric"].endswith("late_acts") and row["max"]]
-    assert late == ["tenure_block_late_acts", "advisory_4_block_late_acts"]
+    assert late == ["advisory_4_block_late_acts"]
 
 
 @pytest.mark.namespaces

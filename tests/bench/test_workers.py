@@ -46,7 +46,7 @@ def test_an_act_in_time_uses_up_the_excuse_of_a_resumption():
 def test_the_end_of_post_stop_is_no_act_and_excuses_none():
     acts = Acts()
     acts.read(["start a 1 h0", "start a 2 h1", "stopped a 1 h0", "start a 3 h1"])
-    assert (acts.late, acts.stopped, acts.last_on) == (0, {"1"}, {"h0": "1", "h1": "3"})
+    assert (acts.late, acts.stopped) == (0, {"1"})
     acts.read(["thread a 1 h0"])
     assert acts.late == 1
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import json
 import shutil
 import subprocess
 import sys
@@ -11,6 +12,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from importlib.util import find_spec
 from pathlib import Path
+from typing import Any
 
 from bench.failover.contest.lane import CONFINED, IDLE, Plan
 from bench.failover.contest.results import Results, metrics_of
@@ -44,9 +46,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--only", type=flags.names(CONTESTANTS), help=text)
     add("--faults", type=flags.names(FAULTS), help=f"any of {', '.join(FAULTS)} (all)")
     add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
+    add("--no-idle", action="store_true", help="skip the idle costs, which need an idle machine")
     flags.add_sizes(parser, SIZES)
     flags.add_outputs(parser, results=True)
     add("--page", metavar="NAME", help=f"name the files of --results, to keep another run ({NAME})")
+    add("--keep", action="store_true", help="keep the rows in --results that this run lacks")
 
 
 class Tally:
@@ -166,10 +170,47 @@ def print_misses(rows: Iterable[Row]) -> None:
             print(f"{row.metric}: missed its target, {report.target_of(row)}", file=sys.stderr)
 
 
+def with_kept_rows(rows: Sequence[Row], earlier: Mapping[str, Any]) -> list[Row]:
+    """Add the other rows of an earlier run's JSON object. Their notes name their version."""
+    note = f"from a run of {earlier['version']}"
+    found = {
+        each["metric"]: Row(**each | {"note": each["note"] or note}) for each in earlier["rows"]
+    }
+    found |= {row.metric: row for row in rows}
+    steps = [(name, step) for name in CONTESTANTS for step in (IDLE, *FAULTS)]
+    names = [metric.name for step in steps for metric in metrics_of(*step).values()]
+    return [found[name] for name in names if name in found]
+
+
+def _write_results(
+    arguments: argparse.Namespace, settings: dict[str, Any], rows: Sequence[Row]
+) -> None:
+    directory, page = arguments.results, arguments.page or NAME
+    directory.mkdir(parents=True, exist_ok=True)
+    path, versions = directory / f"{page}.json", settings["versions"]
+    if arguments.keep and path.exists():
+        earlier = json.loads(path.read_text())
+        rows = with_kept_rows(rows, earlier)
+        versions = earlier["settings"]["versions"] | versions
+    report.publish(path, NAME, settings | {"versions": versions}, rows)
+    names = ("only", "faults", "no-idle", *SIZES, "quick", "results", "page", "keep")
+    libraries = ", ".join(f"{library} {version}" for library, version in versions.items())
+    results = Results(rows)
+    replace(PAGE, file=f"{page}.md").write(
+        directory,
+        "One scheduler among three replicas",
+        f"python -m bench {NAME}{flags.spelled(arguments, *names)}",
+        rows,
+        lead=[f"Libraries: {libraries}.", *results.tables()],
+        plots={f"{page}.svg": results.chart()},
+    )
+
+
 def run(arguments: argparse.Namespace) -> int:
     names = arguments.only or [name for name in CONTESTANTS if name not in ON_REQUEST]
-    steps = {name: [IDLE, *faults_of(name, arguments.faults or FAULTS)] for name in names}
-    if all(own == [IDLE] for own in steps.values()):
+    idle = [] if arguments.no_idle else [IDLE]
+    steps = {name: [*idle, *faults_of(name, arguments.faults or FAULTS)] for name in names}
+    if all(own == idle for own in steps.values()):
         print("Restate has no separate store to cut off: select another fault", file=sys.stderr)
         return 2
     try:
@@ -185,19 +226,9 @@ def run(arguments: argparse.Namespace) -> int:
     versions = _versions(pythons)
     sizes = flags.chosen_sizes(arguments, SIZES)
     rows = _measure(steps, pythons, **sizes)
-    results = Results(rows)
-    print("\n\n".join(results.tables()))
+    print("\n\n".join(Results(rows).tables()))
     print_misses(rows)
     settings = {"steps": steps, "versions": versions, **sizes}
-    if (directory := arguments.results) is not None:
-        directory.mkdir(parents=True, exist_ok=True)
-        page = arguments.page or NAME
-        report.publish(directory / f"{page}.json", NAME, settings, rows)
-        options = flags.spelled(arguments, "only", "faults", *SIZES, "quick", "results", "page")
-        libraries = ", ".join(f"{library} {version}" for library, version in versions.items())
-        replace(PAGE, file=f"{page}.md").write(
-            directory, "One scheduler among three replicas", f"python -m bench {NAME}{options}",
-            rows, lead=[f"Libraries: {libraries}.", *results.tables()],
-            plots={f"{page}.svg": results.chart()},
-        )  # fmt: skip
+    if arguments.results is not None:
+        _write_results(arguments, settings, rows)
     return report.publish(arguments.json, NAME, settings, rows)

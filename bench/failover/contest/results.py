@@ -111,7 +111,9 @@ class Results:
 
     def __init__(self, rows: Sequence[Row]) -> None:
         self._rows = {row.metric: row for row in rows}
-        self._names = [name for name in CONTESTANTS if self._row(name, IDLE, "replicas_cpu")]
+        self._names = [
+            name for name in CONTESTANTS if any(self._row(name, fault, "gap_s") for fault in FAULTS)
+        ]
         self._faults = [
             fault
             for fault in FAULTS
