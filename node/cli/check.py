@@ -82,7 +82,7 @@ def _check_member(arguments: argparse.Namespace, member: admin.Connection) -> in
     ignored = [name for name in arguments.ignore if name in report.CHECKS_OF_0_4]
     query = {"grace_period_s": arguments.grace_period_s or "", "ignore": ",".join(ignored)}
     member.cluster()  # another server's reply must not pass for an empty list of failures
-    get = admin.getter(arguments, member)
+    get = admin.getter(member)
     rows = get(f"/check?{urlencode(query)}", report.DURATION_MAX_S)
     found = {row["check"]: Finding(row["status"], row["explain"]) for row in rows}
     if READINESS not in found:
@@ -131,7 +131,8 @@ def _parser() -> Parser:
     add("--json", action="store_true", help="print JSON")
     text = f"with --http: how long to wait for the member ({admin.TIMEOUT_S:g})"
     add("--timeout-s", metavar="S", type=admin.timeout, default=admin.TIMEOUT_S, help=text)
-    add("--token-file", metavar="FILE", help="with --http: the bearer token, to see error texts")
+    text = "with --http: file with the bearer token (default: $TENURE_HTTP_TOKEN_FILE)"
+    add("--token-file", metavar="FILE", help=text)
     parser.set_defaults(config=None)
     return parser
 

@@ -1,7 +1,7 @@
 """The HTTP API, the dashboard, Prometheus metrics and tracing.
 
-Start at `routes.py` or `metrics.py`. Every POST route is authorized by `auth.py`, and application
-data is shown only with the token.
+Start at `routes.py` or `metrics.py`. Every POST route is authorized by `auth.py`. Application data
+is shown only with the token, and so are ids if the member has one.
 """
 
 from node.aliases import old_names

@@ -45,6 +45,7 @@ class Node {
   querySelector() { return null; }
   setAttribute() {}
   after() {}
+  focus() {}
 }
 
 const [base, dataBase] = process.argv.slice(2);
@@ -52,6 +53,8 @@ const fetchUrl = fetch;
 const download = async (url) => (await fetchUrl(url)).text();
 const html = await download(base);
 const panels = new Map([...html.matchAll(/ id="([^"]+)"/g)].map(([, id]) => [id, new Node("div")]));
+for (const [, id] of html.matchAll(/ id="([^"]+)"[^>]* hidden>/g)) panels.get(id).hidden = true;
+const stored = new Map();
 const window = new Node("window");
 
 Object.assign(globalThis, {
@@ -69,7 +72,11 @@ Object.assign(globalThis, {
     },
   },
   history: { pushState: (_state, _title, hash) => (location.hash = hash) },
-  sessionStorage: { getItem: () => null },
+  sessionStorage: {
+    getItem: (key) => stored.get(key) ?? null,
+    setItem: (key, value) => stored.set(key, value),
+    removeItem: (key) => stored.delete(key),
+  },
   getSelection: () => ({ isCollapsed: true, removeAllRanges() {} }),
   addEventListener: (name, listener) => window.addEventListener(name, listener),
   fetch: (route, options) => fetchUrl(new URL(route, dataBase), options),
@@ -88,10 +95,9 @@ await script.link(load);
 await script.evaluate();
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const { search } = JSON.parse(line);
-  if (search != null) {
-    const target = { querySelector: () => ({ value: search }), reset() {} };
-    panels.get("search").listeners.submit({ target, preventDefault() {} });
+  for (const [form, value] of Object.entries(JSON.parse(line))) {
+    const target = { querySelector: () => ({ value }), reset() {} };
+    panels.get(form).listeners.submit({ target, preventDefault() {} });
   }
   console.log(JSON.stringify(Object.fromEntries([...panels].map(([id, panel]) => [id, panel.text]))));
 }

@@ -49,7 +49,7 @@ def test_the_page_of_an_entity_shows_its_history_only_with_the_token(tmp_path):
         call(server, name, "label", MARKUP, text)
         place = urlencode({"inspect": f"parcel/{name}"})
         page.call("Page.navigate", url=f"http://{server.http}/#{place}")
-        shop.shows("#page", "Hidden")
+        shop.shows("#freshness", "Locked")
         assert "reweigh" not in page.texts("#page")[0]
         page.evaluate(f"location.hash = '{place}&token=sesame'")
         shop.shows("#page tr", "parcel.reweigh", '{"grams":20}', "client", "state.grams: 19 → 20")

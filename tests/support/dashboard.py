@@ -33,9 +33,9 @@ class TextPage:
         self.member = member
         self.process = process
 
-    def panels(self, *, search=None):
-        """Submit the search, if any, and return the text of each panel by its id."""
-        print(json.dumps({"search": search}), file=self.process.stdin, flush=True)
+    def panels(self, **forms):
+        """Submit a text to each named form, and return the text of each panel by its id."""
+        print(json.dumps(forms), file=self.process.stdin, flush=True)
         return json.loads(self.process.stdout.readline())
 
     def texts(self, selector):

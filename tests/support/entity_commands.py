@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import json
 from dataclasses import dataclass, field
+from unittest import mock
 from urllib.parse import parse_qsl, urlsplit
 
 from node import ActorFailedError, Ask, PersistentActor, message, on
@@ -12,6 +13,7 @@ from node.management.messages import Request
 from node.management.routes import Routes
 
 TOKEN = "sesame"
+AUTHORIZED = {"Authorization": f"Bearer {TOKEN}"}
 CALLS = []
 
 
@@ -76,20 +78,25 @@ class Operator:
             raise admin.RefusedError(f"{found['error']}: {found['do']}", status)
         return found
 
-    def get(self, path, headers=None):
+    def get(self, path, headers=AUTHORIZED):
         self.requests += 1
         url = urlsplit(path)
-        request = Request(
-            "GET", url.path, "127.0.0.1", headers or {}, b"", dict(parse_qsl(url.query))
-        )
+        request = Request("GET", url.path, "127.0.0.1", headers, b"", dict(parse_qsl(url.query)))
         answer = self.world.run(self.routes.answer(request), node=self.node)
         return answer.status, json.loads(answer.body)
 
+    def without_token(self):
+        """Serve as a member that was started without a token file."""
+        return mock.patch.object(self.routes, "_token_file", None)
+
     def run(self, name, *arguments, token=True, code=0):
+        """With `token=False`, neither the member nor the command has a token."""
         environ = {"TENURE_HTTP": "127.0.0.1:1"}
         environ |= {"TENURE_HTTP_TOKEN_FILE": str(self.token_file)} if token else {}
         self.capsys.readouterr()
-        found, output = admin.run_command(name, arguments, environ), self.capsys.readouterr()
+        with contextlib.nullcontext() if token else self.without_token():
+            found = admin.run_command(name, arguments, environ)
+        output = self.capsys.readouterr()
         assert found == code, output
         return output.out + output.err
 

@@ -12,6 +12,7 @@ const WORK_MAX = 500;
 const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "orphaned", "failed", "waiting"];
 const TRACEBACK_MS = 3000;
 const TIMEOUT_MS = 40000;
+const WRONG_TOKEN = "That token is wrong.";
 const TONES = { running: "good", stored: "", stopped: "", backoff: "bad", suspended: "bad" };
 
 let view = new URLSearchParams();
@@ -25,15 +26,33 @@ export const isOverview = () => !Object.keys(PAGES).some((name) => view.has(name
 
 const token = () => sessionStorage.getItem("token");
 
-async function get(route, query) {
-  const headers = token() ? { Authorization: `Bearer ${token()}` } : {};
-  const response = await fetch(`${route}?${new URLSearchParams(query)}`, { headers, signal: AbortSignal.timeout(TIMEOUT_MS) });
-  const body = await response.json();
-  if (response.status === 401 && headers.Authorization) {
+export const isLocked = () => !byId("unlock").hidden;
+
+// The token's form replaces the rest of the page.
+function setLocked(locked) {
+  if (locked === isLocked()) return;
+  byId("unlock").hidden = !locked;
+  document.body.classList.toggle("is-locked", locked);
+  if (locked) byId("token").focus();
+}
+
+export async function request(url, timeoutMs) {
+  const sent = token();
+  const headers = sent ? { Authorization: `Bearer ${sent}` } : {};
+  const response = await fetch(url, { headers, signal: AbortSignal.timeout(timeoutMs) });
+  if (sent !== token()) return request(url, timeoutMs); // this response says nothing about the new token
+  if (response.ok) setLocked(false);
+  if (response.status === 401) {
     sessionStorage.removeItem("token");
-    show("refusal", "That token is wrong.");
-    return get(route, query);
+    if (sent) show("refusal", WRONG_TOKEN);
+    setLocked(true);
   }
+  return response;
+}
+
+async function get(route, query) {
+  const response = await request(`${route}?${new URLSearchParams(query)}`, TIMEOUT_MS);
+  const body = await response.json();
   if (!response.ok) throw new Error(body.error, { cause: response.status });
   return body;
 }
@@ -41,15 +60,8 @@ async function get(route, query) {
 function useToken(text) {
   const isValid = /^[ -~]+$/.test(text); // a header can hold nothing else
   if (isValid) sessionStorage.setItem("token", text);
-  show("refusal", !isValid && "That token is wrong.");
+  show("refusal", !isValid && WRONG_TOKEN);
   tracebackAt = -Infinity;
-}
-
-// Shows the token's form below `place`, if a token would help.
-function offerToken(found, place) {
-  const form = byId("unlock");
-  form.hidden = !found.restricted || found.restricted.includes("--http-token-file");
-  if (!form.hidden && form.previousElementSibling !== place) place.after(form);
 }
 
 // Parts
@@ -170,7 +182,7 @@ async function entityPage(name) {
     element("div", "pair", section("State", stateOf(found)), lists(found)),
     await historyOf(found),
   ];
-  return { content, found, isFinal: view.has("replay") };
+  return { content, isFinal: view.has("replay") };
 }
 
 async function typePage(type) {
@@ -230,7 +242,7 @@ async function workPage(status) {
   const onPage = found.next === after ? "Still searching…" : "There is none on this page.";
   const none = !found.items.length && !found.incomplete.length && empty(after ? onPage : `No ${status ? "such " : ""}work needs attention.`);
   const content = [title(bold("Stored work"), status && muted(` ${status}`)), element("section", "", links, scrolling(workTable(found)), rest, none)];
-  return { content, found, pollMs: WORK_POLL_MS };
+  return { content, pollMs: WORK_POLL_MS };
 }
 
 const PAGES = { inspect: entityPage, type: typePage, find: searchPage, work: workPage };
@@ -245,7 +257,6 @@ export async function drawLatestTraceback({ path, member: address }) {
     show("traceback", muted("The latest traceback, of "), actor(path, address),
       text ? element("pre", "", text) : found.restricted ? hidden(found) : gaps(found));
     if (isNew) byId("traceback").querySelector("pre")?.scrollTo(0, 1e6); // the exception is at the end
-    if (isOverview()) offerToken(found, byId("failures-panel"));
   } catch (error) {
     show("traceback", empty(`No traceback: ${error.message}.`));
   } finally {
@@ -261,10 +272,7 @@ async function refresh(own) {
   const page = document.hidden ? {} : await PAGES[name](view.get(name)).catch(failed);
   if (own !== visit) return;
   if (page.only) return location.replace(link(page.only).href);
-  if (page.content) {
-    show("page", page.content);
-    offerToken(page.found ?? {}, byId("page"));
-  }
+  if (page.content) show("page", page.content);
   if (!page.isFinal) timer = setTimeout(refresh, page.pollMs ?? POLL_MS, own);
 }
 
@@ -280,7 +288,6 @@ function navigate() {
   visit += 1;
   byId("overview").hidden = !isOverview();
   byId("page").hidden = isOverview();
-  byId("unlock").hidden = true;
   show("page", empty("Loading…"));
   if (!isOverview()) refresh(visit);
 }

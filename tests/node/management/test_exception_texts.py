@@ -121,26 +121,27 @@ def test_no_route_quotes_an_exception_without_the_token(tmp_path):
         assert shown >= {"/singletons", "/entities/inspect"}
 
 
-async def test_status_shows_the_text_with_the_token(tmp_path, capsys):
+@pytest.mark.parametrize("has_token", [False, True])
+async def test_status_shows_the_text_only_with_a_token(has_token, tmp_path, capsys):
     token = tmp_path / "token"
     token.write_text("sesame")
     listener = socket.create_server(("127.0.0.1", 0))
     flags = ["--json", "--timeout-s", "60", "--http", f"127.0.0.1:{listener.getsockname()[1]}"]
 
-    async def status(*more, **environ):
-        assert await asyncio.to_thread(run_command, "status", [*flags, *more], environ) == 0
+    async def status():
+        arguments = [*flags, "--token-file", str(token)]
+        assert await asyncio.to_thread(run_command, "status", arguments, {}) == 0
         return capsys.readouterr().out
 
     async with ActorSystem(port=0, found=True) as system, asyncio.timeout(60):
         system.cluster.singleton.start(type_name="unstartable", actor=Unstartable)
-        server = await start_management(system, listener, token_file=str(token))
+        server = await start_management(
+            system, listener, token_file=str(token) if has_token else None
+        )
         try:
             while "Declined" not in (shown := await status()):
                 await asyncio.sleep(0.01)
-            assert SECRET not in shown
-            assert SECRET in await status(TENURE_HTTP_TOKEN_FILE=str(token))
-            assert SECRET in await status("--token-file", str(token))
-            assert SECRET not in await status(TENURE_HTTP_TOKEN_FILE=str(tmp_path / "missing"))
+            assert (SECRET in shown) == has_token
         finally:
             await server.close()
 

@@ -77,7 +77,7 @@ def test_data_of_the_application_needs_the_token(start):
     assert "ValueError" in public
     assert "interest" in public
     assert "private" not in public + operator.run("entities", "account", "--json")
-    assert "hidden; pass this member's HTTP token" in operator.run(
+    assert "hidden; start this member with --http-token-file" in operator.run(
         "inspect", "account/ann", token=False
     )
     path = "/entities/inspect?name=account/ann"

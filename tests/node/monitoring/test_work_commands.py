@@ -53,8 +53,9 @@ def test_list_has_each_kind_of_trouble_and_starts_nothing(operator):
     ):
         assert [row["name"] for row in operator.items(*arguments)] == names
     assert "these are 2 of 5 items" in operator.run("work", "list", "--limit", "2")
-    public = operator.run("work", "list", token=False) + json.dumps(operator.get("/work"))
-    public += json.dumps(operator.get("/dashboard/state"))
+    public = operator.run("work", "list", token=False)
+    with operator.without_token():
+        public += json.dumps([operator.get("/work"), operator.get("/dashboard/state")])
     assert "ValueError" in public
     assert "private" not in public
     assert rows["shop/bill"]["item"] not in public
