@@ -34,7 +34,6 @@ def setup(system: ActorSystem) -> None:
     """Offer to host the counter. Called once on each member, before it joins.
 
     The result of `start` works on every member: `await counter.ask(Add(2))` reaches the counter
-    wherever it runs, and waits while it moves. Choose the protection against a second instance with
-    `--protection none|downing|downing+lease`.
+    wherever it runs, and waits while it moves.
     """
     system.cluster.singleton.start(type_name="counter", actor=Counter)

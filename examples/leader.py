@@ -4,10 +4,11 @@ import asyncio
 import contextlib
 import itertools
 import os
+from collections.abc import AsyncIterator
 
 import asyncpg  # type: ignore[import-untyped]
 
-from node import Actor, ActorSystem, Restart
+from node import Actor, ActorSystem
 
 EXCHANGE = ("127.0.0.1", int(os.environ.get("EXCHANGE_PORT", "9100")))
 TABLES = """
@@ -20,14 +21,22 @@ CLAIM = """
 ADD = f"WITH fence AS ({CLAIM}) INSERT INTO trades SELECT $2, $3, token FROM fence RETURNING seq"
 
 
+@contextlib.asynccontextmanager
+async def connect(url: str) -> AsyncIterator[asyncpg.Connection]:
+    connection = await asyncpg.connect(url, timeout=10, command_timeout=10)
+    try:
+        yield connection
+    finally:
+        connection.terminate()  # `close` would wait for a silent server, and delay the stop
+
+
 class Ingest(Actor):
     def __init__(self, database_url: str) -> None:
         self.database_url = database_url
 
     async def pre_start(self) -> None:
         self.token = self.context.authority.token
-        pool = asyncpg.create_pool(self.database_url, min_size=1, max_size=1, command_timeout=10)
-        self.database = await self.context.enter(pool)
+        self.database = await self.context.enter(connect(self.database_url))
         await self.database.execute(TABLES)
         await self.write(CLAIM)  # first, so that no earlier leader can add to what is read next
         last = await self.database.fetchval("SELECT coalesce(max(seq), 0) FROM trades")
@@ -49,9 +58,7 @@ class Ingest(Actor):
 
 def setup(system: ActorSystem) -> None:
     url = os.environ["DATABASE_URL"]
-    system.cluster.singleton.start(
-        type_name="ingest", actor=Ingest, args=(url,), lease=True, supervision=Restart()
-    )
+    system.cluster.singleton.start(type_name="ingest", actor=Ingest, args=(url,), lease=True)
 
 
 async def send_trades(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:

@@ -2,7 +2,7 @@
 
 import asyncio
 
-from node import Actor, ActorSystem, Restart
+from node import Actor, ActorSystem
 
 
 class Poller(Actor):
@@ -16,4 +16,4 @@ class Poller(Actor):
 
 
 def setup(system: ActorSystem) -> None:
-    system.cluster.singleton.start(type_name="poller", actor=Poller, supervision=Restart())
+    system.cluster.singleton.start(type_name="poller", actor=Poller)

@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 
 from fastapi import FastAPI
 
-from node import Settings, Singleton, command, embed, query, terminate_process
+from node import Settings, Singleton, command, embed, query
 
 
 class Scheduler(Singleton[int], name="scheduler"):  # runs in the replica that holds the lease
@@ -28,12 +28,10 @@ async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         port=0,  # any free port: the replicas find each other through the store
         store="sqlite:leases.db",
         journal="sqlite:scheduler.db",
-        protection="downing+lease",
-        downing="witness-majority",
-        lease_ttl_s=5,
+        lease_ttl_s=5,  # a quicker failover, but a block of 3 s can end the process
         run_without_store_s=5,  # the TTL, for a quick restart; remove it once you host entities
     )
-    async with embed(settings, setup=Scheduler, on_end=terminate_process) as system:
+    async with embed(settings, setup=Scheduler) as system:
         app.state.scheduler = system.singleton(Scheduler)
         yield
 

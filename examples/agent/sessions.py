@@ -87,7 +87,7 @@ class Session(Entity[int], name="conversation", shard_count=30):
         if self.outcome() == "held":
             self.record(Step("approved"))
 
-    @job(attempts=3, drain_s=10)
+    @job(attempts=3, drain_s=8)
     async def answer(self, run: Run) -> str:
         """After a crash this starts again, and finds the half-finished answer in the history."""
         if not await run.wait("approval", lambda: self.outcome() != "held", timedelta(days=1)):

@@ -11,9 +11,7 @@ from proj import member
 @pytest.fixture
 def cluster(transactional_db, monkeypatch, tmp_path):
     lease = f"sqlite:{tmp_path}/leases.db"  # the source of fencing tokens
-    settings = Settings(
-        port=0, found=True, journal="memory:", lease=lease, protection="downing+lease"
-    )
+    settings = Settings(port=0, found=True, journal="memory:", lease=lease)
     monkeypatch.setattr(Workers, "run", staticmethod(to_thread))  # to use the test database
     setup = [getattr(member, name) for name in member.__all__]
     with (

@@ -149,9 +149,7 @@ def test_examples_pass_a_type_checker(tmp_path):
 def test_each_name_that_a_main_page_imports_has_an_example():
     text = page("README.md") + "".join(page(f"docs/{name}.md") for name in MAIN_PAGES)
     imported = ", ".join(re.findall(r"(?m)^from node import (.*)", text))
-    assert "terminate_process" in example("embed")  # it is only ever passed to that function
-    low_level = {"Actor", "Restart"}  # of the README's leader, which docs/leader.md explains
-    assert set(imported.split(", ")) - set(EXPLAINED) == {"terminate_process", *low_level}
+    assert set(imported.split(", ")) - set(EXPLAINED) == {"Actor"}  # docs/leader.md explains it
 
 
 def test_each_example_of_an_exported_name_is_run():

@@ -91,6 +91,7 @@ def test_the_settings_for_several_machines_are_those_of_production():
     production = tomllib.loads("".join(parts))
     shown = tomllib.loads(block(PAGE, "production"))
     assert shown.pop("run_without_store_s") == Settings().lease_ttl_s
+    assert shown.pop("cluster_name") == "reports"
     assert shown.items() <= production.items()
 
 

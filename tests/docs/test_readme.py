@@ -63,6 +63,11 @@ def test_every_use_is_covered():
     assert markers(PAGE, "sh") == ["first", "", "program", "install", "launch", "embed", "measure"]
 
 
+def test_the_first_command_has_no_flag_for_safety():
+    command = block(PAGE, "first").splitlines()[-1]
+    assert command == "tenure --app poller --processes 3 --store sqlite:leases.db"
+
+
 def test_the_page_is_short():
     assert len(page(PAGE).split()) <= 1900
 
@@ -89,13 +94,15 @@ def test_the_leader_is_installed_as_in_the_tutorial():
 
 @pytest.mark.slow
 def test_another_process_polls_after_a_kill_without_waiting_for_the_lease(tmp_path):
+    def output():
+        return (tmp_path / "terminal.log").read_text()
+
     def pollers():
-        output = (tmp_path / "terminal.log").read_text()
-        return [int(pid) for pid in re.findall(r"polling in process (\d+)\n", output)]
+        return [int(pid) for pid in re.findall(r"polling in process (\d+)\n", output())]
 
     (tmp_path / "poller.py").write_text(block(PAGE, "leader"))
     # The lease outlasts the test, so only its release can explain a successor.
-    command = f"{first_command()} --history history --lease-ttl-s 600"
+    command = f"{first_command()} --history history --lease-ttl-s 600 2>&1"
     with in_foreground(command, tmp_path) as supervisor:
         block_until(lambda: has_joined(tmp_path) and len(pollers()) >= 2, "a leader among three")
         first = pollers()[0]
@@ -104,6 +111,7 @@ def test_another_process_polls_after_a_kill_without_waiting_for_the_lease(tmp_pa
         block_until(lambda: len(pollers()) - pollers().count(first) >= 2, "a successor polls")
         assert len(set(pollers())) == 2
         assert pollers() == sorted(pollers(), key=lambda pid: pid != first)
+        block_until(lambda: output().count(": bound ") == 4, "the killed member's restart")
         supervisor.send_signal(signal.SIGINT)
         assert supervisor.wait(PATIENCE_S) == 0
 
@@ -171,7 +179,7 @@ def test_the_embedded_scheduler_continues_in_the_other_replica(tmp_path):
 
 @pytest.mark.dev_extra
 def test_the_embedded_scheduler_ticks_only_while_it_holds_its_lease(expect_warning):
-    def embed(settings, *, setup, on_end):
+    def embed(settings, *, setup):
         raise EmbeddedError(settings)
 
     def ticks():

@@ -17,7 +17,7 @@ class Statement(Entity[None], name="statement"):  # one per customer
     def begin(self, task_id: str, customer: int) -> None:
         self.add_up.start(task_id, customer)  # a key that names the job, and its arguments
 
-    @job(attempts=3, backoff_s=2, timeout_s=60, running_max=8, drain_s=10)
+    @job(attempts=3, backoff_s=2, timeout_s=60, running_max=8, drain_s=8)
     def add_up(self, run: Run, customer: int) -> int:  # a plain `def` runs in a thread
         return tasks.total(order__customer=customer)
 
@@ -34,7 +34,7 @@ class Billing(Entity[None], name="billing"):  # one per customer
 
 class Relay(Singleton[None], name="relay"):
     def pre_start(self) -> None:
-        self.context.create_task(self.poll())
+        self.context.create_task(self.poll(), supervised=True)
 
     async def poll(self) -> None:
         while True:
