@@ -196,7 +196,9 @@ class Failures:
         if self.credit > 0:
             self.credit -= 1
             return 0.0
-        self._streak = 1 if now - self._ran_since >= policy.backoff_max_s else self._streak + 1
+        # A task can fail while its instance still starts. The time since then was only backoff.
+        ran_s = now - self._ran_since if self.restarting_since == math.inf else 0.0
+        self._streak = 1 if ran_s >= policy.backoff_max_s else self._streak + 1
         self.poll_s = policy.backoff_s
         return doubled_s(policy.backoff_s, self._streak - 1, policy.backoff_max_s)
 

@@ -65,6 +65,9 @@ class Mill(Entity[None], name="workers.mill", shard_count=1):
                 TASKS.append(asyncio.create_task(call))
         elif how == "shared":
             TASKS.append(SharedClient().start(call))
+        elif how == "thread":
+            handed = await asyncio.to_thread(asyncio.run_coroutine_threadsafe, call, self.loop)
+            TASKS.append(asyncio.wrap_future(handed))
         else:
             TASKS.append((asyncio if how == "plain task" else self.context).create_task(call))
 
@@ -80,9 +83,10 @@ class Mill(Entity[None], name="workers.mill", shard_count=1):
     def threaded(self, run: Run, function: str, folder: str) -> None:
         asyncio.run(WORKERS.run(os.getpid))
 
-    @job(attempts=1)
-    def handed(self, run: Run, function: str, folder: str) -> int:
-        return asyncio.run_coroutine_threadsafe(WORKERS.run(abs, -1), self.loop).result()
+    @job(attempts=1, drain_s=0.1)
+    def handed(self, run: Run, function: str, folder: str) -> str:
+        call = WORKERS.run(FUNCTIONS[function], folder)
+        return asyncio.run_coroutine_threadsafe(call, self.loop).result()
 
 
 FUNCTIONS = {each.__name__: each for each in (obedient, stubborn, swallowing, wait_for)}
@@ -110,7 +114,7 @@ async def end_authority(system, after_s=0.0):
     await asyncio.sleep(0.06)
 
 
-@pytest.mark.parametrize("how", ["handler", "step", "own task", "plain task"])
+@pytest.mark.parametrize("how", ["handler", "step", "own task", "plain task", "handed", "shared"])
 async def test_a_call_dies_while_the_loop_is_blocked(system, tmp_path, how):
     """I-1190. The loop gets no turn after the gate has moved."""
     pids = await begin(system, how, stubborn, tmp_path)
@@ -213,25 +217,24 @@ async def test_an_idle_worker_has_no_deadline(system, tmp_path):
     assert await WORKERS.run(os.getpid) == worker
 
 
-@pytest.mark.parametrize("how", ["detached", "shared"])
-async def test_a_task_that_is_not_gated_keeps_its_call(system, tmp_path, how):
+async def test_a_detached_task_keeps_its_call(system, tmp_path):
     gate = system.runtime.gate
     gate.grace_s = 0.2
-    await begin(system, how, obedient, tmp_path)
+    await begin(system, "detached", obedient, tmp_path)
     await end_authority(system)
     await until(lambda: gate.clock() > gate.until + 2 * gate.grace_s)
     (tmp_path / "go").touch()
     assert await TASKS[-1] == "whole"
 
 
-@pytest.mark.parametrize("how", ["step", "own task", "plain task"])
+@pytest.mark.parametrize("how", ["step", "own task", "plain task", "handed"])
 async def test_a_stop_ends_the_call(system, tmp_path, how):
     pids = await begin(system, how, stubborn, tmp_path)
     await system.leave()
     block_until_dead(pids)
 
 
-@pytest.mark.parametrize("how", ["step", "own task"])
+@pytest.mark.parametrize("how", ["step", "own task", "thread"])
 async def test_a_call_is_dead_before_a_restarted_instance_starts(system, tmp_path, how):
     _, *pids = await begin(system, how, stubborn, tmp_path)
     mill = system.entities(Mill)["a"]
@@ -259,12 +262,21 @@ async def test_a_hung_job_fails_and_frees_its_worker(system, tmp_path):
 async def test_a_jobs_thread_cannot_escape_the_gate_with_its_own_loop(system):
     mill = system.host(Mill)["a"]
     await mill.begin("threaded", "", "")
-    advice = r"WrongThreadError.*`async def`.*Do not.*run_coroutine_threadsafe"
-    with pytest.raises(ActorFailedError, match=advice):
+    with pytest.raises(ActorFailedError, match=r"WrongThreadError.*`async def`"):
         await mill.threaded.result("job")
 
 
-async def test_a_call_that_a_thread_hands_to_the_loop_is_not_refused(system):
-    mill = system.host(Mill)["a"]
-    await mill.begin("handed", "", "")
-    assert await mill.handed.result("job") == 1
+async def test_a_call_that_a_thread_hands_to_the_loop_returns_its_result(system, tmp_path):
+    await begin(system, "handed", obedient, tmp_path)
+    (tmp_path / "go").touch()
+    assert await system.entities(Mill)["a"].handed.result("job") == "whole"
+
+
+@pytest.mark.parametrize("how", ["thread", "shared"])
+async def test_the_end_of_the_instance_is_an_error_for_a_caller_that_outlives_it(
+    system, tmp_path, how
+):
+    await begin(system, how, obedient, tmp_path)
+    await system.entities(Mill)["a"].fail()
+    with pytest.raises(AuthorityLostError, match=r"has ended.*context\.detached"):
+        await TASKS[-1]
