@@ -211,19 +211,6 @@ tests:
 
   - interval: 1m
     input_series:
-      - series: 'tenure_tasks_ended_total{instance="a"}'
-        values: 0x4 1x120
-    alert_rule_test:
-      - {alertname: TenureTaskEnded, eval_time: 3m}
-      - alertname: TenureTaskEnded
-        eval_time: 2h
-        exp_alerts:
-          - exp_labels: {severity: warning, instance: a}
-            exp_annotations:
-              summary: "One of tenure's own tasks has ended on a; restart that member."
-
-  - interval: 1m
-    input_series:
       - series: 'tenure_journal_went_back_total{instance="a"}'
         values: 0x4 3x90
     alert_rule_test:

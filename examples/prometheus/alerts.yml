@@ -108,13 +108,6 @@ groups:
         annotations:
           summary: "A recent failover took longer than a minute."
 
-      - alert: TenureTaskEnded
-        expr: tenure_tasks_ended_total > 0
-        for: 1m
-        labels: {severity: warning}
-        annotations:
-          summary: "One of tenure's own tasks has ended on {{ $labels.instance }}; restart that member."
-
       - alert: TenureJournalWentBack
         expr: increase(tenure_journal_went_back_total[1h]) > 0
         labels: {severity: critical}

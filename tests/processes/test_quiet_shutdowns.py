@@ -46,4 +46,5 @@ def test_a_shutdown_reports_no_ended_task(program, number, tmp_path):
         if process.poll() is None:
             os.killpg(process.pid, signal.SIGKILL)
             process.wait()
-    assert "has ended before its member" not in log.read_text()
+    assert "own task" not in log.read_text()
+    assert "terminating the process" not in log.read_text()

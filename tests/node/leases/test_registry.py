@@ -118,14 +118,14 @@ def test_conflicting_protection_level_aborts_startup(settings: dict[str, Any], s
 
 
 def test_protection_level_implies_a_strategy_and_leases() -> None:
-    assert Settings().strategy() is None
+    assert str(Settings().strategy()) == "keep-majority"
     assert Settings(protection="none").strategy() is None
     assert str(Settings(protection="downing").strategy()) == "keep-majority"
     assert str(Settings(protection="downing", downing="keep-oldest").strategy()) == "keep-oldest"
     assert not Settings(protection="downing").leases_singletons
     leased = Settings(protection="downing+lease", lease="sqlite:x.db")
     assert leased.leases_singletons
-    assert str(leased.strategy()) == "keep-majority"
+    assert leased.strategy() == Settings(lease="sqlite:x.db", downing="witness-majority").strategy()
     assert leased.agreement() != Settings(protection="downing", lease="sqlite:x.db").agreement()
 
 

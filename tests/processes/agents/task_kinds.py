@@ -238,7 +238,7 @@ async def main(words):
     await until(lambda: ticks[shared("detached")] > 3, "the other tasks' turns")
     mistreated = {kind for kind in expected if (kind in ticks) != (kind[1] == "shared")}
     assert not mistreated, sorted(mistreated)
-    alarms = ("wrappers", "interpreter_check", "service_tasks")
+    alarms = ("wrappers", "interpreter_check", "shutdown")
     assert not [record.msg for record in log.buffer if record.module in alarms]
     os._exit(0)  # The agents' last uploads would only take time.
 

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from node import Limit
+from node import Limit, Settings
 from tests.scenarios.persistence.drains.shop import IDS, Shop
 from tests.support.marks import slow_after_first
 
@@ -59,7 +59,8 @@ BODIES = slow_after_first([steps(4, 3), without_steps, nested, short_outer_steps
 @leave_or_move
 @pytest.mark.parametrize("body", BODIES)
 def test_jobs_that_keep_arriving_repeat_no_step(body, event):
-    with Shop(body) as shop:
+    # The last step of `fan_out` ends 9 s into the drain, which a default leave does not wait for.
+    with Shop(body, shutdown_timeout_s=25 if body is fan_out else 20) as shop:
         shop.add_member()
         for number in range(12):
             shop.begin(str(number))
@@ -98,7 +99,7 @@ def test_a_running_job_gets_its_whole_drain_s_and_then_ends_its_step(count, host
         assert (shop.hosts("x"), shop.repeated) == (hosts, [])
 
 
-@pytest.mark.parametrize(("timeout_s", "drained_s"), [(60, 10), (14, 7)])
+@pytest.mark.parametrize(("timeout_s", "drained_s"), [(60, 10), (25, 10), (20, 8), (15, 6)])
 def test_a_longer_step_is_cancelled_within_the_shutdown_timeout(timeout_s, drained_s):
     with Shop(steps(1, 15), shutdown_timeout_s=timeout_s) as shop:
         shop.add_member()
@@ -107,6 +108,21 @@ def test_a_longer_step_is_cancelled_within_the_shutdown_timeout(timeout_s, drain
         assert shop.leave("a").exit_code == 0
         shop.finish(1)
         assert drained_s <= shop.began_at["x/0"] - began_at < drained_s + 1
+
+
+@pytest.mark.parametrize("has_peer", [True, False])
+@pytest.mark.parametrize("body", [steps(1, 100), steps(20, 4.5), fan_out])
+def test_a_default_leave_with_running_jobs_ends_before_docker_kills_it(body, has_peer):
+    with Shop(body, shutdown_timeout_s=Settings().shutdown_timeout_s, attempts=1) as shop:
+        if has_peer:
+            shop.add_member()
+        for each in (None, *IDS):
+            shop.begin(f"job {each}", on=each)
+        began_at = shop.now
+        assert shop.leave("a").exit_code == 0
+        assert shop.now - began_at < 9
+        if has_peer:
+            shop.finish(1 + len(IDS))
 
 
 def test_a_move_ends_within_its_timeout():
