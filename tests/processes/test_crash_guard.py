@@ -218,12 +218,12 @@ async def test_no_other_guard_acts_while_the_supervisor_lives(machine):
     assert machine.files() == []
 
 
-async def test_member_that_has_lost_its_supervisor_is_still_guarded_as_its_log_says(machine):
+async def test_member_that_has_lost_its_supervisor_is_still_guarded(machine):
     sibling = {"crash_guard_dir": machine.guard_dir}
     process, _, pid = await pair(machine, "supervised", peer=sibling, **LEASED)
+    os.kill(pid, signal.SIGSTOP)  # It would otherwise leave, and release its lease itself.
     process.signal(signal.SIGKILL)
-    await until(lambda: "the supervisor has exited" in process.log())
-    assert "unless another crash guard releases them" in process.log()
+    await until(lambda: not process.running)
     os.kill(pid, signal.SIGKILL)
     assert await leaders(machine, 2) == [pid, os.getpid()]
 
