@@ -157,6 +157,39 @@ def test_killed_acquire_takes_the_commands_group_with_it(shell, program, kind):
     block_until(lambda: not is_running(backstop), "the backstop exits")
 
 
+STALLS_AFTER_THE_FORK = """
+import os, signal
+os.register_at_fork(after_in_parent=lambda: os.kill(os.getpid(), signal.SIGSTOP))
+"""
+KILLED_BEFORE_THE_EXEC = """
+import os, signal, time
+def kill_parent():
+    parent = os.getppid()
+    os.kill(parent, signal.SIGKILL)
+    for _ in range(6000):
+        if os.getppid() == parent:
+            time.sleep(0.01)
+os.register_at_fork(after_in_child=kill_parent)
+"""
+
+
+def test_acquire_that_is_killed_right_after_its_fork_takes_the_group_with_it(shell, program):
+    first = program()
+    words = ("acquire", "demo", *LONG, "--", *SCRIPT, *first.words)
+    holder = shell.start(*words, setup=STALLS_AFTER_THE_FORK)
+    first.started()
+    holder.kill()
+    block_until(lambda: not first.runs(), "the program is killed")
+
+
+def test_command_whose_acquire_is_dead_before_the_exec_is_killed(shell, program):
+    """The kernel's signal for a dead parent is requested too late here."""
+    words = ("acquire", "demo", *LONG, "--", *SCRIPT, *program().words)
+    holder = shell.start(*words, setup=KILLED_BEFORE_THE_EXEC)
+    # The program runs until it is killed, and has the output open as long.
+    assert result(holder) == (-signal.SIGKILL, "", "")
+
+
 def test_command_of_a_paused_acquire_is_dead_before_its_successor_starts(shell, program):
     first, second = program(), program()
     holder = hold(shell, first, *SHORT, through=SCRIPT)
@@ -196,10 +229,11 @@ def test_backstop_reads_its_deadline_on_the_clock_of_the_lease(monkeypatch):
     """The wall clock is far ahead of the monotonic one, as the boot clock is after a suspend."""
     monkeypatch.setattr(process_group, "CLOCK", time.CLOCK_REALTIME)
     with (
-        subprocess.Popen(["cat"], stdin=subprocess.PIPE, process_group=0) as command,
         contextlib.closing(process_group.Backstop(pytest.fail)) as backstop,
+        subprocess.Popen(
+            ["cat"], stdin=subprocess.PIPE, process_group=0, preexec_fn=backstop.cover_this_child
+        ) as command,
     ):
-        backstop.cover(command.pid)
         backstop.kill_at(time.time())
         block_until(lambda: command.poll() == -signal.SIGKILL, "the command is killed")
 
