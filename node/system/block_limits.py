@@ -26,16 +26,17 @@ class BlockLimits(NamedTuple):
 
 
 def block_limits(
-    strategy: Strategy, gossip: GossipSettings, downing: DowningSettings
+    strategy: Strategy, gossip: GossipSettings, downing: DowningSettings, member_count: int
 ) -> BlockLimits:
-    """Return the limits of a member whose peers have the same timings."""
+    """Return the limits among this many running members, which all have the same timings."""
     if isinstance(strategy, StoreDecides):
         patience_s = SILENT_ROUNDS * downing.ping_interval_s
     else:
-        # The I/O thread still answers dials, which earns the longest suspicion. That is shortest in
-        # the smallest cluster.
-        shortest_s = suspicion_min_s(gossip.suspicion_mult, 2, gossip.probe_interval_s)
-        patience_s = gossip.suspicion_max_mult * shortest_s
+        patience_s = suspicion_min_s(gossip.suspicion_mult, member_count, gossip.probe_interval_s)
+        # The I/O thread still answers dials, which earns the longest suspicion. But a suspicion
+        # that no third member could confirm is always the shortest.
+        if member_count > 2:
+            patience_s *= gossip.suspicion_max_mult
     ahead_s = min(EXIT_AHEAD_MAX_S, downing.grace_s / 2)
     isolated_s = downing.grace_s - ahead_s
     return BlockLimits(isolated_s, isolated_s + patience_s, ahead_s / 2)

@@ -121,21 +121,21 @@ class Fencer:
         return None if has_timers or is_unfenced(root.cls) else cell.path
 
     def _judge(self, block: _Block, path: str, view: MembershipView, now: float) -> None:
-        """Apply the longer limit, unless the peers that can be dialled are too few to survive."""
-        assert self._strategy is not None  # without one, contact never ends
-        limits = block_limits(self._strategy, self._gossip, self._downing)
+        """Apply the longer limit, unless the peers within reach are too few to survive."""
+        strategy = self._strategy
+        assert strategy is not None  # without one, contact never ends
         if block.dials is None:
             block.dials = PeerDials(_peers(view))
             # This also gives the loop time to resume, if the whole process was paused.
-            earliest = now + self._gossip.ack_timeout_s
-            block.replies_due_at = max(earliest, block.since + limits.isolated_s)
-            block.exit_at = block.since + limits.connected_s
-        if now < block.replies_due_at:
-            return
-        is_isolated = not self._strategy.survives(
-            view.members, {view.self_id, *block.dials.replied()}
-        )
-        if (is_isolated or now >= block.exit_at) and not block.is_over:
+            block.replies_due_at = now + self._gossip.ack_timeout_s
+        dials = block.dials
+        dials.poll()
+        limits = block_limits(strategy, self._gossip, self._downing, 1 + len(dials.accepted))
+        in_reach = {view.self_id, *dials.accepted, *dials.refused}
+        is_connected = strategy.survives(view.members, in_reach)
+        limit_s = limits.connected_s if is_connected else limits.isolated_s
+        block.exit_at = max(block.since + limit_s, block.replies_due_at)
+        if now >= block.exit_at and not block.is_over:
             why = f"a successor is about to start beside code that blocks the event loop; {_REMEDY}"
             exit_fenced(why, path, log_s=limits.log_s)
 

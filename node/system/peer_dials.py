@@ -9,33 +9,39 @@ from collections.abc import Iterable
 
 from gossip.membership import NodeId
 
-# A refusal or a reset has crossed the network too.
-_REPLIES = (errno.EISCONN, errno.ECONNREFUSED, errno.ECONNRESET, errno.EPIPE, 0)
+_ACCEPTED = (0, errno.EISCONN, errno.ECONNRESET)
 
 
 class PeerDials:
-    """One TCP connection to each peer's control port. It sends nothing."""
+    """One TCP connection to each peer's control port. It sends nothing.
+
+    A peer is in neither set while its machine is silent.
+    """
 
     def __init__(self, peers: Iterable[NodeId]) -> None:
-        self._peers = set(peers)
-        self._silent: dict[NodeId, socket.socket] = {}
-        for peer in self._peers:
+        self.accepted: set[NodeId] = set()
+        self.refused: set[NodeId] = set()
+        self._pending: dict[NodeId, socket.socket] = {}
+        for peer in peers:
             family = socket.AF_INET6 if ":" in peer.host else socket.AF_INET
-            with contextlib.suppress(OSError):  # a lack of descriptors is no sign of a partition
-                self._silent[peer] = socket.socket(family)
-                self._silent[peer].setblocking(False)
-        self.replied()
+            try:
+                self._pending[peer] = socket.socket(family)
+                self._pending[peer].setblocking(False)
+            except OSError:  # a lack of descriptors is no sign of a partition
+                self.accepted.add(peer)
+        self.poll()
 
-    def replied(self) -> set[NodeId]:
-        """Return the peers whose machines have replied so far."""
-        for peer, dial in list(self._silent.items()):
+    def poll(self) -> None:
+        """Add the replies that have arrived."""
+        for peer, dial in list(self._pending.items()):
             # The first call starts the connection, and each later one reports its state.
             with contextlib.suppress(OSError):
-                if dial.connect_ex((peer.host, peer.port)) in _REPLIES:
-                    self._silent.pop(peer).close()
-        return self._peers - self._silent.keys()
+                code = dial.connect_ex((peer.host, peer.port))
+                if code in _ACCEPTED or code == errno.ECONNREFUSED:
+                    (self.accepted if code in _ACCEPTED else self.refused).add(peer)
+                    self._pending.pop(peer).close()
 
     def close(self) -> None:
         """Give up the connections that have had no reply."""
-        for dial in self._silent.values():
+        for dial in self._pending.values():
             dial.close()
