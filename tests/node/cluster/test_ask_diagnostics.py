@@ -146,7 +146,7 @@ def test_singleton_on_a_crashed_host_reports_that_host() -> None:
         ref = proxy(world, "a")
         assert world.run(ref.ask(Hello(), timeout_s=30.0), node="a") == "hello"
         there = own_address(world, "b")
-        world.crash("b")
+        world.crash("b", silent=True)
         text = timeout_text(world, "a", ref)
         assert text.startswith("no answer from singleton one within 3 s: ")
         assert there in text

@@ -87,7 +87,7 @@ def others(world: World) -> list[MembershipView | None]:
 
 
 def test_at_level_none_an_unreachable_member_is_downed_at_once() -> None:
-    with World(seed=5, nodes="a b c", settings=Settings()) as world:
+    with World(seed=5, nodes="a b c", settings=Settings(protection="none")) as world:
         converged(world)
         world.partition("c | a b")
         world.run_until(lambda: bool(world["b"].view and world["b"].view.unreachable))

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Callable
 from typing import Any
 
-from node import Actor, ActorRef, ActorSystem, Ask, message, on
+from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
 from node.actors.supervision import StopReason
 from node.entities.api import Entities
 from node.testkit import World
@@ -144,14 +144,22 @@ class Cart(Actor):
 class Carts(World):
     """A world in which every node starts the cart type."""
 
-    def __init__(self, nodes: str = "a b c", *, absent: str = "", **settings: Any) -> None:
+    def __init__(
+        self,
+        nodes: str = "a b c",
+        *,
+        absent: str = "",
+        protection: str | None = None,
+        **settings: Any,
+    ) -> None:
         self.on: dict[str, Entities[Any]] = {}
         self.built: list[str] = []
         self.alive: list[tuple[str, str]] = []
         self.taken: list[tuple[str, int]] = []
         self.acting: list[int] = []
         self.start_settings: dict[str, Any] = {"shard_count": COUNT, **settings}
-        super().__init__(5, nodes, setup=self.begin, absent=absent, seeds="a")
+        shared = Settings(protection=protection)
+        super().__init__(5, nodes, settings=shared, setup=self.begin, absent=absent, seeds="a")
 
     def begin(self, system: ActorSystem) -> None:
         self.on[self.here().name] = system.cluster.sharding.start(

@@ -114,7 +114,7 @@ def test_entity_ref_outlives_the_node_that_sent_it() -> None:
 
 def test_duplicate_entity_is_stopped_mid_handler_after_a_split_brain() -> None:
     """At level none, both sides of a partition host the shard until it heals."""
-    with Carts("a b c", hand_off_timeout_s=60.0) as world:
+    with Carts("a b c", protection="none", hand_off_timeout_s=60.0) as world:
         world.spread()
         cart_id = id_at(world, "c")
         world.cut("c")
@@ -205,7 +205,7 @@ def test_region_with_a_different_shard_count_is_refused_with_the_reason() -> Non
 
 def test_refused_region_fails_asks_at_once_and_buffers_tells() -> None:
     """I-104: buffered asks fail too. The tells are delivered once the region is admitted."""
-    with Carts("a b", absent="b") as world:
+    with Carts("a b", absent="b", protection="none") as world:
         world.until_all_up()
         world.start_settings["shard_count"] = 16
         world.start("b")

@@ -88,7 +88,7 @@ def test_proof_during_the_stop_does_not_acquire_the_lost_lease():
         assert first.token is None
 
 
-@pytest.mark.parametrize("settings", [SETTINGS, Settings(protection="downing"), Settings()])
+@pytest.mark.parametrize("settings", [SETTINGS, Settings(), Settings(protection="none")])
 def test_ended_instance_proves_nothing_beside_its_successor(settings):
     with sending(settings=settings) as (world, authorities):
         move(world, "b")
@@ -110,7 +110,7 @@ def test_proof_that_awaits_contact_during_a_move_ends(settings):
 
 
 def test_finished_proof_does_not_keep_its_task_in_memory():
-    with sending(settings=Settings()) as (world, (first,)):
+    with sending(settings=Settings(protection="none")) as (world, (first,)):
         task = weakref.ref(world["a"].call(asyncio.ensure_future, first.prove()))
         world.run_for(s=1)
         gc.collect()
