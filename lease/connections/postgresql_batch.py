@@ -35,13 +35,9 @@ class Batcher:
         """Return the reply to `request`. If cancelled while it is queued, it is never sent."""
         reply = asyncio.get_running_loop().create_future()
         self._queue.append((request, reply))
-        self.start()
-        return await reply
-
-    def start(self) -> None:
-        """Connect in the background and send what is queued."""
         if self._worker is None or self._worker.done():
             self._worker = asyncio.create_task(self._work())
+        return await reply
 
     async def wait_closed(self) -> None:
         """Wait until every request has failed. Close the client first."""

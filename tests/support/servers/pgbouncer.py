@@ -73,6 +73,11 @@ class PgBouncer:
         self._process.kill()
         self._process.wait()
 
+    def restart(self) -> None:
+        """Kill the pooler, which closes all its connections, and start it again."""
+        self.__exit__()
+        self.__enter__()
+
     def _listens(self) -> bool:
         with socket.socket() as probe:
             return probe.connect_ex(("127.0.0.1", self.port)) == 0
