@@ -9,6 +9,8 @@ from tests.compare.events import EVENTS
 from tests.compare.logged import warnings_during
 from tests.scenarios.days.fleet import Fleet
 
+PROTECTION = {"protection": "downing+lease", "downing": "witness-majority"}
+"""The production settings leave these to the defaults, which are weaker in 0.13 and earlier."""
 PROGRAM_S_MAX = 150.0
 STRIKE_S = 0.5
 """The time from the start of the call `during`, or from the end of `after`, to the event."""
@@ -24,7 +26,7 @@ class MissedError(Exception):
 
 def observe(program, event, seed):
     """Return a value for each aspect of `differences.ASPECTS`."""
-    fleet = Fleet(seed, program.setup, absent="b c d e f", **program.settings)
+    fleet = Fleet(seed, program.setup, absent="b c d e f", **PROTECTION | program.settings)
     with warnings_during(event) as warnings, outside.recording(fleet) as record, fleet:
         client = _start(fleet)
         main = fleet["web"].call(asyncio.ensure_future, _timed(fleet, program.main(client)))

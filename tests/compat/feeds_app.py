@@ -45,7 +45,7 @@ class Room(DurableActor[list[str]]):
 
 async def member(journal: str, seed: str = "") -> None:
     joining = {"seeds": [seed]} if seed else {"found": True}
-    async with ActorSystem(port=0, journal=journal, **joining) as system:
+    async with ActorSystem(port=0, journal=journal, protection="none", **joining) as system:
         rooms = system.cluster.sharding.start(type_name="room", actor=Room, shard_count=1)
         await rooms["r"].ask(Who(), 120)  # so the first member is its host
         await system.cluster.up()

@@ -26,6 +26,8 @@ COMMITS = {
 }
 *_, LATEST = COMMITS
 PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")
+# Members of 0.13 and earlier default to this level, so those of a mixed cluster must state it.
+UNPROTECTED = "--protection=none"
 BYTECODE = ROOT / "build/release-bytecode"
 
 

@@ -76,7 +76,7 @@ class Till(Entity[None], name="till"):
 
 async def member(journal: str, seed: str = "") -> None:
     joining = {"seeds": [seed]} if seed else {"found": True}
-    async with ActorSystem(port=0, journal=journal, **joining) as system:
+    async with ActorSystem(port=0, journal=journal, protection="none", **joining) as system:
         system.host(Tenant)
         await system.host(Tariff)["x"].cursor.options(timeout_s=120)()
         tills = system.host(Till) if IS_NEW else None

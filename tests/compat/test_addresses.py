@@ -16,7 +16,7 @@ __all__ = ["old_source", "pooled_url", "pooler", "schema", "url"]
     "strategy", ["witness-majority", pytest.param("store", marks=pytest.mark.long)]
 )
 def test_an_upgrade_a_pooler_and_a_rollback(strategy, old_source, url, pooled_url, tmp_path):
-    flags = ["--protection=downing+lease", f"--downing={strategy}"]
+    flags = ["--protection=downing+lease", f"--downing={strategy}", "--cluster-name=tenure"]
     with Members(tmp_path) as members:
         cluster = Deployment(members, old_source, [*flags, f"--store={url}"], application=shop_app)
         for slot in "abc":

@@ -25,7 +25,7 @@ def test_a_type_is_erased_only_after_the_old_member_has_dropped_it(
         with monkeypatch.context() as patch:
             for variable in release.environment(source).items():
                 patch.setenv(*variable)
-            flags = [*journal, "--http-token-file", str(token)]
+            flags = [*journal, "--http-token-file", str(token), release.UNPROTECTED]
             port = free_port()
             return group.start(name, port=port, seeds=seeds, app=app, http=True, arguments=flags)
 

@@ -19,7 +19,7 @@ def test_both_releases_show_a_status_and_read_the_reports_of_the_other(tmp_path,
     (tmp_path / "release").mkdir()
     source, ports = release.extract(tmp_path / "release", release.LATEST), free_ports(2)
     options = {"seeds": ports[:1], "app": "tests.processes.parcels:setup_with_load", "http": True}
-    options["arguments"] = ["--journal", f"sqlite://{tmp_path}/journal.db"]
+    options["arguments"] = ["--journal", f"sqlite://{tmp_path}/journal.db", release.UNPROTECTED]
 
     def status(member, *more):
         assert main(["status", "--http", member.http, "--timeout-s", str(WAIT_S), *more]) == 0

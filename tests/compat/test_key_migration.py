@@ -8,6 +8,7 @@ import pytest
 
 from bench.harness.processes import Members
 from node.transport.cluster_key import derive, fingerprints
+from tests.compat.release import UNPROTECTED
 from tests.node.transport.zeromq.secure_stage import (
     NEW,
     OLD,
@@ -34,7 +35,7 @@ def test_migration_and_rotation_fail_no_ask(old_source, tmp_path):
             if slot in cluster.running:
                 cluster.stop(slot)
             paths = {"--keys": keys[slot], "--cluster-key": files[slot]}
-            cluster.flags = [f"{flag}={paths[flag]}" for flag in settings]
+            cluster.flags = [UNPROTECTED, *(f"{flag}={paths[flag]}" for flag in settings)]
             cluster.start(slot, version)
             if len(cluster.running) == len(ports):
                 cluster.wait_for_answers()

@@ -34,7 +34,8 @@ async def test_rolling_deploy_from_the_latest_release(tmp_path, monkeypatch):
         with monkeypatch.context() as patch:
             for variable in release.environment(old if app == "euros" else release.ROOT).items():
                 patch.setenv(*variable)
-            options = {"app": f"bench.persistence.migration.{app}", "arguments": [*journal, *flags]}
+            arguments = [*journal, release.UNPROTECTED, *flags]
+            options = {"app": f"bench.persistence.migration.{app}", "arguments": arguments}
             member = group.start(name, port=free_port(), seeds=seeds, http=True, **options)
         await asyncio.to_thread(group.wait, "up", lambda: readiness(member).endswith("up"))
         return member

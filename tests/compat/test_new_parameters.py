@@ -33,6 +33,7 @@ def source(tmp_path_factory):
 
 def start(members, name, version, *, source=release.ROOT, role="till"):
     flags = ["--journal", f"sqlite:///{members.directory}/journal.db", "--role", role]
+    flags.append(release.UNPROTECTED)
     seeds, app = [each.address for each in members.members], parameters_app.__name__
     with mock.patch.dict(os.environ, release.environment(source), PARAMETERS=version):
         member = members.start(
@@ -54,7 +55,7 @@ async def test_call_waits_for_a_host_that_knows_its_argument(members):
     old = start(members, "old", "old")
     async with (
         Client(seeds=[old.address]) as client,
-        ActorSystem(port=0, seeds=[old.address]) as own,
+        ActorSystem(port=0, seeds=[old.address], protection="none") as own,
     ):
         await own.cluster.up()
         tills, calls = [client.singleton(Till), own.singleton(Till)], []

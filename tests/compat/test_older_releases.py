@@ -48,7 +48,7 @@ ADVICE = f"go through {' and then '.join(list(release.COMMITS)[7:])} on all memb
 def start_pair(members, old_source, is_joiner_old):
     def start(name, is_old, **options):
         with mock.patch.dict(os.environ, release.environment(old_source) if is_old else {}):
-            return members.start(name, port=free_port(), **options)
+            return members.start(name, port=free_port(), arguments=[release.UNPROTECTED], **options)
 
     seed = start("seed", not is_joiner_old)
     members.wait("the seed is up", seed.up_members, TIMEOUT_S)

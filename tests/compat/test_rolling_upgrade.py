@@ -40,7 +40,7 @@ LONG, POSTGRESQL = pytest.mark.long, pytest.mark.postgresql
 def test_rolling_upgrade_and_rollback_under_load(level, old_source, tmp_path):
     flags = ["--protection", level]
     if level == "downing+lease":
-        flags += ["--lease", f"sqlite://{tmp_path}/leases.db"]
+        flags += ["--lease", f"sqlite://{tmp_path}/leases.db", "--downing=keep-majority"]
     with Members(tmp_path) as members:
         cluster = Deployment(members, old_source, flags)
         for slot in "abc":
@@ -111,7 +111,9 @@ def test_rolling_upgrade_with_persistence_and_clients(
     settings = shared | {"protection": level, "journal": journal}
     flags = [f"--{name.replace('_', '-')}={value}" for name, value in settings.items()]
     if store == "postgresql":
-        flags.append("--downing=witness-majority")  # the chart's default
+        flags += ["--downing=witness-majority", "--cluster-name=tenure"]
+    elif store == "sqlite":
+        flags.append("--downing=keep-majority")
     with Members(tmp_path) as members:
         cluster = Deployment(
             members, old_source, flags, application=methods_app, has_seeds=not store
@@ -191,6 +193,7 @@ def test_waiting_jobs_survive_a_whole_upgrade_and_rollback_under_load(
     if has_store:
         store = request.getfixturevalue("url")
         flags = ["--protection=downing+lease", f"--downing={strategy}", f"--store={store}"]
+        flags.append("--cluster-name=tenure")
     restarts = [(slot, version) for version in ("new", "old") for slot in "abc"]
     hosts = {}
     with Members(tmp_path) as members:

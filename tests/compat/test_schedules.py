@@ -21,7 +21,7 @@ def check_schedules(journal, directory, capsys):
 
     def start(name, source, port, *, seeds=(), key="nightly", opens=False):
         variables = {"SCHEDULE": key, "BILLED": str(billed), "OPENED": str(opened) if opens else ""}
-        flags = ["--journal", journal, "--http-token-file", str(token)]
+        flags = ["--journal", journal, "--http-token-file", str(token), release.UNPROTECTED]
         app = f"{schedules_app.__name__}:setup"
         with mock.patch.dict(os.environ, release.environment(source) | variables):
             return members.start(name, port=port, seeds=seeds, app=app, http=True, arguments=flags)

@@ -24,7 +24,7 @@ def test_each_release_takes_over_from_the_other(old_source, server, tmp_path, ho
     url = server.url(f"schema=mixed_{how.lower()}")
 
     def start(name, source, seeds):
-        flags = [f"--lease={url}", "--downing=store"]
+        flags = [f"--lease={url}", "--protection=downing", "--downing=store"]
         with mock.patch.dict(os.environ, release.environment(source)):
             return members.start(name, port=free_port(), seeds=seeds, arguments=flags)
 

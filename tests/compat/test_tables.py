@@ -61,7 +61,7 @@ async def test_a_table_follows_both_releases_and_an_erasure_outlasts_a_rollback(
     source = release.extract(tmp_path, release.LATEST)
     async with (
         old_member(source, url, "self.invoices['k'] = 'old'") as seed,
-        ActorSystem(port=0, seeds=[seed], journal=url) as system,
+        ActorSystem(port=0, seeds=[seed], journal=url, protection="none") as system,
     ):
         tenants = with_table(system)
         assert await maps(system) == {each: {"k": "old"} for each in "abcdefgh"}
