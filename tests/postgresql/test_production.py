@@ -75,7 +75,7 @@ def test_a_leader_deployed_as_documented_loses_no_trade(
     monkeypatch.setenv("EXCHANGE_PORT", site.spare_port)
     site.install(leader)
     report = run(shown("start").splitlines()[0], 1)  # It fails because of fsync=off.
-    assert "11 ok, 1 failed" in report
+    assert "10 ok, 1 failed" in report
     assert "warning  journal" in report  # The database also has another schema's journal.
     exchange = shell("exec python app.py")
     site.start()

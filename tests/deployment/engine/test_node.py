@@ -56,8 +56,11 @@ def test_every_call_counts_once_through_changes_and_faults(api, home, namespace,
 
     check(3)
     for member in members(api).values():
-        downing = json.loads(member.get(8550, "/cluster")[1])["downing"]
-        assert downing["strategy"] == strategy.get("downing", "witness-majority")
+        view = json.loads(member.get(8550, "/cluster")[1])
+        assert view["downing"]["strategy"] == strategy.get("downing", "witness-majority")
+        assert view["self_fencing"]
+        assert member.get(8550, "/entities?type=account")[0] == 401
+    assert "account" in tenure("status")
     check_restrictions()
     upgrade(image={"tag": "2"})
     check(3)
