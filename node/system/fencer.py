@@ -27,6 +27,7 @@ from node.system.peer_dials import PeerDials
 from node.system.running_actor import running_cell
 
 CHECK_S = 0.1
+_JOIN_S = 1.0
 _LEASE_LOG_S = 1.0  # or until the kernel's timer fires
 _REMEDY = "await, or move the code to node.Workers"
 
@@ -69,7 +70,7 @@ class Fencer:
     def close(self) -> None:
         """End the thread."""
         self._closed.set()
-        self._thread.join(CHECK_S)
+        self._thread.join(_JOIN_S)
 
     def left_s(self) -> float:
         """Return the time until the process exits, or `math.inf`. Any thread may ask."""

@@ -36,7 +36,7 @@ class Leader(Actor):
         self.context.create_task(self.work(), supervised=True)
 
     async def work(self):
-        token, pid = self.context.authority.token, os.getpid()
+        token, pid = self.context.authority.token or 0, os.getpid()
         end_at = time.monotonic() + LIFE_S
         while time.monotonic() < end_at:
             is_blocking = (self.directory / f"block-{pid}").exists()
@@ -46,6 +46,18 @@ class Leader(Actor):
                 time.sleep(INTERVAL_S)  # noqa: ASYNC251 - the fault under test
             else:
                 await asyncio.sleep(INTERVAL_S)
+
+
+class Daemon(Leader):
+    def __init__(self, entity_id, directory):
+        super().__init__(directory)
+
+
+def daemon(system):
+    directory = Path(os.environ["DIRECTORY"])
+    system.cluster.sharding.start_daemons(
+        type_name="pump", actor=Daemon, args=(directory,), count=1
+    )
 
 
 def setup(system):

@@ -1,10 +1,10 @@
 """Members under the real `opentelemetry-instrument` and `ddtrace-run`."""
 
-import re
 import sys
 
 import pytest
 
+from node.exit_codes import USAGE
 from tests.support.agents import monitored
 from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S, block_until
@@ -104,16 +104,11 @@ def test_a_commit_that_no_standby_has_confirmed_fails_through_proxies(agents):
 
 
 @pytest.mark.skipif(sys.version_info >= (3, 12), reason="a second import harms only Python 3.11")
-def test_a_second_import_of_asyncio_is_explained_and_so_are_the_tasks_that_it_ends(agents):
+def test_a_member_with_a_second_import_of_asyncio_is_refused_with_the_remedy(agents):
     options = ("--seed", "127.0.0.1:25520", "--port", "25520", "--app", "examples.tally")
     variable = "DD_UNLOAD_MODULES_FROM_SITECUSTOMIZE"
-    options += ("--http", "127.0.0.1:8550")
     member = agents.start("ddtrace", "-m", "node", *options, log="log", **{variable: "1"})
-    log = (agents.folder / "log").read_text
-    block_until(lambda: "has ended before its member" in log(), "the death of the poller")
-    assert log().count(f"{variable}=0") == 1
-    # The member stays ready, so the check passes.
-    check = "check --http=127.0.0.1:8550 --timeout-s=60 --ignore=members --ignore=journal"
-    output = agents.run("", "-m", "node", *check.split())
-    assert re.search("warning +readiness +tenure's own tasks have ended", output)
-    assert member.poll() is None
+    assert member.wait(300) == USAGE
+    log = (agents.folder / "log").read_text()
+    assert log.count(f"{variable}=0") == 1
+    assert "member up" not in log

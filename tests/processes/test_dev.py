@@ -1,6 +1,7 @@
 """`tenure dev` with real members: a restart, a syntax error, and the commands beside it."""
 
 import json
+import logging
 import os
 import signal
 import socket
@@ -15,6 +16,8 @@ import pytest
 from bench.harness.ports import ports_in_a_row
 from node.cli import dev, dev_files, watching
 from node.cli.entry import main
+from node.cli.parser import member_parser
+from node.settings.loader import load_settings
 
 WAIT_S = 120.0
 APP = """
@@ -117,6 +120,28 @@ def test_invalid_use_starts_nothing(arguments, code, words, tmp_path, monkeypatc
         port = taken.getsockname()[1]
         assert dev.main([each.format(port=port) for each in arguments]) == code
     assert words in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("flags", "is_on"),
+    [([], False), (["--self-fencing"], True), (["--config", "fencing.toml"], True)],
+)
+def test_members_fence_themselves_only_on_request(flags, is_on, tmp_path, monkeypatch):
+    seen = []
+
+    async def run(session):
+        given = vars(member_parser().parse_args(session._given))
+        own = load_settings({"self_fencing": given["self_fencing"]}, {}, given["config"])
+        seen.extend([own.self_fencing, session._settings.self_fencing])
+        assert session._settings.leases_singletons
+
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(dev._Session, "run", run)
+    monkeypatch.setattr(logging.root, "handlers", [])
+    (tmp_path / "fencing.toml").write_text("self_fencing = true")
+    ports = ports_in_a_row(6)
+    assert dev.main(["app", f"--port={ports[0]}", f"--http=127.0.0.1:{ports[3]}", *flags]) == 0
+    assert seen == [is_on, is_on]
 
 
 def test_second_one_in_a_directory_is_refused(tmp_path, monkeypatch, capsys):

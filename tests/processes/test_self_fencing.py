@@ -1,9 +1,10 @@
-"""With `self_fencing`, a leader that blocks and keeps acting exits before its successor acts.
+"""A singleton or entity that blocks and keeps acting exits before its successor acts.
 
-The leader is a real process. Its successor runs in the test's process, and therefore without the
-setting, which changes nothing on that side.
+The leader is a real process. A successor in the test's own process has no self-fencing, which
+changes nothing on that side.
 """
 
+import asyncio
 import math
 import os
 import re
@@ -12,7 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from bench.harness.ports import free_port
+from bench.harness.namespaces import Hosts
+from bench.harness.ports import free_port, free_ports, ports_in_a_row
 from node import ActorSystem
 from node.crash_guard import rule
 from node.exit_codes import SELF_FENCED
@@ -26,8 +28,6 @@ from tests.support.waiting import PATIENCE_S, until
 pytestmark = [pytest.mark.slow, pytest.mark.core, pytest.mark.linux("the kernel's timers fence")]
 
 SETTINGS = {
-    "protection": "downing+lease",
-    "downing": "witness-majority",
     "lease_ttl_s": 10,  # a stall of 6 s does not end the leader early
     # A busy machine must not down a member.
     "contact_s": 20,
@@ -40,7 +40,7 @@ LAUNCHES = {
     "supervised": (*NODE, "--processes", "1"),
     "embedded": ("-m", blocking_leader.__name__),
 }
-SUCCESSOR_ACTS = 50
+SUCCESSOR_ACTS, AGREEMENT_ACTS = 50, 200
 
 
 def stores(*cases):
@@ -88,12 +88,95 @@ async def test_peer_takes_over_from_a_guarded_leader_that_blocks(machine, launch
         await until(lambda: uids() - founders, "the restarted member")
 
 
+# The limit of a block is about 8 s, and a stall of 4 s downs no member.
+UNLEASED = {"preset": "local", "crash_guard_dir": None, "lease": None, "seed_stable_s": 0.1}
+# Without the proof of the exit, the successor starts when it would beside a blocked member.
+UNPROVEN = UNLEASED | {"crash_evidence": "never"}
+
+
+@pytest.mark.parametrize(("app", "has_store"), [("setup", False), ("daemon", True)])
+async def test_blocked_instance_without_a_lease_exits_before_it_is_downed(
+    machine, monkeypatch, app, has_store
+):
+    monkeypatch.setenv("DIRECTORY", str(machine.directory))
+    ports = free_ports(3)
+    seeds = {"seeds": f"127.0.0.1:{ports[0]}"}
+    values = UNPROVEN | ({"store": machine.url, "lease_ttl_s": 10} if has_store else seeds)
+    members = [machine.run(*NODE[:-1], f"{NODE[-1]}:{app}", port=port, **values) for port in ports]
+    await until_agreed(machine, members)
+    await block_until_replaced(machine)
+    (ended,) = [each for each in members if not each.running]
+    assert ended.process.returncode == SELF_FENCED
+    assert "because a successor is about to start" in ended.log()
+
+
+@pytest.mark.namespaces
+async def test_instance_that_blocks_in_a_partition_exits_before_it_is_downed(machine, monkeypatch):
+    """The other side takes over after about 7 s, which is half the limit of a connected member."""
+    monkeypatch.setenv("DIRECTORY", str(machine.directory))
+    with Hosts(3) as hosts:
+        values = UNPROVEN | {"preset": "lan", "port": 25520, "insecure": True}
+        values["seeds"] = f"{hosts.addresses[0]}:25520"
+        members = [
+            machine.run(
+                *NODE,
+                prefix=hosts.prefix(number),
+                host=address,
+                state_dir=machine.directory / str(number),
+                **values,
+            )
+            for number, address in enumerate(hosts.addresses)
+        ]
+        await until_agreed(machine, members)
+        host = [each.process.pid for each in members].index(acts(machine.directory)[-1].pid)
+        hosts.plug(host, connected=False)
+        await block_until_replaced(machine)
+        await check_exit(members[host], "plain")
+
+
+async def test_supervised_leader_fails_over_without_any_flag(machine, monkeypatch):
+    monkeypatch.setenv("DIRECTORY", str(machine.directory))
+    values = dict.fromkeys(("lease", "lease_ttl_s", "crash_guard_dir"))
+    process = machine.run(*NODE, "--processes", "3", port=ports_in_a_row(3)[0], **values)
+    machine.stack.callback(end, process)
+    await until(lambda: process.log().count("member up") >= 6 and acts(machine.directory))
+    count = len(acts(machine.directory))
+    await until(lambda: len(acts(machine.directory)) > count + AGREEMENT_ACTS)
+    leader = acts(machine.directory)[-1].pid
+    os.kill(leader, signal.SIGKILL)
+    await until(lambda: acts(machine.directory)[-1].pid != leader, "the successor")
+
+
+async def test_newcomer_replaces_a_sole_member_that_hangs(machine, monkeypatch):
+    monkeypatch.setenv("DIRECTORY", str(machine.directory))
+    values = UNLEASED | {"store": machine.url, "lease_ttl_s": 6, "run_without_store_s": 6}
+    sole = machine.run(*NODE, port=free_port(), **values)
+    await until(lambda: acts(machine.directory), "the leader")
+    replaced = asyncio.ensure_future(block_until_replaced(machine))
+    await until(lambda: acts(machine.directory)[-1].is_blocking)
+    machine.run(*NODE, port=free_port(), **values)
+    await replaced
+    await check_exit(sole, "plain")
+
+
+async def until_agreed(machine, members):
+    """Wait until all members are up, and one instance has acted while they agree on that."""
+    await until(lambda: all(each.log().count("member up") >= 2 for each in members), "the members")
+    count = len(acts(machine.directory))
+
+    def is_settled():
+        latest = acts(machine.directory)[count:][-AGREEMENT_ACTS:]
+        return len(latest) == AGREEMENT_ACTS and len({act.pid for act in latest}) == 1
+
+    await until(is_settled, "the instance")
+
+
 async def start(machine, monkeypatch, launch, **values):
     """Return the leader's process once it acts, and the system of its successor."""
     monkeypatch.setenv("DIRECTORY", str(machine.directory))
     monkeypatch.setattr(rule, "FRESH_S", math.inf)  # a stall must not keep a guard from reporting
     values |= SETTINGS
-    process = machine.run(*LAUNCHES[launch], port=free_port(), self_fencing=True, **values)
+    process = machine.run(*LAUNCHES[launch], port=free_port(), **values)
     machine.stack.callback(end, process)
     await until(lambda: acts(machine.directory), "the leader")
     successor = ActorSystem(**machine.values(port=0, **values))
@@ -114,16 +197,17 @@ def end(process):
 
 
 async def block_until_replaced(machine):
-    def is_replaced():
-        return sum(act.pid != leader for act in acts(machine.directory)) >= SUCCESSOR_ACTS
+    def since():
+        return acts(machine.directory)[count:]
 
-    leader = acts(machine.directory)[0].pid
+    count = len(acts(machine.directory)) - 1
+    leader = since()[0].pid
     (machine.directory / f"block-{leader}").touch()
-    await until(is_replaced, "the successor")
-    recorded = acts(machine.directory)
+    await until(lambda: sum(act.pid != leader for act in since()) >= SUCCESSOR_ACTS, "a successor")
+    recorded = since()
     assert any(act.is_blocking for act in recorded)
-    tokens = [act.token for act in recorded]
-    assert tokens == sorted(tokens), "the blocked leader acted beside its successor"
+    order = [(act.pid != leader, act.token) for act in recorded]
+    assert order == sorted(order), "the blocked instance acted beside its successor"
 
 
 async def check_exit(process, launch):

@@ -1,4 +1,4 @@
-"""A sole member with `self_fencing`, which plays the scene that its argument names.
+"""A sole member with a lease store, which plays the scene that its argument names.
 
 It prints one word for each thing that happens, so that a test can tell where the process ended.
 """
@@ -11,6 +11,7 @@ import os
 import resource
 import signal
 import sqlite3
+import subprocess
 import sys
 import threading
 import time
@@ -128,6 +129,40 @@ class Parent(Actor):
         self.context.stop(self.child)
 
 
+class Joining(Leader):
+    async def post_stop(self, reason):
+        say("stopping")
+        asyncio.get_running_loop().call_soon(signal.raise_signal, signal.SIGINT)
+        await asyncio.to_thread(block_until, lambda: False, "the end of this process")
+
+
+class Interrupted(Leader):
+    def post_stop(self, reason):
+        signal.raise_signal(signal.SIGINT)
+
+
+class Cancelling(Leader):
+    def pre_start(self):
+        self.task = self.context.create_task(asyncio.Event().wait(), supervised=True)
+        super().pre_start()
+
+    async def post_stop(self, reason):
+        with contextlib.suppress(TimeoutError):
+            await asyncio.wait_for(asyncio.Event().wait(), 0.01)
+        with contextlib.suppress(ExceptionGroup):  # On Python 3.11 this leaves `cancelling()` at 1.
+            async with asyncio.TaskGroup() as group:
+                group.create_task(asyncio.to_thread(int, "no number"))
+        say("stopped")
+        self.task.cancel()
+        await self.task
+
+
+class Unhurried(Leader):
+    async def post_stop(self, reason):
+        await asyncio.sleep(0.3)
+        say("stopped")
+
+
 class Holding(Leader):
     async def pre_start(self):
         stack = await self.context.enter(contextlib.AsyncExitStack())
@@ -218,6 +253,12 @@ class Member:
         say("blocking")
         block_until(lambda: False, "the end of this process")  # the blocking line
 
+    def start_subprocesses(self):
+        """Start a child, a grandchild, and a child in its own session. Each keeps stdout open."""
+        wait = f"sleep {10 * PATIENCE_S:.0f}"
+        for script, is_detached in ((f"{wait} & wait", False), (f"exec {wait}", True)):
+            subprocess.Popen(["sh", "-c", script], start_new_session=is_detached)
+
     def outlast_the_lease(self):
         expires_at = boot_time_s() + self.timings["ttl_s"]
         block_until(lambda: boot_time_s() > expires_at)
@@ -235,6 +276,40 @@ async def the_loop_is_blocked(member):
 @scene(WIDE, blocked_after_s=600)
 async def the_loop_is_blocked_for_less_than_is_reported(member):
     await the_loop_is_blocked(member)
+
+
+@scene(WIDE)
+async def the_loop_computes_beside_subprocesses(member):
+    await member.start(Leader)
+    member.start_subprocesses()
+    say("blocking")
+    end_at = time.monotonic() + PATIENCE_S
+    while time.monotonic() < end_at:
+        pass
+
+
+@scene(WIDE, stop_timeout_s=600)
+async def post_stop_waits_beside_subprocesses(member):
+    await member.start(Hanging)
+    member.start_subprocesses()
+    with lock("leases.db"):
+        await member.next("stopped")
+
+
+@scene(LONG, stop_timeout_s=0.2)
+async def post_stop_is_cancelled_beside_subprocesses(member):
+    await member.start(Hanging)
+    member.start_subprocesses()
+    await member.stop()
+
+
+@scene(SHORT | {"ttl_s": 8})
+async def sixty_singletons_are_paused(member):
+    starts = [member.start(Leader, f"job{number}") for number in range(60)]
+    await asyncio.gather(*starts)
+    await until(lambda: all(each.counts["renewals"] > 14 for each in member.leases.values()))
+    await member.stop("job0")
+    os.kill(os.getpid(), signal.SIGSTOP)
 
 
 @scene(SHORT)
@@ -357,10 +432,44 @@ async def the_shutdown_abandons_the_exit_of_a_manager(member):
     await member.start(Holding)
 
 
+@scene(LONG, stop_timeout_s=600)
+async def a_second_interrupt_cancels_post_stop(member, actor=Joining):
+    await member.start(actor)
+    signal.raise_signal(signal.SIGINT)
+    await asyncio.Event().wait()
+
+
+@scene(LONG)
+async def a_second_interrupt_is_raised_in_post_stop(member):
+    await a_second_interrupt_cancels_post_stop(member, Interrupted)
+
+
 # The instance stops in time.
 
 stopping("post_stop_raises", Raising)
 stopping("a_task_swallows_its_cancellation_in_a_stop", Stubborn)
+
+
+@scene(LONG)
+async def post_stop_awaits_its_cancelled_task(member):
+    await member.start(Cancelling)
+
+
+@scene(WIDE)
+async def a_leave_begins_as_the_lease_runs_out(member):
+    await member.start(Unhurried)
+    with contextlib.closing(lock("leases.db")):
+        await until(lambda: member.leases["a"].remaining_s() < 0.2)
+        leaving = asyncio.ensure_future(member.system.leave())
+        await until(lambda: "stopped" in said)
+    await leaving
+
+
+@scene(SHORT, stop_timeout_s=600)
+async def a_restart_outlasts_the_lease(member):
+    (await member.start(Slow)).tell(Fail())
+    await member.next("started")
+    Slow.post_stop = Leader.post_stop
 
 
 @scene(LONG)
@@ -472,8 +581,6 @@ async def main(name):
         port=0,
         found=True,
         lease="sqlite:leases.db",
-        protection="downing+lease",
-        self_fencing=True,
         **settings,
     ) as system:
         await function(Member(system, timings))

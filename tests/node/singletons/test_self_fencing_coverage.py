@@ -1,13 +1,15 @@
-"""Self-fencing is never silently off. Its timers are only recorded here, so none ends pytest."""
+"""Which singletons get timers, and need Linux. Timers are only recorded, so none ends pytest."""
 
 import logging
 import resource
 import sys
 import time
+from dataclasses import replace
 
 import pytest
 
 from lease import Lease, LeaseSettings
+from lease.host_clock import boot_time_s
 from lease.memory import MemoryStore
 from node import Actor, ActorSystem, Entity, Settings, SettingsError, Singleton, command, embed
 from node.singletons import exit_timer
@@ -15,8 +17,6 @@ from node.testkit import World
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.linux("self-fencing needs its timers")
-
-LEASED = {"protection": "downing+lease", "downing": "witness-majority", "self_fencing": True}
 
 
 class Leader(Actor):
@@ -83,25 +83,15 @@ def times(monkeypatch):
 @pytest.fixture
 def settings(tmp_path):
     stores = {"lease": f"sqlite://{tmp_path}/leases.db", "journal": f"sqlite://{tmp_path}/j.db"}
-    return Settings(port=0, found=True, lease_ttl_s=600, **stores, **LEASED)
+    return Settings(port=0, found=True, lease_ttl_s=600, self_fencing=True, **stores)
 
 
 class TestRefusals:
-    @pytest.mark.parametrize(
-        ("changes", "remedy"),
-        [
-            ({"protection": "none", "downing": "none"}, r"add --protection downing\+lease"),
-            ({"protection": "downing"}, r"add --protection downing\+lease"),
-            ({"downing": "lease-majority"}, "use --downing witness-majority"),
-        ],
-    )
-    def test_settings_under_which_it_cannot_work(self, changes, remedy):
-        with pytest.raises(SettingsError, match=remedy):
-            Settings(store="sqlite:leases.db", **LEASED | changes)
-
     async def refused(self, settings, remedy):
-        with pytest.raises(SettingsError, match=f"{remedy}.*or remove --self-fencing"):
-            await ActorSystem(settings).open()
+        async with ActorSystem(settings) as system:
+            with pytest.raises(SettingsError, match=f"'leader'.*{remedy}.*--no-self-fencing"):
+                start(system)
+            assert "leader" not in system._node.core.singletons
 
     async def test_another_platform(self, settings, monkeypatch):
         monkeypatch.setattr(sys, "platform", "darwin")
@@ -124,37 +114,75 @@ class TestRefusals:
         await self.refused(settings, "without libfaketime")
 
 
-class TestWarnings:
+class TestWithoutTimers:
+    """None of these needs Linux."""
+
+    @pytest.fixture(autouse=True)
+    def _no_timer_can_be_created(self, monkeypatch):
+        monkeypatch.setitem(sys.modules, "ctypes", None)
+
     @pytest.mark.parametrize(
-        ("options", "remedy"),
+        "options",
         [
-            (lambda: {"lease": False}, "remove lease=False"),
-            (lambda: {"lease": Backend()}, "a plain Lease"),
-            (lambda: {"lease": lease_of(Audited)}, "a plain Lease"),
-            (lambda: {"lease": lease_of(Lease, clock=time.time)}, "remove its argument clock="),
-            (lambda: {"on_lease_lost": "drain"}, 'remove on_lease_lost="drain"'),
+            lambda: {"lease": False},
+            lambda: {"lease": Backend()},
+            lambda: {"lease": lease_of(Audited)},
+            lambda: {"lease": lease_of(Lease, clock=time.time)},
+            lambda: {"on_lease_lost": "drain"},
         ],
         ids=["no lease", "backend", "subclass", "clock", "drain"],
     )
-    async def test_an_uncovered_singleton_runs_without_timers(
-        self, settings, caplog, times, options, remedy
-    ):
+    async def test_an_uncovered_singleton_runs(self, settings, caplog, options):
         async with ActorSystem(settings) as system:
             start(system, **options())
             await until(lambda: runs(system))
-            ((subject, text),) = system.runtime.diagnostics.warnings
-        assert (subject, times) == ("singleton 'leader'", [])
-        assert warnings(caplog) == [f"{subject} {text}"]
-        assert text.endswith(remedy)
+        assert warnings(caplog) == []
 
-    async def test_stand_ins_are_not_covered(self, settings, caplog, times):
+    async def test_a_singleton_runs_if_self_fencing_is_off(self, settings):
+        async with ActorSystem(replace(settings, self_fencing=False)) as system:
+            start(system)
+            await until(lambda: runs(system))
+
+    async def test_a_singleton_with_stand_ins_runs(self, settings):
         async with ActorSystem(settings) as system:
             system.host(Covering)
             await until(lambda: runs(system, "fencing.covering"))
-        assert times == []
-        assert "remove stand_in = True" in warnings(caplog)[0]
 
-    async def test_a_later_start_with_other_arguments_counts(self, settings, caplog, times):
+    async def test_a_member_without_the_role_starts_a_singleton(self, settings):
+        async with ActorSystem(settings) as system:
+            start(system, role="worker")
+            await system.cluster.up()
+            assert "leader" in system._node.core.singletons
+
+    async def test_entities_and_bare_leases_work(self, settings):
+        async with embed(settings, setup=Tally) as system:
+            await system.entities(Tally)["a"].add()
+            async with system.lease("bare") as lease:
+                assert lease.check_alive()
+
+    async def test_a_projection_runs(self, settings):
+        async with ActorSystem(settings) as system:
+            system.host(Tally)
+            system.cluster.projections.start(
+                name="copy", source=Tally, handler=lambda _change: None
+            )
+            await until(lambda: any("copy" in path for path in system.runtime.not_ended()))
+
+    def test_a_simulated_singleton_runs(self):
+        settings = Settings(store="sqlite:leases.db", self_fencing=True)
+        with World(seed=1, nodes="a b", setup=start, settings=settings) as world:
+            world.until_all_up().run_for(s=5)
+            assert any(runs(world.system(name)) for name in "ab")
+
+
+class TestWithTimers:
+    async def test_a_lease_counts_at_any_level(self, settings, times):
+        async with ActorSystem(replace(settings, protection="none")) as system:
+            start(system, lease=True)
+            await until(lambda: runs(system))
+        assert times
+
+    async def test_a_later_start_with_other_arguments_counts(self, settings, times):
         async with ActorSystem(settings) as system:
             start(system)
             await until(lambda: runs(system))
@@ -163,32 +191,7 @@ class TestWarnings:
             times.clear()
             start(system, on_lease_lost="drain")
             await until(lambda: runs(system))
-        assert (len(warnings(caplog)), times) == (1, [])
-
-    async def test_a_setup_without_a_singleton(self, settings, caplog, times):
-        async with embed(settings, setup=Tally) as system:
-            await system.entities(Tally)["a"].add()
-            async with system.lease("bare"):
-                pass
-        (warning,) = warnings(caplog)
-        assert "covers nothing" in warning
         assert times == []
-
-    async def test_a_projection_gets_neither_timers_nor_a_warning(self, settings, caplog, times):
-        async with ActorSystem(settings) as system:
-            system.host(Tally)
-            system.cluster.projections.start(
-                name="copy", source=Tally, handler=lambda _change: None
-            )
-            await until(lambda: any("copy" in path for path in system.runtime.not_ended()))
-        assert (warnings(caplog), times) == ([], [])
-
-    def test_a_simulation_gets_neither_timers_nor_a_warning(self, caplog, times):
-        settings = Settings(store="sqlite:leases.db", **LEASED)
-        with World(seed=1, nodes="a b", setup=start, settings=settings) as world:
-            world.until_all_up().run_for(s=5)
-            assert any(runs(world.system(name)) for name in "ab")
-        assert (warnings(caplog), times) == ([], [])
 
 
 @pytest.mark.parametrize(("setup", "name"), [(start, "leader"), (Stored, "fencing.stored")])
@@ -197,8 +200,11 @@ async def test_the_timers_fire_between_the_loss_and_the_takeover(
 ):
     async with embed(settings, setup=setup) as system:
         await until(lambda: runs(system, name))
+        fence_at = system._node.singleton_leases.fences[name].left_s + boot_time_s()
         lost_at = system._node.singleton_leases.leases[name].valid_until
         exit_at, kill_at = times[-1]
     grace_s = 600 / 6 - 600 * 0.02
-    assert (exit_at - lost_at, kill_at - lost_at) == pytest.approx((0.8 * grace_s, 0.9 * grace_s))
+    shares = [(each - lost_at) / grace_s for each in (fence_at, exit_at, kill_at)]
+    assert shares[0] == pytest.approx(0.8, abs=0.05)  # a stall can come between its two readings
+    assert shares[1:] == pytest.approx([0.9, 0.95])
     assert warnings(caplog) == []

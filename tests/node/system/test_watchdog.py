@@ -6,7 +6,6 @@ import logging
 import subprocess
 import sys
 import threading
-import time
 
 import pytest
 
@@ -166,27 +165,6 @@ async def test_no_actor_is_blamed_for_other_code(reports):
         await system.spawn(Plain, passed).ask(Render(), 90)
         assert call_the_sdk(reports)
     assert not hasattr(reports.records[-1], "path")
-
-
-@pytest.mark.slow
-@pytest.mark.core
-@pytest.mark.parametrize(("ttl_s", "has_outlasted"), [(2, True), (600, False)])
-async def test_only_a_singleton_beyond_its_lease_is_told_of_self_fencing(
-    reports, ttl_s, has_outlasted, tmp_path
-):
-    class Leader(Actor):
-        def pre_start(self):
-            while has_outlasted and self.context.authority.held:  # the lease bounds this loop
-                time.sleep(0.01)
-            call_the_sdk(reports)
-
-    settings = {"lease": f"sqlite://{tmp_path}/leases.db", "lease_ttl_s": ttl_s}
-    async with ActorSystem(port=0, found=True, blocked_after_s=0.01, **settings) as system:
-        system.cluster.singleton.start(type_name="leader", actor=Leader, lease=True)
-        await until(reports.arrived.is_set)
-    text = reports.records[0].msg
-    assert ("beside a successor" in text) == has_outlasted
-    assert ("--self-fencing" in text and "Workers" in text) == has_outlasted
 
 
 @pytest.mark.parametrize("is_enabled", [True, False])

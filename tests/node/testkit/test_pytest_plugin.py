@@ -112,3 +112,59 @@ def test_project_that_does_not_use_tenure_is_undisturbed(tmp_path):
     output = run_pytest(tmp_path)
     assert "1 failed, 1 passed" in output, output
     assert "seed" not in output
+
+
+SPARED = """
+import asyncio, os, subprocess, sys, time
+from unittest import mock
+from node import Actor, Settings, embed
+from node.settings.process_ends import is_self_fencing
+
+class Hanging(Actor):
+    async def post_stop(self, reason):
+        await asyncio.Event().wait()
+
+async def run(then):
+    settings = Settings(
+        port=0, found=True, lease=f"sqlite:{then.__name__}.db", lease_ttl_s=2, stop_timeout_s=0.1
+    )
+    setup = lambda system: system.cluster.singleton.start(type_name="a", actor=Hanging)
+    async with asyncio.timeout(60), embed(settings, setup=setup) as system:
+        while system.runtime.cell_at("/singleton/a", 0) is None:
+            await asyncio.sleep(0.01)
+        await then(system)
+
+async def blocks(system):
+    time.sleep(2.5)
+
+async def is_downed(system):
+    await system.cluster.down(system.cluster.self_id.address)
+    assert (await system.terminated).exit_code
+    await asyncio.sleep(1.5)
+
+async def leaves(system):
+    pass
+
+@mock.patch.dict(os.environ, clear=True)
+def test_members():
+    for then in (blocks, is_downed, leaves):
+        asyncio.run(run(then))
+
+def test_an_explicit_value_applies():
+    assert is_self_fencing(Settings(self_fencing=True))
+
+def test_a_subprocess_keeps_the_default():
+    assert subprocess.call([sys.executable, __file__]) == 13
+
+if __name__ == "__main__":
+    asyncio.run(run(leaves))
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.core
+@pytest.mark.linux("self-fencing needs its timers")
+def test_no_default_ends_the_process_of_pytest(tmp_path):
+    (tmp_path / "test_spared.py").write_text(SPARED)
+    output = run_pytest(tmp_path)
+    assert "3 passed" in output, output
