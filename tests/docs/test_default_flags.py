@@ -8,8 +8,8 @@ import pytest
 from tests.docs.pages import page
 from tests.style.sources import ROOT
 
-# They explain the levels, or say what to pass to the members of an earlier release.
-EXEMPT = re.compile(r"docs/(protection-levels|downing|downing-reference|upgrading.*)\.md")
+# They explain these settings, or say what to pass to the members of an earlier release.
+EXEMPT = re.compile(r"docs/(protection-levels|downing.*|configuration|upgrading.*)\.md")
 IS = r"""(?:"?\s*[=:]\s*| )["']?"""  # in a flag, a variable, an argument, TOML, YAML or JSON
 PASSES_A_DEFAULT = re.compile(
     rf"(?i)protection{IS}downing\b"
@@ -51,4 +51,4 @@ def test_nothing_passes_a_default():
         for number, line in enumerate(page(path).splitlines(), 1)
         for match in PASSES_A_DEFAULT.finditer(line)
     ]
-    assert found == []
+    assert not found, "\n".join(found)

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from node import ActorSystem, Settings
+from node import ActorSystem
 from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, type_check
 
@@ -46,10 +46,9 @@ def test_a_refusal_arrives_with_its_fields(page):
 
 def test_singleton_and_entity_survive_the_crash_of_any_member(page, expect_warning):
     expect_warning("unreachable")
-    settings = Settings(hand_over_timeout_s=1)
-    with World(1, "a b", settings=settings, setup=page.setup) as world:
+    with World(1, "a b c", setup=page.setup) as world:
         client = world.until_all_up().client("web")
-        for count, name in enumerate("aba", 1):
+        for count, name in enumerate("abc", 1):
             world.crash(name)
             assert world.run(page.pay_in(client, f"order-{count}"), node="web") == 100 * count
             world.restart(name)
