@@ -49,6 +49,8 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
         case "pause" | "pause-mid" | "pause-short":
             pause_s = PAUSES[fault] * (w.ttl_s if leased else LEVEL_PAUSE_TTL_S)
             least_s, most_s = _replaced_s(level, w, w.detection_s, ttl_counts=leased)
+            if leased and pause_s > w.ttl_s:
+                return left_s[0], most_s  # Self-fencing ends the process, which proves its end.
             if pause_s > most_s:
                 return least_s, most_s
             # Resuming races with replacement, and a lost lease must be acquired again.

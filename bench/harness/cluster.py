@@ -231,6 +231,11 @@ class Cluster(ProcessGroup):
             self.steps.resumed(self.network.addresses[life.host], boottime_s())
         if number is signal.SIGTERM or not life.is_guarded:
             return life.member.signal(number)
+        if number is signal.SIGCONT:  # self-fencing may have ended the paused process
+            at_s = boottime_s()
+            with contextlib.suppress(NotSeenError, ProcessLookupError):
+                os.kill(life.pid, number)
+            return at_s
         life.member.was_stopped |= number is signal.SIGKILL
         pid, at_s = life.pid, boottime_s()
         os.kill(pid, number)

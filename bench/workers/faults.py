@@ -28,6 +28,7 @@ SIZES = {"rounds": (13, 1, "rounds for each fault and preset"), "jobs": (4, 1, "
 SUBJECTS = 4  # of `app.py`
 TIMEOUT_S = 120.0
 LEFT_OVER_S = 10.0
+NO_FENCING = "--no-self-fencing"  # the end of a paused member would hide a fault of its helpers
 
 
 class WorkerCluster(Cluster):
@@ -100,8 +101,8 @@ class WorkerCluster(Cluster):
 
 @contextlib.contextmanager
 def worker_cluster(directory: Path, store: str, preset: str) -> Iterator[WorkerCluster]:
-    """Start a cluster with the default protection, on a PostgreSQL store."""
-    arguments = ["--lease", store, "--journal", store, "--preset", preset]
+    """Start a cluster on a PostgreSQL store."""
+    arguments = ["--lease", store, "--journal", store, "--preset", preset, NO_FENCING]
     with contextlib.ExitStack() as stack:
         network = open_network(stack, "proxies", 3)
         cluster = stack.enter_context(WorkerCluster(directory, network, arguments))

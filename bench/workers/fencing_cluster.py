@@ -30,7 +30,8 @@ from bench.workers.fencing_exits import judge, outcome
 from node import Settings
 
 FREEZES = ("block", "gil", "pause")  # no leader can stop during these
-BLOCKS = {"block-entity": ENTITY, "block-unleased": UNLEASED}  # these spare the leader
+# These spare the leader.
+BLOCKS = {"block-entity": ENTITY, "block-unleased": UNLEASED, "block-isolated": ENTITY}
 FAULTS = (*FREEZES, *BLOCKS, "partition", "outage", "move", "deploy")
 KINDS = (TASK, THREAD)
 QUICK_S = {"lan": 0.9, "fast": 0.2}  # about half of the time that a lost lease leaves
@@ -66,6 +67,7 @@ class FencingCluster(ContainerCluster):
 
     def inject(self, fault: str) -> Counter[str]:
         is_quick, awaits = next(self._joins[fault])
+        is_quick &= fault != "block-isolated"
         quick_s = (QUICK_BLOCK_S if fault in BLOCKS else QUICK_S)[self._preset]
         order = Order(fault, self._rng.uniform(0, quick_s) if is_quick else SLOW_S, awaits)
         self._sleep(0, self._ttl_s / 3)  # spreads the faults over the renewal interval
@@ -105,7 +107,10 @@ class FencingCluster(ContainerCluster):
 
     def _block(self, life: Life, instance: str, order: Order) -> bool:
         """Block a subject other than the leader. Return whether its block has ended by itself."""
-        with self._ordered(instance, order) as path:
+        with self._ordered(instance, order) as path, contextlib.ExitStack() as repairs:
+            if order.fault == "block-isolated":
+                self._sleep(0, QUICK_BLOCK_S[self._preset])
+                repairs.enter_context(self._partitioned(life))
             if order.for_s < SLOW_S:
                 self.wait("a block ends", lambda: not (path.exists() and life.running), TIMEOUT_S)
                 return not path.exists()

@@ -23,7 +23,7 @@ from bench.workers.containers import (
     send,
     send_to_member,
 )
-from bench.workers.faults import SUBJECTS, TIMEOUT_S
+from bench.workers.faults import NO_FENCING, SUBJECTS, TIMEOUT_S
 
 FAULTS = ("kill", "kill-paused", "pause", "stall", "partition", "crash-loop", "sidecar", "deploy")
 STALL_S = {"lan": 2.0, "fast": 0.7}  # a member keeps its authority for longer
@@ -48,7 +48,7 @@ class GuardCluster(ContainerCluster):
         rng: random.Random,
         ignores_lock: bool = False,
     ) -> None:
-        super().__init__(directory, network, arguments, preset=preset, rng=rng)
+        super().__init__(directory, network, [*arguments, NO_FENCING], preset=preset, rng=rng)
         self.acts = Acts(KINDS)
         self._ignores_lock = ignores_lock
         self._sidecars: dict[int, Process] = {}
