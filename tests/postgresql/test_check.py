@@ -19,7 +19,7 @@ from node.management.server import reserve, start_management
 from node.persistence.hosting.last_journal import LastJournal, save_in_lease_store
 from tests.docs.pages import block
 from tests.node.cli.test_check_application import APP, FILL
-from tests.support.checklist import check, shows
+from tests.support.checklist import check, check_store, shows
 from tests.support.servers.postgresql import PASSWORD, Postgresql, find_programs
 from tests.support.waiting import PATIENCE_S, block_until
 
@@ -63,17 +63,17 @@ def objects_in(sql, schema):
 
 @pytest.mark.usefixtures("other_journal")
 def test_creating_the_tables_is_tried_and_undone(role_url, schema, sql, capsys):
-    assert both_show(check(capsys, "--store", role_url), "failed", "no USAGE")
+    assert both_show(check_store(capsys, role_url), "failed", "no USAGE")
     sql(f"GRANT USAGE ON SCHEMA {schema} TO {schema}")
-    assert both_show(check(capsys, "--store", role_url), "failed", "permission denied")
+    assert both_show(check_store(capsys, role_url), "failed", "permission denied")
     sql(f"GRANT CREATE ON SCHEMA {schema} TO {schema}")
-    assert both_can_be_created(check(capsys, "--store", role_url))
+    assert both_can_be_created(check_store(capsys, role_url))
     assert objects_in(sql, schema) == []
 
 
 @pytest.mark.usefixtures("other_journal")
 def test_a_new_schema_and_fsync_are_tried_through_a_pooler(pooled_url, schema, sql, capsys):
-    rows = check(capsys, "--store", pooled_url)
+    rows = check_store(capsys, pooled_url)
     assert both_can_be_created(rows)
     assert shows(rows["replication"], "failed", "fsync=off")
     assert sql(f"SELECT count(*) FROM pg_namespace WHERE nspname = '{schema}'") == ["0"]
@@ -100,7 +100,7 @@ def test_tables_of_another_owner(
     change, names, status, text, granted, role_url, schema, sql, capsys
 ):
     sql(change.replace("ROLE_", schema))
-    rows = check(capsys, "--store", role_url)
+    rows = check_store(capsys, role_url)
     for name in STORES:
         assert shows(rows[name], *((status, text) if name in names else ("ok", "use the tables")))
     assert "s3cret" not in str(rows)
@@ -110,7 +110,7 @@ def test_an_upgrade_is_tried_and_undone(url, schema, sql, capsys):
     sql(f"SET ROLE app; {journal_tables.SCHEMA.script(schema)}")
     sql("DROP PROCEDURE tenure_journal_open4_v1")
     before = objects_in(sql, schema)
-    assert shows(check(capsys, "--store", url)["journal"], "ok", "upgrade the tables")
+    assert shows(check_store(capsys, url)["journal"], "ok", "upgrade the tables")
     assert objects_in(sql, schema) == before
 
 
@@ -195,7 +195,7 @@ class Primary:
 
     def row(self, query=""):
         ignored = (f"--ignore={name}" for name in STORES)
-        return check(self._capsys, "--store", self.server.url(query), *ignored)["replication"]
+        return check_store(self._capsys, self.server.url(query), *ignored)["replication"]
 
     def shows(self, status, text, query=""):
         block_until(lambda: shows(self.row(query), status, text), text)
@@ -252,7 +252,7 @@ def test_a_standby_passes_while_it_confirms_commits(primary, monkeypatch):
 
 def test_a_standby_is_not_a_store(primary, capsys):
     with Postgresql(tcp=True, standby_of=primary.server) as standby:
-        assert both_show(check(capsys, "--store", standby.url()), "failed", "read-only")
+        assert both_show(check_store(capsys, standby.url()), "failed", "read-only")
 
 
 @contextlib.contextmanager

@@ -4,7 +4,7 @@ import pytest
 
 from lease.postgresql_tables import SCHEMA
 from node.management.checklist.report import CHECKS
-from tests.support.checklist import check, shows
+from tests.support.checklist import check, check_store, shows
 from tests.support.servers.postgresql import PASSWORD
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
@@ -26,7 +26,9 @@ def test_connections_of_all_members_and_one_more_are_counted(
     role_url, url, pooled_url, schema, sql, capsys
 ):
     def row(members, *flags):
-        return check(capsys, "--found", "--members", members, *flags)["connections"]
+        return check(capsys, "--found", "--cluster-name=shop", f"--members={members}", *flags)[
+            "connections"
+        ]
 
     sql(f"ALTER ROLE {schema} CONNECTION LIMIT 20")
     assert shows(row(3, "--store", role_url), "ok", "need 20 connections")
@@ -38,7 +40,7 @@ def test_connections_of_all_members_and_one_more_are_counted(
 
 def test_ignored_stores_are_not_asked(url, capsys):
     new = {"connections", "privileges"}
-    rows = check(capsys, "--store", url, *(f"--ignore={name}" for name in {*CHECKS} - new))
+    rows = check_store(capsys, url, *(f"--ignore={name}" for name in {*CHECKS} - new))
     assert all(shows(rows[name], "skipped", "no checked store") for name in new)
 
 
@@ -61,7 +63,7 @@ def test_roles_that_may_change_the_tables(role_url, schema, sql, capsys, owner, 
     if owner:
         sql(f"SET ROLE {owner.format(**names)}; {SCHEMA.script(schema)}")
     sql(change.format(**names))
-    row = check(capsys, "--store", role_url, "--ignore", "journal")["privileges"]
+    row = check_store(capsys, role_url, "--ignore", "journal")["privileges"]
     expected = ("failed", f" {reported.format(**names)} change") if reported else ("ok", "no other")
     assert shows(row, *expected), row
 

@@ -23,7 +23,7 @@ from node.journal.postgresql import PostgresJournal
 from node.journal.sqlite import SqliteJournal
 from tests.docs.pages import block
 from tests.scenarios.persistence.tallies import Total
-from tests.support.checklist import check, shows
+from tests.support.checklist import check_store, shows
 from tests.support.patience import patient_members
 from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S, until
@@ -46,7 +46,7 @@ async def start():
     async with contextlib.AsyncExitStack() as stack:
 
         async def start_one(store, **more):
-            settings = Settings(port=free_port(), store=store, **more)
+            settings = Settings(port=free_port(), store=store, cluster_name="tenure", **more)
             system = await stack.enter_async_context(ActorSystem(settings))
             system.host(Total)
             return system
@@ -139,7 +139,7 @@ async def test_the_drill_of_the_manual_runs_beside_production(server, schema, ur
     )
     (tmp_path / "cluster.toml").write_text(
         f'app = "app:setup"\nstore = "{url}"\ncluster_key = "cluster.key"\n'
-        f"port = {free_port()}\nlease_ttl_s = 3\n"
+        f"port = {free_port()}\nlease_ttl_s = 3\ncluster_name = 'tenure'\n"
     )
     environment = clean_environment() | {"COPY_URL": copy, "PYTHONPATH": str(ROOT)}
     environment["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{environment['PATH']}"
@@ -163,8 +163,8 @@ async def test_check_and_members_accept_a_pooler_for_leases_and_journal(
     server, schema, url, pooled_url, start, capsys
 ):
     async def findings(store):
-        flags = f"--store={store}", f"--journal={pooled_url}_journal"
-        return str(await asyncio.to_thread(check, capsys, *flags))
+        journal = f"--journal={pooled_url}_journal"
+        return str(await asyncio.to_thread(check_store, capsys, store, journal))
 
     old = await start(url, journal=f"{url}_journal")
     assert await add(url) == 1
@@ -258,7 +258,7 @@ async def test_remembered_entities_move_to_a_member_with_another_address(url, po
 @pytest.mark.postgresql
 async def test_check_passes_no_copy(server, schema, url, pooled_url, start, capsys):
     async def journal_row(store):
-        return (await asyncio.to_thread(check, capsys, f"--store={store}"))["journal"]
+        return (await asyncio.to_thread(check_store, capsys, store))["journal"]
 
     member = await start(url)
     assert await add(url) == 1

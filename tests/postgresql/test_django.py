@@ -100,8 +100,7 @@ def test_orders_are_billed_once_and_in_order_through_faults(database, tmp_path):
     def start_member():
         port, http = free_ports(2)
         flags = f"--app proj.member --port {port} --http 127.0.0.1:{http}".split()
-        flags += ["--protection", "downing+lease", "--downing", "witness-majority"]
-        flags += ["--store", database.url("schema=tenure")]
+        flags += ["--store", database.url("schema=tenure"), "--cluster-name", "tenure"]
         member = site.start(f"member-{port}", "-m", "node", *flags)
         ready = f"curl -fso /dev/null 127.0.0.1:{http}/health/ready && echo ready"
         site.wait("a ready member", lambda: site.curl(ready), 3 * PATIENCE_S)

@@ -9,6 +9,7 @@ import asyncpg
 import pytest
 
 from bench.harness.ports import free_ports
+from examples.carts import AddItem, Cart
 from node import ActorSystem, Singleton, command
 from node.management.checklist.shared_database import JOURNAL_CONNECTIONS, LEASE_CONNECTIONS
 from tests.docs.pages import block, page
@@ -106,6 +107,32 @@ async def test_successor_renews_its_lease_and_commits(own_server, schema, route,
         renewals = lease.counts["renewals"]
         assert await add() == 3
         await until(lambda: lease.counts["renewals"] > renewals)
+
+
+async def test_member_without_a_shard_takes_over_remembered_entities(own_server, schema):
+    started = asyncio.Queue()
+
+    class Reporting(Cart):
+        def pre_start(self):
+            started.put_nowait(None)
+
+    async with contextlib.AsyncExitStack() as stack, asyncio.timeout(3 * PATIENCE_S):
+        url, ports, members = own_server.url(f"schema={schema}"), free_ports(2), []
+        for port in ports:
+            member = ActorSystem(port=port, seeds=[f"127.0.0.1:{ports[0]}"])
+            members.append(await stack.enter_async_context(member))
+            carts = member.cluster.sharding.start(
+                type_name="cart", actor=Reporting, shard_count=1, remember=url
+            )
+        carts.tell(AddItem("c-1", "book"))
+        await started.get()
+        await until_settled(own_server.port, 2)
+        # Not `fill`, because the member that leaves would make room.
+        stack.callback(own_server.ask, "ALTER ROLE app CONNECTION LIMIT -1")
+        own_server.ask("ALTER ROLE app CONNECTION LIMIT 0")
+        (host,) = (each for each in members if each.cluster.sharding.state()[0]["here"])
+        await host.leave()
+        await started.get()
 
 
 async def test_a_store_that_only_reads_keeps_the_connection_for_its_renewals(

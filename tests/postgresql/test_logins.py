@@ -53,7 +53,7 @@ async def test_first_lookup_of_a_client_does_not_wait_for_a_silent_host(server, 
         url = f"{patient_url}&host=127.0.0.1,127.0.0.1&port={silent.getsockname()[1]},{server.port}"
         assert await asyncio.wait_for(recorded_members(url, "shop"), PATIENCE_S) == ()
         async with (
-            ActorSystem(port=0, store=patient_url),
+            ActorSystem(port=0, store=patient_url, cluster_name="tenure"),
             Client(store=url, connect_timeout_s=PATIENCE_S),
         ):
             pass  # the client opens only once a member has replied

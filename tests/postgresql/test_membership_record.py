@@ -64,7 +64,7 @@ async def test_a_restricted_role_needs_the_setup_script_only_for_this_strategy(
     granted, role_url, schema, sql, open_store, capsys
 ):
     async def checked(strategy):
-        flags = ("--store", role_url, "--downing", strategy)
+        flags = ("--store", role_url, "--cluster-name", "tenure", "--downing", strategy)
         return (await asyncio.to_thread(check, capsys, *flags))["lease-store"]
 
     sql(AS_IN_0_6)

@@ -53,7 +53,7 @@ class Orders(Entity[dict[str, bool]], name="recovered-orders", shard_count=1):
 
 @contextlib.asynccontextmanager
 async def member(url, **hosting):
-    settings = Settings(port=free_port(), store=url, lease_ttl_s=3)
+    settings = Settings(port=free_port(), store=url, cluster_name="tenure", lease_ttl_s=3)
     async with ActorSystem(settings) as system:
         system.host(Orders, **hosting)
         await until(lambda: system.ready()[0], "the member is ready")
@@ -113,7 +113,8 @@ def test_a_second_recovery_reaches_a_later_time():
 @pytest.mark.parametrize("is_shared", [False, True])
 async def test_a_closed_database_refuses_even_a_superuser_behind_a_pooler(open_store, is_shared):
     async def check():
-        flags = [f"--store={url}", "--ignore=replication", f"--timeout-s={PATIENCE_S}"]
+        flags = [f"--store={url}", "--cluster-name=tenure", "--ignore=replication"]
+        flags += [f"--timeout-s={PATIENCE_S}"]
         return await asyncio.to_thread(main, ["check", *flags])
 
     close = block(COPIES, "close")

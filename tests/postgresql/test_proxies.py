@@ -17,7 +17,7 @@ from node.management.checklist.postgresql import session
 from tests.node.journal.copies import fill, observed
 from tests.postgresql.requests import acquire, eventually, until
 from tests.scenarios.persistence.tenants import Tenant, with_table
-from tests.support.checklist import check, shows
+from tests.support.checklist import check_store, shows
 from tests.support.servers.pgbouncer import PgBouncer
 from tests.support.servers.pgpool import Pgpool
 from tests.support.servers.postgresql import Postgresql
@@ -70,7 +70,7 @@ async def url(server, lagging, pgpool, schema):
 
 async def test_members_clients_and_tables_use_only_the_primary(url, sql):
     for count in (1, 2):  # the second member reads the position and the marks of the first
-        async with ActorSystem(port=0, store=url) as system:
+        async with ActorSystem(port=0, store=url, cluster_name="tenure") as system:
             with_table(system)
             async with Client(store=url, connect_timeout_s=PATIENCE_S) as client:
                 run = client.entities(Tenant)["a"].run.options(timeout_s=PATIENCE_S)
@@ -108,7 +108,7 @@ async def test_a_copy_uses_only_the_primary(url, tmp_path, monkeypatch):
 @pytest.mark.usefixtures("other_journal")
 async def test_the_checklist_uses_only_the_primary(url, connect, open_store, capsys):
     for verb, status in (("create", "warning"), ("use", "ok")):
-        rows = await asyncio.to_thread(check, capsys, "--store", url, "--members", 3)
+        rows = await asyncio.to_thread(check_store, capsys, url, "--members", 3)
         assert shows(rows["journal"], status, f"{verb} the tables"), rows
         assert shows(rows["lease-store"], "ok", f"{verb} the tables"), rows
         await connect().identity()

@@ -31,7 +31,7 @@ def store(server):
 def total(store, tmp_path_factory):
     """Start a member, and yield a function that reads its counter."""
     with Members(tmp_path_factory.mktemp("member")) as members:
-        app, flags = "tests.node.client.app:setup", ["--store", store]
+        app, flags = "tests.node.client.app:setup", ["--store", store, "--cluster-name", "tenure"]
         member = members.start("a", port=free_port(), seeds=None, app=app, arguments=flags)
         members.wait("a is up", member.up_members, LONG_S)
         with BlockingClient(seeds=[member.address], connect_timeout_s=LONG_S) as client:

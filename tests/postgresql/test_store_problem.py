@@ -36,7 +36,7 @@ async def test_the_status_names_the_error_without_its_text_or_the_password(
         texts = [row["explain"] for row in json.loads(status("--json"))["problems"]]
         return any("RaiseError" in text.partition(" reports: ")[2] for text in texts)
 
-    async with ActorSystem(port=0, store=url, protection="downing+lease") as system:
+    async with ActorSystem(port=0, store=url, cluster_name="tenure") as system:
         await until(lambda: system.ready()[0])
         http = await start_management(system, reserve("127.0.0.1", 0))
         await asyncio.to_thread(sql, REFUSE)

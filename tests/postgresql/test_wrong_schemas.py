@@ -15,7 +15,7 @@ from tests.compat.record import FOLDERS
 from tests.docs.pages import block
 from tests.node.journal.starts import ask_spawned, member, warnings
 from tests.node.persistence.accounts import Balance, Deposit
-from tests.support.checklist import check, shows
+from tests.support.checklist import check_store, shows
 from tests.support.servers.postgresql import PASSWORD
 from tests.support.waiting import PATIENCE_S, until
 
@@ -37,7 +37,7 @@ async def run(*arguments):
 
 
 async def rows_of(capsys, url):
-    return await asyncio.to_thread(check, capsys, "--store", url)
+    return await asyncio.to_thread(check_store, capsys, url)
 
 
 @pytest.fixture
@@ -129,7 +129,8 @@ async def test_an_empty_schema_beside_a_journal_is_a_warning(new_database, schem
 
     named = f"in another schema ('{schema}')"
     assert shows((await rows_of(capsys, second))["journal"], "warning", named)
-    flags = ["check", "--store", second, "--ignore=replication"]  # the server has no fsync
+    flags = ["check", "--store", second, "--cluster-name=tenure"]
+    flags += ["--ignore=replication"]  # the server has no fsync
     assert await asyncio.to_thread(main, flags) == 0
     assert await ask_spawned(second, Deposit(1)) == 1
     (warning,) = warnings(caplog)

@@ -14,6 +14,11 @@ def check(capsys, *flags):
     return {row["check"]: row for row in rows}
 
 
+def check_store(capsys, url, *flags):
+    """Check a member that has everything in one store on a server, which needs a name."""
+    return check(capsys, "--store", url, "--cluster-name", "tenure", *flags)
+
+
 def shows(row, status, text):
     """Return whether a row has this status, and this text in its explanation."""
     return row["status"] == status and text in row["explain"]
