@@ -5,19 +5,15 @@ import threading
 import pytest
 
 from node import Settings, embed
-from node.singletons.exit_timer import ExitTimer
 from tests.docs.pages import load
 from tests.support.waiting import until
-
-pytestmark = pytest.mark.linux("self-fencing needs its timers")
 
 
 @pytest.mark.slow
 @pytest.mark.core
-async def test_the_thread_of_the_example_ends_with_its_instance(tmp_path, capsys, monkeypatch):
-    monkeypatch.setattr(ExitTimer, "set", lambda *_times: None)  # no timer may end pytest
+async def test_the_thread_of_the_example_ends_with_its_instance(tmp_path, capsys):
     lease = f"sqlite://{tmp_path}/leases.db"
-    settings = Settings(port=0, found=True, self_fencing=True, shutdown_timeout_s=60, lease=lease)
+    settings = Settings(port=0, found=True, shutdown_timeout_s=60, lease=lease)
     async with embed(settings, setup=load("docs/leader.md", "joined-thread").setup):
         await until(lambda: "polling in a thread" in capsys.readouterr().out)
         (thread,) = [each for each in threading.enumerate() if each.name.endswith("(poll)")]
