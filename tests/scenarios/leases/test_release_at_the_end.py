@@ -6,7 +6,7 @@ import pytest
 
 from lease import MemoryStore
 from node import Actor, Settings
-from node.testkit import World
+from node.testkit import World, WorldError
 
 TTL_S, ACTION_S = 15, 2  # An action is shorter than the lease's margin.
 SETTINGS = Settings(store="sqlite:store.db", lease_ttl_s=TTL_S)
@@ -65,7 +65,16 @@ class SlowStore(MemoryStore):
         return await super().write(record, if_version=if_version)
 
 
-def test_a_downed_member_waits_for_the_release_of_its_singletons_lease():
+def break_a_state_machine(world, name):
+    """No machine is then left to release the lease."""
+    system = world.system(name)
+    system.reporter.sources.core.handle = None
+    with pytest.raises(WorldError, match="a bug: TypeError"):
+        world.run_for(s=10)
+
+
+@pytest.mark.parametrize("end", [down, break_a_state_machine])
+def test_a_failed_member_releases_its_singletons_lease_after_the_stop(end):
     store, events = SlowStore(), []
 
     class Leader(Actor):
@@ -82,6 +91,6 @@ def test_a_downed_member_waits_for_the_release_of_its_singletons_lease():
 
     with World(1, "a", settings=SETTINGS, setup=setup) as world:
         world.run_until(lambda: events)
-        down(world, "a")
+        end(world, "a")
         assert events == ["started", "stopped"]
         assert world.run(store.read("leader"), node="a").free
