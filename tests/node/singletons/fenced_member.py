@@ -566,8 +566,9 @@ async def a_task_swallows_its_cancellation_in_a_store_outage(member):
 @scene(LONG)
 async def no_timer_can_be_created_for_a_while(member):
     limits = resource.getrlimit(resource.RLIMIT_SIGPENDING)
-    resource.setrlimit(resource.RLIMIT_SIGPENDING, (0, limits[1]))
     starting = asyncio.ensure_future(member.start(Leader))
+    await asyncio.sleep(0)  # `start` has found the timers to work, and the lease is not held yet
+    resource.setrlimit(resource.RLIMIT_SIGPENDING, (0, limits[1]))
     machines = member.system._node.core.singletons
     await until(lambda: "a" in machines and machines["a"].attempt > 1, "a second attempt")
     say("allowed")
