@@ -100,6 +100,11 @@ async def in_a_slow_start(actor):
     await asyncio.sleep(3)
 
 
+async def before_the_start_ends(actor):
+    supervised(actor)
+    await asyncio.sleep(0.1)
+
+
 async def in_a_gathered_call(actor):
     async def connect():
         await asyncio.sleep(0.1)
@@ -251,7 +256,8 @@ def test_supervised_false_opts_out():
 
 @pytest.mark.parametrize("host", [singleton, stored_singleton])
 @pytest.mark.parametrize(
-    ("begin", "trouble"), [(by_default, raises), (supervised, raises), (supervised, returns)]
+    ("begin", "trouble"),
+    [(by_default, raises), (before_the_start_ends, raises), (supervised, returns)],
 )
 def test_a_leader_that_keeps_failing_backs_off_is_a_problem_and_never_gives_up(
     host, begin, trouble
