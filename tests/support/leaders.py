@@ -23,6 +23,7 @@ class Poller(Actor):
             await asyncio.sleep(self.after_s)
             self.failures.append(None)
             raise ConnectionError("the source is down")
+        await asyncio.Event().wait()
 
 
 class Misconfigured(Actor):
