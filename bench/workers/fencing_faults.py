@@ -7,13 +7,13 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from bench.lease.servers import KINDS as STORES
 from bench.reporting.pages import Page
 from bench.workers.campaigns import BaseCampaign, Command, Measure
 from bench.workers.containers import Containers
 from bench.workers.fencing_cluster import FAULTS, KINDS, FencingCluster
 from bench.workers.fencing_exits import NEEDLESS, UNEXPECTED
 
+STORES = ("sqlite", "postgresql", "etcd", "kubernetes")
 PAGE = Page(
     "self-fencing.md",
     "Self-fencing under faults",
