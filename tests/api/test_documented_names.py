@@ -5,10 +5,16 @@ from tests.compat.release import ROOT
 from tests.support.rolling_upgrade import old_source as old_source  # the fixture
 
 NOT_API = {
-    "a name of the standard library": {"run_in_executor"},
-    "a type name in an example": {"conversation"},
-    "a key of an internal file": {"lineage"},
-    "a prefix of metrics that are documented in full": {"tenure_limit_"},
+    "a word of an example or of a quoted message": {
+        *("DuePoller", "EndlessPoller", "keep_polling", "breaks", "tie", "m0", "m1", "m2")
+    },
+    "a name of Python or asyncpg": {"annotations", "create_pool", "max_size", "min_size"},
+    "a word of a Kubernetes manifest": {
+        *("Always", "Secret", "failureThreshold", "fieldPath", "fieldRef", "httpGet"),
+        *("livenessProbe", "periodSeconds", "readOnly", "readinessProbe", "restartPolicy"),
+        *("serviceAccountName", "sidecar", "sizeLimit", "timeoutSeconds", "valueFrom"),
+    },
+    "removed, with an upgrade step": {"tasks_ended"},
 }
 
 

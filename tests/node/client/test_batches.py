@@ -7,7 +7,7 @@ import msgpack
 import pytest
 
 import node
-from node import Actor, Ask, DomainError, message, on
+from node import Actor, Ask, DomainError, Settings, message, on
 from node.actors.calls import job_requests, pending_call
 from node.client import protocol
 from node.client.session import Session
@@ -186,7 +186,7 @@ class Site:
 
     def __init__(self):
         self.handled = []
-        self.world = World(1, "a b", setup=self.setup)
+        self.world = World(1, "a b", settings=Settings(protection="none"), setup=self.setup)
 
     def setup(self, system):
         system.cluster.singleton.start(type_name="one", actor=Sleeper, args=(self.handled,))

@@ -3,6 +3,7 @@
 import sys
 import types
 
+from node import Settings
 from node.testkit import World
 
 CELL = """
@@ -60,7 +61,7 @@ def test_handlers_events_and_jobs_accept_classes_that_were_defined_again(monkeyp
     def setup(system):
         system.cluster.singleton.start(type_name="wall", actor=wall_class)
 
-    with World(1, "a b", setup=setup) as world:
+    with World(1, "a b", settings=Settings(protection="none"), setup=setup) as world:
         wall = world.until_all_up().client("web").singleton("wall")
 
         def ask(message):
