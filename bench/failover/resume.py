@@ -148,7 +148,11 @@ class Trial:
 
 
 def measure(
-    site: Site, new_database: Callable[[str], str], rounds: int, jobs: int, downing: str | None
+    site: Site,
+    new_database: Callable[[str], str],
+    rounds: int,
+    jobs: int,
+    downing: str | None = None,
 ) -> list[Row]:
     """Try each fault in each round, `jobs` at a time."""
     samples, queue = Samples(), FAULTS * rounds
