@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from node import Actor, ActorRef, ActorSystem, Ask, message, on
+from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
 from node.actors.supervision import StopReason
 from node.testkit import StepLog, TwoOnlyWhileViewsDiffer, World
 
@@ -67,11 +67,12 @@ class Ledger(Actor):
 
 
 class LedgerWorld(World):
-    """A world in which every node hosts the ledger."""
+    """A world in which every node hosts the ledger. Without `settings`, it is at level none."""
 
     def __init__(self, seed: int = 11, nodes: int | str = 5, *, watch: bool = True, **kw: Any):
         self.refs: dict[str, ActorRef[Any]] = {}
         self.taken: list[int] = []
+        kw.setdefault("settings", Settings(protection="none"))
         super().__init__(seed, nodes, setup=self.host_ledger, **kw)
         self.log = StepLog(self)
         self.checker = TwoOnlyWhileViewsDiffer()

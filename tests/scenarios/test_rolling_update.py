@@ -20,9 +20,9 @@ from tests.support.marks import long_after
 
 LEASED = {"protection": "downing+lease", "lease": "sqlite:leases.db"}
 LEVELS = {
-    "none": Settings(),
+    "none": Settings(protection="none"),
     "keep-majority": Settings(protection="downing"),
-    "keep-majority+lease": Settings(**LEASED),
+    "keep-majority+lease": Settings(**LEASED, downing="keep-majority"),
     "lease-majority": Settings(**LEASED, downing="lease-majority"),
 }
 

@@ -24,7 +24,7 @@ from node.testkit import World, WorldError
 HOUR, DAY = 3600.0, 86_400.0
 MONDAY = datetime(2030, 1, 7, tzinfo=UTC)
 LEVELS = {
-    "none": Settings(),
+    "none": Settings(protection="none"),
     "downing": Settings(protection="downing"),
     "store": Settings(protection="downing+lease", store="sqlite:store.db"),
 }

@@ -18,7 +18,7 @@ TTL_S = 12.0
 LEVELS = {
     "downing+lease": Settings(protection="downing+lease", lease=STORE, lease_ttl_s=TTL_S),
     "downing": Settings(protection="downing"),
-    "none": Settings(),
+    "none": Settings(protection="none"),
 }
 LEASED = LEVELS["downing+lease"]
 EXPIRED_S = TTL_S * 2 / 3  # the holder renews after a third
@@ -76,7 +76,7 @@ class Guarded(LedgerWorld):
 
 def under(strategy, nodes, **options):
     downing = "lease-majority" if strategy == MIXED else strategy
-    settings = Settings(downing=downing, lease=STORE)
+    settings = Settings(protection="downing", downing=downing, lease=STORE)
     return Guarded(settings, nodes, is_mixed=strategy == MIXED, **options)
 
 

@@ -34,7 +34,8 @@ class Cluster(Downing):
 
     def __init__(self, nodes, strategy="keep-majority", seed=1, *, sharded=False, **world):
         self.sharded = sharded
-        settings = Settings(lease="sqlite:simulated.db" if strategy == LEASE else None)
+        lease = "sqlite:simulated.db" if strategy == LEASE else None
+        settings = Settings(protection="downing", lease=lease)
         super().__init__(nodes, strategy, seed, settings=settings, into_cut="lost", **world)
         self.store = SimStore(self, seed)
 
@@ -198,7 +199,8 @@ def test_downed_member_stops_after_a_long_partition_although_it_knows_no_member(
 
 class LeaseMajorityWorld(PartitionWorld):
     def __init__(self, seed):
-        super().__init__(seed, Settings(downing=LEASE, lease="sqlite:simulated.db"))
+        settings = Settings(protection="downing", downing=LEASE, lease="sqlite:simulated.db")
+        super().__init__(seed, settings)
         self.arbiter = SimStore(self, seed)
 
     def settings_of(self, where):

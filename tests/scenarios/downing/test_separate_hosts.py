@@ -17,7 +17,7 @@ from tests.support.marks import slow_after_first, slow_after_first_row
 
 TICK_S = 0.05
 STORE = "sqlite:leases.db"
-NONE, DOWNING = Settings(), Settings(protection="downing")
+NONE, DOWNING = Settings(protection="none"), Settings(protection="downing")
 LEASED = Settings(protection="downing+lease", lease=STORE)
 
 
@@ -306,7 +306,7 @@ def test_fast_preset_tolerates_a_pause_of_a_second_and_a_half():
 
 
 def test_fast_preset_shortens_only_the_times_that_are_not_set():
-    fast = Settings(preset="fast", acquire_retry_interval_s=5.0)
+    fast = Settings(protection="none", preset="fast", acquire_retry_interval_s=5.0)
     assert (fast.lease_ttl_s, fast.acquire_retry_interval_s, fast.hand_over_timeout_s) == (4, 5, 3)
     assert dataclasses.replace(fast, protection="downing").hand_over_timeout_s == 10
-    assert dataclasses.replace(fast, preset="lan") == Settings()
+    assert dataclasses.replace(fast, preset="lan") == NONE

@@ -80,6 +80,7 @@ class Rig:
         self.make, self.stop_s = make, stop_s
         self.owner, self.expires_at = None, 0.0
         self.events, self.refs, self.backends = [], {}, {}
+        settings.setdefault("protection", "none")  # so that only the backend guards it
         settings = Settings(acquire_retry_interval_s=RETRY_S, **settings)
         self.world = World(seed=1, nodes=nodes, setup=self.setup, settings=settings)
 

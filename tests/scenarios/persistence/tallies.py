@@ -11,7 +11,7 @@ STORE = "postgresql://app@127.0.0.1/app"
 LEVELS = {
     "lease": {"store": STORE, "protection": "downing+lease", "downing": "witness-majority"},
     "downing": {"store": STORE, "protection": "downing", "downing": "keep-majority"},
-    "none": {"store": STORE},
+    "none": {"store": STORE, "protection": "none"},
 }
 IDS = [str(number) for number in range(12)]
 

@@ -26,7 +26,7 @@ from tests.node.persistence.accounts import (
 from tests.support.marks import slow_after_first
 
 LEVELS = {
-    "none": Settings(),
+    "none": Settings(protection="none"),
     "downing": Settings(protection="downing"),
     "lease": Settings(protection="downing+lease", lease="sqlite:leases.db"),
 }

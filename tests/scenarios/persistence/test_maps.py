@@ -25,7 +25,8 @@ def cluster(classes, seed=1, **settings):
 @pytest.mark.slow
 def test_through_random_faults_every_read_is_a_prefix_of_one_history(how_many):
     for seed in range(how_many(short=3, long=200)):
-        with cluster(dict.fromkeys("abc", notebook(int, str)), seed) as world:
+        classes = dict.fromkeys("abc", notebook(int, str))
+        with cluster(classes, seed, protection="none") as world:
             run_faults(world, random.Random(seed))
 
 
@@ -76,7 +77,7 @@ def run_faults(world, dice):
 
 def test_a_member_that_cannot_read_one_entry_hosts_nothing_until_it_is_gone():
     classes = {"a": Notebook, "b": Notebook}
-    with cluster(classes) as world:
+    with cluster(classes, protection="none") as world:  # either of the two survives a crash
         world.until_all_up()
         books = world.client().entities("book")
         for entity_id in "xyz":

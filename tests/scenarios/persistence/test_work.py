@@ -113,7 +113,7 @@ def test_jobs_leave_a_shutdown_enough_time():
         do(world, id_at(world, "b"), "start")
         began = world.now
         assert world.leave("b").exit_code == 0
-        assert 3.0 <= world.now - began < 6.0
+        assert 2.4 <= world.now - began < 6.0  # the drain gets two fifths
 
 
 @pytest.mark.parametrize("host", "ab")  # the coordinator's member, and another
