@@ -151,5 +151,5 @@ def test_dashboard_shows_the_limit(site, tmp_path):
     member = site.add("a")
     site.queue_up()
     with chromium(tmp_path) as page:
-        page.call("Page.navigate", url=f"http://{member.http}/")
+        page.call("Page.navigate", url=f"http://{member.http}/#token=sesame")
         Shop(site, page).shows("#limits tr", "pool paused 0 24", "running=3")
