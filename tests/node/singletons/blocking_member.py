@@ -135,7 +135,12 @@ def ending(name, start, **settings):
     scene(**settings)(play)
 
 
-ending("a_handler", lambda system: system.host(Pump)["a"].in_handler)
+def beside_a_leased_singleton(system):
+    system.host(Leader)
+    return system.host(Pump)["a"].in_handler
+
+
+ending("a_handler", beside_a_leased_singleton)
 ending("a_task", lambda system: system.host(Pump)["a"].in_task)
 ending("a_child", lambda system: system.host(Pump)["a"].in_child)
 ending("a_job", lambda system: system.host(Pump)["a"].in_job)

@@ -25,7 +25,7 @@ def play(tmp_path):
 @pytest.mark.parametrize(
     "scene",
     [
-        "a_handler",
+        core("a_handler"),
         "a_task",
         core("a_child"),
         core("a_job"),

@@ -186,6 +186,17 @@ def test_a_new_name_beside_the_default_name_needs_one_confirmation(is_stopped):
         assert world.start_c() is None
 
 
+def test_an_outage_of_the_store_confirms_no_name():
+    with Renaming() as world:
+        world.host()
+        world.lease_store.cut_off.add("c")
+        world.start("c")
+        world.run_for(s=20)
+        world.lease_store.heal()
+        world.run_until(lambda: not world["c"].running, within_s=60)
+        assert world["c"].ended.exit_code == 2
+
+
 @pytest.mark.parametrize("options", [{"first_name": "blog"}, {"store": "sqlite:leases.db"}])
 def test_a_new_name_needs_no_confirmation_beside_other_names_or_on_sqlite(options):
     with Renaming(**options) as world:
