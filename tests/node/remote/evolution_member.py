@@ -53,7 +53,7 @@ class Bank(Actor):
 
 async def main():
     other = "old" if SIDE == "new" else "new"
-    async with ActorSystem(port=int(PORT), seeds=[SEED]) as system:
+    async with ActorSystem(port=int(PORT), seeds=[SEED], protection="none") as system:
         cluster = system.cluster
         system.spawn(Bank, name="bank")
         cluster.singleton.start(type_name=SIDE, actor=Bank)
