@@ -145,7 +145,7 @@ def test_the_tables_show_failed_rounds_and_the_worst_overlap() -> None:
         ("tenure", set(FAULTS)),
         ("tenure-sidecar", set(FAULTS)),
         ("tenure-fast", set(FAULTS)),
-        ("tenure-stand-ins", {"block"}),
+        ("tenure-stand-ins", set()),
         ("redis", set()),
     ],
 )

@@ -61,7 +61,7 @@ def test_the_table_of_the_readme_has_the_measured_gaps_and_agrees_with_the_chart
         assert line.strip("| ").split(" | ")[1:] == rounded
 
 
-def test_the_published_run_shows_blocked_code_with_and_without_self_fencing() -> None:
+def test_the_published_run_has_no_late_act_under_the_defaults() -> None:
     worst = {row.metric: row.max for row in peer_rows()}
-    assert worst["tenure_block_late_acts"] > 0
-    assert [worst[f"tenure_fenced_{fault}_late_acts"] for fault in FAULTS] == [0] * len(FAULTS)
+    assert worst["advisory_block_late_acts"] > 0
+    assert [worst[f"tenure_{fault}_late_acts"] for fault in FAULTS] == [0] * len(FAULTS)

@@ -89,8 +89,8 @@ class TenureCluster(Contestant):
         self.handover_s = settings.lease_ttl_s if has_stand_ins else 0.0
 
     def is_guarded(self, fault: str) -> bool:
-        """Stand-ins allow two instances, but none starts beside a member that only blocks."""
-        return fault == "block" or not self._has_stand_ins
+        """Stand-ins allow two instances, so self-fencing does not cover them."""
+        return not self._has_stand_ins
 
     def start(self, deployment: Deployment) -> None:
         tenure = [deployment.python, "-m", "node"]
