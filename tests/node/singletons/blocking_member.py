@@ -46,11 +46,18 @@ def block():
     block_until(lambda: False, "the end of this process")
 
 
+def block_for(seconds):
+    """Keep the event loop from running, which is the fault under test."""
+    end = time.monotonic() + seconds
+    while (left_s := end - time.monotonic()) > 0:
+        time.sleep(left_s)
+
+
 def outlast_the_limit():
     settings = settings_with()
     downing = settings.downing_settings()
     limits = block_limits(settings.strategy(), settings.gossip(), downing, 2)
-    time.sleep(downing.contact_s + limits.connected_s + 1)
+    block_for(downing.contact_s + limits.connected_s + 1)
 
 
 @contextlib.contextmanager
@@ -168,7 +175,7 @@ async def the_gil_was_held_past_the_limit(system):
     def act():
         say("blocking")
         ctypes.PyDLL(None).sleep(4)
-        time.sleep(2)  # less than the limit
+        block_for(2)  # less than the limit
 
     await act_in_an_entity(system, act)
 
@@ -187,7 +194,7 @@ async def block_after_the_loss_of_the_peer(system, silence):
                 peer.wait()
                 with silence(port):
                     say("blocking")
-                    time.sleep(6)
+                    block_for(6)
 
             await act_in_an_entity(system, act)
         finally:
@@ -255,7 +262,7 @@ async def a_projection_blocks(system):
 async def blocks_end_in_time(system):
     """Each outlasts the member's contact, and together they outlast the limit."""
     for _ in range(3):
-        await act_in_an_entity(system, lambda: time.sleep(2))
+        await act_in_an_entity(system, lambda: block_for(2))
     say("entity")
 
 
@@ -277,7 +284,7 @@ for name, options in {
 async def all_members_are_paused(system):
     """The entity is busy, so the pause is likely to catch it inside a handler."""
     script = f"kill -STOP {os.getpid()}; sleep 5; kill -CONT {os.getpid()}"
-    await act_in_an_entity(system, lambda: time.sleep(0.005))
+    await act_in_an_entity(system, lambda: block_for(0.005))
     pausing = await asyncio.create_subprocess_shell(script)
     while pausing.returncode is None:  # the script ends by itself
         await call(system.entities(Pump)["a"].in_handler)
