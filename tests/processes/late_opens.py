@@ -120,7 +120,8 @@ async def join_while_the_release_is_deleted():
         asyncio.get_running_loop().call_soon(os.unlink, "release")
 
     # The join yields to the loop while it dials this store.
-    async with node.embed(node.Settings(port=0, store="postgresql://a@127.0.0.1:1/a"), setup=setup):
+    settings = node.Settings(port=0, store="postgresql://a@127.0.0.1:1/a", cluster_name="shop")
+    async with node.embed(settings, setup=setup):
         assert "release" not in os.listdir()
         await logged("the discovery store is unavailable")
 
