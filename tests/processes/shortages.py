@@ -31,8 +31,8 @@ class Shortages:
         self._running = {}
         self._id_count = 6
         self._source = source
-        self._flags = ["--store", store, "--loop", loop, "--protection", "downing+lease"]
-        self._flags += ["--downing", "witness-majority", "--app", "shortage_app"]
+        self._flags = ["--store", store, "--loop", loop, "--cluster-name", "tenure"]
+        self._flags += ["--app", "shortage_app"]
         if store.startswith("sqlite:"):
             self._flags += ["--journal", f"sqlite:{self._directory}/journal.db"]
         self._flags += ["--cluster-key", str(self._directory / "cluster.key")]

@@ -45,7 +45,8 @@ asyncio.run(main())
 
 @pytest.mark.linux("the kernel must prove a crash")
 def test_keyed_asks_survive_a_killed_and_a_paused_member(members):
-    started = members.start_three(app=APP, arguments=["--hand-over-timeout-s", "2"])
+    flags = ["--protection", "none", "--hand-over-timeout-s", "2"]  # one of three must go on
+    started = members.start_three(app=APP, arguments=flags)
     members.wait_all_up(started)
     host = members.host_of("counter")
     with BlockingClient(seeds=[host.address], connect_timeout_s=LONG_S) as client:
@@ -64,7 +65,7 @@ def test_keyed_asks_survive_a_killed_and_a_paused_member(members):
 def test_a_keyed_ask_that_ends_its_hosts_spares_the_others(members, blocks):
     # The second host may block before the others have agreed on the removal of the first, so
     # the rest must be a majority of all.
-    ports, flags = free_ports(5 if blocks else 3), ["--protection", "downing"] * blocks
+    ports, flags = free_ports(5 if blocks else 3), ["--protection", "downing" if blocks else "none"]
     started = [
         members.start(f"m{port}", port=port, seeds=ports[:1], app=APP, arguments=flags)
         for port in ports

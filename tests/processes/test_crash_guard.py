@@ -69,7 +69,7 @@ async def pair(machine, launch="plain", *, peer=(), **values):
     await system.open(before_join=lambda: holder.setup(system))
     machine.stack.push_async_callback(system.leave)
     await system.cluster.up(2, timeout_s=PATIENCE_S)
-    if values.get("protection"):
+    if values.get("protection") != "none":
         await until(lambda: system.cluster.state()["downing"]["agreed_members"] == 2)
         await until(lambda: (system.cluster.state()["downing"]["contact"] or {}).get("held"))
     return process, system, pid
@@ -100,7 +100,7 @@ def reports(peer):
     [
         *((launch, LEASED) for launch in LAUNCHES),
         ("plain", {"protection": "downing", "downing": "witness-majority"}),
-        ("plain", {}),
+        ("plain", {"protection": "none"}),
     ],
     ids=[*LAUNCHES, "downing", "none"],
 )

@@ -50,7 +50,8 @@ class Tally(Entity[int], name="late-opens.tally"):
 async def test_types_are_hosted_after_the_password_file_could_not_be_opened(tmp_path, caplog):
     (tmp_path / "password").write_text("secret")
     lease = f"etcd://app@127.0.0.1:1?password_file={tmp_path}/password"
-    async with ActorSystem(port=0, found=True, lease=lease, journal="memory:") as system:
+    settings = {"port": 0, "found": True, "lease": lease, "journal": "memory:"}
+    async with ActorSystem(**settings, protection="none") as system:  # it needs no reply
         system.host(Tally)
         with no_free_descriptor():
             await until(lambda: "a journal request failed" in caplog.text)
@@ -86,6 +87,7 @@ async def test_discovery_starts_although_a_shortage_begins_during_the_join(tmp_p
     url = f"postgresql://app@127.0.0.1:{free_port()}/app?password_file={tmp_path}/password"
     seeds = [f"127.0.0.1:{free_port()}"]  # the join yields to the loop while it resolves them
     settings = {"port": 0, "lease": url, "discovery": "lease", "downing": "none", "seeds": seeds}
+    settings["cluster_name"] = "shop"
     with contextlib.ExitStack() as shortage:
 
         def setup():

@@ -42,7 +42,7 @@ SERVERS = [
 
 
 def store_flags(url):
-    return ["--downing=store", f"--lease={url}", "--cluster-name=shop"]
+    return ["--protection=downing", "--downing=store", f"--lease={url}", "--cluster-name=shop"]
 
 
 @pytest.fixture(params=SERVERS)

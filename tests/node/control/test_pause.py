@@ -13,7 +13,7 @@ import pytest
 
 from gossip.effects import Paused
 from gossip.events import PeerFrame
-from node import ActorSystem
+from node import ActorSystem, Settings
 from node.control.driver import DRAIN_S
 from node.environment.real import boot_time_s
 from node.testkit import World
@@ -74,7 +74,8 @@ def check(steps: list[tuple[float, str]], drain_s: float = DRAIN_S) -> None:
 def test_simulated_pause_reads_frames_before_timers(
     pause_s: float, caplog: pytest.LogCaptureFixture
 ) -> None:
-    with World(seed=5, nodes=4) as world, caplog.at_level(logging.WARNING):
+    settings = Settings(protection="none")  # so that a long pause downs no member
+    with World(seed=5, nodes=4, settings=settings) as world, caplog.at_level(logging.WARNING):
         world.until_all_up()
         world.run_for(s=10.0)  # a new member probes more slowly
         caplog.clear()

@@ -41,7 +41,7 @@ async def test_cluster_starts_stops_and_starts_at_new_addresses(url, monkeypatch
     founded, store = [], from_url(url)
 
     async def start():
-        system = ActorSystem(port=0, store=url, seed_stable_s=0.1)
+        system = ActorSystem(port=0, store=url, cluster_name="tenure", seed_stable_s=0.1)
         await system.open(
             before_join=lambda: system.events.subscribe(ClusterFounded, founded.append) and None
         )

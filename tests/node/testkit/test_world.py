@@ -284,7 +284,7 @@ def _counting(nodes: int | str, *, seed: int = 5, one_host: bool = False) -> tup
     def setup(system: ActorSystem) -> None:
         system.cluster.singleton.start(type_name="subject", actor=Subject, args=(log,))
 
-    world = World(seed, nodes, one_host=one_host, setup=setup)
+    world = World(seed, nodes, settings=Settings(protection="none"), one_host=one_host, setup=setup)
     log = StepLog(world)
     TwoOnlyWhileViewsDiffer().attach(world, log, "subject")
     return world, log
