@@ -6,7 +6,7 @@ rules resolve no name, so a member, its supervisor and `tenure check` always rea
 
 from __future__ import annotations
 
-from node.addresses import is_dns_name, is_local
+from node.addresses import is_dns_name, is_local, is_wildcard
 from node.errors import SettingsError
 from node.settings.model import DEFAULT_CLUSTER_NAME, Settings, is_set, split_seed
 
@@ -23,7 +23,9 @@ def check_one_cluster(settings: Settings) -> None:
             "that no other application there has"
         )
     is_by_seeds = settings.discovery == "seeds" and not settings.found
-    if is_by_seeds and settings.strategy() is not None and not is_local(settings.host):
+    # The transport refuses a wildcard, and that mistake should be named first.
+    is_reachable = not (is_local(settings.host) or is_wildcard(settings.host))
+    if is_by_seeds and is_reachable and settings.strategy() is not None:
         _check_seeds(settings)
 
 

@@ -37,7 +37,7 @@ async def _write_states(system: ActorSystem) -> None:
 
 async def _member(port: int, data_port: int, seed_port: int) -> None:
     seeds = [f"127.0.0.1:{seed_port}"]
-    system = ActorSystem(port=port, data_port=data_port, seeds=seeds)
+    system = ActorSystem(port=port, data_port=data_port, seeds=seeds, protection="none")
     await system.open(before_join=lambda: setup(system))
     await system.terminated
 

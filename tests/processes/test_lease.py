@@ -30,10 +30,10 @@ LATE_MAX_S = RETRY_S + 1.0
 SINGLETON = "counter"
 
 
-def start(members: Members, tmp_path: Path, ttl_s: float = TTL_S) -> list[Member]:
+def start(members: Members, tmp_path: Path, ttl_s: float = TTL_S, flags=()) -> list[Member]:
     """Start three members that share one store."""
     arguments = (
-        *("--protection", "downing+lease", "--lease", f"sqlite://{tmp_path}/leases.db"),
+        *("--lease", f"sqlite://{tmp_path}/leases.db", *flags),
         *("--lease-ttl-s", str(ttl_s), "--acquire-retry-interval-s", str(RETRY_S)),
         *("--hand-over-timeout-s", "2"),
     )
@@ -149,7 +149,7 @@ def test_store_outage_stops_the_singleton_until_the_store_returns(
 
 @pytest.mark.linux("calls waitid")
 def test_host_paused_beyond_its_ttl_is_replaced_and_stops(members: Members, tmp_path: Path) -> None:
-    three = start(members, tmp_path)
+    three = start(members, tmp_path, flags=["--no-self-fencing"])
     host = members.host_of(SINGLETON)
     at_s = boottime_s()
     pause_outside_a_write(host, tmp_path / "leases.db")

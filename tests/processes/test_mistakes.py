@@ -107,7 +107,8 @@ def test_failing_application_exits_with_6_before_joining(
 def test_non_loopback_host_without_keys_exits_with_2(
     members: Members, host: str, text: str
 ) -> None:
-    ends_with(members, 2, host, text, arguments=["--host", host])
+    state = [] if host == "0.0.0.0" else ["--state-dir", str(members.directory)]
+    ends_with(members, 2, host, text, arguments=["--host", host, *state])
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])

@@ -1,4 +1,4 @@
-"""A one-way link failure between real members is reported, removes no member, and heals.
+"""At level none, a one-way link failure between members is reported, removes no member, and heals.
 
 As root, each member runs in its own network namespace and packets are dropped. Otherwise the
 members talk through proxies that hold back one direction, which is a milder fault.
@@ -98,7 +98,7 @@ def _on_hosts(directory: Path) -> Iterator[Three]:
             for number, address in enumerate(hosts.addresses):
                 own = ["-m", "node", "--host", address, "--port", str(PORT), "--insecure"]
                 more = ["--seed", f"{hosts.addresses[0]}:{PORT}", "--loop", loop_name()]
-                app = ["--app", "tests.processes.cut_member:setup"]
+                app = ["--app", "tests.processes.cut_member:setup", "--protection", "none"]
                 three.start([*hosts.prefix(number), sys.executable, *own, *more, *app])
             yield three
         finally:
