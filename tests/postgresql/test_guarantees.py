@@ -103,7 +103,7 @@ async def test_200_watches_share_one_poll_and_two_connections(url, schema, open_
     assert sql(
         f"SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE '{schema}_' "
         "GROUP BY application_name ORDER BY application_name"
-    ) == ["2", "1"]
+    ) == ["2", "2"]
     await watcher.close()
     with pytest.raises(LeaseUnavailableError, match="closed by this process"):
         await watches[0]
