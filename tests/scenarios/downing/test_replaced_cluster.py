@@ -35,7 +35,7 @@ class Cluster(Downing):
     def __init__(self, nodes, strategy="keep-majority", seed=1, *, sharded=False, **world):
         self.sharded = sharded
         lease = "sqlite:simulated.db" if strategy == LEASE else None
-        settings = Settings(protection="downing", lease=lease)
+        settings = Settings(protection="downing", lease=lease) if lease else Settings()
         super().__init__(nodes, strategy, seed, settings=settings, into_cut="lost", **world)
         self.store = SimStore(self, seed)
 
