@@ -31,6 +31,10 @@ class JournalReplacedError(JournalError):
     """The journal that this object was using has been deleted or replaced by another one."""
 
 
+class JournalRenamedError(JournalError):
+    """The journal's PostgreSQL schema was renamed, so its procedures would reach other tables."""
+
+
 class JournalNotFoundError(JournalError):
     """A journal that was opened read-only does not exist."""
 
@@ -120,6 +124,11 @@ def unsupported_error(location: str, what: str, revision: int = 2) -> JournalUns
 def unavailable_error(location: str, reason: str) -> JournalUnavailableError:
     """Build the error for a call with an unknown outcome."""
     return JournalUnavailableError(f"the journal {location} is unavailable: {reason}")
+
+
+def renamed_error(location: str, reason: str) -> JournalRenamedError:
+    """Build the error for a renamed schema."""
+    return JournalRenamedError(f"cannot use the journal {location}, because {reason}")
 
 
 def full_error(location: str, reason: str) -> JournalFullError:

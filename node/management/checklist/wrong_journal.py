@@ -20,7 +20,7 @@ from node.management.checklist.rules import TIMEOUT_S, Finding
 from node.persistence.hosting import deployment, last_journal
 from node.persistence.hosting.catalog import Catalog
 from node.persistence.hosting.last_journal import LastJournal
-from node.persistence.hosting.survey import Survey, survey
+from node.persistence.hosting.survey import Survey, changed_journal, survey
 from node.settings.model import Settings
 
 ASK_MEMBERS_S = 5.0
@@ -44,14 +44,14 @@ async def why_wrong(journal: Journal, settings: Settings) -> Finding | None:
         pass
     if settings.state_dir is not None:
         last = last_journal.in_state_dir(settings.state_dir, cluster)
-        if why := _why_changed(journal, found, last):
+        if why := _why_changed(journal, cluster, found, last):
             return Finding("failed", why)
     if settings.lease is not None and settings.lease_identity() != journal.location:
         try:
             last = await _in_lease_store(settings.lease, cluster)
         except Exception:  # noqa: BLE001 - `lease-store` reports it, whatever its driver has raised
             return Finding("skipped", "the lease store does not tell which journal was last used")
-        if why := _why_changed(journal, found, last):
+        if why := _why_changed(journal, cluster, found, last):
             return Finding("failed", why)
     if found is not None and found.is_empty and found.elsewhere:  # it may be another application's
         return Finding("skipped", found.why_misnamed(min(found.elsewhere)))
@@ -101,16 +101,14 @@ async def _databases(journal: Journal, settings: Settings) -> str:
         await store.close()
 
 
-def _why_changed(journal: Journal, found: Survey | None, last: LastJournal | None) -> str:
+def _why_changed(
+    journal: Journal, cluster: str, found: Survey | None, last: LastJournal | None
+) -> str:
     if found is not None:
         return found.why_changed(last)
     if last is None:
         return ""
-    return (
-        f"the cluster last used the journal {last.location} with id {last.identity}, and there is "
-        f"none at {journal.location}; unless that is intended, correct --journal or restore "
-        f"a backup"
-    )
+    return changed_journal(cluster, last, f"there is none at {journal.location}")
 
 
 async def _in_lease_store(url: str, cluster: str) -> LastJournal | None:

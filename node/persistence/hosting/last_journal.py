@@ -1,4 +1,4 @@
-"""Remember outside the journal which one a cluster uses, so that a restart on another is noticed.
+"""Remember outside the journal which one a cluster uses, so that a restart on another is refused.
 
 Running members compare their journals' ids. Once all have stopped, only the state directory and
 the lease store are left to tell. Release 0.4 ignores both records.
@@ -10,13 +10,15 @@ import contextlib
 import hashlib
 import json
 import os
+from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-from lease import LeaseRecord, LeaseStore
+from lease import LeaseRecord, LeaseStore, LeaseUnavailableError, WriteConflict
 from lease.record import MAX_TTL_S
 
 BYTES_MAX = 16 << 10
+CONFLICTS_MAX = 3
 
 
 class LastJournal(NamedTuple):
@@ -69,15 +71,46 @@ async def in_lease_store(store: LeaseStore, cluster: str) -> LastJournal | None:
     return None if stored is None else LastJournal.parse(stored.holder)
 
 
-async def save_in_lease_store(store: LeaseStore, cluster: str, journal: LastJournal) -> None:
-    """Replace the record. Raises `LeaseUnavailableError` or `WriteConflict`."""
-    name = _record_name(cluster)
-    stored = await store.read(name)
+async def save_in_lease_store(
+    store: LeaseStore,
+    cluster: str,
+    journal: LastJournal,
+    why_kept: Callable[[LastJournal | None], str] = lambda _: "",
+) -> str:
+    """Replace the record, unless `why_kept` has a reason against that, and return the reason.
+
+    Raises `LeaseUnavailableError`.
+    """
+    stored = await store.read(_record_name(cluster))
+    for _ in range(CONFLICTS_MAX):  # members that start together all write it
+        last = None if stored is None else LastJournal.parse(stored.holder)
+        if (why := why_kept(last)) or (last is not None and last.identity == journal.identity):
+            return why
+        try:
+            await _write(store, cluster, journal.text, stored)
+        except WriteConflict as conflict:
+            stored = conflict.current
+        else:
+            return ""
+    raise LeaseUnavailableError("other members keep changing the record of the last journal")
+
+
+async def forget_in_lease_store(store: LeaseStore, cluster: str) -> None:
+    """Let any journal follow. Raises `LeaseUnavailableError` or `WriteConflict`."""
+    if (stored := await store.read(_record_name(cluster))) is not None:
+        await _write(store, cluster, "{}", stored)
+
+
+async def _write(store: LeaseStore, cluster: str, text: str, replaced: LeaseRecord | None) -> None:
     # etcd deletes records with a shorter TTL.
     record = LeaseRecord(
-        name=name, holder=journal.text, token=None, ttl_s=MAX_TTL_S, write_id=os.urandom(8).hex()
+        name=_record_name(cluster),
+        holder=text,
+        token=None,
+        ttl_s=MAX_TTL_S,
+        write_id=os.urandom(8).hex(),
     )
-    await store.write(record, if_version=None if stored is None else stored.version)
+    await store.write(record, if_version=None if replaced is None else replaced.version)
 
 
 def _file(directory: str, cluster: str) -> Path:
