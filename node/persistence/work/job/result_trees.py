@@ -1,7 +1,7 @@
 """The form of a result that names its own classes. It is part of the journal's format.
 
 A class is `[module, qualified name, shape]`. A node of the tree is an atom,
-`[name of a container, nodes]` or `[index of a class, packed]`. Reading imports nothing.
+`[name of a container, nodes]` or `[index of a class, packed]`.
 
 A record can also be `[index, nil, a node for each field, {other attribute: node}]`, which keeps
 what it holds even if its class declares something else: generic classes need that, and the models
@@ -14,7 +14,6 @@ from __future__ import annotations
 import contextlib
 import dataclasses
 import functools
-import sys
 import zlib
 from collections import Counter, OrderedDict, deque
 from itertools import chain
@@ -26,9 +25,9 @@ from node.errors import MessageError
 from node.persistence.formats import migrating_reader
 from node.persistence.formats.class_versions import histories, stamped
 from node.persistence.formats.state_forms import Changed
+from node.persistence.work.job.stored_classes import find_class
 from node.serialization.class_fields import fields_of, is_record
 from node.serialization.codegen import Schema, generate
-from node.serialization.definitions import current_module
 from node.serialization.fields import ABSENT, any_kind
 from node.serialization.losses import other_attributes, set_other_attribute
 from node.serialization.models import FIELDS_SET, is_model
@@ -179,11 +178,8 @@ def _checksums(cls: Any) -> list[int]:
 def class_named(module: str, name: str, reader: str) -> type:
     """Return a stored class, for code in the module `reader`. Raises `MessageError`."""
     module = _CURRENT_MODULES.get(module, module)
-    found: Any = sys.modules.get(current_module(module, reader))
-    for part in name.split("."):
-        found = getattr(found, part, None)
-    found = found or _local_classes.get((module, name))
-    if not isinstance(found, type):
+    found = find_class(module, name, reader) or _local_classes.get((module, name))
+    if found is None:
         raise MessageError(f"its class {module}.{name} is unknown; import it under that name")
     return found
 
