@@ -1,7 +1,5 @@
 """Continuous archiving and point-in-time recovery of a test server, with the manual's text."""
 
-import re
-
 from tests.docs.pages import block, quoted
 from tests.support.waiting import block_until
 
@@ -46,19 +44,12 @@ class Archive:
         query = quoted(PAGE, "SELECT pg_is_in_recovery")
         block_until(lambda: server.ask(query) == ["f"], "the recovery ends", pause_min_s=0.1)
         server.shell(f"grep '{quoted(PAGE, 'last completed')}' $PGDATA/log")
-        server.ask(quoted(PAGE, "ALTER SYSTEM RESET"))
+        for setting in ("recovery_target_time", "restore_command"):
+            server.ask(quoted(PAGE, f"ALTER SYSTEM RESET {setting}"))
         server.ask(quoted(PAGE, "CHECKPOINT(?=`)"))
 
     def file(self, name):
         return self._folder / f"wal/{name}.gz"
-
-    def has_gap(self):
-        """Follow "A gap in the archive", after a recovery that did not reach its target."""
-        log = self._server.shell("cat $PGDATA/log")
-        assert quoted(PAGE, "recovery ended before") in log
-        last = re.findall(quoted(PAGE, "restored log file").replace("NAME", r"(\w{24})"), log)[-1]
-        output = self._server.shell(self._shown("archive-gap"), LAST=last)
-        return output.strip() != quoted(PAGE, "no gap(?=`)")
 
     def _shown(self, marker):
         return block(PAGE, marker).replace("/backup/", f"{self._folder}/")

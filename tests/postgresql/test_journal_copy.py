@@ -5,6 +5,7 @@ import random
 import sqlite3
 from contextlib import closing
 
+import asyncpg
 import pytest
 
 from examples.bank import actors as bank
@@ -28,7 +29,7 @@ from tests.node.journal.copies import (
 from tests.postgresql.test_journal_setup import add_member
 from tests.postgresql.test_journal_upkeep import LIMIT_DELETIONS
 from tests.support.servers.postgresql import PASSWORD
-from tests.support.waiting import PATIENCE_S, until
+from tests.support.waiting import PATIENCE_S, block_until, until
 
 pytestmark = pytest.mark.postgresql
 
@@ -68,6 +69,26 @@ class TestBetweenSchemas(CopyContract, RefusalContract):
     @pytest.fixture
     def target(self, url):
         return url
+
+
+@pytest.mark.core
+async def test_a_table_that_is_rewritten_as_the_copy_starts_is_copied(url, file, schema, sql):
+    def copy_waits():
+        return sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'relation'")
+
+    await fill(url)
+    table = f"{schema}.tenure_journal_reminders"
+    (stored,) = sql(f"ALTER TABLE {table} SET UNLOGGED; SELECT count(*) FROM {table}")
+    operator = await asyncpg.connect(url.partition("?")[0])
+    try:
+        # The open transaction stands for the time that the rewrite of a large table takes.
+        await operator.execute(f"BEGIN; ALTER TABLE {table} SET LOGGED")
+        copying = asyncio.create_task(copy(url, file))
+        await asyncio.to_thread(block_until, copy_waits, "the copy waits for the rewrite")
+        await operator.execute("COMMIT")
+    finally:
+        await operator.close()
+    assert (await copying)["rows"]["reminders"] == int(stored) > 0
 
 
 async def test_there_and_back_through_a_pooler(file, pooled_url, sql, tmp_path, monkeypatch):

@@ -13,6 +13,7 @@ from node import ActorSystem, Client
 from node.cli.journal_copy import copy
 from node.entity_stores.postgresql import PostgresqlEntityStore
 from node.journal.conformance import DONE, claim, commit
+from node.journal.errors import JournalRenamedError
 from node.management.checklist.postgresql import session
 from tests.node.journal.copies import fill, observed
 from tests.postgresql.requests import acquire, eventually, until
@@ -118,7 +119,8 @@ async def test_the_checklist_uses_only_the_primary(url, connect, open_store, cap
 async def test_a_renamed_schema_is_found_on_the_primary(url, schema, sql, connect):
     await connect(url.replace(schema, f"{schema}_old")).identity()
     sql(f"ALTER SCHEMA {schema}_old RENAME TO {schema}")
-    assert f"renamed from '{schema}_old'" in await connect()._why_renamed()
+    with pytest.raises(JournalRenamedError, match=f"renamed from '{schema}_old'"):
+        await connect().identity()
 
 
 async def test_an_abandoned_request_is_ended_on_the_primary(server, url, connect):

@@ -1,6 +1,5 @@
 """The manual's blocks for backups and restores do no harm when they fail or run twice."""
 
-import contextlib
 import gzip
 import os
 import subprocess
@@ -11,10 +10,9 @@ from node.entity_stores.postgresql import SCHEMA as ENTITIES
 from node.journal.conformance import claim, read_all, write
 from tests.docs.pages import block, quoted
 from tests.docs.terminal import attempt
-from tests.postgresql.archive import PAGE, Archive
+from tests.postgresql.archive import PAGE
 from tests.postgresql.requests import acquire
 from tests.support.servers.postgresql import Postgresql, find_programs
-from tests.support.waiting import block_until
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 
@@ -122,6 +120,12 @@ def test_no_dump_destroys_an_earlier_one(follow, psql, tmp_path):
     assert (tmp_path / quoted(PAGE, r"app\.dump\.~")).read_bytes() == b"earlier"
 
 
+def test_other_users_cannot_read_a_dump(psql, tmp_path):
+    psql("CREATE SCHEMA tenure")
+    attempt(f"umask 022\n{block(PAGE, 'postgresql-backup')}", tmp_path)
+    assert (tmp_path / "app.dump").stat().st_mode & 0o777 == 0o640
+
+
 def test_a_restore_that_fails_halfway_leaves_no_schema(follow, psql, tmp_path):
     psql("CREATE SCHEMA tenure; CREATE TABLE tenure.numbers AS SELECT generate_series(1, 1000)")
     follow("postgresql-backup")
@@ -147,35 +151,6 @@ def test_a_foreign_key_points_to_the_replaced_schema_until_it_is_added_again(fol
     assert psql("SELECT conname FROM pg_constraint WHERE contype = 'f'").split() == ["renewed"]
 
 
-def test_the_check_tells_a_gap_in_the_archive_from_a_target_after_its_end():
-    def miss_target():
-        archive.replace_data(target)
-        with contextlib.suppress(RuntimeError):  # It may accept reads before it gives up.
-            own.start()
-        block_until(lambda: "postmaster.pid" not in own.shell("ls $PGDATA"), "the server stops")
-
-    with Postgresql() as own:
-        archive, names = Archive(own), []
-        archive.begin()
-        for number in range(3):
-            names += own.ask(f"CREATE TABLE t{number} (); SELECT pg_walfile_name(pg_switch_wal())")
-        block_until(archive.file(names[-1]).exists, "the WAL is archived")
-        (target,) = own.ask("SELECT now() + '1 day'")
-        own.crash()
-
-        lost = archive.file(names[1]).rename(archive.file("elsewhere"))
-        miss_target()
-        assert archive.has_gap()
-        lost.rename(archive.file(names[1]))
-        miss_target()
-        assert not archive.has_gap()
-
-        archive.replace_data("")
-        own.start()
-        block_until(lambda: own.ask("SELECT pg_is_in_recovery()") == ["f"], "the recovery ends")
-        assert own.ask("SELECT count(*) FROM t0, t1, t2") == ["0"]
-
-
 def test_the_audit_finds_differences_that_leave_the_total_right(psql):
     for schema, rows in {"tenure_replaced": "('b', 0), ('c', 5)", "tenure": "('b', 5)"}.items():
         table = f"CREATE TABLE {schema}.wallets (id, state) AS VALUES ('a', 1), {rows}"
@@ -196,22 +171,6 @@ def test_the_archive_accepts_a_file_again_only_with_equal_contents(server, tmp_p
     assert gzip.decompress((tmp_path / "name.gz").read_bytes()) == b"first"
 
 
-def test_only_a_missing_file_counts_as_the_end_of_the_archive(tmp_path):
-    """PostgreSQL opens for writes after exit codes 1 to 125, and stops after a higher one."""
-
-    def exit_code(name):
-        script = command.replace("/backup/wal", ".").replace("%f", name).replace("%p", "fetched")
-        return subprocess.run(["sh", "-c", script], cwd=tmp_path).returncode
-
-    command = quoted(PAGE, "restore_command =").split("'")[1]
-    (tmp_path / "whole.gz").write_bytes(gzip.compress(b"commits"))
-    (tmp_path / "damaged.gz").write_bytes(gzip.compress(b"commits")[:-1])
-    assert exit_code("damaged") > 125
-    assert 1 <= exit_code("missing") <= 125
-    assert exit_code("whole") == 0
-    assert (tmp_path / "fetched").read_bytes() == b"commits"
-
-
 @pytest.fixture
 def recover(tmp_path):
     """Run step 2 of "Restoring", and return whether it says to go on."""
@@ -230,7 +189,11 @@ def test_a_repeated_recovery_keeps_the_replaced_directory(recover, tmp_path, dat
     for _ in range(2):
         assert recover(f"PGDATA={data}")
         found = {each.name for each in (tmp_path / "data").iterdir()}
-        assert found == {"backup_manifest", "postgresql.auto.conf", "recovery.signal"}
+        assert found - {"restore-wal.sh"} == {
+            "backup_manifest",
+            "postgresql.auto.conf",
+            "recovery.signal",
+        }
         assert len(list(tmp_path.glob("data.replaced-*/live"))) == 1
 
 

@@ -1,20 +1,25 @@
-"""Commands and members notice a renamed schema, and an empty one beside a journal."""
+"""Commands and members refuse a renamed schema, and notice an empty one beside a journal."""
 
 import asyncio
 
 import pytest
 
+from lease import LeaseUnavailableError
+from lease import cli as lease_cli
 from lease import postgresql_tables as lease_tables
 from node.cli import main
 from node.entity_stores import postgresql as entity_tables
+from node.entity_stores.urls import entity_store_of
+from node.errors import EntityStoreUnavailableError
 from node.journal import postgresql_schemas
 from node.journal import postgresql_tables as journal_tables
-from node.management.server import reserve, start_management
+from node.journal.errors import JournalError, JournalRenamedError
 from tests.compat import record_journal
 from tests.compat.record import FOLDERS
 from tests.docs.pages import block
 from tests.node.journal.starts import ask_spawned, member, warnings
-from tests.node.persistence.accounts import Balance, Deposit
+from tests.node.persistence.accounts import Account, Balance, Deposit
+from tests.postgresql.requests import acquire
 from tests.support.checklist import check_store, shows
 from tests.support.servers.postgresql import PASSWORD
 from tests.support.waiting import PATIENCE_S, until
@@ -77,27 +82,32 @@ async def test_commands_refuse_a_renamed_schema_until_its_repair(
     assert await ask_spawned(url, Balance()) == 1
 
 
-async def test_a_member_on_a_renamed_schema_warns_and_erases_no_type(
-    aside, tmp_path, caplog, capsys
-):
-    token = tmp_path / "token"
-    token.touch(0o600)
-    token.write_text("0123456789abcdef" * 2)
+async def test_a_member_waits_until_a_renamed_schema_is_repaired(aside, url, schema, sql):
     async with member(aside) as system:
-        await until(lambda: system.ready()[0])
-        assert sum(REMEDY in each for each in warnings(caplog)) == 1
-        http = await start_management(system, reserve("127.0.0.1", 0), token_file=str(token))
-        flags = f"--http={http.address}", f"--token-file={token}", f"--timeout-s={PATIENCE_S}"
-        try:
-            assert await run("erase-type", "account", "--yes", *flags) == 1
-        finally:
-            await http.close()
+        account = system.spawn(Account, persistence_id="account/1")
+        deposit = asyncio.ensure_future(account.ask(Deposit(100), PATIENCE_S))
+        await until(lambda: REMEDY in system.ready()[1])
+        assert not system.ready()[0]
+        assert "unavailable" not in system.ready()[1]
+        with pytest.raises(JournalRenamedError):
+            await system.journal.erase("account", "1")
+        await asyncio.to_thread(sql, repair(f"{schema}_aside"))
+        assert await deposit == 107
+    assert await ask_spawned(url, Balance()) == 1
+
+
+async def test_lease_and_entity_stores_refuse_a_renamed_schema(aside, open_store, capsys):
+    with pytest.raises(LeaseUnavailableError, match=REMEDY):
+        await acquire(open_store(aside), "any")
+    with pytest.raises(EntityStoreUnavailableError, match=REMEDY):
+        await open_store(aside, entity_store_of).load("any", 0)
+    assert await asyncio.to_thread(lease_cli.main, ["show", aside, "any"]) == lease_cli.USAGE
     assert REMEDY in capsys.readouterr().err
 
 
 async def test_unused_procedures_of_another_store_refuse_no_journal(url, schema, sql):
-    """While no schema has the former name, a store defines its own procedures again."""
     sql(f"{scripts(f'{schema}_old')}; ALTER SCHEMA {schema}_old RENAME TO {schema}")
+    sql(journal_tables.SCHEMA.script(schema))
     assert await ask_spawned(url, Deposit(1)) == 1
     assert await run("info", "--journal", url) == 0
 
@@ -106,8 +116,10 @@ async def test_unused_procedures_of_another_store_refuse_no_journal(url, schema,
 async def test_a_role_without_rights_judges_the_schema_of_each_release(
     version, server, schema, sql, connect
 ):
-    def why(name):
-        return connect(server.url(f"schema={name}", user=schema))._why_renamed()
+    async def why(name):
+        with pytest.raises(JournalError) as caught:  # without a rename, for its lack of rights
+            await connect(server.url(f"schema={name}", user=schema)).identity()
+        return str(caught.value) if caught.type is JournalRenamedError else ""
 
     sql(f"CREATE ROLE {schema} LOGIN PASSWORD :'it'", it=PASSWORD)
     sql((FOLDERS[version] / "postgresql.sql").read_text().replace(record_journal.SCHEMA, schema))
@@ -146,7 +158,6 @@ async def test_an_empty_schema_beside_a_journal_is_a_warning(new_database, schem
     ["SELECT 1 FROM pg_authid", "SELECT 1 / 0", "SELECT pg_terminate_backend(pg_backend_pid())"],
 )
 async def test_a_query_that_fails_stops_nothing(url, query, monkeypatch, caplog, capsys):
-    monkeypatch.setattr(postgresql_schemas, "_FORMER_NAME", query)
     monkeypatch.setattr(postgresql_schemas, "_OTHER_JOURNALS", query)
     assert shows((await rows_of(capsys, url))["journal"], "ok", "create the tables")
     assert (await ask_spawned(url, Deposit(1)), warnings(caplog)) == (1, [])

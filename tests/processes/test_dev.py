@@ -1,5 +1,6 @@
 """`tenure dev` with real members: a restart, a syntax error, and the commands beside it."""
 
+import asyncio
 import json
 import logging
 import os
@@ -18,6 +19,7 @@ from node.cli import dev, dev_files, watching
 from node.cli.entry import main
 from node.cli.parser import member_parser
 from node.settings.loader import load_settings
+from tests.node.journal.starts import visit
 
 WAIT_S = 120.0
 APP = """
@@ -120,6 +122,29 @@ def test_invalid_use_starts_nothing(arguments, code, words, tmp_path, monkeypatc
         port = taken.getsockname()[1]
         assert dev.main([each.format(port=port) for each in arguments]) == code
     assert words in capsys.readouterr().err
+
+
+@pytest.mark.slow
+@pytest.mark.core
+def test_members_start_afresh_after_the_journal_was_deleted(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    dev_files.DIRECTORY.mkdir()
+    asyncio.run(visit("sqlite:.tenure/journal.db", lease="sqlite:.tenure/leases.db"))
+    (tmp_path / ".tenure/journal.db").unlink()
+    log, ports = tmp_path / "log", ports_in_a_row(6)
+    (tmp_path / "app.py").write_text(APP)
+    command = [sys.executable, "-m", "node", "dev", "app", "--port", str(ports[0])]
+    with log.open("w") as output:
+        process = subprocess.Popen([*command, f"--http=127.0.0.1:{ports[3]}"], stderr=output)
+    try:
+        wait_for(log.read_text, lambda: dev_files.dev_settings("seeds"))
+        code = main(["ask", "counter/a", "dev.add", "--timeout-s", str(WAIT_S)])
+        assert (code, capsys.readouterr().out.strip()) == (0, "101"), log.read_text()
+        process.terminate()
+        assert process.wait(WAIT_S) == 0
+    finally:
+        process.kill()
+        process.wait()
 
 
 @pytest.mark.parametrize(

@@ -1,72 +1,87 @@
-"""A journal that is mounted as a single file works, and is reported everywhere."""
+"""An SQLite file that is mounted without its directory is refused, and other mounts work."""
 
-import asyncio
-import json
 import subprocess
 import sys
 
 import pytest
 
 from bench.harness.processes import ROOT
-from lease import sqlite_file
-from node import ActorSystem, Entity, command
+from lease import from_url, sqlite_file
 from node.cli import main
-from node.management.server import reserve, start_management
-from tests.support.checklist import check, shows
+from node.entity_stores.urls import entity_store_of
+from node.exit_codes import USAGE
+from node.journal.urls import journal_from_url
 from tests.support.waiting import PATIENCE_S
 
-TEXT = "mounted as a single file"
+REMEDY = "mount its directory"
+
+# Deposits into each journal, prints the balances, and ends as a killed container does.
+DEPOSIT = """
+import asyncio, os, sys
+from node import ActorSystem
+from tests.node.persistence.accounts import Account, Deposit
+
+async def main():
+    for folder in sys.argv[1:]:
+        urls = {"journal": f"sqlite://{folder}/j.db", "lease": f"sqlite://{folder}/leases.db"}
+        system = ActorSystem(**urls)
+        await system.open()
+        account = system.spawn(Account, persistence_id="account/1")
+        print(await account.ask(Deposit(100), 60), flush=True)
+    os._exit(0)
+
+asyncio.run(main())
+"""
+LAYOUTS = {
+    "volume": "mkdir -p host; mount --bind host data",
+    "sub-path": "mkdir -p host/pod; mount --bind host/pod data",
+    "nested": "mkdir -p a b; mount --bind a data; mount --bind b data",
+    "link": "mkdir -p host volume; mount --bind host volume; ln -sf ../volume/j.db data/j.db",
+    "settings": "touch conf data/j.db.conf; mount --bind conf data/j.db.conf",
+    "tmpfs": "mount -t tmpfs none data",
+}
 
 
-class Notes(Entity[int], name="mounted.notes"):
-    @command
-    def add(self) -> None:
-        self.state += 1
-
-
-@pytest.mark.slow
-@pytest.mark.core
-@pytest.mark.parametrize("is_alone", [True, False])
-async def test_the_member_starts_and_reports_it(is_alone, tmp_path, monkeypatch, capsys, caplog):
-    """A real mount needs root, so only the next test makes one."""
-    file = tmp_path.resolve() / "j.db"
-    point = file if is_alone else file.parent
-    monkeypatch.setattr(sqlite_file, "_mounts", lambda: {str(point): "ext4"})
-    async with ActorSystem(port=0, found=True, journal=f"sqlite://{file}") as system:
-        await system.host(Notes)["a"].add.options(timeout_s=PATIENCE_S)()
-        assert system.ready()[0]
-        assert caplog.text.count(TEXT) == is_alone
-        server = await start_management(system, reserve("127.0.0.1", 0))
-        http = [f"--http={server.address}", f"--timeout-s={PATIENCE_S}"]
-        try:
-            assert await asyncio.to_thread(main, ["status", *http]) == 0
-            assert (TEXT in capsys.readouterr().out) == is_alone
-            assert await asyncio.to_thread(main, ["status", "--json", *http]) == 0
-            kinds = [row["kind"] for row in json.loads(capsys.readouterr().out)["problems"]]
-            assert ("journal-mount" in kinds) == is_alone
-            for flags in (http, ["--found", f"--journal=sqlite://{file}"]):
-                rows = await asyncio.to_thread(check, capsys, *flags)
-                assert shows(rows["journal"], "failed", TEXT) == is_alone
-                assert TEXT not in rows["readiness"]["explain"]
-        finally:
-            await server.close()
+def run_container(root, layouts):
+    """Mount the directory `data` of each layout, in a new mount namespace."""
+    mounts = [f"(mkdir -p '{name}/data'; cd '{name}'; {each})" for name, each in layouts.items()]
+    script = f'cd "$0"; {"; ".join(mounts)}; cd "{ROOT}"; exec "$@"'
+    program = [sys.executable, "-c", DEPOSIT, *(root / name / "data" for name in layouts)]
+    line = ["unshare", "--mount", "sh", "-ec", script, root, *program]
+    return subprocess.run(line, capture_output=True, text=True, timeout=PATIENCE_S)
 
 
 @pytest.mark.namespaces
-@pytest.mark.parametrize(("point", "code"), [("a b/j.db", 1), ("a b", 0)])
-def test_a_real_mount_is_found_behind_a_link(point, code, tmp_path):
-    (tmp_path / "a b").mkdir()
-    (tmp_path / "a b/j.db").touch()
-    (tmp_path / "link.db").symlink_to("a b/j.db")
-    mount = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" "$0" && exec "$@"']
-    flags = ["check", "--found", f"--journal=sqlite://{tmp_path}/link.db"]
-    line = [*mount, tmp_path / point, sys.executable, "-m", "node", *flags]
-    done = subprocess.run(line, cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE_S)
-    assert (done.returncode, done.stdout.count(TEXT)) == (code, code), done
+@pytest.mark.core
+def test_a_mounted_directory_keeps_the_commits_of_a_killed_container(tmp_path):
+    for balances in (["100"] * 6, ["200"] * 5 + ["100"]):
+        done = run_container(tmp_path, LAYOUTS)
+        assert done.stdout.split() == balances, done.stderr
 
 
-def test_a_link_does_not_hide_the_mount(tmp_path, monkeypatch):
+@pytest.mark.namespaces
+@pytest.mark.core
+def test_a_file_that_is_mounted_alone_confirms_nothing(tmp_path):
+    done = run_container(tmp_path, {"a b": "touch j.db data/j.db; mount --bind j.db data/j.db"})
+    assert (done.stdout, REMEDY in done.stderr) == ("", True), done.stderr
+
+
+@pytest.fixture
+def mounted(tmp_path, monkeypatch):
+    """The URL of a link to a mount point. A real mount needs root."""
     file = tmp_path.resolve() / "j.db"
+    file.touch()
     (tmp_path / "link.db").symlink_to(file)
     monkeypatch.setattr(sqlite_file, "_mounts", lambda: {str(file): "ext4"})
-    assert sqlite_file.is_mounted_alone(tmp_path / "link.db")
+    return f"sqlite://{tmp_path}/link.db"
+
+
+@pytest.mark.parametrize("open_store", [journal_from_url, from_url, entity_store_of])
+def test_each_store_refuses_it_even_behind_a_link(mounted, open_store):
+    with pytest.raises(ValueError, match=REMEDY):
+        open_store(mounted)
+
+
+def test_the_check_fails_for_it(mounted, capsys):
+    assert main(["check", "--found", f"--journal={mounted}"]) == USAGE
+    assert REMEDY in capsys.readouterr().err

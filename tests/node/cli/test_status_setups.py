@@ -15,7 +15,7 @@ from node.cli.status import print_status
 from node.journal.memory import MemoryJournal
 from node.management.server import reserve, start_management
 from node.monitoring.overview import Overview
-from tests.node.cli.test_mounted_journal import Notes
+from tests.node.journal.starts import Page
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
@@ -43,7 +43,7 @@ async def test_the_location_of_a_custom_journal_may_be_a_path():
         location = Path("journal")
 
     async with ActorSystem(port=0, found=True, journal=Custom()) as system:
-        await system.host(Notes)["a"].add.options(timeout_s=PATIENCE_S)()
+        await system.host(Page)["a"].visit.options(timeout_s=PATIENCE_S)()
         overview = await Overview(system.reporter).read()
     assert [each["report"] for each in overview["members"]] == ["fresh"]
 

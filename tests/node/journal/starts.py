@@ -11,12 +11,11 @@ from node.cli import entry
 from node.cli.journal_copy import copy
 from node.journal.errors import JournalError
 from node.journal.store import Name
-from node.persistence.hosting import last_journal
 from tests.node.journal.copies import opened
 from tests.node.persistence.accounts import Account, Balance, Deposit
 from tests.support.waiting import PATIENCE_S, until
 
-CHANGED = "this is not the journal that the cluster last used"
+CHANGED = "last used the journal"
 
 
 class Page(Entity[int], name="starts.page"):
@@ -69,6 +68,19 @@ async def adopt(url, *flags):
     return await asyncio.to_thread(entry.main, ["journal", "adopt", "--journal", url, *flags])
 
 
+async def identity_of(url):
+    async with opened(url) as journal:
+        return await journal.identity()
+
+
+async def refusal(journal, **settings):
+    """Return why a member refuses its journal."""
+    async with member(journal, **settings) as system:
+        await until(lambda: CHANGED in system.ready()[1])
+        assert not system.ready()[0]
+        return system.ready()[1]
+
+
 class StartContract:
     """A subclass has the fixtures `first` and `second`, which are the URLs of missing journals."""
 
@@ -97,29 +109,22 @@ class StartContract:
             (warning,) = warnings(caplog)
             assert "'orchard'" in warning
 
-    async def test_state_directory_shows_a_mistyped_journal(self, first, second, tmp_path, caplog):
-        await ask_spawned(first, Deposit(1), state_dir=str(tmp_path))
-        assert await ask_spawned(second, Balance(), state_dir=str(tmp_path)) == 0
-        (warning,) = warnings(caplog)
-        async with opened(first) as journal:
-            assert CHANGED in warning
-            assert f"{journal.location} with id {await journal.identity()}" in warning
+    async def test_state_directory_refuses_a_mistyped_journal(self, first, second, tmp_path):
+        await ask_spawned(first, Deposit(100), state_dir=str(tmp_path))
+        named = f"{CHANGED} .* with id {await identity_of(first)}"
+        for _ in range(2):  # the refusal leaves the record alone
+            with pytest.raises(ActorFailedError, match=named):
+                await ask_spawned(second, Deposit(1), state_dir=str(tmp_path))
+        assert await ask_spawned(first, Balance(), state_dir=str(tmp_path)) == 100
 
     @pytest.mark.slow
-    async def test_lease_store_shows_a_mistyped_journal(self, first, second, tmp_path, caplog):
-        async def remembered(store):
-            last = await last_journal.in_lease_store(store, "tenure")
-            return last and last.location
-
-        async def run(url):
-            async with member(url, lease=f"sqlite://{tmp_path}/leases.db") as system:
-                location = system.journal_state()["location"]
-                async with asyncio.timeout(PATIENCE_S):
-                    while await remembered(system.leases.store()) != location:
-                        await asyncio.sleep(0.01)
-            return [CHANGED in each for each in warnings(caplog)]
-
-        assert [await run(url) for url in (first, first, second)] == [[], [], [True]]
+    @pytest.mark.core
+    async def test_lease_store_refuses_a_mistyped_journal(self, first, second, tmp_path):
+        lease = f"sqlite://{tmp_path}/leases.db"
+        assert await visit(first, lease=lease) == 1
+        settings = {"lease": lease, "state_dir": str(tmp_path / "new")}
+        assert f"--replaces {await identity_of(first)}" in await refusal(second, **settings)
+        assert await visit(first, **settings) == 2  # its new state directory has recorded nothing
 
     @pytest.mark.slow
     async def test_source_of_a_copy_is_refused_until_it_is_adopted(self, first, second, tmp_path):
@@ -170,7 +175,9 @@ class StartContract:
                     await each.caught_up(PATIENCE_S)
             return total, len(seen)
 
-        assert [await run(first, 1), await run(second, 0)] == [(1, 1), (0, 0)]
+        assert await run(first, 1) == (1, 1)
+        assert await adopt(second, "--yes", "--replaces", await identity_of(first)) == 0
+        assert await run(second, 0) == (0, 0)
         await copy(first, second, retires=True)
         caplog.clear()
         assert (await run(second, 0), warnings(caplog)) == ((1, 1), [])

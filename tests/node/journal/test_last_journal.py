@@ -1,18 +1,36 @@
-"""The record of the last journal in a lease store, as members and `tenure check` use it."""
+"""The records of the last journal, as members and `tenure check` use them."""
 
 import asyncio
+import contextlib
 
 import pytest
 
 from bench.harness.etcd import EtcdCluster
 from lease import LeaseUnavailableError
-from node.persistence.hosting import last_journal, start_checks
-from tests.node.journal.starts import CHANGED, member, warnings
+from lease.sqlite import SqliteStore
+from node import Actor, ActorFailedError, ActorSystem, JournalError, JournalUnavailableError
+from node.cli.journal_copy import copy
+from node.persistence.hosting import start_checks
+from tests.node.journal.starts import (
+    CHANGED,
+    Page,
+    adopt,
+    ask_spawned,
+    identity_of,
+    member,
+    refusal,
+    visit,
+    warnings,
+)
+from tests.node.persistence.accounts import Account, Balance, Deposit
 from tests.support.checklist import check, shows
 from tests.support.patience import open_urls_patiently
 from tests.support.servers.apiserver import ApiServer
 from tests.support.waiting import PATIENCE_S, until
 
+pytestmark = [pytest.mark.slow, pytest.mark.core]
+
+MEMBER = {"port": 0, "found": True}
 CLUSTER = "My_Shop"  # not a valid name of a Kubernetes object
 
 
@@ -46,55 +64,184 @@ def lease(request, monkeypatch):
     return server.store_url(server.token_file("tenure", server.service_token()))
 
 
-async def run_until_recorded(journal, lease):
-    async with member(journal, lease=lease, cluster_name=CLUSTER) as system:
-        store, location = system.leases.store(), system.journal_state()["location"]
-        async with asyncio.timeout(PATIENCE_S):
-            while True:
-                last = await last_journal.in_lease_store(store, CLUSTER)
-                if last is not None and last.location == location:
-                    return
-                await asyncio.sleep(0.05)
+@pytest.fixture
+def first(tmp_path):
+    return f"sqlite://{tmp_path}/first.db"
 
 
-def test_another_journal_fails_the_check_and_makes_a_member_warn(lease, tmp_path, capsys, caplog):
-    first, second = (f"sqlite://{tmp_path}/{name}.db" for name in ("first", "second"))
+@pytest.fixture
+def second(tmp_path):
+    return f"sqlite://{tmp_path}/second.db"
 
+
+@pytest.fixture
+def leases(tmp_path):
+    return f"sqlite://{tmp_path}/leases.db"
+
+
+@contextlib.contextmanager
+def forbidden(monkeypatch, method):
+    """Refuse the record, as a Kubernetes role with `resourceNames` does."""
+    allowed = getattr(SqliteStore, method)
+
+    async def guarded(store, subject, **options):
+        if getattr(subject, "name", subject).endswith("/last-journal"):
+            raise LeaseUnavailableError("403 Forbidden")
+        return await allowed(store, subject, **options)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(SqliteStore, method, guarded)
+        yield
+
+
+def test_another_journal_fails_the_check_and_is_refused(lease, first, second, capsys):
     def checked(journal):
         flags = ("--found", "--cluster-name", CLUSTER, "--lease", lease, "--journal", journal)
         rows = check(capsys, *flags)
         assert shows(rows["lease-store"], "skipped", "can be read")
         return rows["journal"]
 
-    def started(journal):
-        asyncio.run(run_until_recorded(journal, lease))
-        return [CHANGED in each for each in warnings(caplog)]
-
+    settings = {"lease": lease, "cluster_name": CLUSTER}
     assert shows(checked(first), "skipped", "can be created")
-    assert [started(first), started(first)] == [[], []]
+    assert asyncio.run(visit(first, **settings)) == 1
+    assert shows(checked(second), "failed", f"{CHANGED} {first}")
+    assert first in asyncio.run(refusal(second, **settings))
+    assert shows(checked(second), "failed", f"{CHANGED} {first}")
     assert shows(checked(first), "skipped", "can be written")
-    assert shows(checked(second), "failed", f"last used the journal {first}")
-    assert started(second) == [True]
-    assert shows(checked(second), "skipped", "can be written")
-    assert shows(checked(first), "failed", f"last used the journal {second}")
+    assert asyncio.run(visit(first, **settings)) == 2
 
 
-async def test_a_member_that_is_refused_the_record_warns_once_and_keeps_trying(
-    tmp_path, monkeypatch, caplog
+async def test_the_default_journal_of_another_directory_is_refused(leases, tmp_path, monkeypatch):
+    settings = {"port": 0, "store": leases, "cluster_name": "shop"}
+    monkeypatch.chdir(tmp_path)
+    async with ActorSystem(**settings) as system:
+        assert await system.host(Page)["home"].visit.options(timeout_s=PATIENCE_S)() == 1
+    (tmp_path / "container").mkdir()
+    monkeypatch.chdir("container")
+    async with ActorSystem(**settings) as system:
+        system.host(Page)
+        await until(lambda: f"{CHANGED} sqlite://{tmp_path}/journal.db" in system.ready()[1])
+        assert not system.ready()[0]
+
+
+@pytest.mark.parametrize("hosts", [True, False])
+async def test_a_spawned_actor_does_not_serve_from_a_wrong_journal(first, second, leases, hosts):
+    async def deposit(journal, amount):
+        async with ActorSystem(**MEMBER, journal=journal, lease=leases) as system:
+            if hosts:
+                system.host(Page)
+            account = system.spawn(Account, persistence_id="account/1")
+            return await account.ask(Deposit(amount), PATIENCE_S)
+
+    assert await deposit(first, 100) == 100
+    with pytest.raises(ActorFailedError, match=f"{CHANGED} {first}"):
+        await deposit(second, 1)
+    assert await deposit(first, 1) == 101
+
+
+async def test_a_wrong_journal_is_neither_read_nor_erased(first, second, leases):
+    await ask_spawned(first, Deposit(1), **MEMBER, lease=leases)
+    async with ActorSystem(journal=second, lease=leases) as system:
+        for call in (system.journal.read, system.journal.erase):
+            with pytest.raises(JournalError, match=CHANGED):
+                await call("account")
+    async with ActorSystem(journal=first, lease=leases) as system:
+        assert await system.journal.erase("account", "1")
+
+
+async def test_programs_that_share_only_their_leases_keep_their_journals(first, second, leases):
+    for journal, total in ((first, 1), (second, 1), (first, 2)):
+        assert await ask_spawned(journal, Deposit(1), lease=leases) == total
+
+
+async def test_only_one_of_two_journals_that_start_together_is_used(first, second, leases):
+    async with (
+        ActorSystem(**MEMBER, journal=first, lease=leases) as one,
+        ActorSystem(**MEMBER, journal=second, lease=leases) as other,
+    ):
+        for system in (one, other):
+            await system.journal.read("account")  # both have found no record
+        assert await one.spawn(Account, persistence_id="account/1").ask(Deposit(1), PATIENCE_S) == 1
+        with pytest.raises(ActorFailedError, match=f"{CHANGED} {first}"):
+            await other.spawn(Account, persistence_id="account/1").ask(Deposit(1), PATIENCE_S)
+
+
+async def test_a_member_that_its_cluster_has_refused_starts_once_corrected(first, second, tmp_path):
+    async with member(first) as oldest:
+        await until(lambda: oldest.ready()[0])
+        joining = {"port": 0, "seeds": [oldest.cluster.self_id.address], "state_dir": str(tmp_path)}
+        async with ActorSystem(**joining, journal=second) as system:
+            system.host(Page)
+            await until(lambda: "the cluster uses the journal" in system.ready()[1])
+            with pytest.raises(ActorFailedError, match="the cluster uses the journal"):
+                await system.spawn(Account, persistence_id="account/1").ask(Balance(), PATIENCE_S)
+        async with ActorSystem(**joining, journal=first) as system:
+            assert await system.spawn(Account, persistence_id="account/1").ask(Balance()) == 0
+
+
+async def test_a_lost_journal_is_replaced_and_later_copied(first, second, leases, tmp_path):
+    settings = {"lease": leases, "state_dir": str(tmp_path / "state")}
+    assert await visit(first, **settings) == 1
+    lost = await identity_of(first)
+    (tmp_path / "first.db").unlink()
+    assert f"--replaces {lost}" in await refusal(first, **settings)
+    assert await adopt(first, "--yes", "--replaces", lost, "--lease", leases) == 0
+    assert await visit(first, **settings) == 1
+    await copy(first, second, retires=True)
+    assert await visit(second, **settings) == 2
+
+
+async def test_the_source_of_a_copy_is_adopted_without_the_copys_id(
+    first, second, leases, tmp_path
 ):
-    read, attempts = last_journal.in_lease_store, []
+    settings = {"lease": leases, "state_dir": str(tmp_path / "state")}
+    assert await visit(first, **settings) == 1
+    await copy(first, second, retires=True)
+    assert [await visit(second, **settings) for _ in range(2)] == [2, 3]
+    assert await adopt(first, "--yes", "--lease", leases) == 0
+    assert await visit(first, **settings) == 2
 
-    async def refuse_at_first(store, cluster):
-        attempts.append(cluster)
-        if len(attempts) < 6:
-            raise LeaseUnavailableError(f"403 for attempt {len(attempts)}")
-        return await read(store, cluster)
+
+async def test_a_member_without_stored_state_needs_no_journal(first, second, leases):
+    class Poller(Actor):
+        def pre_start(self):
+            started.append(self)
+
+    started = []
+    await visit(first, lease=leases)
+    async with ActorSystem(**MEMBER, journal=second, lease=leases) as system:
+        system.cluster.singleton.start(type_name="poller", actor=Poller)
+        await until(lambda: started and system.ready()[0])
+
+
+async def test_a_member_waits_for_the_record_and_says_so(first, leases, monkeypatch, caplog):
+    async with contextlib.AsyncExitStack() as stack:
+        with forbidden(monkeypatch, "read"):
+            system = await stack.enter_async_context(member(first, lease=leases))
+            await until(lambda: "record of the last journal" in caplog.text)
+            is_ready, why = system.ready()
+            assert (is_ready, "lease store" in why, "403" in why) == (False, True, True)
+            with pytest.raises(JournalUnavailableError, match="403"):
+                await system.journal.read("account")
+        assert await system.entities(Page)["home"].visit.options(timeout_s=PATIENCE_S)() == 1
+    assert len(warnings(caplog)) == 1
+
+
+async def test_a_member_that_may_not_save_the_record_serves_and_keeps_trying(
+    first, second, leases, monkeypatch, caplog
+):
+    async def is_recorded():
+        return await system.leases.store().read("tenure/last-journal") is not None
 
     monkeypatch.setattr(start_checks, "RETRY_S", 0.01)
-    monkeypatch.setattr(last_journal, "in_lease_store", refuse_at_first)
-    async with member(f"sqlite://{tmp_path}/j.db", lease=f"sqlite://{tmp_path}/leases.db"):
-        await until(lambda: len(attempts) == 6)
-    assert ["may go unnoticed" in each for each in warnings(caplog)] == [True]
+    async with member(first, lease=leases) as system:
+        with forbidden(monkeypatch, "write"):
+            assert await system.entities(Page)["home"].visit.options(timeout_s=PATIENCE_S)() == 1
+            await until(lambda: "may go unnoticed" in caplog.text)
+        async with asyncio.timeout(PATIENCE_S):
+            while not await is_recorded():
+                await asyncio.sleep(0.01)
+    assert first in await refusal(second, lease=leases)
 
 
 @pytest.mark.kubernetes

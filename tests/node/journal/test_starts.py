@@ -14,8 +14,8 @@ from node.journal import sqlite_opening
 from node.journal.conformance import claim, replay, write
 from node.journal.errors import JournalDamagedError
 from tests.node.journal.copies import opened, run_copy
-from tests.node.journal.starts import CHANGED, StartContract, ask_spawned, member, warnings
-from tests.node.persistence.accounts import Account, Balance, Deposit
+from tests.node.journal.starts import StartContract, ask_spawned, member, warnings
+from tests.node.persistence.accounts import Account, Deposit
 from tests.support.waiting import until
 
 
@@ -60,26 +60,14 @@ async def test_existing_file_without_a_journal_is_used_with_a_warning(first, pat
 
 @pytest.mark.slow
 @pytest.mark.parametrize("script", EMPTY)
-async def test_emptied_file_is_refused_until_it_is_deleted(first, path, tmp_path, caplog, script):
+async def test_emptied_file_is_refused_and_unchanged(first, path, tmp_path, script):
     await ask_spawned(first, Deposit(1), state_dir=str(tmp_path))
     replace_with(path, script)
     before = path.read_bytes()
     async with member(first, state_dir=str(tmp_path)) as system:
         await until(lambda: "is an empty file" in system.ready()[1])
         assert (system.ready()[0], path.read_bytes()) == (False, before)
-        # A retry that has just seen the file would create it again.
-        with sqlite_opening.taking_turns(path):
-            path.unlink()
-        await until(lambda: system.ready()[0])
-    assert any(CHANGED in each for each in warnings(caplog))
-
-
-async def test_deleted_journal_starts_again_with_one_warning(first, path, tmp_path, caplog):
-    await ask_spawned(first, Deposit(1), state_dir=str(tmp_path))
-    path.unlink()
-    for count in (1, 0):
-        assert await ask_spawned(first, Balance(), state_dir=str(tmp_path)) == 0
-        assert len(warnings(caplog)) == count
+        assert "adopt --replaces" in system.ready()[1]
 
 
 @pytest.mark.parametrize("text", [b"", b"\xff", b"[" * 9999, b'{"id": 1, "location": null}'])

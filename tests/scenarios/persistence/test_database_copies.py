@@ -6,10 +6,11 @@ import dataclasses
 import pytest
 
 from lease import from_url
-from node import ConnectError
+from node import AskTimeoutError, ConnectError
 from node.journal.memory import MemoryJournal
 from node.journal.store import Journal, Name
 from node.testkit.stores import SimStore
+from tests.node.persistence.accounts import Account, Deposit
 from tests.scenarios.persistence.tallies import IDS, STORE, Tallies, Tally
 
 pytestmark = pytest.mark.slow
@@ -135,7 +136,7 @@ def test_a_member_on_a_copied_journal_never_hosts(level, caplog):
 
 
 @first_in_ci("is_lost", True, False)
-def test_stopping_the_old_members_moves_a_cluster_to_a_confirmed_copy(is_lost):
+def test_a_known_copy_takes_over_only_when_its_members_are_restarted(is_lost):
     with Site() as site:
         site.longest_wait_s()
         site.copy_database()
@@ -149,9 +150,34 @@ def test_stopping_the_old_members_moves_a_cluster_to_a_confirmed_copy(is_lost):
         for name in "abc":
             site.stays_unready("d", 2)
             site.leave(name, within_s=60)
+        site.stays_unready("d", 10)
+        assert (site.ready(), site.commits_in(site.copy)) == ("", copied)
+        assert "restart each member on it" in site.reason("d")
+        for name in "de":
+            site.leave(name, within_s=60)
+            site.launch(name, copies="journal")
         site.until(lambda: site.ready() == "de")
         site.add_through("d")
         assert site.commits_in(site.copy) > copied
+
+
+@pytest.mark.core
+def test_a_spawned_actor_pauses_while_its_member_is_on_a_copy():
+    def deposit():
+        return site.run(account.ask(Deposit(1), 5), node="d", within_s=60)
+
+    with Site() as site:
+        site.copy_database()
+        site.launch("d", copies="journal")
+        account = site["d"].call(site.system("d").spawn, Account, persistence_id="a/1")
+        site.until(lambda: "is a copy" in site.reason("d"))
+        with pytest.raises(AskTimeoutError):
+            deposit()
+        stored = site.run(site.copy.head(Name("tenure", "a", b"1")), node="web")
+        assert stored is None or stored.seq == 0
+        site.point("d", site.journal)
+        site.until(lambda: "d" in site.ready())
+        assert deposit() >= 1
 
 
 @first_in_ci("lead_s", 2, 1, 1.5, 2.5, 3)

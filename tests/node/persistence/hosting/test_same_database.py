@@ -115,20 +115,12 @@ def test_restarts_and_outages_of_one_database_make_no_member_a_copy():
         assert cluster.run(4) == "abcde", seed
 
 
-def test_members_on_a_copy_take_over_when_an_operator_has_stopped_all_hosts():
-    for seed in range(5):
-        cluster = with_copies(seed)
-        assert "stop all members that have the old URL" in cluster.machines["x"].problem("")
-        cluster.remove("a", Cause.LEFT)
-        assert cluster.run(6) == "b"
-        cluster.remove("b", Cause.LEFT)
-        assert cluster.run(8) == "xyz"
-
-
-@pytest.mark.parametrize("cause", [Cause.CRASHED, Cause.DOWNED, Cause.ORDERED])
-def test_a_copy_does_not_take_over_from_hosts_that_have_failed(cause):
+@pytest.mark.parametrize("cause", [Cause.LEFT, Cause.CRASHED, Cause.DOWNED, Cause.ORDERED])
+def test_a_known_copy_does_not_take_over_however_the_hosts_stop(cause):
     cluster = with_copies()
+    assert "stop all members that have the old URL" in cluster.machines["x"].problem("")
     cluster.remove("a", Cause.LEFT)
+    assert cluster.run(6) == "b"
     cluster.remove("b", cause)
     cluster.start("c", "green")
     assert cluster.run(8) == ""
@@ -137,9 +129,10 @@ def test_a_copy_does_not_take_over_from_hosts_that_have_failed(cause):
     assert cluster.run(8) == "d"
 
 
-def test_restarting_each_member_on_a_copy_moves_a_cluster_whose_hosts_have_failed():
+@pytest.mark.parametrize("cause", [Cause.LEFT, Cause.CRASHED])
+def test_restarting_each_member_on_a_copy_moves_a_cluster_whose_hosts_have_stopped(cause):
     cluster = with_copies()
-    cluster.remove("ab", Cause.CRASHED)
+    cluster.remove("ab", cause)
     for old, new in zip("xyz", "cde", strict=True):
         assert cluster.run(6) == ""
         cluster.remove(old, Cause.LEFT)
