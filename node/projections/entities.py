@@ -129,7 +129,7 @@ class EntityReader:
         self, heads: list[Head], count: Callable[[list[str]], Awaitable[list[int]]]
     ) -> tuple[list[bytes], Name]:
         """Return the first entities that may have fewer rows than their marks stand for, and the
-        last stream that this covers. `count` is that of `RowWriter`."""
+        last stream that this covers. `count` is like `count_rows`."""
         readings = await self._begin(heads)
         totals = itertools.accumulate((each.entries for each in readings[:-1]), initial=0)
         readings = readings[: sum(total < AUDIT_ENTRIES for total in totals)]

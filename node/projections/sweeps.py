@@ -19,7 +19,7 @@ from node.projections.marks import Marks
 from node.projections.positions import DatabasePositions, Progress
 from node.projections.review import Review, Writers
 from node.projections.source import Batch, Item
-from node.projections.table_rows import RowWriter
+from node.projections.table_rows import count_rows
 from node.projections.upkeep import Audit, Failures
 
 if TYPE_CHECKING:
@@ -169,7 +169,7 @@ class Sweeps:
 
         async def count(ids: list[str]) -> list[int]:
             async with self._positions.transaction() as database:
-                return await RowWriter(table, database).count(ids)
+                return await count_rows(table, database, ids)
 
         lost, last = await self.reader().lost(heads, count)
         if lost:
