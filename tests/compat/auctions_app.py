@@ -115,7 +115,10 @@ class Lot(Entity[list[str]], name="auction-lot", shard_count=2):
             order.append("sleep")
 
         order = []
-        await asyncio.gather(bidder("last", 3), bidder("failure", 1), sleeper(), bidder("step", 2))
+        async with getattr(run, "parallel", contextlib.nullcontext)():
+            await asyncio.gather(
+                bidder("last", 3), bidder("failure", 1), sleeper(), bidder("step", 2)
+            )
         await run.step("announce", self.context.entities(Lot)["race-log"].note, " ".join(order))
         await run.wait("sold", lambda: "sold" in self.state)
         return order

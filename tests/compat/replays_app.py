@@ -48,7 +48,8 @@ class Desk(Entity[int], name="compat-replays-desk", shard_count=1):
         own = desks[f"bank of {self.name}"]
         for stage in range(LAST_STAGE):
             names = [f"{self.name} {stage}.{number}" for number in range(20)]
-            await asyncio.gather(*(run.step(each, self.effects.append, each) for each in names))
+            async with getattr(run, "parallel", contextlib.nullcontext)():
+                await asyncio.gather(*(run.step(each, self.effects.append, each) for each in names))
             for divisor in range(2):
                 with contextlib.suppress(ZeroDivisionError):
                     await run.step(f"retried {stage}", divmod, 1, divisor)

@@ -35,6 +35,14 @@ def test_own_tasks_end_with_their_actor_and_shared_tasks_survive(agents, agent, 
     agents.run(agent, "-m", f"{PROGRAMS}.task_kinds", *words.split())
 
 
+@pytest.mark.parametrize(
+    ("agent", "words"),
+    [("opentelemetry", "eager"), ("profiler", "eager uvloop"), ("opentelemetry profiler", "")],
+)
+def test_exactly_the_steps_of_plain_tasks_are_refused(agents, agent, words):
+    agents.run(agent, "-m", f"{PROGRAMS}.joined_tasks", *words.split())
+
+
 @pytest.mark.parametrize("agent", ["opentelemetry", "profiler"])
 def test_the_old_host_of_a_moved_singleton_acts_no_more(agents, agent):
     def start(number):

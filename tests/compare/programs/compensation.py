@@ -47,8 +47,10 @@ class Trip(Entity[None], name="compare.trip", shard_count=3):
         outside.note_attempt(run)
         flight = run.step("flight", outside.call, "flight", s=3)
         try:
-            await asyncio.gather(flight, run.step("hotel", book_hotel))
-        except SoldOutError:
+            async with asyncio.TaskGroup() as group:
+                group.create_task(flight)
+                group.create_task(run.step("hotel", book_hotel))
+        except* SoldOutError:
             await run.step("refund", outside.call, "refund")
             raise
 
@@ -63,7 +65,7 @@ async def compensation_in_except(client):
 
 @program(Trip, during="hotel")
 async def compensation_beside_a_step(client):
-    """A job compensates and fails for good while another of its steps still runs."""
+    """A job compensates and fails for good after it has cancelled another of its steps."""
     trip = client.entities(Trip)["ann"]
     await trip.begin_at_once()
     return await outcome_of(trip.book_at_once, "trip")

@@ -1,7 +1,6 @@
 """Jobs in which one step fails while other tasks run or wait."""
 
 import asyncio
-import io
 
 from node import (
     Entity,
@@ -12,6 +11,7 @@ from node import (
 from tests.compare import outside
 from tests.compare.catalog import program
 from tests.compare.programs import IDS, outcome_of
+from tests.support.branches import caught
 
 
 async def send(run: Run, to: str, takes_s: float) -> str:
@@ -29,7 +29,7 @@ class Newsletter(Entity[None], name="compare.newsletter", shard_count=3):
     async def mail(self, run: Run, takes_s: float, return_exceptions: bool) -> list[str]:
         outside.note_attempt(run)
         steps = [send(run, to, takes_s) for to in IDS]
-        outcomes = await asyncio.gather(*steps, return_exceptions=return_exceptions)
+        outcomes = await run.gather(*(map(caught, steps) if return_exceptions else steps))
         return [each for each in outcomes if isinstance(each, str)]
 
 
@@ -51,7 +51,7 @@ async def failure_beside_long_steps(client):
 
 @program(Newsletter, during="mail")
 async def gather_returning_exceptions(client):
-    """With `return_exceptions=True`, a failure repeats nothing."""
+    """A failure that its branch catches repeats nothing."""
     newsletter = client.entities(Newsletter)["ann"]
     await newsletter.begin(2, return_exceptions=True)
     return await outcome_of(newsletter.mail, "mail")
@@ -90,11 +90,10 @@ class Contract(Entity[bool], name="compare.contract", shard_count=3):
     @job(backoff_s=[0.2])
     async def close(self, run: Run) -> bool:
         outside.note_attempt(run)
-        is_signed, _ = await asyncio.gather(
-            run.wait("signature", lambda: self.state, 3600),
-            run.step("mail", outside.call, "mail", fails=1),
-        )
-        return is_signed
+        async with asyncio.TaskGroup() as group:
+            signature = group.create_task(run.wait("signature", lambda: self.state, 3600))
+            group.create_task(run.step("mail", outside.call, "mail", fails=1))
+        return signature.result()
 
 
 @program(Contract, during="mail")
@@ -152,7 +151,7 @@ class Album(Entity[None], name="compare.album", shard_count=3):
 
         files = ["a", "b", "c"]
         try:
-            count, _ = await asyncio.gather(run.step("upload", upload), send(run, "bob", 1))
+            count, _ = await run.gather(run.step("upload", upload), send(run, "bob", 1))
         finally:
             files.clear()
         return count
@@ -160,32 +159,7 @@ class Album(Entity[None], name="compare.album", shard_count=3):
 
 @program(Album, during="upload")
 async def clean_up_beside_a_step(client):
-    """A failure deletes the files that another step is uploading, so that step must run again."""
+    """A failure deletes the files that another step uploads, but only after that step's end."""
     album = client.entities(Album)["ann"]
     await album.begin()
     return await outcome_of(album.publish, "publish")
-
-
-class Catalog(Entity[None], name="compare.catalog", shard_count=3):
-    @command
-    def begin(self) -> None:
-        self.publish.start("publish")
-
-    @job(backoff_s=[0.2])
-    async def publish(self, run: Run) -> str:
-        def lines():
-            with io.StringIO("title\nfirst row") as file:
-                yield from file
-
-        rows = lines()
-        header = next(rows)
-        await asyncio.gather(run.step("upload", outside.call, "upload", s=2), send(run, "bob", 1))
-        return header
-
-
-@program(Catalog, during="upload")
-async def failure_beside_an_open_generator(client):
-    """A failure does not close a generator that is in a variable, so no step runs again."""
-    catalog = client.entities(Catalog)["ann"]
-    await catalog.begin()
-    return await outcome_of(catalog.publish, "publish")

@@ -19,31 +19,31 @@ from tests.compare.programs import IDS, outcome_of
 DRAW = 1
 
 
-# How a job awaits its steps
+# How a job awaits its steps. Releases before 0.10 have no `run.gather`.
 
 
-async def gathered(steps):
-    return await asyncio.gather(*(step() for step in steps))
+async def gathered(run, steps):
+    return await getattr(run, "gather", asyncio.gather)(*(step() for step in steps))
 
 
-async def bounded(steps):
+async def bounded(run, steps):
     async def with_slot(step):
         async with slots:
             return await step()
 
     slots = asyncio.Semaphore(len(steps))
-    return await asyncio.gather(*map(with_slot, steps))
+    return await gathered(run, [functools.partial(with_slot, step) for step in steps])
 
 
-async def grouped(steps):
+async def grouped(run, steps):
     async with asyncio.TaskGroup() as group:
         tasks = [group.create_task(step()) for step in steps]
     return [task.result() for task in tasks]
 
 
-async def collected(steps):
+async def collected(run, steps):
     tasks = [asyncio.create_task(step()) for step in steps]
-    await asyncio.gather(*tasks, return_exceptions=True)
+    await getattr(run, "gather", functools.partial(asyncio.gather, return_exceptions=True))(*tasks)
     return [task.result() for task in tasks]
 
 
@@ -118,7 +118,7 @@ class Upload(Entity[None], name="compare.drawn-upload", shard_count=3):
         async def count_all() -> int:
             numbered = enumerate(shape.takes_s)
             steps = [functools.partial(run.step, str(n), count, n, s) for n, s in numbered]
-            return min(await shape.clean_up(files, lambda: shape.join(steps)))
+            return min(await shape.clean_up(files, lambda: shape.join(run, steps)))
 
         outside.note_attempt(run)
         shape, files = SHAPES[name], ["a", "b", "c"]

@@ -64,13 +64,13 @@ class Crawler(Entity[None], name="compare.crawler", shard_count=3):
         outside.note_attempt(run)
         limited = run.limited(SEARCHES)
         steps = [limited.step(term, outside.call, f"search {term}", s=0.8) for term in "123"]
-        return await asyncio.gather(*steps)
+        return await run.gather(*steps)
 
     @job(backoff_s=[0.2])
     async def fetch(self, run: Run) -> list[str]:
         outside.note_attempt(run)
         limited = run.limited(PAGES)
-        return await asyncio.gather(
+        return await run.gather(
             limited.step("1", outside.call, "fetch 1", s=0.8, fails=1),
             limited.step("2", outside.call, "fetch 2", s=2),
             limited.step("3", outside.call, "fetch 3"),

@@ -36,7 +36,7 @@ class Order(Entity[int], name="hurried-order"):
             case "Order.add":
                 await run.step("outer", forget_call)
             case "nothing":
-                await asyncio.gather(run.step("first", add), run.step("second", add))
+                await run.gather(run.step("first", add), run.step("second", add))
                 run.step("unwanted", add).close()
                 self.task = asyncio.create_task(add.options(key=run.key)())
 

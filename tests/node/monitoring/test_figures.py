@@ -64,7 +64,7 @@ class Parcel(Entity[int], name="crate", shard_count=4):
                 await asyncio.Event().wait()
             case "hangs beside a wait":
                 hang = run.step("call", asyncio.Event().wait)
-                await asyncio.gather(hang, run.sleep("pause", timedelta(days=1)))
+                await run.gather(hang, run.sleep("pause", timedelta(days=1)))
         end(how)
 
 

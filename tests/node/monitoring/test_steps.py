@@ -6,14 +6,15 @@ from node.monitoring.inspection.trial import job_values
 from tests.node.monitoring.test_overview import Viewer
 from tests.scenarios.persistence.repeats.rig import ClosedError, cluster
 from tests.scenarios.persistence.waits.rig import Desk, desks
+from tests.support.branches import caught
 from tests.support.entity_commands import Operator
 
 
 def test_steps_are_listed_with_the_token_and_counted_without(tmp_path, monkeypatch, capsys):
     async def script(actor, run):
         await run.step("add\x1b[2J", actor.wallet.add, 5)
-        await asyncio.gather(run.step("take", actor.wallet.add, -9), return_exceptions=True)
-        await asyncio.gather(run.step("mail", [].pop), return_exceptions=True)
+        await caught(run.step("take", actor.wallet.add, -9))
+        await caught(run.step("mail", [].pop))
         await asyncio.sleep(100)
 
     with cluster(script=script) as rig:

@@ -83,7 +83,8 @@ async def swallowing(run, authority):
 
 
 async def shielded(run, authority):
-    return await asyncio.shield(plain(run, authority))
+    async with run.parallel():
+        return await asyncio.shield(plain(run, authority))
 
 
 @pytest.mark.parametrize("body", slow_after_first([plain, slow_clean_up, swallowing, shielded]))
@@ -133,7 +134,7 @@ def test_step_that_stops_early_is_not_stored():
             raise ConnectionError
 
     async def body(run, authority):
-        with contextlib.nullcontext():
+        async with run.parallel():
             return (await asyncio.gather(plain(run, authority), flaky(run)))[0]
 
     with reading(body) as (world, reader, _):

@@ -133,7 +133,7 @@ async def in_a_step(run):
 
 
 async def in_a_gathered_step(run):
-    await asyncio.gather(run.step("quick", int), run.step("send", block_and_await))
+    await run.gather(run.step("quick", int), run.step("send", block_and_await))
 
 
 async def in_a_task_that_is_not_yet_awaited(run):
@@ -165,7 +165,7 @@ async def in_plain_steps(run):
 
 
 async def in_gathered_plain_steps(run):
-    await asyncio.gather(run.step("x", block), run.step("y", block))
+    await run.gather(run.step("x", block), run.step("y", block))
 
 
 async def in_inner_steps(run):

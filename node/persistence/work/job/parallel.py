@@ -12,12 +12,16 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from contextvars import ContextVar
-from typing import cast
+from typing import TYPE_CHECKING, NoReturn, cast
 
 from node.persistence.work.job.idle_tasks import Task
 
 BLOCKS: ContextVar[tuple[ParallelBlock, ...]] = ContextVar("tenure_blocks", default=())
 """The blocks within which the current task runs or was started, innermost first."""
+
+
+def _refuse_other_use(*_: object) -> NoReturn:
+    raise TypeError("this block waits for steps at its exit, so write `async with run.parallel():`")
 
 
 class ParallelBlock:
@@ -55,6 +59,9 @@ class ParallelBlock:
             error = self.error
         if error is not None and error is not raised:
             raise error
+
+    if not TYPE_CHECKING:  # a type checker must go on refusing these uses
+        __enter__ = __exit__ = __await__ = _refuse_other_use
 
     async def _until_idle(self) -> asyncio.CancelledError | None:
         """Wait for the steps, even after a cancellation, which is returned.

@@ -6,6 +6,7 @@ import pytest
 
 from node import Limit, Settings
 from tests.scenarios.persistence.drains.shop import IDS, Shop
+from tests.support.branches import caught
 from tests.support.marks import slow_after_first
 
 leave_or_move = pytest.mark.parametrize("event", [Shop.begin_leave, Shop.begin_move])
@@ -46,7 +47,7 @@ async def fan_out(shop, run, actor, key):
             await run.step(str(number), shop.service, f"{key}/{number}", takes_s)
 
     parts = (part(*each) for each in enumerate([4.5, 4.7, 4.5, 0.6, 0.2, 0.2]))
-    assert not any(await asyncio.gather(*parts, return_exceptions=True))
+    assert not any(await run.gather(*map(caught, parts)))
 
 
 async def limited(shop, run, actor, key):
@@ -159,7 +160,7 @@ def test_a_move_that_is_called_off_releases_the_jobs():
 
 def test_a_move_that_is_called_off_releases_a_held_step():
     async def body(shop, run, actor, key):
-        await asyncio.gather(steps(2, 11)(shop, run, actor, key), run.step("l", asyncio.sleep, 19))
+        await run.gather(steps(2, 11)(shop, run, actor, key), run.step("l", asyncio.sleep, 19))
 
     with Shop(body, drain_s=10) as shop:
         shop.add_member()

@@ -4,8 +4,6 @@ Code costs no time in a `World`, so these tests count the requests that a start 
 A slow journal makes the burst last.
 """
 
-import asyncio
-
 import pytest
 
 from node.limits import ledger, queue
@@ -34,7 +32,7 @@ def backlogs(monkeypatch):
 
 async def by_name(scene, run, task):
     if task.name == "gather":
-        await asyncio.gather(*(scene.step(run, name) for name in named("x", 300)))
+        await run.gather(*(scene.step(run, name) for name in named("x", 300)))
     else:
         await scene.step(run, task.name, priority=int(task.name.endswith("urgent")))
 

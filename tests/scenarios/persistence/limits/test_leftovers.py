@@ -1,6 +1,5 @@
 """Jobs that are gone use no turns of a rate, and keys that are not used are erased."""
 
-import asyncio
 import gc
 
 import pytest
@@ -145,7 +144,7 @@ def test_the_steps_beside_a_failed_one_hold_no_permit_in_its_backoff():
     class Batch(Task):
         @job(backoff_s=60)
         async def work(self, run: Run):
-            await asyncio.gather(*(self.scene.step(run, name) for name in named(self.name, 3)))
+            await run.gather(*(self.scene.step(run, name) for name in named(self.name, 3)))
 
     with Scene(running=1, cls=Batch) as scene:
         scene.failures["x0"] = 1

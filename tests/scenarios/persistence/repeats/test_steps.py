@@ -19,6 +19,7 @@ from node import ActorFailedError, AskTimeoutError, Entity, command, current_key
 from node.persistence.work import commands
 from node.persistence.work.job import step_log
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Unkeyed, Wallet, cluster
+from tests.support.branches import caught
 from tests.support.marks import slow_after_first
 
 
@@ -129,7 +130,7 @@ def test_results_and_refusals_return_with_their_types_with_or_without_annotation
     async def script(actor, run):
         steps = [run.step(str(at), values.__getitem__, at) for at in range(len(values))]
         steps += [run.step("quotes", quotes), run.step("refuse", refuse)]
-        seen.append([*map(repr, await asyncio.gather(*steps, return_exceptions=True))])
+        seen.append([*map(repr, await run.gather(*map(caught, steps)))])
         await asyncio.sleep(5)
         return values
 
@@ -149,7 +150,7 @@ def test_results_and_refusals_return_with_their_types_with_or_without_annotation
         (lambda run: run.step("called", asyncio.sleep(0)), "needs a function"),
         (lambda run: run.step("", int), "1 to 256"),
         (lambda run: run.step("built", Wallet.add.message, 1), "only built a message"),
-        (lambda run: asyncio.gather(*(run.step(c, int) for c in "abc")), "limits are 3 and"),
+        (lambda run: run.gather(*(run.step(c, int) for c in "abc")), "limits are 3 and"),
     ],
 )
 def test_a_mistake_is_explained(mistake, text, monkeypatch):
@@ -275,7 +276,7 @@ def test_many_concurrent_steps_let_an_async_command_in_and_are_all_read_again():
             for number in range(first, 2400, 4):
                 await run.step(str(number), calls.append, number)
 
-        await asyncio.gather(*map(lane, range(4)))
+        await run.gather(*map(lane, range(4)))
         await asyncio.sleep(5)
 
     with cluster(script=script) as rig:

@@ -110,7 +110,7 @@ def test_resumed_children_free_a_parent_that_has_not_reacted(count, undoes, outc
             await run.step(f"close {name}", int)
 
         try:
-            await asyncio.gather(*map(one, names))
+            await run.gather(*map(one, names))
         except ActorFailedError:
             if undoes:
                 await run.step("refund", int)

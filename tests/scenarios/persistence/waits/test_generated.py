@@ -134,7 +134,8 @@ class Skipping(Interpreter):
         tree, every_s, how, failures = self.actor.outside.programs[self.id]
         beating = asyncio.create_task(self.heartbeat(every_s))
         try:
-            await self.play(tree)
+            async with self.run.parallel():
+                await self.play(tree)
             if how == "step call":
                 await self.run.step("call", self.call, failures)
             else:
@@ -175,7 +176,8 @@ class Player(Entity[list[str]], name="waits-player", shard_count=2):
     async def main(self, run: Run) -> list[str]:
         interpreter = Interpreter(self, run)
         end = run.sleep("end", UNIT_S << DELAYS)
-        await asyncio.gather(interpreter.play(self.outside.programs[interpreter.id]), end)
+        async with run.parallel():
+            await asyncio.gather(interpreter.play(self.outside.programs[interpreter.id]), end)
         return interpreter.seen
 
     @job(attempts=1)

@@ -18,7 +18,7 @@ def test_a_fan_out_in_another_order_keeps_its_concurrency():
                 await run.step(str(item), asyncio.sleep, random.Random(item).uniform(0.5, 1.5))
 
         slots = asyncio.Semaphore(10)
-        await asyncio.gather(*map(fetch, rng.sample(range(300), 300)))
+        await run.gather(*map(fetch, rng.sample(range(300), 300)))
 
     rng = random.Random(1)
     with desks(script) as rig:
@@ -69,7 +69,8 @@ def test_a_retry_keeps_a_winner_that_had_slept_first():
             await asyncio.sleep(2)
             await run.step("hedge", int)
 
-        seen.append(await winners(first=run.step("first", asyncio.sleep, 3), hedge=hedge()))
+        async with run.parallel():
+            seen.append(await winners(first=run.step("first", asyncio.sleep, 3), hedge=hedge()))
         await asyncio.sleep(2)
         return 1 // (run.attempt - 1)
 
@@ -91,7 +92,7 @@ async def anyio_timeout(delay_s):
 def test_an_overdue_deadline_takes_back_neither_a_result_nor_a_failure(timeout, last_s, end):
     async def part(desk, run):
         seen = []
-        await asyncio.gather(run.step("price", int), run.step("stock", int))
+        await run.gather(run.step("price", int), run.step("stock", int))
         try:
             async with timeout(time_left_s[-1]):
                 seen.append(await run.step("book", str, "booked"))
@@ -113,7 +114,7 @@ def test_an_overdue_deadline_takes_back_neither_a_result_nor_a_failure(timeout, 
 def test_two_overdue_timeouts_take_back_no_step(last_s, end):
     async def part(desk, run):
         seen = []
-        await asyncio.gather(run.step("price", int), run.step("stock", int))
+        await run.gather(run.step("price", int), run.step("stock", int))
         try:
             async with asyncio.timeout(time_left_s[-1]):
                 for name in ("book", "pay"):
@@ -134,7 +135,7 @@ def test_a_delay_from_a_step_keeps_the_steps_of_other_tasks():
         left_s = await run.step("time left", lambda: time_left_s[-1])
         first = await asyncio.wait_for(run.step("book", str, "a"), left_s)
         async with asyncio.timeout(left_s):
-            return [first, *await asyncio.gather(*(run.step(name, str, name) for name in "bc"))]
+            return [first, *await run.gather(*(run.step(name, str, name) for name in "bc"))]
 
     time_left_s = [10]
     assert runs_of(part, between=lambda: time_left_s.append(-190)) == [["a", "b", "c"]] * 3

@@ -15,7 +15,7 @@ async def lone(desk, run):
 
 async def with_tasks_and_timers(desk, run):
     await run.step("slow", lambda: asyncio.wait_for(asyncio.sleep(0.1), 60))
-    await asyncio.gather(run.step("one", int), run.step("two", int))
+    await run.gather(run.step("one", int), run.step("two", int))
     await lone(desk, run)
 
 

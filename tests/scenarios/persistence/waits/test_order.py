@@ -57,7 +57,8 @@ def test_a_plain_sleep_before_the_winner_is_awaited():
             await asyncio.sleep(8)
             await run.step("quick", int)
 
-        return await winners(slow=run.sleep("slow", 9), quick=quick())
+        async with run.parallel():
+            return await winners(slow=run.sleep("slow", 9), quick=quick())
 
     assert runs_of(part, within_s=9) == [["quick"]] * 3
 
@@ -68,9 +69,10 @@ def test_a_cancelled_loser_does_not_begin_again():
         await asyncio.sleep(delay_s)
 
     async def part(desk, run):
-        slow = asyncio.create_task(run.step("slow", reserve, "slow", 2))
-        await nested(run.step("quick", reserve, "quick", 1), 1)
-        slow.cancel()
+        async with asyncio.TaskGroup() as group:
+            slow = group.create_task(run.step("slow", reserve, "slow", 2))
+            await run.gather(run.step("quick", reserve, "quick", 1))
+            slow.cancel()
 
     calls = []
     runs_of(part)
@@ -130,7 +132,8 @@ def test_outcomes_within_a_millisecond_keep_their_order(how_many):
             return name
 
         notes = []
-        seen[await part(desk.context.entity_id, 0)].append(notes)
+        async with run.parallel():
+            seen[await part(desk.context.entity_id, 0)].append(notes)
         await run.sleep("end", 20)
 
     seen, calls, count = defaultdict(list), Counter(), how_many(short=20, long=300)
@@ -152,7 +155,8 @@ def test_a_deploy_that_changes_the_steps_of_a_winner_keeps_it(change):
                 await run.step(name, asyncio.sleep, 0.01)
             await run.sleep("quick", 1)
 
-        return await winners(slow=run.sleep("slow", 2), quick=quick())
+        async with run.parallel():
+            return await winners(slow=run.sleep("slow", 2), quick=quick())
 
     deploys = []
     seen = runs_of(part, between=lambda: deploys.append(1), warnings=int(change == "adds"))
@@ -330,7 +334,7 @@ def test_an_expiry_follows_the_outcomes_that_had_preceded_it():
             votes.append(await run.step("vote", asyncio.sleep, 1, "yes"))
 
         votes = []
-        await within(10, asyncio.gather(run.wait("manager", bool), vote()))
+        await within(10, run.gather(run.wait("manager", bool), vote()))
         return votes
 
     assert runs_of(part) == [["yes"]] * 3
@@ -392,7 +396,8 @@ def test_a_signal_does_not_wait_for_all_past_sleeps_of_another_task(pause_s, wit
                 await asyncio.sleep(pause_s)
                 await run.step(f"remind {number}", int)
 
-        return await winners(approval=run.wait("approval", lambda: desk.state), late=remind())
+        async with run.parallel():
+            return await winners(approval=run.wait("approval", lambda: desk.state), late=remind())
 
     with desks(script) as rig:
         rig.begin()
@@ -419,7 +424,7 @@ def test_a_deadline_that_has_passed_since_cancels_no_stored_step(depth, last_s, 
             return "expired"
 
         seen, other = [], asyncio.create_task(run.sleep("other", 20))
-        seen.append(await nested(timed(), depth))
+        seen.append(await (run.gather(timed()) if depth else timed()))
         await other
         return seen
 

@@ -32,7 +32,7 @@ def test_a_running_step_keeps_its_job_in_memory():
         return await asyncio.wait_for(futures[-1], None)
 
     async def script(desk, run):
-        return await asyncio.gather(run.step("convert", convert), run.sleep("review", 60))
+        return await run.gather(run.step("convert", convert), run.sleep("review", 60))
 
     futures = []
     with desks(script) as rig:
@@ -164,7 +164,7 @@ def test_a_job_that_ends_its_members_beside_a_wait_is_stopped(how, crashes):
         await asyncio.Future()
 
     async def script(desk, run):
-        await asyncio.gather(approval(desk, run), poison(run))
+        await run.gather(approval(desk, run), poison(run))
 
     fatal = []
     with desks(script) as rig:

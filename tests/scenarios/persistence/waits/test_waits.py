@@ -107,7 +107,7 @@ def test_a_condition_among_many_sleeps_is_neither_hidden_nor_delays_them(monkeyp
         async def approve():
             await run.step("pay", events.append, await approval(desk, run))
 
-        await asyncio.gather(approve(), *map(remind, range(12)))
+        await run.gather(approve(), *map(remind, range(12)))
 
     events = []
     with desks(script) as rig:
@@ -193,7 +193,7 @@ def test_waits_beside_a_step_do_not_extend_its_timeout_s():
             for number in range(10):
                 await run.sleep(f"tick {number}", 1)
 
-        await asyncio.gather(tick(), run.step("hang", asyncio.sleep, DAY))
+        await run.gather(tick(), run.step("hang", asyncio.sleep, DAY))
 
     with desks(script) as rig:
         rig.begin("limited")
@@ -402,7 +402,7 @@ def test_gathered_steps_with_waits_behind_a_semaphore_leave_memory():
                 return await run.step(name, drip, name)
 
         window = asyncio.Semaphore(2)
-        return await asyncio.gather(*map(one, "abc"))
+        return await run.gather(*map(one, "abc"))
 
     mails = []
     with desks(script) as rig:
@@ -527,7 +527,7 @@ def test_a_resting_job_that_other_code_wakes_stays_in_memory_for_its_work():
 
 def test_a_job_rests_once_the_step_beside_its_wait_has_ended():
     async def script(desk, run):
-        return await asyncio.gather(approval(desk, run), run.step("slow", asyncio.sleep, 40, "s"))
+        return await run.gather(approval(desk, run), run.step("slow", asyncio.sleep, 40, "s"))
 
     with desks(script) as rig:
         rig.begin()
