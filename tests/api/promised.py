@@ -62,7 +62,7 @@ JOURNAL_ERRORS = (
     "JournalDamagedError", "JournalError", "JournalFormatError", "JournalFullError",
     "JournalNotFoundError", "JournalReadOnlyError", "JournalReplacedError",
     "JournalUnavailableError", "JournalTrimmedError", "JournalUnsupportedError",
-    "JournalWentBackError",
+    "JournalWentBackError", "JournalRenamedError",
 )  # fmt: skip
 NAMES = (
     *(f"{module}.{name}" for module, names in EXPORTS.items() for name in names),
@@ -77,7 +77,7 @@ NAMES = (
     "node.journal.conformance.JournalContract", "node.journal.sqlite.SqliteJournal",
     "node.journal.urls.journal_from_url", "node.journal.conformance_2.JournalContract2",
     "node.journal.memory.MemoryJournal", "node.journal.conformance_full.FullJournalContract",
-    "node.logs.EntityFilter", "node.__version__", "node.django.to_thread",
+    "node.logs.EntityFilter", "node.__version__",
     *(f"node.journal.store.{name}" for name in JOURNAL_NAMES),
     *(f"node.journal.errors.{name}" for name in JOURNAL_ERRORS),
 )  # fmt: skip
