@@ -153,7 +153,7 @@ async def test_a_backup_has_all_of_its_journal(stored, folder, tmp_path):
 
 
 @pytest.mark.parametrize("place", ["state_dir", "lease"])
-async def test_a_start_on_another_journal_is_reported(folder, place, tmp_path, caplog):
+async def test_a_start_on_another_journal_is_refused(folder, place, tmp_path):
     settings = {
         "state_dir": str(shutil.copytree(folder / "last-journal", tmp_path / "state")),
         "lease": f"sqlite://{shutil.copy(folder / 'last-journal.sqlite', tmp_path)}",
@@ -161,4 +161,4 @@ async def test_a_start_on_another_journal_is_reported(folder, place, tmp_path, c
     journal = f"sqlite://{tmp_path}/other.db"
     async with ActorSystem(port=0, found=True, journal=journal, **{place: settings[place]}) as new:
         new.host(Notebook, False)
-        await until(lambda: any("lost.db" in getattr(each, "why", "") for each in caplog.records))
+        await until(lambda: "lost.db" in new.ready()[1])
