@@ -17,6 +17,7 @@ Restart = Callable[[], None]
 """Starts a paused timeout again, with the time that it had left."""
 
 _REPLACEMENT = "_tenure_timer"
+_PROLONGED = "_tenure_is_prolonged"
 _DELAY_MIN_S = 0.001
 
 
@@ -36,20 +37,26 @@ def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
 
 
 def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
-    """Pause an `asyncio.timeout`. Return None if it has no deadline or has expired."""
+    """Pause an `asyncio.timeout`. Return None if it has no deadline, or has expired or must."""
     when = timeout.when()
     if when is None:
         return None
     left_s = when - loop.time()
+    if left_s < 2 * _DELAY_MIN_S and hasattr(timeout, _PROLONGED):
+        return None  # otherwise a task that is paused at each resumption would never time out
     try:
         timeout.reschedule(None)
     except (RuntimeError, AssertionError):  # the timeout has expired; early 3.11 releases assert
         return None
 
     def restart() -> None:
-        if timeout.when() is None:
-            with contextlib.suppress(RuntimeError, AssertionError):  # its block has ended
-                timeout.reschedule(loop.time() + left_s)
+        if timeout.when() is not None:
+            return
+        # An overdue timeout would set no timer, so a job could not store its expiry.
+        if left_s < _DELAY_MIN_S:
+            setattr(timeout, _PROLONGED, True)
+        with contextlib.suppress(RuntimeError, AssertionError):  # its block has ended
+            timeout.reschedule(loop.time() + max(left_s, _DELAY_MIN_S))
 
     return restart
 
