@@ -6,11 +6,13 @@ import contextlib
 import sys
 
 
-def close() -> None:
+def close(*, keeps_transactions: bool = False) -> None:
     """Close this thread's Django connections, or return them to their pool.
 
     It neither imports Django nor loads its settings. It suppresses errors, because the thread's
     work may be committed, and a failure would repeat that work.
+
+    `keeps_transactions` spares a connection in an atomic block, which a later call may continue.
     """
     # The attribute is also missing while another thread is still importing the module.
     connections = getattr(sys.modules.get("django.db"), "connections", None)
@@ -22,6 +24,7 @@ def close() -> None:
         # Unlike `close_all`, this goes on after a failure.
         for connection in connections.all(initialized_only=True):
             # A test shares its connection so that a job can see the test's open transaction.
-            if not connection.allow_thread_sharing:
+            is_shared = connection.allow_thread_sharing
+            if not (is_shared or (keeps_transactions and connection.in_atomic_block)):
                 with contextlib.suppress(Exception):
                     connection.close()

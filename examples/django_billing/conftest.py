@@ -1,10 +1,11 @@
 """A real member for each test."""
 
+import asyncio
+
 import pytest
 from anyio.from_thread import start_blocking_portal
 
 from node import BlockingClient, Settings, Workers, embed
-from node.django import to_thread
 from proj import member
 
 
@@ -12,7 +13,7 @@ from proj import member
 def cluster(transactional_db, monkeypatch, tmp_path):
     lease = f"sqlite:{tmp_path}/leases.db"  # the source of fencing tokens
     settings = Settings(port=0, found=True, journal="memory:", lease=lease)
-    monkeypatch.setattr(Workers, "run", staticmethod(to_thread))  # to use the test database
+    monkeypatch.setattr(Workers, "run", staticmethod(asyncio.to_thread))  # for the test database
     setup = [getattr(member, name) for name in member.__all__]
     with (
         start_blocking_portal() as portal,

@@ -137,7 +137,7 @@ def _application_error(
         advice = (
             "a member imports and sets up the application on its event loop, where Django allows "
             "no query: move the query into a function, and call that in a blocking job, or with "
-            f"`await node.django.to_thread(function)` in an async setup or handler; {advice}"
+            f"`await asyncio.to_thread(function)` in an async setup or handler; {advice}"
         )
     return ApplicationError(f"app={spec!r} {what}: {text}{where}; {advice}")
 

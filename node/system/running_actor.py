@@ -21,7 +21,7 @@ def _cell_of_task(runtime: Runtime) -> Cell | None:
     """Return the actor whose gated coroutine, async handler, hook, pipe or job is running."""
     guard = running_guard(runtime.loop)
     if guard is not None and (scope := guard.scope or guard.origin) is not None:
-        return scope._cell
+        return scope.cell
     if (task := asyncio.current_task(runtime.loop)) is None:
         return None
     for cell in runtime.oldest_cells(runtime.actor_count):

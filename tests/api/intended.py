@@ -5,4 +5,5 @@ entry that is not one.
 """
 
 NEW_DEFAULTS = {"protection": "downing", "downing": "keep-majority", "self_fencing": None}
+REMOVED_NAMES = {"node.django.to_thread"}
 REMOVED_METRICS = {"tenure_tasks_ended"}

@@ -48,9 +48,7 @@ def listed(heading: str) -> list[str]:
     return sorted(re.findall(r"`(?:await )?(\w+)[^`]*`", "".join(cells)))
 
 
-@pytest.mark.parametrize(
-    "module", ["node", "node.django", "node.web", "node.testkit", "lease", "gossip"]
-)
+@pytest.mark.parametrize("module", ["node", "node.web", "node.testkit", "lease", "gossip"])
 def test_the_exported_names_are_listed(module: str) -> None:
     _, tables = reference.read(page("docs/api.md"))
     paths = [path.rpartition(".") for table in tables for path in table.paths]

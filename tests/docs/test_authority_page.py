@@ -6,7 +6,7 @@ import threading
 from node import ActorSystem, Settings
 from node.testkit import World
 from tests.docs.pages import load
-from tests.support.waiting import until
+from tests.support.waiting import PATIENCE_S, until
 
 PAGE = "docs/authority.md"
 SETTINGS = Settings(protection="downing+lease", lease="sqlite:leases.db")
@@ -71,3 +71,21 @@ async def test_thread_of_the_pump_passes_its_token_and_ends_with_the_instance(tm
         await until(lambda: device.tokens)
     await until(lambda: not device.thread.is_alive())
     assert device.tokens[0] >= 1
+
+
+async def test_a_detached_poll_does_not_delay_the_stop():
+    began, changed = threading.Event(), threading.Event()
+
+    def wait_for_change():
+        began.set()
+        changed.wait(2 * PATIENCE_S)
+
+    watcher = load(PAGE, "detached-thread").Watcher
+    async with ActorSystem(port=0, found=True, stop_timeout_s=10 * PATIENCE_S) as system:
+        system.cluster.singleton.start(type_name="watcher", actor=watcher, args=(wait_for_change,))
+        await until(began.is_set)
+        system.cluster.singleton.stop(type_name="watcher")
+        try:
+            await until(lambda: system.runtime.cell_at("/singleton/watcher", 0) is None)
+        finally:
+            changed.set()

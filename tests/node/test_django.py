@@ -1,20 +1,12 @@
 """The clean-up of Django's connections changes nothing else. See also tests/postgresql."""
 
-import contextvars
-import threading
-from dataclasses import dataclass
-from decimal import Decimal
-
 import pytest
 
-from node import Entity, Run, Settings, command, embed, job
-from node.django import to_thread
 from tests.docs.pages import output_of
 
 PRELUDE = """
 import asyncio, os, sys
-from node import Entity, Run, Settings, command, embed, job
-from node.django import to_thread
+from node import Actor, Entity, Run, Settings, command, embed, job
 from node.testkit import World
 
 class Worker(Entity[None], name="worker"):
@@ -26,6 +18,14 @@ class Worker(Entity[None], name="worker"):
     def work(self, run: Run) -> int:
         return work()
 
+    @job(attempts=1)
+    async def stepping(self, run: Run) -> int:
+        return await run.step("work", asyncio.to_thread, work)
+
+    @command
+    def begin_step(self) -> None:
+        self.stepping.start("step")
+
 async def run_job(system):
     await system.entities(Worker)["a"].begin()
     assert await system.entities(Worker)["a"].work.result("work") == 7
@@ -33,7 +33,8 @@ async def run_job(system):
 async def main():
     async with embed(Settings(port=0, found=True, journal="memory:"), setup=Worker) as system:
         await run_job(system)
-    assert await to_thread(work) == 7
+        await system.entities(Worker)["a"].begin_step()
+        assert await system.entities(Worker)["a"].stepping.result("step") == 7
 
 def work():
     return 7
@@ -86,47 +87,49 @@ assert [each.connection for each in others] == [None, None]
 def work_and_fail():
     raise KeyError(work())
 
-try:
-    asyncio.run(to_thread(work_and_fail))
-except KeyError:
-    pass
-assert others[2].connection is None
+async def setup(system):
+    try:
+        await asyncio.to_thread(work_and_fail)
+    except KeyError:
+        pass
+
+async def start():
+    async with embed(Settings(port=0, found=True), setup=setup):
+        assert others[2].connection is None
+
+asyncio.run(start())
 """
+WHOSE_CALLS = f"""{CONFIGURE}
+import concurrent.futures, uvloop
+settings.DATABASES["default"]["CONN_MAX_AGE"] = None
 
+async def stays_open(function=query):
+    def call():
+        function()
+        return connections["default"]
 
-@dataclass
-class Price:
-    amount: Decimal
+    return (await asyncio.to_thread(call)).connection is not None
 
+class Plain(Actor):
+    def __init__(self, found):
+        self.found = found
 
-class Pricing(Entity[None], name="django-pricing"):
-    @command
-    def begin(self) -> None:
-        self.price.start("price")
+    async def pre_start(self):
+        block = transaction.atomic()
+        calls = query, block.__enter__, query, lambda: block.__exit__(None, None, None)
+        self.found.set_result([await stays_open(each) for each in calls])
 
-    @job(attempts=2, backoff_s=0.01)
-    async def price(self, run: Run) -> Decimal:
-        price = await run.step("price", to_thread, Price, Decimal(run.attempt))
-        if run.attempt == 1:
-            raise OSError("the next attempt reads the stored step")
-        return price.amount
+async def main():
+    loop = asyncio.get_running_loop()
+    loop.set_default_executor(concurrent.futures.ThreadPoolExecutor(1))
+    async with embed(Settings(port=0, found=True), setup=lambda system: None) as system:
+        system.spawn(Plain, found := loop.create_future())
+        assert await found == [False, True, True, False], found
+        assert await stays_open(), "the embedding program's connection was closed"
 
-
-async def test_a_step_stores_any_field_type_as_with_asyncio():
-    async with embed(Settings(port=0, found=True, journal="memory:"), setup=Pricing) as system:
-        pricing = system.entities(Pricing)["a"]
-        await pricing.begin()
-        assert await pricing.price.result("price") == Decimal(1)
-
-
-async def test_to_thread_passes_arguments_context_and_errors():
-    variable = contextvars.ContextVar("variable")
-    variable.set(3)
-    assert await to_thread(variable.get) == 3
-    assert await to_thread(threading.get_ident) != threading.get_ident()
-    assert await to_thread(dict, {"a": 1}, function=2) == {"a": 1, "function": 2}
-    with pytest.raises(ZeroDivisionError):
-        await to_thread(divmod, 1, 0)
+asyncio.run(main())
+uvloop.run(main())
+"""
 
 
 @pytest.mark.slow
@@ -144,3 +147,9 @@ def test_django_is_not_imported(tmp_path):
 )
 def test_the_clean_up_breaks_no_program(program, tmp_path):
     output_of(PRELUDE + program, tmp_path)
+
+
+@pytest.mark.core
+@pytest.mark.dev_extra
+def test_to_thread_closes_an_actors_connections_outside_a_transaction(tmp_path):
+    output_of(PRELUDE + WHOSE_CALLS, tmp_path)

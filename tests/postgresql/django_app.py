@@ -1,5 +1,6 @@
 """Jobs, steps and handlers that query with Django. No retry hides a failure."""
 
+import asyncio
 import gc
 import multiprocessing
 import os
@@ -7,7 +8,6 @@ import sys
 import threading
 
 from node import DomainError, Entity, Run, command, job
-from node.django import to_thread
 
 
 def query(fails: bool = False) -> None:
@@ -45,16 +45,16 @@ class Querier(Entity[None], name="django-querier"):
 
     @command
     async def begin(self) -> None:
-        await to_thread(query)
+        await asyncio.to_thread(query)
         self.stepping.enqueue("steps")
 
     @job(attempts=1)
     async def stepping(self, run: Run) -> None:
-        await run.step("query", to_thread, query)
+        await run.step("query", asyncio.to_thread, query)
 
     @command
     async def fork(self) -> None:
-        await to_thread(fork_between_queries)
+        await asyncio.to_thread(fork_between_queries)
         self.forking.start("fork")
 
     @job(attempts=1)

@@ -9,7 +9,6 @@ import django
 from billing import tasks
 from billing.models import Due
 from node import Entity, Run, Singleton, Workers, command, job
-from node.django import to_thread
 
 
 class Statement(Entity[None], name="statement"):  # one per customer
@@ -46,11 +45,11 @@ class Relay(Singleton[None], name="relay"):
 
     async def submit_due(self) -> None:
         due = Due.objects.select_related("order").order_by("id")
-        while rows := await to_thread(list, due[:100]):
+        while rows := await asyncio.to_thread(list, due[:100]):
             for row in rows:
                 billing = self.context.entities(Billing)[str(row.order.customer)]
                 await billing.submit.options(key=str(row.key))(row.order_id)
-            await to_thread(Due.objects.filter(id__in=[row.id for row in rows]).delete)
+            await asyncio.to_thread(Due.objects.filter(id__in=[row.id for row in rows]).delete)
 
 
 class Nightly(Singleton[None], name="nightly"):
@@ -68,7 +67,7 @@ class Nightly(Singleton[None], name="nightly"):
     @job(attempts=20)
     async def report(self, run: Run, day: date) -> None:
         token = self.context.authority.token
-        await run.step("write", to_thread, tasks.write_report, day, token)
+        await run.step("write", asyncio.to_thread, tasks.write_report, day, token)
 
 
 WORKERS = Workers(2, setup=django.setup, calls_max=100)  # for each member

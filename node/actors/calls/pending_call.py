@@ -28,7 +28,7 @@ from node.actors.calls.dated_keys import UNASSIGNED, new_key
 from node.actors.calls.execution import EXECUTION, Execution, cancel_caller
 from node.actors.calls.posts import Post
 from node.actors.calls.retrying import Retries
-from node.actors.gating.hook import GATED_CELL
+from node.actors.gating.hook import DETACHED, GATED_CELL
 from node.actors.mailbox import Delivery
 from node.actors.overload.limit import BURST
 from node.actors.overload.tickets import (
@@ -60,6 +60,7 @@ class PendingCall(Copy):
 
     is_measured: ClassVar[bool] = True
     execution: Execution | None = None  # of the caller
+    caller: Cell | None = None  # the gated actor whose code or thread calls
     own_trace: bytes | None = None  # a local handler replaces `trace`
     outer: Delivery | None = None  # the message whose handler calls, if a wait here indicates load
     number: int = 0  # among the calls of this process
@@ -280,6 +281,8 @@ def _mark_as_inner(
         is_bulk = execution.pending_calls > BURST
         call.series = FIRST_SERIES if is_bulk else 0
         call.is_background = not is_bulk and execution.background_key is not None
+    if cell is not None and DETACHED.get() is False:
+        call.caller = cell
     if cell is None or type(cell.current) is not Delivery:
         return
     # A further call to one actor may wait behind the handler's own, which is no sign of load.

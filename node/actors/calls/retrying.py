@@ -25,6 +25,7 @@ from node.actors.calls.copies import Copy
 from node.actors.calls.dated_keys import new_key
 from node.actors.overload.limit import STALL_S
 from node.actors.overload.tickets import FIRST_SERIES, UNORDERED, NotAdmittedError
+from node.actors.threads import awaits_caller
 from node.errors import (
     ActorFailedError,
     AskTimeoutError,
@@ -47,6 +48,10 @@ RETRY_S, RETRY_MAX_S = 0.01, 0.5
 HOSTS_LOST_MAX = 2
 # A persistent actor that cannot read its stream reports these without knowing of earlier copies.
 _UNREADABLE_STREAM = frozenset({"RecoveryError", "JournalDamagedError"})
+_AWAITS_CALLER = (
+    "this call came from a thread of the same actor, which has stopped and waits for that thread; "
+    "let the thread end. A command may have taken effect"
+)
 
 
 class Retries:
@@ -100,6 +105,8 @@ class Retries:
         self.stretch(now)
         if now >= self.call.deadline:
             self._time_out()
+        elif self.call.caller is not None and awaits_caller(self.call.caller, self.ref.path):
+            self.end(DeadActorError(f"{self.ref.address}: {_AWAITS_CALLER}"))
         elif self.runtime.interrupter and copy and now >= copy.sent_at + copy.life_s:
             self.back_off(copy.timeout_error())  # it may have expired in its mailbox
         elif copy is not None and (moved_from := self._moved_from(copy)):
