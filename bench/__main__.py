@@ -32,7 +32,7 @@ from bench.persistence.limits import burst
 from bench.persistence.limits import command as limits
 from bench.persistence.migration import command as migration
 from bench.persistence.waits import command as waits
-from bench.persistence.waits import gathering
+from bench.persistence.waits import gathering, timeouts
 from bench.recovery import command as recovery
 from bench.scale import command as scale
 from bench.sharding import command as sharding
@@ -69,6 +69,7 @@ BENCHMARKS = {
     "foreign-keys": (foreign_keys, "an SQL table's query for its keys, in a large catalog"),
     "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
+    "timeouts": (timeouts, "how late 2,000 simultaneous timeouts around steps fire"),
     "limits": (limits, "limited steps: use of permits, commits, CPU, and speed beside DBOS"),
     "burst": (burst, "a limit under a burst: its rate, its fairness, and CPU per gathered step"),
     "worker-cost": (worker_cost, "CPU time per call, memory and leaks of worker processes"),

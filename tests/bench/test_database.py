@@ -167,6 +167,13 @@ def test_gathering_runs_on_both_releases(tmp_path):
     assert medians["busy_together_ratio"] > 0
 
 
+@pytest.mark.slow
+def test_timeouts_fire_after_their_commit(tmp_path):
+    medians = medians_of(tmp_path, "timeouts")
+
+    assert min(medians["one_job"], medians["many_entities"], medians["unfired"]) > 0
+
+
 @pytest.mark.postgresql
 def test_a_limit_adds_few_commits(tmp_path):
     medians = medians_of(tmp_path, "limits")
