@@ -7,6 +7,7 @@ import anyio
 import pytest
 
 from tests.scenarios.persistence.limits.scene import Scene, named
+from tests.support.branches import caught
 from tests.support.marks import slow_after_first
 
 
@@ -24,8 +25,9 @@ async def fail_after(step):
         await step
 
 
-async def around_gather(step):
-    await timeout(asyncio.gather(step))
+async def around_a_group(step):
+    async with asyncio.timeout(4), asyncio.TaskGroup() as group:
+        group.create_task(step)
 
 
 def with_fallback(bounded):
@@ -42,7 +44,7 @@ def with_fallback(bounded):
 
 @pytest.mark.parametrize("is_moved", [False, True], ids=["retry", "move"])
 @pytest.mark.parametrize(
-    "bounded", slow_after_first([timeout, wait_for, fail_after, around_gather])
+    "bounded", slow_after_first([timeout, wait_for, fail_after, around_a_group])
 )
 def test_a_replay_does_not_call_the_provider_that_was_given_up(bounded, is_moved, caplog):
     with Scene(with_fallback(bounded), running=1) as scene:
@@ -85,7 +87,7 @@ def test_a_permit_that_arrives_with_the_timeout_leads_to_one_provider():
 
 async def gathers_and_raises(scene, run, task):
     steps = (timeout(scene.step(run, name)) for name in "abcde")
-    if any(await asyncio.gather(*steps, return_exceptions=True)):
+    if any(await run.gather(*map(caught, steps))):
         raise ConnectionError
 
 
@@ -96,7 +98,7 @@ async def raises_through_a_step(scene, run, task):
 
 async def raises_the_first_after_a_step(scene, run, task):
     steps = (timeout(scene.step(run, name)) for name in "abcde")
-    for error in filter(None, await asyncio.gather(*steps, return_exceptions=True)):
+    for error in filter(None, await run.gather(*map(caught, steps))):
         await run.step("note", str)
         raise error
 
@@ -114,14 +116,14 @@ def test_a_retry_waits_again_for_the_permits_whose_timeouts_have_failed_the_atte
         assert (scene.ends, sorted(scene.names)) == ({"x": None}, list("abcde"))
 
 
-def test_a_timeout_beside_a_queued_step_is_not_stored_and_is_reported(caplog):
+def test_a_timeout_beside_a_queued_step_is_stored(caplog):
     async def body(scene, run, task):
-        queued = asyncio.create_task(scene.step(run, "queued"))
-        try:
-            await asyncio.create_task(timeout(run.step("slow", scene.service, "slow", 9)))
-        except TimeoutError:
-            await run.step("log", scene.service, "log")
-        await queued
+        async with asyncio.TaskGroup() as group:
+            group.create_task(scene.step(run, "queued"))
+            try:
+                await run.gather(timeout(run.step("slow", scene.service, "slow", 9)))
+            except TimeoutError:
+                await run.step("log", scene.service, "log")
 
     with Scene(body, running=1) as scene:
         scene.failures["log"] = 1
@@ -130,19 +132,14 @@ def test_a_timeout_beside_a_queued_step_is_not_stored_and_is_reported(caplog):
         scene.world.run_for(s=10)
         scene.change("resume")
         scene.finish(1)
-        assert Counter(scene.names) == {"slow": 2, "log": 2, "queued": 1}
-        assert "cancelled a step" in caplog.text
+        assert Counter(scene.names) == {"slow": 1, "log": 2, "queued": 1}
+        assert "cancelled a step" not in caplog.text
 
 
 async def raises_for_unsent_items(scene, run, task):
-    unsent = []
-    for name in "ab":
-        try:
-            await timeout(scene.step(run, name))
-        except TimeoutError:
-            unsent.append(name)
-    if unsent:
-        raise ConnectionError(unsent)
+    errors = [await caught(timeout(scene.step(run, name))) for name in "ab"]
+    if any(errors):
+        raise ConnectionError from errors[0]
 
 
 @pytest.mark.parametrize(
@@ -153,7 +150,7 @@ async def raises_for_unsent_items(scene, run, task):
         (with_fallback(timeout), "x log", ["x fallback", "x log", "x log", "x log"]),
     ],
 )
-def test_a_second_retry_waits_again_if_the_timeout_may_cause_the_failures(body, failing, calls):
+def test_a_timeout_lasts_once_a_later_step_is_stored_unless_it_is_raised(body, failing, calls):
     with Scene(body, running=1) as scene:
         scene.failures[failing] = 2
         scene.change("pause")

@@ -1,4 +1,4 @@
-"""A member reports a rate that cannot hold, a possible deadlock, and a stalled limit."""
+"""A member reports a possible deadlock, and a stalled limit."""
 
 import pytest
 
@@ -6,19 +6,6 @@ from node import Limit
 from tests.scenarios.persistence.limits.scene import Scene, Task, named
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
-
-
-@pytest.mark.parametrize(("bounds", "count"), [({"per_second": 5}, 1), ({"running": 5}, 0)])
-def test_limit_within_a_rate_is_reported_once(bounds, count):
-    def body(scene, run, task):
-        outer = run.limited(Limit("outer", **bounds), key=task.name)
-        return outer.step("outer", lambda: run.step("between", scene.step, run, task.name))
-
-    with Scene(body, per_second=10) as scene:
-        scene.send("begin", "x", "y")
-        scene.finish(2)
-        warnings = str(scene.world.system().runtime.diagnostics.warnings)
-        assert warnings.count("nests the limit 'pool' in 'outer'") == count
 
 
 def holding(scene, run, task):

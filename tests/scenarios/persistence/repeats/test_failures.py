@@ -15,6 +15,7 @@ import pytest
 from node import ActorFailedError, AskTimeoutError, HostLostError
 from node.persistence.work.job import exceptions, failures
 from tests.scenarios.persistence.repeats.rig import ClosedError, cluster
+from tests.support.branches import caught
 from tests.support.marks import slow_after_first
 
 
@@ -79,7 +80,7 @@ async def around_a_step(services, run):
 
 async def gathered(services, run):
     steps = services.step(run, "first"), run.step("other", int)
-    if (await asyncio.gather(*steps, return_exceptions=True))[0]:
+    if (await run.gather(*map(caught, steps)))[0]:
         await services.step(run, "second")
 
 
@@ -207,7 +208,7 @@ async def needed_later(services, run):
 
 async def beside_a_slow_step(services, run):
     steps = services.step(run, "first"), run.step("slow", asyncio.sleep, 1)
-    if (await asyncio.gather(*steps, return_exceptions=True))[0]:
+    if (await run.gather(*map(caught, steps)))[0]:
         raise RuntimeError
 
 
@@ -361,40 +362,39 @@ def test_an_exception_that_is_huge_or_contains_itself_is_stored_in_part():
     assert (isinstance(copy, ValueError), is_whole, len(data) < 100_000) == (True, False, True)
 
 
-@pytest.mark.parametrize("needs", ["status", "response", "class"])
+@pytest.mark.parametrize("needs", ["status", "response"])
 def test_an_exception_that_cannot_be_rebuilt_is_warned_of_and_blocks_nothing(needs):
-    class LocalError(StatusError):
-        pass
-
-    cls, texts = LocalError if needs == "class" else StatusError, set()
-    services = Services(lambda _: cls(402, response=iter(())), first=1)
+    texts = set()
+    services = Services(lambda _: StatusError(402, response=iter(())), first=1)
 
     async def script(actor, run):
         try:
             await services.step(run, "first")
-        except cls as error:
+        except StatusError as error:
             texts.add(str(error))
-            getattr(error, "status" if needs == "class" else needs)
+            getattr(error, needs)
             await services.step(run, "second")
         await asyncio.sleep(3)
 
     with cluster(script=script) as rig:
         rig.begin()
         rig.world.run_for(s=1)
-        assert rig.warned(cls.__name__, "DomainError") == 1
+        assert rig.warned("StatusError", "DomainError") == 1
         rig.restart()
         assert (rig.end().outcome, len(texts), rig.world.failures) == ("done", 1, [])
         assert services.done == (["second"] if needs == "status" else ["second", "first"])
 
 
 @pytest.mark.parametrize("is_inside", [False, True])
-def test_a_timeout_around_a_step_is_warned_of(is_inside):
+def test_a_step_that_is_cancelled_for_no_stored_reason_is_warned_of(is_inside):
     async def script(actor, run):
-        def slow():
-            return asyncio.wait_for(run.step("slow", asyncio.sleep, 9), 1)
+        async def race():
+            async with asyncio.TaskGroup() as group:
+                slow = group.create_task(run.step("slow", asyncio.sleep, 9))
+                await asyncio.sleep(1)
+                slow.cancel()
 
-        with contextlib.suppress(TimeoutError):
-            await (run.step("first", slow) if is_inside else slow())
+        await (run.step("first", race) if is_inside else race())
         await run.step("second", int)
 
     with cluster(script=script) as rig:

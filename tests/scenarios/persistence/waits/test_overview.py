@@ -63,7 +63,7 @@ def test_what_the_next_attempt_repeats():
         calls.clear()
         rig.restart("crash")
         assert rig.result() == ["outside", "inside", "outside"]
-        assert calls == ["timed out", "running"]
+        assert calls == ["running"]
 
 
 def test_a_stored_step_does_not_give_back_its_own_attempt():
