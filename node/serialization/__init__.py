@@ -70,6 +70,7 @@ Kinds:
 
 - `fields.py` defines `FieldKind`, and the kinds of plain values and nested classes.
 - `scalars.py`, `containers.py`, `typed_dicts.py`, `unions.py` and `numpy_kinds.py` have the others.
+- `zones.py` finds the regional zone of a datetime, and writes it as text.
 - `numpy_scalars.py` replaces numpy's numbers with Python's.
 
 Building a received record:

@@ -87,7 +87,9 @@ def naive_datetime(packed: Any) -> dt.datetime | None:
     """Only pydantic's JSON has a datetime without a zone. Its extension holds the text."""
     if type(packed) is msgpack.ExtType and packed.code == scalars.DATETIME_CODE:
         with contextlib.suppress(ValueError):
-            if len(packed.data) >= len("2027-01-31T12:00:00"):  # longer than a packed one
+            if len(packed.data) >= len(
+                "2027-01-31T12:00:00"
+            ):  # longer than one with a fixed offset
                 return dt.datetime.fromisoformat(packed.data.decode())
     return None
 

@@ -528,6 +528,7 @@ def _compilers(scope: Mapping[str, object] | None, model: type) -> Compilers:
         model,
         lambda of, where: _value_schema(_ExactCompiler(scope, model).kind(of, where), where),
         lambda of, where: _NativeCompiler(scope, model).kind(of, where),
+        lambda of, where: _value_schema(_NativeCompiler(scope, model).kind(of, where), where),
         schema_of,
     )
 

@@ -1,7 +1,8 @@
 """Protect the values that arrived for a record's fields while code of its class runs.
 
-That code may restore what serialization loses, such as a time zone's name or a subclass of `dict`.
-So its value for a field is kept if it serializes like the one that arrived, and otherwise undone.
+That code may restore what serialization loses, such as a subclass of `dict`, or the time zones of a
+value that arrived with only offsets. So its value for a field is kept if it serializes like the one
+that arrived, and otherwise undone.
 `==` could not decide that: it confuses 1, 1.0 and True, and fails for NaN and for arrays.
 """
 
@@ -18,6 +19,7 @@ from typing import Any
 
 import msgpack
 
+from node.serialization import zones
 from node.serialization.fields import ABSENT, ALWAYS_VALID, FieldKind
 from node.serialization.instances import attributes, set_field
 from node.serialization.models import is_model
@@ -100,6 +102,13 @@ class SentValues:
         return self._forms[name]
 
     def _is_same(self, name: str, value: object) -> bool:
+        self._forms_of(name)  # with the zones that arrived
+        if self._has_same_form(name, value):
+            return True
+        with zones.omitted():
+            return self._has_same_form(name, value)
+
+    def _has_same_form(self, name: str, value: object) -> bool:
         kind = self._kinds[name]
         try:
             kind.check(value, 1)
