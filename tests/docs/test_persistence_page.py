@@ -7,8 +7,7 @@ import re
 import pytest
 
 from node import PersistentActor
-from node.persistence.state import policies as state_copies
-from node.persistence.state import snapshots
+from node.persistence.state import policies, snapshots
 from node.testkit import World
 from tests.docs import pages
 from tests.docs.pages import block, load, markers, section, type_check
@@ -48,7 +47,8 @@ def test_retention_keeps_the_stated_events(page):
 
 def test_the_limits_are_those_of_the_code():
     assert f"exceeds {snapshots.SNAPSHOT_BYTES_MAX >> 20} MiB" in section(PAGE, "Snapshots")
-    assert f"up to {state_copies.WATCHED_BYTES_MAX >> 10} KiB" in section(PAGE, "Example")
+    real, simulated = policies.WATCH_BYTES_MAX >> 10, policies.SIMULATED_WATCH_BYTES_MAX >> 10
+    assert f"about {real} KiB,** or {simulated} KiB" in pages.page(PAGE)
 
 
 def test_every_public_member_is_listed():
