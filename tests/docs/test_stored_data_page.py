@@ -4,11 +4,13 @@ import json
 import shlex
 import subprocess
 import sys
+from dataclasses import make_dataclass
 
 import pytest
 
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, Members
+from node.persistence.formats.state_forms import StateForm
 from node.testkit import World
 from tests.docs.pages import block, load, page, type_check
 
@@ -26,6 +28,13 @@ def project(tmp_path, monkeypatch):
 def test_the_shown_test_passes(project):
     with World(1, "a") as world:
         load(PAGE, "deploy").test_prices_become_cents(world)
+
+
+def test_older_accounts_keep_the_former_default():
+    older = StateForm(make_dataclass("Account", [("cents", int)]), __name__)
+    account = load(PAGE, "former-default").Account
+    stored = older.kind, older.dump(older.field_kind.record(5))
+    assert StateForm(account, __name__).load(stored) == account(5, "EUR") != account(5)
 
 
 @pytest.mark.slow
