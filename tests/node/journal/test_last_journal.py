@@ -149,6 +149,13 @@ async def test_a_wrong_journal_is_neither_read_nor_erased(first, second, leases)
         assert await system.journal.erase("account", "1")
 
 
+async def test_a_reader_does_not_wait_for_a_system_that_has_closed(first):
+    async with ActorSystem(journal=first) as system:
+        journal = system.journal
+    with pytest.raises(JournalUnavailableError, match="closed"):
+        await journal.read("account")
+
+
 async def test_programs_that_share_only_their_leases_keep_their_journals(first, second, leases):
     for journal, total in ((first, 1), (second, 1), (first, 2)):
         assert await ask_spawned(journal, Deposit(1), lease=leases) == total
