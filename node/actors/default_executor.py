@@ -8,12 +8,12 @@ stays the application's. The other code of a process that embeds a member is lef
 from __future__ import annotations
 
 import asyncio
-import concurrent.futures
 import contextlib
 import contextvars
 import functools
 import os
 import socket
+import threading
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
@@ -47,7 +47,9 @@ def follow_calls(loop: asyncio.AbstractEventLoop) -> None:
         call = _Call(func, args, guard)
         future = submit(None, call)
         if owner is not None:
-            call.follow(future, owner.runtime.threads.started(owner, call))
+            threads = owner.runtime.threads
+            threads.started(owner, call)
+            call.follow(future, threads.ended)
         return future
 
     vars(loop).update({_INSTALLED: True, "run_in_executor": run_in_executor})
@@ -72,7 +74,17 @@ def _owner(guard: Guard | None, loop: asyncio.AbstractEventLoop) -> Cell | None:
 class _Call(Work):
     """One call, which the executor's thread makes by calling this object."""
 
-    __slots__ = ("_args", "_func", "_future", "_guard", "_progress")
+    __slots__ = (
+        "_args",
+        "_claim",
+        "_ended",
+        "_func",
+        "_future",
+        "_guard",
+        "_has_returned",
+        "_is_withdrawn",
+        "_loop",
+    )
 
     def __init__(
         self, func: Callable[..., Any], args: tuple[Any, ...], guard: Guard | None
@@ -81,11 +93,16 @@ class _Call(Work):
         self._args = args
         self._guard = guard  # of the calling task
         self._future: asyncio.Future[Any] | None = None  # the caller's, until that is done
-        # A cancelled future of asyncio does not show whether its function runs, but this one does.
-        self._progress = concurrent.futures.Future[None]()
+        # A cancelled future does not show whether its function runs. So the thread takes this lock
+        # to begin, unless `withdraw` has taken it first.
+        self._claim = threading.Lock()
+        self._is_withdrawn = False
+        self._has_returned = False
+        self._ended: Callable[[Work], None] | None = None
+        self._loop: asyncio.AbstractEventLoop | None = None  # set once the thread must report
 
     def __call__(self) -> Any:
-        if not self._progress.set_running_or_notify_cancel():
+        if not self._claim.acquire(blocking=False):
             return None
         pid = os.getpid()
         try:
@@ -93,30 +110,28 @@ class _Call(Work):
         finally:
             if os.getpid() == pid:  # A forked child shares its parent's connections.
                 django_connections.close(keeps_transactions=True)
-            self._progress.set_result(None)
+            self._has_returned = True
+            if self._loop is not None and self._ended is not None:
+                with contextlib.suppress(RuntimeError):  # the loop is closed
+                    self._loop.call_soon_threadsafe(self._ended, self)
 
     def __reduce__(self) -> tuple[object, ...]:
         """A default executor of processes or interpreters gets only the function."""
         return functools.partial, (self._func, *self._args)
 
-    def follow(self, future: asyncio.Future[Any], ended: Callable[[], None]) -> None:
+    def follow(self, future: asyncio.Future[Any], ended: Callable[[Work], None]) -> None:
         """Call `ended` on the loop, once the function has returned or can no longer begin."""
-        loop = future.get_loop()
-
-        def returned_late(_progress: object) -> None:
-            with contextlib.suppress(RuntimeError):  # the loop is closed
-                loop.call_soon_threadsafe(ended)
-
-        def done(_future: object) -> None:
-            self._future = None
-            self._guard = None
-            if self._progress.done() or self.withdraw():
-                ended()
-            else:
-                self._progress.add_done_callback(returned_late)
-
         self._future = future
-        future.add_done_callback(done)
+        self._ended = ended
+        future.add_done_callback(self._future_done)
+
+    def _future_done(self, future: asyncio.Future[Any]) -> None:
+        self._future = None
+        self._guard = None
+        # Each thread writes before it reads, so at least one of them reports the end.
+        self._loop = future.get_loop()
+        if self._ended is not None and (self._has_returned or self.withdraw()):
+            self._ended(self)
 
     @property
     def name(self) -> str:
@@ -130,9 +145,10 @@ class _Call(Work):
     def delays_stop(self) -> bool:
         """A call that a surviving task still awaits is a shared library's, like that task."""
         if self._future is None or self._future.done():
-            return not (self.withdraw() or self._progress.done())
+            return not (self._has_returned or self.withdraw())
         is_shared = self._guard is not None and self._guard.task is not None
-        return not (is_shared or self._progress.done())
+        return not (is_shared or self._has_returned)
 
     def withdraw(self) -> bool:
-        return self._progress.cancel()
+        self._is_withdrawn = self._is_withdrawn or self._claim.acquire(blocking=False)
+        return self._is_withdrawn
