@@ -37,7 +37,7 @@ def test_own_tasks_end_with_their_actor_and_shared_tasks_survive(agents, agent, 
 
 @pytest.mark.parametrize(
     ("agent", "words"),
-    [("opentelemetry", "eager"), ("profiler", "eager uvloop"), ("opentelemetry profiler", "")],
+    [("opentelemetry", "eager"), ("profiler", "eager"), ("opentelemetry profiler", "uvloop")],
 )
 def test_exactly_the_steps_of_plain_tasks_are_refused(agents, agent, words):
     agents.run(agent, "-m", f"{PROGRAMS}.joined_tasks", *words.split())

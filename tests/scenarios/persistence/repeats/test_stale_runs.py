@@ -32,11 +32,11 @@ def test_a_job_under_a_reused_key_gets_no_step_of_the_earlier_one(ending):
         assert rig.call(rig.of().limited.result("limited")) == ["new"]
 
 
-@pytest.mark.parametrize("signal_at_s", [1, 7.5])
+@pytest.mark.parametrize("signal_at_s", [1, 29.5])
 def test_two_members_that_recover_one_job_act_on_one_outcome_of_its_wait(signal_at_s):
     async def script(desk, run):
         hosts.append(world.here().name)
-        lines = await run.wait("signal", lambda: len(desk.state), 8)
+        lines = await run.wait("signal", lambda: len(desk.state), 30)
         await run.step("act", acts.append, lines)
         return lines
 

@@ -33,7 +33,7 @@ def calls_for_ten_waits(wait, count):
             ended.append(number)
 
         slots = asyncio.Semaphore(1)
-        await asyncio.gather(*map(one, range(count)))
+        await run.gather(*map(one, range(count)))
 
     ended = []
     mails()

@@ -19,15 +19,17 @@ from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.asyncio_versions
 
-NEEDS_EAGER = pytest.mark.skipif(
-    sys.version_info < (3, 12), reason="Python 3.11 has no eager tasks"
-)
-
 
 @pytest.mark.parametrize("protection", ["none", "downing"])
-@pytest.mark.parametrize("is_eager", [False, pytest.param(True, marks=NEEDS_EAGER)])
-async def test_exactly_the_steps_of_plain_tasks_are_refused(is_eager, protection):
-    await joined_tasks.check(is_eager=is_eager, protection=protection, cluster_name="joins")
+async def test_exactly_the_steps_of_plain_tasks_are_refused(protection):
+    await joined_tasks.check(is_eager=False, protection=protection, cluster_name="joins")
+
+
+@pytest.mark.skipif(sys.version_info < (3, 12), reason="Python 3.11 has no eager tasks")
+@pytest.mark.parametrize("protection", ["none", "downing"])
+def test_eager_tasks_follow_the_same_rule(protection):
+    """This needs the stock loop, because uvloop cannot use the eager factory of Python 3.13.0."""
+    asyncio.run(joined_tasks.check(is_eager=True, protection=protection, cluster_name="joins"))
 
 
 class Crawl(Entity[None], name="joins.crawl"):
