@@ -1,8 +1,10 @@
 """How late a job gets the timeouts around its steps, which are stored before they fire.
 
 All timeouts have one deadline. They are in `one_job`, or in one job each of `many_entities`. The
-journal is in memory, and each of its calls takes 5 ms. `unfired` compares the CPU time of a step
-under a timeout that never fires with that of a step without one, on a journal without a delay.
+journal is in memory, and each of its calls takes 5 ms. No job ends before the last timeout has
+fired. The rows `unstored` have the timeouts inside the steps, which shows the delay that the member
+has without storing them. `unfired` compares the CPU time of a step under a timeout that never fires
+with that of a step without one, on a journal without a delay.
 """
 
 from __future__ import annotations
@@ -10,7 +12,9 @@ from __future__ import annotations
 import argparse
 import asyncio
 import contextlib
+import gc
 import time
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
 
 import uvloop
@@ -31,9 +35,11 @@ ROUND_MAX_S = 120.0
 
 @dataclass
 class _Round:
+    is_stored: bool = True
     deadline: float = 0.0  # in `time.monotonic`
     begun: int = 0  # steps
     fired_at: list[float] = field(default_factory=list)
+    is_over: asyncio.Event = field(default_factory=asyncio.Event)
 
 
 class Patient(Entity[None], name="bench-timeouts"):
@@ -50,17 +56,25 @@ class Patient(Entity[None], name="bench-timeouts"):
 
     @job(running_max=100_000)
     async def expire(self, run: Run, count: int) -> None:
+        seen = self.seen
+
         async def hang() -> None:
-            self.seen.begun += 1
-            await asyncio.Event().wait()
+            seen.begun += 1
+            await seen.is_over.wait()
 
-        async def one(name: str) -> None:
+        async def time_out(call: Callable[[], Awaitable[None]]) -> None:
             with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout(self.seen.deadline - time.monotonic()):
-                    await run.step(name, hang)
-            self.seen.fired_at.append(time.monotonic())
+                async with asyncio.timeout(seen.deadline - time.monotonic()):
+                    await call()
+            seen.fired_at.append(time.monotonic())
+            await seen.is_over.wait()
 
-        await run.gather(*(one(str(each)) for each in range(count)))
+        def one(name: str) -> Awaitable[None]:
+            if seen.is_stored:
+                return time_out(lambda: run.step(name, hang))
+            return run.step(name, time_out, hang)
+
+        await (run.gather(*(one(str(each)) for each in range(count))) if count > 1 else one("0"))
 
     @job
     async def in_time(self, run: Run, count: int, is_timed: bool) -> float:
@@ -80,9 +94,10 @@ def run(arguments: argparse.Namespace) -> int:
     sizes = flags.chosen_sizes(arguments, SIZES)
     rounds, steps, rows = sizes["rounds"], sizes["steps"], []
     for name, jobs in (("one_job", 1), ("many_entities", steps)):
-        late_s = [uvloop.run(_latest_s(jobs, steps // jobs)) for _ in range(rounds)]
-        metric = Metric(name, "s", "the last timeout's delay", LATE_MAX_S, by_worst=True)
-        rows.append(metric.row(late_s, rounds))
+        stored = Metric(name, "s", "the last timeout's delay", LATE_MAX_S, by_worst=True)
+        for metric in (stored, Metric(f"{name}_unstored", "s")):
+            played = (_latest_s(jobs, steps // jobs, metric is stored) for _ in range(rounds))
+            rows.append(metric.row(list(map(uvloop.run, played)), rounds))
     ratios = [uvloop.run(_unfired_ratio(steps)) for _ in range(rounds)]
     rows.append(Metric("unfired", "×", "/ no timeout").row(ratios, rounds))
     draw("bench timeouts", rows, with_p95=False)
@@ -92,10 +107,11 @@ def run(arguments: argparse.Namespace) -> int:
     return publish(arguments.json, "timeouts", sizes, rows)
 
 
-async def _latest_s(jobs: int, count: int) -> float:
+async def _latest_s(jobs: int, count: int, is_stored: bool) -> float:
     """Return how long after their deadline the last of the timeouts has fired."""
-    journal, seen = MemoryJournal(), _Round()
+    journal, seen = MemoryJournal(), _Round(is_stored)
     journal.faults.delay_s = COMMIT_S
+    gc.collect()  # the members of earlier rounds
     async with ActorSystem(port=0, found=True, journal=journal) as system:
         patients = system.host(Patient, seen)
         async with asyncio.timeout(ROUND_MAX_S):
@@ -105,6 +121,7 @@ async def _latest_s(jobs: int, count: int) -> float:
                 await asyncio.gather(*(patients[name].begin(count) for name in names))
             while len(seen.fired_at) < jobs * count:  # noqa: ASYNC110
                 await asyncio.sleep(0.05)
+        seen.is_over.set()
     if seen.begun < jobs * count:
         raise RuntimeError("some steps had not begun by their deadline; use an idle machine")
     return max(seen.fired_at) - seen.deadline

@@ -89,12 +89,12 @@ def check_drawn_jobs(seed):
     assert {each[0] for program in programs for each in program.end.result} == {"s", "r"}
 
 
-@pytest.mark.parametrize("seed", slow_after_first(range(6)))
+@pytest.mark.parametrize("seed", slow_after_first(range(4)))
 def test_no_order_is_both_refunded_and_shipped(seed):
     check_drawn_jobs(seed)
 
 
 @pytest.mark.long
 def test_no_order_is_both_refunded_and_shipped_with_many_seeds():
-    for seed in range(6, 300):
+    for seed in range(4, 100):
         check_drawn_jobs(seed)

@@ -11,6 +11,7 @@ import pytest
 
 from tests.scenarios.persistence.repeats.rig import cluster
 from tests.scenarios.persistence.repeats.timeouts import FORMS, LIMIT_S, Service, timeout, wait_for
+from tests.scenarios.persistence.waits.rig import desks
 from tests.support.branches import caught
 
 pytestmark = pytest.mark.asyncio_versions
@@ -56,6 +57,51 @@ def test_a_job_that_has_refunded_never_ships(form, fault):
         assert not rig.warned("cancelled a step")
         if "outer" not in form.__name__ and "between" not in form.__name__:
             assert service.calls.count("reserve") == 1
+
+
+@every_form
+def test_a_world_that_interrupts_every_job_keeps_its_timeouts(form):
+    service = Service(slow={"reserve": 1})
+
+    def script(actor, run):
+        return run.step("order", ship_or_refund, service, run, form)
+
+    with cluster(script=script, interrupt=True) as rig:
+        decision = result_of(rig)
+        assert {"ship", "refund"}.intersection(service.calls) == {decision}
+
+
+def test_the_replay_of_a_passivated_job_does_not_call_the_step_that_timed_out():
+    service = Service(slow=["reserve"])
+
+    async def script(desk, run):
+        decision = await ship_or_refund(service, run, timeout)
+        await run.wait("go", lambda: "go" in desk.state)
+        return decision
+
+    with desks(script) as rig:
+        rig.begin()
+        for text in ("not yet", "go"):
+            rig.world.run_for(s=4)
+            rig.leave_memory()
+            rig.call(rig.of().add(text))
+        assert (done(rig), service.calls) == ("refund", ["reserve", "refund"])
+
+
+def test_the_timeout_of_asyncio_wait_is_stored():
+    service = Service(slow=["slow"], failing=["mail"])
+
+    async def script(actor, run):
+        async with asyncio.TaskGroup() as group:
+            tasks = [group.create_task(service.step(run, each)) for each in ("quick", "slow")]
+            for task in (await asyncio.wait(tasks, timeout=LIMIT_S))[1]:
+                task.cancel()
+        await service.step(run, "refund")
+        await service.step(run, "mail")
+
+    with cluster(script=script) as rig:
+        result_of(rig)
+        assert service.calls == ["quick", "slow", "refund", "mail", "mail"]
 
 
 @every_form
