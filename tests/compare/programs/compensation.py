@@ -1,6 +1,5 @@
 """Jobs that catch a failure, undo their steps or clean up."""
 
-import asyncio
 
 from node import (
     DomainError,
@@ -47,10 +46,8 @@ class Trip(Entity[None], name="compare.trip", shard_count=3):
         outside.note_attempt(run)
         flight = run.step("flight", outside.call, "flight", s=3)
         try:
-            async with asyncio.TaskGroup() as group:
-                group.create_task(flight)
-                group.create_task(run.step("hotel", book_hotel))
-        except* SoldOutError:
+            await run.gather(flight, run.step("hotel", book_hotel))
+        except SoldOutError:
             await run.step("refund", outside.call, "refund")
             raise
 
@@ -65,7 +62,7 @@ async def compensation_in_except(client):
 
 @program(Trip, during="hotel")
 async def compensation_beside_a_step(client):
-    """A job compensates and fails for good after it has cancelled another of its steps."""
+    """A step is refused while another runs, and the job compensates once that has ended."""
     trip = client.entities(Trip)["ann"]
     await trip.begin_at_once()
     return await outcome_of(trip.book_at_once, "trip")

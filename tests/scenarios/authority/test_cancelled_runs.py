@@ -133,9 +133,21 @@ def test_step_that_stops_early_is_not_stored():
         if run.attempt == 1:
             raise ConnectionError
 
+    async def read_despite_cancellation(run):
+        pages = in_thread(lambda: not run.is_cancelled)
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.shield(pages)
+        return await pages
+
+    async def start_step(run):
+        async with run.parallel():  # It cannot wait for its step when the generator is closed.
+            yield asyncio.create_task(run.step("pages", read_despite_cancellation, run))
+
     async def body(run, authority):
-        async with run.parallel():
-            return (await asyncio.gather(plain(run, authority), flaky(run)))[0]
+        async with contextlib.aclosing(start_step(run)) as steps:
+            step = await anext(steps)
+            await flaky(run)
+            return await step
 
     with reading(body) as (world, reader, _):
         world.run(reader.stay_busy(3), node="web")
