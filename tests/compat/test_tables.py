@@ -1,21 +1,24 @@
-"""Erasing commands and tables beside the latest release, and across a rollback to it."""
+"""Erasing commands and tables beside the latest release, in an upgrade and across a rollback."""
 
 import asyncio
 import contextlib
 import os
 import sys
+from collections import defaultdict
 
 import pytest
 
 from bench.harness.ports import free_port
+from bench.harness.processes import Members
 from node import ActorSystem
-from tests.compat import release
+from tests.compat import release, tables_app
 from tests.postgresql.conftest import schema
 from tests.scenarios.persistence.tenants import with_table
-from tests.support.tables import maps, member
+from tests.support.rolling_upgrade import RECOMMENDED, Deployment, old_source, version_of
+from tests.support.tables import fetch, maps, member
 from tests.support.waiting import PATIENCE_S
 
-__all__ = ["schema"]
+__all__ = ["old_source", "schema"]
 
 pytestmark = pytest.mark.slow
 PROGRAM = """
@@ -82,3 +85,81 @@ async def test_a_table_follows_both_releases_and_an_erasure_outlasts_a_rollback(
         assert await maps(system) == {each: {"k": "1 1"} for each in "bcdefgh"} | {
             "a": {"k": "0 0"}
         }
+
+
+@pytest.mark.parametrize(
+    "url",
+    ["sqlite", pytest.param("postgresql", marks=[pytest.mark.postgresql, pytest.mark.core])],
+    indirect=True,
+)
+def test_tables_and_referring_rows_survive_a_rolling_upgrade_under_load(url, old_source, tmp_path):
+    """The oldest member writes the table, so each release writes it beside the other's entities."""
+
+    def sql(text):
+        return asyncio.run(fetch(url, text))
+
+    def last_rounds(since=0):
+        return {each["shop"]: each["rounds"] for each in cluster.named("restocked", since)}
+
+    def wait_for_whole_maps():
+        """Wait until the table has two more rounds of each shop, of which one replaces its map."""
+        since = len(cluster.read_events())
+        count = len(cluster.clients) * tables_app.SHOPS_PER_CLIENT
+        cluster.wait("every shop is restocked", lambda: len(last_rounds(since)) == count)
+        wanted = {shop: rounds + 2 for shop, rounds in last_rounds().items()}
+
+        def has_rounds():
+            if not sql(has_table):
+                return False
+            found = dict(sql("SELECT id, state FROM shops"))
+            return all(int(found.get(shop, 0)) >= rounds for shop, rounds in wanted.items())
+
+        cluster.wait("the table follows", has_rounds)
+
+    async def read_entities(ids):
+        async with tables_app.connect(seeds) as client:
+            found = {each: await client.entities(tables_app.Shop)[each].contents() for each in ids}
+        return {each: contents for each, contents in found.items() if contents is not None}
+
+    def read_tables():
+        entries = defaultdict(dict)
+        for shop, product, price in sql("SELECT * FROM shops_map"):
+            entries[shop][product] = int(price)
+        states = {shop: int(state) for shop, state in sql("SELECT id, state FROM shops")}
+        return {shop: (states.get(shop), entries[shop]) for shop in {*states, *entries}}
+
+    has_table = (
+        "SELECT 1 FROM sqlite_master WHERE name = 'shops'"
+        if url.startswith("sqlite:")
+        else "SELECT 1 WHERE to_regclass('shops') IS NOT NULL"
+    )
+    flags = [*RECOMMENDED, f"--store={url}", f"--journal={url}", "--cluster-name=tenure"]
+    with Members(tmp_path) as members:
+        cluster = Deployment(members, old_source, flags, application=tables_app, has_seeds=False)
+        for slot in "abc":
+            cluster.start(slot, "old")
+        seeds = [each.address for each in cluster.running.values()]
+        for version in ("old", "new"):
+            cluster.start_client(version, seeds)
+        wait_for_whole_maps()
+        key = "FOREIGN KEY (shop, product) REFERENCES shops_map ON DELETE CASCADE"
+        sql(f"CREATE TABLE offers (shop text, product text, {key})")
+        offers = {(shop, product) for shop in last_rounds() for product in tables_app.STAPLES}
+        sql(f"INSERT INTO offers VALUES {', '.join(map(repr, offers))}")
+        for slot, version in [("a", "new"), ("b", "new"), ("c", "new"), ("c", "old")]:
+            wait_for_whole_maps()
+            cluster.terminate(slot)
+            cluster.start(slot, version)
+        wait_for_whole_maps()
+        cluster.stop_clients()
+
+        rounds = last_rounds()
+        entities = asyncio.run(read_entities([*rounds, *(f"{shop}-stall" for shop in rounds)]))
+        assert {shop: entities[shop][0] for shop in rounds} == rounds
+        cluster.wait("the tables equal the entities", lambda: read_tables() == entities)
+        assert sql("SELECT id FROM shops WHERE error IS NOT NULL") == []
+        assert set(sql("SELECT * FROM offers")) == offers
+        cluster.terminate(*"cba")
+    assert {(version_of(each["member"]), *each["sources"]) for each in cluster.named("exited")} == {
+        (version, str(source)) for version, source in cluster.sources.items()
+    }

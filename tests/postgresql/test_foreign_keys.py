@@ -1,6 +1,7 @@
 """What a table's writes and rebuilds do to the application's rows that refer to it."""
 
 import asyncio
+import contextlib
 import re
 
 import asyncpg
@@ -157,19 +158,23 @@ async def test_a_key_counts_if_it_is_added_while_a_page_waits(
     url = new_database()
     server.ask(f"ALTER DATABASE {schema} SET default_transaction_isolation = '{isolation}'")
     address = {"host": server.host, "port": server.port, "database": schema, "user": "postgres"}
-    migration = await asyncpg.connect(**address, server_settings={"search_path": schema})
-    pid = migration.get_server_pid()
-    blocked = f"SELECT 1 FROM pg_stat_activity WHERE {pid} = ANY (pg_blocking_pids(pid))"
-    async with member(url) as system:
+    blocked = "SELECT 1 FROM pg_locks WHERE relation = 'tenants_map'::regclass AND NOT granted"
+
+    def sql(text):
+        return server.ask(f"\\connect {schema}\nSET search_path = {schema};\n{text}")
+
+    async with member(url) as system, contextlib.AsyncExitStack() as stack:
+        migration = await asyncpg.connect(**address, server_settings={"search_path": schema})
+        stack.push_async_callback(migration.close)
         with_table(system)
         await arrange(system, "a", "xyz")
+        await migration.execute(f"{notes(CASCADE)} ALTER TABLE {NOTES} DROP CONSTRAINT noted")
         async with migration.transaction():
-            await migration.execute(notes(CASCADE))
+            await migration.execute(f"ALTER TABLE {NOTES} ADD {KEY} {CASCADE}")
             writing = asyncio.create_task(arrange(system, "a", "yx"))
-            await until(lambda: server.ask(blocked), "the table waits")
+            await until(lambda: sql(blocked), "the table waits")
         await writing
-    assert await migration.fetchval(f"SELECT count(*) FROM {NOTES}") == 1
-    await migration.close()
+    assert sql(f"TABLE {NOTES}") == ["x|a"]
 
 
 async def test_a_whole_map_keeps_an_entry_with_an_uncommitted_reference(system, sql, application):
