@@ -3,7 +3,6 @@
 import asyncio
 import contextlib
 import sys
-import time
 
 import uvloop
 
@@ -96,8 +95,7 @@ class Sleeper(Entity[None], name="sleeper"):
 
     @job(drain_s=0)
     def sleep(self, run: Run) -> None:
-        say("began")
-        time.sleep(120)
+        work_for_ever()
 
 
 async def start(member, actor):
