@@ -14,6 +14,7 @@ NOT_API = {
         *("livenessProbe", "periodSeconds", "readOnly", "readinessProbe", "restartPolicy"),
         *("serviceAccountName", "sidecar", "sizeLimit", "timeoutSeconds", "valueFrom"),
     },
+    "a word of a deleted caveat about steps": {"__del__", "semaphore"},
     "removed, with an upgrade step": {"tasks_ended"},
 }
 
