@@ -10,7 +10,13 @@ from datetime import timedelta
 import pytest
 
 from tests.scenarios.persistence.repeats.rig import cluster
-from tests.scenarios.persistence.repeats.timeouts import FORMS, LIMIT_S, Service, timeout, wait_for
+from tests.scenarios.persistence.repeats.timeouts import (
+    FORMS,
+    LIMIT_S,
+    Service,
+    timeout,
+    wait_for,
+)
 from tests.scenarios.persistence.waits.rig import desks
 from tests.support.branches import caught
 
@@ -128,9 +134,11 @@ def test_a_retry_runs_the_step_again_if_its_timeout_has_failed_the_job(form, rea
 
 @every_form
 def test_one_retry_runs_all_gathered_steps_that_timed_out_and_keeps_a_caught_timeout(form):
-    service = Service(slow=["a", "b", "c", "reserve"])
+    service, runs = Service(slow=["a", "b", "c", "reserve"]), []
 
     async def script(actor, run):
+        runs.append(run)
+
         async def later():
             await run.step("pause", asyncio.sleep, 0.1)
             return await ship_or_refund(service, run, form)
@@ -139,6 +147,7 @@ def test_one_retry_runs_all_gathered_steps_that_timed_out_and_keeps_a_caught_tim
 
     with cluster(script=script) as rig:
         assert (result_of(rig, "limited"), "ship" in service.calls) == ("refund", False)
+        assert len(runs) == 2
 
 
 def test_collected_timeouts_are_tried_again_if_the_job_raises_them():
@@ -287,6 +296,27 @@ def test_a_step_that_timed_out_waits_for_a_slower_branch_of_the_replay():
     with cluster(script=script) as rig:
         result_of(rig)
         assert Counter(service.calls) == {"plain": 2, "reserve": 1, "refund": 1, "mail": 2}
+
+
+def test_a_branch_does_not_outrun_its_timeout_while_the_replay_waits_for_another():
+    service = Service(slow=["reserve"], failing=["mail"])
+
+    async def script(actor, run):
+        async def slower():
+            await asyncio.sleep(1.5)
+            await run.step("stored", int)
+
+        async def step_and_call(service, run, name):
+            async with asyncio.timeout(LIMIT_S):
+                await run.step("before", int)
+                await service.call(name)
+
+        await run.gather(slower(), ship_or_refund(service, run, step_and_call))
+        await service.step(run, "mail")
+
+    with cluster(script=script) as rig:
+        result_of(rig)
+        assert (service.calls.count("refund"), "ship" in service.calls) == (1, False)
 
 
 def test_a_timeout_that_its_step_moves_during_the_commit_is_not_replayed():
