@@ -15,6 +15,9 @@ NOT_API = {
         *("serviceAccountName", "sidecar", "sizeLimit", "timeoutSeconds", "valueFrom"),
     },
     "a word of a deleted caveat about steps": {"__del__", "semaphore"},
+    "a word of a deleted caveat about foreign keys or archives": {
+        *("ACTION", "LAST", "NO", "RESTRICT", "char", "db_constraint", "deletes", "ltree", "refer")
+    },
     "removed, with an upgrade step": {"tasks_ended"},
 }
 
