@@ -5,6 +5,8 @@ journal is in memory, and each of its calls takes 5 ms. No job ends before the l
 fired. The rows `unstored` have the timeouts inside the steps, which shows the delay that the member
 has without storing them. `unfired` compares the CPU time of a step under a timeout that never fires
 with that of a step without one, on a journal without a delay.
+
+The collector is tuned as by the `tenure` command. A full collection would add its own pause.
 """
 
 from __future__ import annotations
@@ -24,12 +26,13 @@ from bench.reporting.pages import Page
 from bench.reporting.report import Metric, draw, publish
 from node import ActorSystem, Entity, Run, command, job
 from node.journal.memory import MemoryJournal
+from node.tuning import tune_process
 
 PAGE = Page("timeouts.md", "Timeouts around steps", __doc__ or "")
 SIZES = {"rounds": (5, 1, "rounds"), "steps": (2_000, 50, "steps that time out together")}
 COMMIT_S = 0.005
 LATE_MAX_S = 1.0
-START_S = 0.004  # for each step to begin before the deadline
+START_S = 0.003  # for each step to begin before the deadline
 ROUND_MAX_S = 120.0
 
 
@@ -93,6 +96,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 def run(arguments: argparse.Namespace) -> int:
     sizes = flags.chosen_sizes(arguments, SIZES)
     rounds, steps, rows = sizes["rounds"], sizes["steps"], []
+    tune_process()
     for name, jobs in (("one_job", 1), ("many_entities", steps)):
         stored = Metric(name, "s", "the last timeout's delay", LATE_MAX_S, by_worst=True)
         for metric in (stored, Metric(f"{name}_unstored", "s")):
