@@ -24,6 +24,7 @@ class Slot:
     method: bytes  # a digest of the recipient and the message's class
     calls: list[str]  # those that may have taken effect under the key
     is_used: bool = False  # one of them is known to have
+    repeats: int = 0  # how often the recipient was asked to run again, after its own doubt
 
 
 class DoubtfulCalls:
@@ -47,7 +48,10 @@ class DoubtfulCalls:
 
     def stored(self, round_id: bytes) -> bytes:
         """Return what the round's next run must know."""
-        slots = [(each.key, each.method, each.calls, each.is_used) for each in self._slots.values()]
+        slots = [
+            (each.key, each.method, each.calls, each.is_used, each.repeats)
+            for each in self._slots.values()
+        ]
         data: bytes = msgpack.packb((round_id, slots))
         return data
 
@@ -72,6 +76,18 @@ class DoubtfulCalls:
             key += "+"
         slot = self._slots[key] = Slot(key, method, [])
         return slot
+
+    def request_for(self, call: str, key: str) -> str:
+        """Return the name of a call's request, under which the recipient stores a failure.
+
+        It is the call's own, or the call would get the stored failure of another under its key.
+        """
+        repeats = self._slots[key].repeats
+        return f"{call}/{repeats}/" if repeats else call
+
+    def repeat(self, key: str) -> None:
+        """Make the recipient run the next call under a key, instead of repeating its failure."""
+        self._slots[key].repeats += 1
 
     def answered(self, call: str, key: str) -> None:
         """Note that a call has taken effect, which shows that no other under its key has."""

@@ -9,7 +9,7 @@ import pytest
 from node import ActorFailedError, ChangedCallError, command, current_key
 from tests.scenarios.persistence.repeats.rig import ClosedError, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, send
-from tests.support.marks import slow_after_first
+from tests.support.marks import slow_after_first, slow_after_first_row
 
 
 class Till(Wallet, name="changed-till", shard_count=6):
@@ -202,3 +202,48 @@ def test_an_erasure_of_the_caller_ends_the_doubt():
         rig.call(handler.handle())
         rig.call(handler.handle.options(key="k")())
         assert rig.entries(cls=Till) == [3, 4]
+
+
+class Relay(Wallet, name="changed-relay", shard_count=6):
+    """The entity `n` calls `n - 1`, and the last one runs the shop's plan."""
+
+    @command
+    async def forward(self, timeout_s: float) -> None:
+        if depth := int(self.context.entity_id) - 1:
+            relay = self.context.entities(Relay)[str(depth)]
+            await relay.forward.options(timeout_s=timeout_s)(timeout_s)
+        else:
+            await Till.shop(self)
+
+
+@pytest.mark.parametrize(
+    ("depth", "timeout_s"),
+    slow_after_first_row([(1, 5.0), (1, 0.9), (2, 5.0), (2, 0.9)]),
+)
+@pytest.mark.parametrize(("cents", "has_ended"), [(100, True), (105, False)])
+def test_a_timeout_in_a_nested_handler_keeps_all_keys(depth, timeout_s, cents, has_ended):
+    async def call_relay(actor):
+        relay = actor.context.entities(Relay)[str(depth)]
+        await relay.forward.options(timeout_s=timeout_s)(timeout_s)
+
+    Till.shop = Shop([[100], [cents]], {100: 1.5})
+    with cluster(Till, Relay, lambda system: system.host(Handler, call_relay)) as rig:
+        send(rig, "reminder")
+        assert outcome(rig, 40) == ([100], has_ended)
+
+
+def test_a_nested_timeout_that_the_caller_has_undone_makes_its_calls_new():
+    async def pay_or_undo(actor):
+        till = actor.context.entities(Till)["y"]
+        await till.take(7)
+        try:
+            await actor.context.entities(Relay)["1"].forward(5)
+        except ActorFailedError:
+            await till.note(7)
+            raise
+
+    Till.shop = Shop([[100]], {100: 1.5}, {100: ConnectionError()})
+    with cluster(Till, Relay, lambda system: system.host(Handler, pay_or_undo)) as rig:
+        send(rig, "reminder")
+        assert outcome(rig) == ([100], True)
+        assert rig.entries("y", Till) == [7, -7, 7]
