@@ -455,3 +455,62 @@ def test_a_timeout_that_never_fires_stores_nothing_and_adds_few_calls():
 def test_an_expiry_costs_the_same_among_many():
     few, many = (cost_of_steps(each, delay_s=0.05, is_parallel=True)[0] for each in (100, 400))
     assert many < 4 * few
+
+
+@pytest.mark.parametrize(
+    ("replayed_s", "other_s"), [(1, 30), (LIMIT_S, LIMIT_S)], ids=["computed", "constant"]
+)
+@pytest.mark.parametrize("is_wait_for", [False, True], ids=["timeout", "wait_for"])
+def test_a_timeout_is_replayed_while_its_creator_is_in_another(is_wait_for, replayed_s, other_s):
+    """The creator's timeout had ended before the expiry, which a replay reaches at once."""
+    service = Service(slow=["reserve"], failing={"mail": 1})
+
+    async def limited(service, run, name):
+        limit_s = replayed_s if "mail" in service.calls else LIMIT_S
+        if is_wait_for:
+            return await asyncio.wait_for(service.step(run, name), limit_s)
+        async with asyncio.timeout(limit_s):
+            return await service.step(run, name)
+
+    async def script(actor, run):
+        async with asyncio.TaskGroup() as group:
+            order = group.create_task(ship_or_refund(service, run, limited))
+            async with asyncio.timeout(other_s):
+                await asyncio.sleep(0.5)
+        await service.step(run, "mail")
+        return order.result()
+
+    with cluster(script=script) as rig:
+        assert result_of(rig) == "refund"
+        assert service.calls == ["reserve", "refund", "mail", "mail"]
+        assert len(rig.world.failures) == 1
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        pytest.param((None, 2, None), (50, 3, None), id="outer added, delay changed"),
+        pytest.param((None, 2, None), (None, 2, 50), id="inner added"),
+        pytest.param((50, 2, 40), (None, 2, None), id="others removed"),
+    ],
+)
+def test_a_timeout_is_replayed_after_a_deploy_has_changed_those_beside_it(before, after):
+    service = Service(slow=["reserve"], failing={"mail": 1})
+
+    async def script(actor, run):
+        outer_s, own_s, inner_s = after if "mail" in service.calls else before
+
+        async def limited(service, run, name):
+            async with asyncio.timeout(own_s):
+                with contextlib.suppress(TimeoutError):
+                    async with asyncio.timeout(inner_s):
+                        await service.step(run, name)
+
+        async with asyncio.timeout(outer_s):
+            decision = await ship_or_refund(service, run, limited)
+        await service.step(run, "mail")
+        return decision
+
+    with cluster(script=script) as rig:
+        assert result_of(rig) == "refund"
+        assert service.calls == ["reserve", "refund", "mail", "mail"]
