@@ -514,3 +514,20 @@ def test_a_timeout_is_replayed_after_a_deploy_has_changed_those_beside_it(before
     with cluster(script=script) as rig:
         assert result_of(rig) == "refund"
         assert service.calls == ["reserve", "refund", "mail", "mail"]
+
+
+def test_a_computed_timeout_around_gathered_steps_is_replayed_beside_a_busy_branch():
+    service = Service(slow=["reserve"], failing={"mail": 1})
+
+    async def limited(service, run, name):
+        async with asyncio.timeout(1 if "mail" in service.calls else LIMIT_S):
+            await run.gather(service.step(run, name))
+
+    async def script(actor, run):
+        decision, _ = await run.gather(ship_or_refund(service, run, limited), asyncio.sleep(0.5))
+        await service.step(run, "mail")
+        return decision
+
+    with cluster(script=script) as rig:
+        assert result_of(rig) == "refund"
+        assert service.calls == ["reserve", "refund", "mail", "mail"]
