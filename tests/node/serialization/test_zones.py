@@ -41,6 +41,15 @@ class Holiday(pydantic.BaseModel):
     days: int
 
 
+class LocalLesson(pydantic.BaseModel):
+    at: dt.datetime
+
+    @pydantic.field_validator("at")
+    @classmethod
+    def in_berlin(cls, at):
+        return at.astimezone(BERLIN)
+
+
 @message("zones.meeting")
 class Meeting:
     at: dt.datetime
@@ -94,6 +103,8 @@ def test_a_zone_from_a_file_keeps_only_its_offset(key):
         (AwareDatetime | None, lambda at: at),
         (dict[AwareDatetime, int], lambda at: {at: 1}),
         (list[Lesson | Holiday], lambda at: [Holiday(days=1), Lesson(at=at)]),
+        (LocalLesson | Holiday, lambda at: LocalLesson(at=at)),
+        (Sequence[LocalLesson], lambda at: [LocalLesson(at=at)]),
         (Sequence[AwareDatetime], lambda at: [at, WINTER]),
         (deque[dt.datetime], lambda at: deque([at])),
         (TypeAliasType("Times", list[dt.datetime]), lambda at: [at]),
