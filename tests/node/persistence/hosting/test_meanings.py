@@ -251,6 +251,28 @@ def test_a_rolling_deploy_stops_at_its_first_member_and_can_be_rolled_back(site)
     assert "unit='EUR'" in site.call("get")
 
 
+PROJECTION = """
+def note(page):
+    with open(__file__ + ".units", "a") as file:
+        file.writelines(entry.event.state.unit for entry in page)
+def setup(system):
+    system.host(Shop)
+    system.cluster.projections.start(name="units", source=Shop, handler=note)
+"""
+
+
+def test_a_refused_member_passes_no_value_to_a_projection(site, tmp_path):
+    stored(site, "state", EUR)
+    source = PLACES["state"] + PROJECTION
+    assert site.deploy(source.replace("FIELDS", USD))
+    site.world.run_for(s=30)
+    [status] = site.world["a"].call(site.world.system("a").cluster.projections.state)
+    assert not site.deploy(source.replace("FIELDS", KEEPS_EUR))
+    site.world.run_for(s=30)
+    assert (tmp_path / "shop.py.units").read_text() == "EUR"
+    assert "Price.unit has changed" in status["error"]
+
+
 def test_a_long_default_takes_little_space(site):
     long = "text: str = 'a' * 9999 + %r; many: tuple[int, ...] = tuple(range(9999))"
     stored(site, "state", long % "b")
