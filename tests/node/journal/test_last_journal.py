@@ -198,6 +198,14 @@ async def test_a_lost_journal_is_replaced_and_later_copied(first, second, leases
     assert await visit(second, **settings) == 2
 
 
+async def test_the_copy_of_another_journal_is_refused(first, second, leases, tmp_path):
+    its_copy = f"sqlite://{tmp_path}/copy.db"
+    await visit(first, lease=leases)
+    await visit(second, lease=leases, cluster_name="other")
+    await copy(second, its_copy, retires=True)
+    assert f"--replaces {await identity_of(first)}" in await refusal(its_copy, lease=leases)
+
+
 async def test_the_source_of_a_copy_is_adopted_without_the_copys_id(
     first, second, leases, tmp_path
 ):

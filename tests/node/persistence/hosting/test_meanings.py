@@ -229,6 +229,15 @@ def test_a_default_may_change_if_no_value_holds_its_class(site, monkeypatch):
     assert "too much data" in site.release(EUR, "list")
 
 
+def test_a_value_that_lacks_the_field_is_found_beyond_the_first_page(site, monkeypatch):
+    monkeypatch.setattr("node.persistence.hosting.meanings.STREAMS_PER_PAGE", 1)
+    stored(site)
+    site.call("put", shop="b")
+    site.release(EUR)
+    site.call("put")
+    assert "meanings.shop/b" in site.release(USD)
+
+
 def test_the_old_class_of_a_migration_must_keep_its_default(site):
     def migrated(fields):
         old = DATACLASS.replace("Price", "PriceV1").replace("FIELDS", fields)
