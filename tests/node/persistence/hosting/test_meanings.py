@@ -229,6 +229,15 @@ def test_a_default_may_change_if_no_value_holds_its_class(site, monkeypatch):
     assert "too much data" in site.release(EUR, "list")
 
 
+def test_a_value_that_lacks_the_field_is_found_beyond_the_first_page(site, monkeypatch):
+    monkeypatch.setattr("node.persistence.hosting.meanings.STREAMS_PER_PAGE", 1)
+    stored(site)
+    site.call("put", shop="b")
+    site.release(EUR)
+    site.call("put")
+    assert "meanings.shop/b" in site.release(USD)
+
+
 def test_the_old_class_of_a_migration_must_keep_its_default(site):
     def migrated(fields):
         old = DATACLASS.replace("Price", "PriceV1").replace("FIELDS", fields)
@@ -249,6 +258,28 @@ def test_a_rolling_deploy_stops_at_its_first_member_and_can_be_rolled_back(site)
     assert [site.world[name].call(site.world.system(name).ready)[0] for name in "bc"] == [True] * 2
     assert not site.release(EUR, rolling=True)
     assert "unit='EUR'" in site.call("get")
+
+
+PROJECTION = """
+def note(page):
+    with open(__file__ + ".units", "a") as file:
+        file.writelines(entry.event.state.unit for entry in page)
+def setup(system):
+    system.host(Shop)
+    system.cluster.projections.start(name="units", source=Shop, handler=note)
+"""
+
+
+def test_a_refused_member_passes_no_value_to_a_projection(site, tmp_path):
+    stored(site, "state", EUR)
+    source = PLACES["state"] + PROJECTION
+    assert site.deploy(source.replace("FIELDS", USD))
+    site.world.run_for(s=30)
+    [status] = site.world["a"].call(site.world.system("a").cluster.projections.state)
+    assert not site.deploy(source.replace("FIELDS", KEEPS_EUR))
+    site.world.run_for(s=30)
+    assert (tmp_path / "shop.py.units").read_text() == "EUR"
+    assert "Price.unit has changed" in status["error"]
 
 
 def test_a_long_default_takes_little_space(site):
