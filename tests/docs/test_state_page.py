@@ -79,6 +79,7 @@ def test_a_mistyped_id_is_charged_only_without_the_check(world, deploy, conditio
     ("call", "fees"),
     [
         ('cron("fee", "30 1', 3),
+        ('cron("fee", "0 3', 3),
         ('cron("renamed", "0 2', 5),
         ('cancel("fee"); self.reminders.cron("renamed", "0 2', 2),
     ],
