@@ -131,3 +131,17 @@ def test_no_reply_is_missed_or_migrated_twice_while_the_old_hosts_leave(world):
     assert not task.done()
     world.run_until(task.done)
     assert (task.result(), seen) == (None, {200})
+
+
+def test_an_old_host_goes_on_calling_the_other_actors_of_a_new_member(world):
+    class Shop(Entity[None], name="migrated-replies-shop"):
+        @query
+        def price(self) -> Purse:
+            return Purse(7)
+
+    async def host():
+        system.host(Shop)
+
+    system = world.system("c")
+    world.run(host(), node="c")
+    assert world.run(world.system("a").entities(Shop)["x"].price(), node="a") == Purse(7)
