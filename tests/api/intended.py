@@ -5,5 +5,6 @@ entry that is not one.
 """
 
 NEW_DEFAULTS = {"protection": "downing", "downing": "keep-majority", "self_fencing": None}
+NEW_JOB_DEFAULTS = {"attempts": 10}
 REMOVED_NAMES = {"node.django.to_thread"}
 REMOVED_METRICS = {"tenure_tasks_ended"}

@@ -69,7 +69,7 @@ class Working:
     def __init__(self, name, script):
         self.state, self.script = Notes(), script
 
-    @job(Task, drain_s=8.0)
+    @job(Task, attempts=3, drain_s=8.0)
     async def task(self, request, run):
         return await self.script.work(self, request, run)
 
@@ -77,7 +77,7 @@ class Working:
     async def endless(self, request, run):
         return await self.script.work(self, request, run)
 
-    @job(Blocking)
+    @job(Blocking, attempts=3)
     def blocking(self, request, run):
         return self.script.work(None, request, run)
 

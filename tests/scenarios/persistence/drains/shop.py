@@ -31,7 +31,7 @@ def actor_class(shop, base, options, name=None, **declared):
         def is_active(self, key: str) -> bool:
             return self.jobs.is_active(key)
 
-        @job(**options)
+        @job(**{"attempts": 3} | options)
         async def work(self, run: Run, key: str) -> None:
             shop.attempts.append((key, shop.here().name, run.attempt))
             await shop.body(shop, run, self, key)
