@@ -18,13 +18,13 @@ from tests.compat.calls_app import ENTRIES, OTHER_KEY, Clerk, Diary, Ledger, Log
 from tests.compat.journal_app import SAMPLE, Noted
 from tests.compat.record import FOLDERS
 from tests.compat.record_work import look_until
-from tests.compat.test_stored_work import due_us, stored
+from tests.compat.test_stored_work import due_us, schedules_are_due, stored, wall_clock
 from tests.compat.work_app import CLUSTER
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.core
 
-__all__ = ["due_us", "stored"]
+__all__ = ["due_us", "stored", "wall_clock"]
 
 TOKEN = "not-a-real-token-only-for-the-tests"
 nothing_is_due = pytest.mark.parametrize("due_us", [10**16], ids=["not due"])
@@ -36,13 +36,17 @@ def folder(request):
 
 
 @pytest_asyncio.fixture
-async def system(stored, tmp_path):
+async def system(stored, wall_clock, tmp_path):
+    def setup(system):
+        system.runtime.wall_clock = wall_clock
+        app.setup(system)
+
     token = tmp_path / "token"
     token.touch(0o600)
     token.write_text(TOKEN)
     http = {"http": f"127.0.0.1:{free_port()}", "http_token_file": str(token)}
     settings = Settings(port=0, found=True, journal=stored.journal, cluster_name=CLUSTER, **http)
-    async with embed(settings, setup=app) as started:
+    async with embed(settings, setup=setup) as started:
         yield started
 
 
@@ -101,6 +105,7 @@ async def test_repeated_calls_are_answered_from_their_receipts(system):
     assert await clerk.look() == Log([("keyed", SAMPLE), ("order 7", None)])
 
 
+@schedules_are_due
 async def test_reminders_outboxes_and_jobs_make_their_calls_once(system):
     clerks = system.entities(Clerk)
     log = await look_until(clerks["reminders"], lambda log: len(log.notes) >= 3)

@@ -23,7 +23,7 @@ from tests.compat.record_work import look_until
 from tests.compat.rentals_app import Rental, Renter
 from tests.compat.test_stored_calls import nothing_is_due
 from tests.compat.test_stored_waits import clock_after_sleep
-from tests.compat.test_stored_work import due_us, stored
+from tests.compat.test_stored_work import clock_after_schedules, due_us, stored
 from tests.support.tables import fetch
 from tests.support.waiting import PATIENCE_S, until
 
@@ -39,9 +39,9 @@ def folder(request):
 
 @pytest.fixture
 def deploy(stored, folder, tmp_path):
-    clock = clock_after_sleep(folder)
+    after_sleep = clock_after_sleep(folder)
 
-    def start(actor, name):
+    def start(actor, name, clock=after_sleep):
         def host(system, _is_stuck):
             system.host(actor, name)
 
@@ -80,7 +80,7 @@ async def test_a_schedule_keeps_the_mark_of_the_code_that_has_set_it(deploy, lis
 
 
 async def test_marked_schedules_run(deploy):
-    async with deploy(Renter, "good") as system:
+    async with deploy(Renter, "good", clock_after_schedules()) as system:
         billed = await look_until(system.entities(Renter)["r"], lambda keys: len(keys) >= 3)
     assert sorted(billed) == ["former", "handler", "start"]
 

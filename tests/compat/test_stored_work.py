@@ -10,6 +10,7 @@ import datetime as dt
 import secrets
 import shutil
 import sqlite3
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from types import SimpleNamespace
@@ -35,6 +36,20 @@ pytestmark = pytest.mark.core
 def due_us():
     """The schedules lie in the future, and so does all work if this machine's clock is behind."""
     return 0
+
+
+@pytest.fixture
+def wall_clock():
+    return time.time
+
+
+def clock_after_schedules():
+    """Return a clock by which the recorded runs of `at` and `cron` may begin."""
+    ahead_s = app.DEADLINE.timestamp() + 1 - time.time()
+    return lambda: time.time() + ahead_s
+
+
+schedules_are_due = pytest.mark.parametrize("wall_clock", [clock_after_schedules()], ids=["later"])
 
 
 @pytest.fixture(params=list(FOLDERS)[2:])
@@ -83,9 +98,10 @@ def stored(request, folder, due_us, tmp_path):
 
 
 @pytest_asyncio.fixture
-async def member(stored):
+async def member(stored, wall_clock):
     settings = {"port": 0, "found": True, "journal": stored.journal, "cluster_name": app.CLUSTER}
     async with ActorSystem(**settings) as system:
+        system.runtime.wall_clock = wall_clock
         offices, tills, meters, vault = app.setup(system)
         yield SimpleNamespace(
             system=system, offices=offices, tills=tills, meters=meters, vault=vault
@@ -137,6 +153,7 @@ async def test_a_delivered_message_is_not_repeated_and_a_refusal_is_reported(mem
     assert await member.tills["empty"].ask(Count(), 60) == [100]
 
 
+@schedules_are_due
 async def test_schedules_fire_with_their_time_and_zone(member):
     office = member.offices["schedules"]
     view = await ask_until(office, Look(), lambda view: len(view.desk.rang) == 2)
