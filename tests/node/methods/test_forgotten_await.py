@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import gc
 import threading
 
 import pytest
@@ -241,6 +242,7 @@ def test_a_cancelled_task_has_not_forgotten_its_call(how):
         task.cancel()
         await asyncio.sleep(1)
         del task
+        gc.collect()  # the cancellation's traceback holds the call
         await actor.log.add("instead")
 
     assert outcome("awaiting", body) == ("", ["instead"], 1)
