@@ -25,7 +25,7 @@ from node.persistence.work.job.entry import (
     starter_of,
 )
 from node.persistence.work.job.permits import NeedsPermit, serve_needs_permit
-from node.persistence.work.job.result_queries import ResultWaiters, name_of
+from node.persistence.work.job.result_queries import ResultWaiters
 from node.persistence.work.job.run_result import Watch, serve_ended, serve_watch
 from node.persistence.work.job.runs import JobOutcome
 from node.persistence.work.job.watcher_rows import Ended
@@ -163,13 +163,6 @@ def _status_of(work: PendingWork, name: bytes) -> Status | None:
     return None if job is None else job.status
 
 
-def _load_status(work: PendingWork, name: bytes) -> None:
-    """A job in a stored backoff would have its record, with its error, read only once it is due."""
-    job = find_job(work, None, name)
-    if job is not None and not (job.is_known or job.is_withheld) and job.next_at > work.now():
-        work.look_up([job])
-
-
 def is_about_jobs(query: object) -> bool:
     """Return whether `serve` takes a query, in place of a handler."""
     return hasattr(query, "_tenure_job") or type(query) in (Watch, Ended, NeedsPermit)
@@ -188,4 +181,3 @@ def serve(work: PendingWork, query: object, asker: Asker) -> None:
             work, functools.partial(_has_job_or_queue, work), functools.partial(_status_of, work)
         )
         work.waiters.add(query, asker)
-        _load_status(work, name_of(query))
