@@ -29,6 +29,7 @@ from node.persistence.work.job.result_queries import ResultWaiters
 from node.persistence.work.job.run_result import Watch, serve_ended, serve_watch
 from node.persistence.work.job.runs import JobOutcome
 from node.persistence.work.job.watcher_rows import Ended
+from node.persistence.work.life_cycle import Status
 from node.persistence.work.pending import PendingWork, encode_key
 
 _CANCELLED: tuple[JobOutcome, bytes] = "cancelled", payloads.encode_result(None)
@@ -157,6 +158,11 @@ def _has_job_or_queue(work: PendingWork, name: bytes) -> bool:
     return bool(find_job(work, None, name) or work.get(queue_key(name), None))
 
 
+def _status_of(work: PendingWork, name: bytes) -> Status | None:
+    job = find_job(work, None, name)
+    return None if job is None else job.status
+
+
 def is_about_jobs(query: object) -> bool:
     """Return whether `serve` takes a query, in place of a handler."""
     return hasattr(query, "_tenure_job") or type(query) in (Watch, Ended, NeedsPermit)
@@ -172,6 +178,6 @@ def serve(work: PendingWork, query: object, asker: Asker) -> None:
         serve_needs_permit(work, query, asker)
     else:
         work.waiters = work.waiters or ResultWaiters(
-            work, functools.partial(_has_job_or_queue, work)
+            work, functools.partial(_has_job_or_queue, work), functools.partial(_status_of, work)
         )
         work.waiters.add(query, asker)
