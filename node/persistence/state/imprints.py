@@ -70,11 +70,13 @@ def _field_names(cls: Any) -> list[str]:
 
 
 def _convert(value: object) -> object:
-    return (_converter(type(value)) or _identity)(value)
+    cls: type = type(value)
+    return (_converter(cls) or _identity)(value)
 
 
 def _convert_thoroughly(value: object) -> object:
-    parts = _converter(type(value))
+    cls: type = type(value)
+    parts = _converter(cls)
     return parts(value) if parts else hash(repr(value))
 
 
