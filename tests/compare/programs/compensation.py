@@ -1,6 +1,5 @@
 """Jobs that catch a failure, undo their steps or clean up."""
 
-
 from node import (
     DomainError,
     Entity,
