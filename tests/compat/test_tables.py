@@ -145,7 +145,11 @@ def test_tables_and_referring_rows_survive_a_rolling_upgrade_under_load(url, old
         key = "FOREIGN KEY (shop, product) REFERENCES shops_map ON DELETE CASCADE"
         sql(f"CREATE TABLE offers (shop text, product text, {key})")
         offers = {(shop, product) for shop in last_rounds() for product in tables_app.STAPLES}
-        sql(f"INSERT INTO offers VALUES {', '.join(map(repr, offers))}")
+        insert = f"INSERT INTO offers VALUES {', '.join(map(repr, offers))}"
+        # The old release deletes and inserts again the rows to which none refers yet. An insert
+        # that has waited for such a deletion fails, so this one waits for the whole page.
+        after_page = f"DO $$ BEGIN LOCK shops_map IN SHARE MODE; {insert}; END $$"
+        sql(insert if url.startswith("sqlite:") else after_page)
         for slot, version in [("a", "new"), ("b", "new"), ("c", "new"), ("c", "old")]:
             wait_for_whole_maps()
             cluster.terminate(slot)
