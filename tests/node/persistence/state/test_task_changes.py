@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from node import Singleton, command, query
+from node import Entity, Singleton, command, query
 from node.testkit import World
 
 pytestmark = pytest.mark.asyncio_versions
@@ -140,6 +140,27 @@ def test_an_unsupervised_task_that_changes_the_state_ends(in_command, name):
         world.run_for(s=2)
         assert reports(world) == [("PersistError", f"task Ingest.{name}", "resume")]
         assert (SCENE["mails"], SCENE["starts"], world.run(ingest.position())) == ([0], 1, 0)
+
+
+class Eager(Entity[int], name="task_changes.eager"):
+    def pre_start(self) -> None:
+        self.context.create_task(self.connect())
+
+    async def connect(self) -> None:
+        self.state += 1
+
+    @command
+    def add(self) -> int:
+        self.state += 10
+        return self.state
+
+
+def test_a_task_that_changes_the_state_at_once_does_not_starve_the_waiting_calls():
+    with World(1, "a", setup=[Eager]) as world:
+        eager = world.until_all_up().system("a").entities(Eager)["one"]
+        assert world.run(eager.add()) == 10
+        world.run_for(s=3)
+        assert 0 < len(world.failures) < 10
 
 
 def test_a_task_that_saves_its_change_afterwards_is_reported_and_skips_no_entry():
