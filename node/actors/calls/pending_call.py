@@ -234,7 +234,11 @@ async def ask_with_retries(
             now_s = runtime.key_time_s() if timeout_s <= dated_keys.TIMEOUT_MAX_S else None
             object.__setattr__(message, KEY_FIELD, new_key(runtime.rng, now_s))
         if not request and (current := EXECUTION.get()) is not None:
-            return await _ask_through(current, runtime, ref, message, timeout_s)
+            try:
+                return await _ask_through(current, runtime, ref, message, timeout_s)
+            except BaseException:
+                current.hand_over_calls()
+                raise
 
     future, schema = runtime.loop.create_future(), ANSWERS[type(message)]
     call = ref._call_class(future, schema, ref, timeout_s)

@@ -268,6 +268,49 @@ def test_a_clean_up_runs_although_its_exception_has_skipped_an_await():
     assert outcome("awaiting", body) == ("", ["flight", "refund"], 1)
 
 
+async def refund_after_the_block(make):
+    async def book():
+        for call in [make(name) for name in ("flight", "refused", "car")]:
+            await call
+
+    with contextlib.suppress(RefusedError):
+        await book()
+    gc.collect()  # the refusal's traceback holds the last call
+    await make("refund")
+
+
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+def test_a_refused_call_excuses_the_calls_that_it_skips():
+    def body(actor):
+        return refund_after_the_block(actor.log.add)
+
+    assert outcome("awaiting", body) == ("", ["flight", "refund"], 1)
+
+
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+def test_a_refused_step_excuses_the_steps_that_it_skips():
+    def body(actor, run):
+        return refund_after_the_block(lambda name: run.step(name, actor.log.add, name))
+
+    assert outcome("work", body) == ("", ["flight", "refund"], 0)
+
+
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+def test_a_stored_step_has_not_forgotten_the_call_in_its_arguments():
+    async def body(actor, run):
+        await run.step("read", in_turn, asyncio.Semaphore(), actor.log.names())
+        if run.attempt == 1:
+            raise ConnectionError
+        await run.step("next", actor.log.add, "next")
+
+    BODIES["work"] = body
+    with World(1, "a", setup=[Log, Caller]) as world:
+        system = world.until_all_up().system("a")
+        world.run(system.entities(Caller)["one"].begin())
+        world.run(system.entities(Caller)["one"].work.result("work"))
+        assert world.run(system.entities(Log)["log"].names()) == ["next"]
+
+
 def test_a_call_that_a_thread_holds_is_not_forgotten():
     may_end = threading.Event()
 
