@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from node import ActorFailedError, DurableMap, Entity, command, message, query
+from node.persistence.formats.class_versions import histories
 from node.testkit import World
 
 
@@ -145,3 +146,25 @@ def test_an_old_host_goes_on_calling_the_other_actors_of_a_new_member(world):
     system = world.system("c")
     world.run(host(), node="c")
     assert world.run(world.system("a").entities(Shop)["x"].price(), node="a") == Purse(7)
+
+
+def test_an_old_member_that_does_not_host_a_type_refuses_its_state_from_any_actor(
+    world, monkeypatch
+):
+    class Teller(Entity[None], name="migrated-replies-teller"):
+        @query
+        def purse(self) -> Purse:
+            return Purse(700)
+
+    async def host():
+        system.host(Teller)
+
+    world.leave("b")
+    world.setup = []
+    world.restart("b")
+    system = world.until_all_up().system("c")
+    world.run(host(), node="c")
+    # All members of a world share their imports, so hide the new class from the caller.
+    monkeypatch.setitem(histories().imported_versions, "migrated-replies", 1)
+    with pytest.raises(ActorFailedError, match="NewerReplyError"):
+        world.run(world.system("b").entities(Teller)["x"].purse(), node="b")

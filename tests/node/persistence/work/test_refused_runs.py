@@ -14,6 +14,10 @@ class Payouts(Entity[None], name="refused-runs.payouts", shard_count=1):
     def __init__(self, _id, bank):
         self.state, self.bank = None, bank
 
+    def pre_start(self) -> None:
+        if self.bank.last_payout is not None:
+            self.reminders.at("pay", self.bank.last_payout, self.pay.message())
+
     @command
     def begin(self, cron: str, is_async: bool) -> None:
         self.reminders.cron("pay", cron, (self.pay_later if is_async else self.pay).message())
@@ -36,6 +40,7 @@ class Bank(World):
 
     def __init__(self, cron, errors, *, is_async=False):
         self.errors, self.paid = errors, []
+        self.last_payout = None
         start = datetime(2030, 1, 1, 1, 59, tzinfo=UTC)
         super().__init__(1, "a", setup=self.host, wall_time=start)
         self.run(self.until_all_up().system().entities(Payouts)["a"].begin(cron, is_async))
@@ -67,6 +72,16 @@ def test_a_refusal_after_downtime_skips_only_its_own_run():
         world.restart("a")
         world.until_all_up().skip(s=150)
         assert world.paid == ["02:03", "02:12"]
+
+
+def test_a_skipped_run_gives_way_to_the_reminder_that_pre_start_has_put_in_its_place():
+    with Bank("*/3 * * * *", {"02:00": DomainError}) as world:
+        world.leave("a")
+        world.run_for(s=5 * 60)
+        world.last_payout = datetime(2030, 1, 1, 2, 7, tzinfo=UTC)
+        world.restart("a")
+        world.until_all_up().skip(s=6 * 60)
+        assert world.paid == ["02:07"]
 
 
 def test_a_refused_fee_is_charged_once_the_refusal_ends():
