@@ -32,8 +32,8 @@ said = []
 
 
 def say(*words):
-    said.append(words[0])
     os.write(1, " ".join(map(str, words)).encode() + b"\n")
+    said.append(words[0])  # This is last, because a thread may answer it with a word of its own.
 
 
 def scene(lease, **settings):
