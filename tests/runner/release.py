@@ -148,7 +148,7 @@ class Run:
 
     def _try(self, part: str) -> None:
         now = time.time()
-        name = time.strftime("%Y%m%d-%H%M%S", time.gmtime(now)) + f"{now % 1:.3f}"[1:]
+        name = time.strftime("%Y%m%d-%H%M%S", time.gmtime(now)) + f".{int(now % 1 * 1000):03}"
         log = FOLDER / self._commit[:12] / part / name / "log"
         log.parent.mkdir(parents=True)
         started = Try(self._commit, part, "interrupted", "", str(log), "")
