@@ -55,13 +55,27 @@ class DomainError(TenureError):
     Annotated attributes are fields, as in a dataclass, and cannot hold refs. `name` identifies the
     class between processes; the default is its module and name. A caller that has not imported the
     class gets its nearest known base class. An actor that stores nothing keeps its changes.
+
+    `status`, from 400 to 499, is the HTTP status with which a router answers the class and its
+    subclasses. The default is 409.
     """
 
     _wire_name: ClassVar[str] = ""
+    _http_status: ClassVar[int] = 409
     _shows_fields: ClassVar[bool] = False
 
-    def __init_subclass__(cls, name: str | None = None, **kwargs: Any) -> None:
+    def __init_subclass__(
+        cls, name: str | None = None, status: int | None = None, **kwargs: Any
+    ) -> None:
         super().__init_subclass__(**kwargs)
+        if status is not None:
+            # Other statuses tell a caller that the request took effect, or may be repeated.
+            if not isinstance(status, int) or not 400 <= status <= 499:
+                raise ValueError(
+                    f"{cls.__qualname__}: a DomainError refuses a request, so its status must be "
+                    f"an integer from 400 to 499, not {status!r}"
+                )
+            cls._http_status = int(status)
         if name is not None:
             check_wire_name(name)
         cls._wire_name = name or definitions.qualified(cls)
@@ -90,6 +104,11 @@ class DomainError(TenureError):
         state = object.__getstate__(self)
         slots = state[1] if isinstance(state, tuple) else {}
         return _without_constructor, (type(self), self.args), vars(self) | slots
+
+
+def http_statuses() -> dict[str, int]:
+    """Return the status of each class that this process has imported, by its wire name."""
+    return {name: cls._http_status for name, cls in _by_name.items()}
 
 
 def _without_constructor(cls: type[DomainError], args: tuple[object, ...]) -> DomainError:

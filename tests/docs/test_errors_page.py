@@ -44,7 +44,8 @@ def test_the_outcome_of_each_call_agrees_with_its_docstring():
     assert {name: shown.get(name) for name in promised} == promised
 
 
-def test_each_status_of_a_router_has_a_row():
+def test_each_status_of_a_router_has_a_row(monkeypatch):
+    monkeypatch.setattr(problems, "http_statuses", dict)  # other tests declare statuses
     cells = re.findall(r"(?m)^\| ([\d, ]+) \|", section(PAGE, "Router statuses"))
     served = {202, *problems.documented(1)} - {"4XX"}
     assert set(map(int, re.findall(r"\d+", " ".join(cells)))) == served
