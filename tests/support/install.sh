@@ -3,8 +3,9 @@
 #
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
-#         pgbouncer, pgpool, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
-#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0, redis-server,
+#         redis, pgbouncer, pgpool, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
+#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0,
+#         redis-server (conda-forge's newer Redis, for the benchmarks),
 #         postgresql14 and postgresql18 (as root in /opt/tenure, which the user postgres can read),
 #         agents (ddtrace and OpenTelemetry, for the interpreter $PYTHON or else that of .venv)
 #
@@ -19,7 +20,7 @@ postgresqls=$programs
 here=$(dirname "$0")
 agents_python=${PYTHON:-$here/../../.venv/bin/python}
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
-known+=' chromium nginx promtool node uwsgi openapi-typescript'
+known+=' redis chromium nginx promtool node uwsgi openapi-typescript'
 known+=' kubectl actionlint python3.11.0 pgpool agents redis-server postgresql14 postgresql18'
 
 fail() {
@@ -44,6 +45,7 @@ candidates() {
     postgresql??) echo "$postgresqls/$1/bin/initdb" ;;
     pgbouncer) command -v pgbouncer || echo /usr/sbin/pgbouncer ;;
     pgpool) command -v pgpool || echo /usr/sbin/pgpool ;;
+    redis) candidates redis-server ;;
     nginx) command -v nginx || echo /usr/sbin/nginx ;;
     iproute2) command -v ip ;;
     tini | systemd-analyze | chromium | node) command -v "$1" ;;
@@ -138,6 +140,7 @@ install() {
     uwsgi) build_uwsgi ;;
     agents) install_agents ;;
     pgpool) from_debian pgpool2 ;;
+    redis) from_debian redis-server ;;
     nginx) from_debian nginx-light ;;
     node) from_debian nodejs ;;
     openapi-typescript) from_npm "$1" openapi-typescript@7 openapi-fetch@0.17 typescript@5 ;;

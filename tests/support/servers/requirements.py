@@ -11,6 +11,7 @@ from tests.support.servers import pgbouncer, pgpool, postgresql
 PROGRAMS = {
     "chromium": ("chromium",),
     "nginx": ("nginx",),
+    "redis": ("redis-server",),
     "promtool": ("promtool",),
     "nodejs": ("node",),
     "typescript": ("node", "openapi-typescript"),
