@@ -25,6 +25,7 @@ from node.settings.model import is_unicode
 from node.settings.spellings import duration_s
 
 TIMEOUT_S = 5.0
+INPUT_BYTES_MAX = 64 << 20  # with its indentation; the message itself has a lower limit
 DEV_START_S = 30.0  # its members may be starting or restarting
 EXIT_CODES = (
     "exit codes: 0 success, 1 the ask failed, 2 invalid usage, 66 no such singleton or sharded "
@@ -103,8 +104,14 @@ def _text_of(fields: str) -> str:
     """JSON is UTF-8 whatever the locale. Raises `ValueError`."""
     if fields != "-":
         return _as_typed(fields)
+    data = sys.stdin.buffer.read(INPUT_BYTES_MAX + 1)
+    if len(data) > INPUT_BYTES_MAX:
+        raise ValueError(
+            f"the standard input has more than {INPUT_BYTES_MAX} bytes: split the data among "
+            "several messages"
+        )
     try:
-        return sys.stdin.buffer.read().decode("utf-8-sig")
+        return data.decode("utf-8-sig")
     except UnicodeError as error:
         raise ValueError(f"the standard input is not UTF-8 ({error}): convert it") from None
 
@@ -149,7 +156,8 @@ def _parser() -> Parser:
     add = parser.add_argument
     add("recipient", metavar="RECIPIENT", help="TYPE of a singleton, or TYPE/ID of an entity")
     add("message", metavar="MESSAGE", help="a method, or the wire name given to @message")
-    add("fields", metavar="FIELDS", nargs="?", default="{}", help="a JSON object; - reads stdin")
+    text = f"a JSON object; - reads stdin, up to {INPUT_BYTES_MAX >> 20} MiB"
+    add("fields", metavar="FIELDS", nargs="?", default="{}", help=text)
     add("--seed", dest="seeds", metavar="HOST:PORT", action="append", help="a member; repeatable")
     for flag, metavar, text in _SETTINGS:
         add(flag, metavar=metavar, help=text)
