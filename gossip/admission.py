@@ -14,6 +14,7 @@ lower. Both ends check this, because the floor can rise between the invitation a
 from __future__ import annotations
 
 import math
+import shlex
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
@@ -585,5 +586,5 @@ def _wait_for(occupant: NodeId) -> JoinRefused:
         RefusalKind.LATER,
         f"address {occupant.address} belongs to a member that does not reply (uid "
         f"{occupant.uid:016x}): wait for the downing strategy, or run "
-        f"`tenure down {occupant.address}`",
+        f"`tenure down {shlex.quote(occupant.address)}`",
     )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import shlex
 
 from gossip.convergence import Convergence
 from gossip.events import ConvergenceBlocked
@@ -134,5 +135,5 @@ def _removal_advice(addresses: list[str]) -> str:
     others = ", and do the same for the others" if addresses[1:] else ""
     return (
         f"; level none removes no lost member: make sure that its process has stopped, then run "
-        f"`tenure down {addresses[0]}`{others}"
+        f"`tenure down {shlex.quote(addresses[0])}`{others}"
     )

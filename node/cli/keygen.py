@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
+from lease.shell import shell_command, shell_option
 from node.cli.usage import Parser, fail
 from node.errors import SettingsError
 from node.exit_codes import (
@@ -66,8 +67,8 @@ def make_keys(argv: Sequence[str]) -> int:
         f"  {keys.TRUSTED_FILE:<8} the keys that may connect; so far only this one\n"
         f"next: add the line in {directory / keys.PUBLIC_FILE} to every other member's "
         f"`{keys.TRUSTED_FILE}` file, and their lines to\n{directory / keys.TRUSTED_FILE}. Then "
-        f"start with --keys {directory}. A running member reloads `{keys.TRUSTED_FILE}`,\n"
-        "so removing a line revokes its key."
+        f"start with {shell_option('--keys', directory)}. A running member reloads "
+        f"`{keys.TRUSTED_FILE}`,\nso removing a line revokes its key."
     )
     if not parsed.address:
         print("note: without --address, append HOST:PORT to the line to use this member as a seed.")
@@ -86,9 +87,9 @@ def _make_cluster_key(path: str) -> int:
         return fail(error, USAGE)
     print(
         f"created {path}; its public key is {key.pair.public.hex()}\n"
-        f"next: copy it to every member, and start each with --cluster-key {path}. Any process "
-        "that can read it\ncan join the cluster, so give clients a key of their own:\n"
-        f"`tenure keygen --cluster-key {path} --client-key FILE`."
+        f"next: copy it to every member, and start each with {shell_option('--cluster-key', path)}"
+        ". Any process that can read it\ncan join the cluster, so give clients a key of their own:"
+        f"\n`{shell_command('tenure keygen', cluster_key=path, client_key='FILE')}`."
     )
     return 0
 

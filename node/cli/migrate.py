@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import argparse
 import json
-import shlex
 import sys
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from typing import Any
 
+from lease.shell import shell_word
 from lease.terminal import note, printable
 from node.exit_codes import FAILED, OK
 
@@ -89,7 +89,7 @@ def paced(
             finished = after
         if (now := time.monotonic()) >= shown_at + PROGRESS_EVERY_S:
             shown_at = now
-            hint = f"; if interrupted, pass --after={shlex.quote(finished)}" if finished else ""
+            hint = f"; if interrupted, pass --after={shell_word(finished)}" if finished else ""
             note(progress() + hint)
         time.sleep(min(now - began_at, PAUSE_MAX_S))  # callers have the journal to themselves
 

@@ -6,6 +6,7 @@ import logging
 from collections.abc import Awaitable
 from typing import TYPE_CHECKING
 
+from lease.shell import shell_command
 from node.errors import TenureError
 from node.management.messages import Answer, Request, RequestError, json_answer, parse_body
 from node.projections.errors import ProjectionError
@@ -63,7 +64,7 @@ def _projection(system: ActorSystem, name: str) -> Projection:
 
 
 async def _outcome(command: Awaitable[None], name: str) -> None:
-    hint = f"`tenure inspect projection.{name}` shows its status"
+    hint = f"`{shell_command('tenure inspect', f'projection.{name}')}` shows its status"
     try:
         await command
     except ProjectionError as error:

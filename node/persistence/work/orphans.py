@@ -6,8 +6,8 @@ Such a schedule goes on running, because a program may rely on it. Only an opera
 from __future__ import annotations
 
 import functools
-import shlex
 
+from lease.shell import shell_command
 from node.persistence.formats.schedule_marks import Setter, with_setter
 from node.persistence.work.pending import PendingWork, WorkItem
 from node.persistence.work.reminders import ReminderEntry
@@ -64,7 +64,7 @@ def _warn(work: PendingWork, key: str) -> None:
     if key in warned or len(warned) == WARNED_MAX:
         return
     warned.add(key)
-    command = shlex.join(["tenure", "work", "cancel", type_name, "--schedule", key, "--all"])
+    command = shell_command("tenure work cancel", type_name, schedule=key, all=True)
     work.runtime.diagnostics.warn(
         type_name,
         f"still runs the schedule {key!r}, which pre_start no longer sets: end it with "

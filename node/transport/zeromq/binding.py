@@ -7,6 +7,7 @@ import logging
 import socket
 from typing import NamedTuple
 
+from lease.shell import shell_option
 from node.addresses import is_loopback, is_wildcard, packed_number, resolve
 from node.errors import AddressInUseError, SettingsError
 from node.transport.interface import Lane
@@ -31,10 +32,11 @@ class Bind(NamedTuple):
 def check_addresses(host: str, port: int, data_port: int, bind: Bind) -> None:
     """Raise `SettingsError` for a wildcard `host`, an invalid port or one port for both lanes."""
     if is_wildcard(host):
+        option = shell_option("--bind-host", host or "0.0.0.0")
         raise SettingsError(
             f"host={host!r} means every interface, which peers cannot connect to: use the address "
-            f"or host name at which peers reach this node, and --bind-host {host or '0.0.0.0'} to "
-            "listen on every interface"
+            f"or host name at which peers reach this node, and {option} to listen on every "
+            "interface"
         )
     ports = {"port": port, "data_port": data_port}
     for key, value in {**ports, "bind_port": bind.port, "bind_data_port": bind.data_port}.items():
