@@ -17,12 +17,11 @@ SECURITY_HEADERS = {
     "X-Content-Type-Options": "nosniff",
     "Referrer-Policy": "no-referrer",
 }
-_FILES = {
+_MODULES = ("commands", "elements", "finished", "freshness", "inspection", "requests", "work")
+FILES = {
     "/": ("index.html", "text/html"),
     "/dashboard/script": ("dashboard.js", "text/javascript"),
-    "/dashboard/elements": ("elements.js", "text/javascript"),
-    "/dashboard/inspection": ("inspection.js", "text/javascript"),
-    "/dashboard/work": ("work.js", "text/javascript"),
+    **{f"/dashboard/{name}": (f"{name}.js", "text/javascript") for name in _MODULES},
     "/dashboard/style": ("dashboard.css", "text/css"),
     "/dashboard/icon": ("icon.svg", "image/svg+xml"),
 }
@@ -31,6 +30,6 @@ _FILES = {
 @functools.cache
 def page_file(path: str) -> Answer:
     """Return the file that is served at `path`."""
-    name, content_type = _FILES[path]
+    name, content_type = FILES[path]
     content = files("node.management").joinpath("static", name).read_bytes()
     return Answer(200, content, f"{content_type}; charset=utf-8")

@@ -16,7 +16,7 @@ LOSSES_MAX = 50
 class Loss(NamedTuple):
     """A member that was up, and then crashed or was downed instead of leaving."""
 
-    address: str
+    node: NodeId
     name: str
     cause: str
     at: float
@@ -48,5 +48,5 @@ class Losses:
     def _departed(self, node: NodeId, cause: Cause) -> None:
         name = self._names.pop(node, None)
         if name is not None and cause is not Cause.LEFT:
-            self._losses.append(Loss(node.address, name, cause.name.lower(), self._clock()))
+            self._losses.append(Loss(node, name, cause.name.lower(), self._clock()))
             del self._losses[:-LOSSES_MAX]

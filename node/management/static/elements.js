@@ -133,11 +133,21 @@ export function actor(path, address, text = labelOf(nameOf(path))) {
 
 export const typeLink = (name) => link({ type: name }, bold(name));
 
-// Each column is [heading, class, function of a row].
+export const section = (heading, ...content) => element("section", "", element("h2", "", heading), content);
+export const title = (...content) => element("h2", "title", link({}, "Overview"), muted(" › "), content);
+export const scrolling = (content) => element("div", "scroll", content);
+export const withCode = (text) => text.split("`").map((part, at) => (at % 2 ? code(part) : part));
+export const gaps = ({ incomplete }) => incomplete.map((each) => notice("warn", ["Incomplete: ", member(each.member), `: ${each.why}.`]));
+
+// Each column is [heading, class, function of a row]. On a phone a row is a card, whose cells show their own headings.
 export function table(columns, rows, rowClass = () => "") {
   const heading = ([text, kind]) => element("th", kind === "number" ? kind : "", text);
-  const line = (row) =>
-    element("tr", rowClass(row), columns.map(([, kind, cell]) => element("td", kind, cell(row))));
+  const cell = ([text, kind, content], row) => {
+    const node = element("td", kind, content(row));
+    node.setAttribute("data-heading", text);
+    return node;
+  };
+  const line = (row) => element("tr", rowClass(row), columns.map((column) => cell(column, row)));
   const head = element("thead", "", element("tr", "", columns.map(heading)));
   return element("table", "", head, element("tbody", "", rows.map(line)));
 }
@@ -156,7 +166,7 @@ export function sparkline(values) {
   return svg;
 }
 
-// Keeps the nodes that still fit, so that an update interrupts no click, focus or scrolling.
+// Keeps the nodes that still fit, so that an update interrupts no click, focus, selection or scrolling.
 function update(parent, wanted) {
   while (parent.childNodes.length > wanted.length) parent.lastChild.remove();
   wanted.forEach((next, at) => {
@@ -167,15 +177,4 @@ function update(parent, wanted) {
   });
 }
 
-// Replaces a panel's content, unless the user is selecting text in it.
-export function show(id, ...children) {
-  const panel = byId(id);
-  const next = element("div", "", children);
-  const selection = getSelection();
-  if (!selection.isCollapsed && panel.contains(selection.anchorNode)) {
-    panel.style.opacity = "0.6"; // it is paused, so it must not look live
-    return;
-  }
-  panel.style.opacity = "";
-  update(panel, [...next.childNodes]);
-}
+export const show = (id, ...children) => update(byId(id), [...element("div", "", children).childNodes]);

@@ -1,19 +1,23 @@
-// The pages of an entity, a type and a search, which the URL's fragment selects, and the token.
+// The pages of an entity, a type and a search, and the choice of a page by the URL's fragment.
 
 import {
-  COORDINATOR, actor, age, badge, bold, byId, code, count, element, empty, handlerLabel, labelOf, link, member, messageLabel,
-  muted, notice, plural, show, table, typeLink,
+  COORDINATOR, actor, age, badge, bold, byId, code, count, element, empty, gaps, handlerLabel, labelOf, link, member, messageLabel,
+  muted, notice, plural, scrolling, section, show, table, title, typeLink,
 } from "./elements";
-import { awaits, workTable } from "./work";
+import { finishedPage, latestFinished } from "./finished";
+import { dated } from "./freshness";
+import { NoReply, get, useToken } from "./requests";
+import { awaits, statusOf, stuckWork, workPage } from "./work";
 
 const POLL_MS = 2000;
-const WORK_POLL_MS = 10000;
-const WORK_MAX = 500;
-const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "orphaned", "failed", "waiting"];
 const TRACEBACK_MS = 3000;
-const TIMEOUT_MS = 40000;
-const WRONG_TOKEN = "That token is wrong.";
 const TONES = { running: "good", stored: "", stopped: "", backoff: "bad", suspended: "bad" };
+const OUTCOMES = {
+  resume: "The actor kept running.",
+  restart: "Supervision restarted the actor.",
+  stop: "Supervision stopped the actor.",
+  escalate: "Supervision passed the failure to the actor's parent.",
+};
 
 let view = new URLSearchParams();
 let visit = 0; // a response to an earlier visit is dropped
@@ -22,56 +26,10 @@ let tracebackAt = -Infinity;
 
 export const isOverview = () => !Object.keys(PAGES).some((name) => view.has(name));
 
-// Requests
-
-const token = () => sessionStorage.getItem("token");
-
-export const isLocked = () => !byId("unlock").hidden;
-
-// The token's form replaces the rest of the page.
-function setLocked(locked) {
-  if (locked === isLocked()) return;
-  byId("unlock").hidden = !locked;
-  document.body.classList.toggle("is-locked", locked);
-  if (locked) byId("token").focus();
-}
-
-export async function request(url, timeoutMs) {
-  const sent = token();
-  const headers = sent ? { Authorization: `Bearer ${sent}` } : {};
-  const response = await fetch(url, { headers, signal: AbortSignal.timeout(timeoutMs) });
-  if (sent !== token()) return request(url, timeoutMs); // this response says nothing about the new token
-  if (response.ok) setLocked(false);
-  if (response.status === 401) {
-    sessionStorage.removeItem("token");
-    if (sent) show("refusal", WRONG_TOKEN);
-    setLocked(true);
-  }
-  return response;
-}
-
-async function get(route, query) {
-  const response = await request(`${route}?${new URLSearchParams(query)}`, TIMEOUT_MS);
-  const body = await response.json();
-  if (!response.ok) throw new Error(body.error, { cause: response.status });
-  return body;
-}
-
-function useToken(text) {
-  const isValid = /^[ -~]+$/.test(text); // a header can hold nothing else
-  if (isValid) sessionStorage.setItem("token", text);
-  show("refusal", !isValid && WRONG_TOKEN);
-  tracebackAt = -Infinity;
-}
-
 // Parts
 
-const section = (title, ...content) => element("section", "", element("h2", "", title), content);
-const title = (...content) => element("h2", "title", link({}, "Overview"), muted(" › "), content);
-const scrolling = (content) => element("div", "scroll", content);
 const status = (row) => badge(row.status, TONES[row.status] ?? "warn");
 const hidden = (found) => empty(`Hidden: ${found.restricted}.`);
-const gaps = ({ incomplete }) => incomplete.map((each) => notice("warn", ["Incomplete: ", member(each.member), `: ${each.why}.`]));
 const message = (row) => [bold(row.message), "data" in row && [" ", code(JSON.stringify(row.data))]];
 
 function failureLine(name, failure) {
@@ -83,7 +41,8 @@ function progress(row) {
   if (row.waiting !== undefined) return `${plural(row.waiting, "job")} waiting in its queue`;
   const due = row.due_in_s > 0 ? `due in ${age(row.due_in_s)}` : `due for ${age(-row.due_in_s)}`;
   const failures = [badge(plural(row.failures, "failure"), "bad"), row.error && [" ", code(row.error)]];
-  return [row.status === "pending" ? due : row.status, row.failures > 0 && element("div", "", failures), awaits(row)];
+  const words = { pending: due, resumable: statusOf("failed"), parked: statusOf("parked") };
+  return [words[row.status] ?? row.status, row.failures > 0 && element("div", "", failures), awaits(row)];
 }
 
 const work = (heading, key) => [[heading, "wrap", (row) => key(row.key)], ["Status", "wrap", progress], ["Message", "wrap", message]];
@@ -122,6 +81,14 @@ function stateOf(found) {
   return element("p", "", "It is not in memory. ", replay, muted(", which runs the constructor and apply on a copy."));
 }
 
+// Returns nothing if the member has no such data, and keeps the page if it cannot read them.
+function optional(heading, part) {
+  return part.catch((error) => {
+    if (error instanceof NoReply) throw error;
+    return { content: error.cause !== 404 && section(heading, empty(`Not available: ${error.message}.`)) };
+  });
+}
+
 // History
 
 const json = (value) => code(JSON.stringify(value));
@@ -146,15 +113,13 @@ const CHANGES = [
 
 // Only the stored state of a `DurableActor` can have one.
 async function historyOf({ name, stored, events, restricted }) {
-  if (restricted || !stored || events) return null;
+  if (restricted || !stored || events) return {};
   const before = view.get("before") ?? "";
-  const page = await get("state/history", { name, before }).catch((error) => ({ error }));
-  if (page.error?.cause === 404) return null;
-  if (page.error) return section("History", empty(`Not available: ${page.error.message}.`));
-  if (!page.kept_s && !page.changes.length) return null;
+  const page = await get("state/history", { name, before });
+  if (!page.kept_s && !page.changes.length) return {};
   const links = element("nav", "", before && link({ inspect: name }, "Latest"), page.next && link({ inspect: name, before: page.next }, "Earlier ›"));
   const since = page.since && empty(`Its history begins at ${page.since}.`);
-  return section("History", page.changes.length > 0 && scrolling(table(CHANGES, page.changes)), since, links);
+  return { content: section("History", page.changes.length > 0 && scrolling(table(CHANGES, page.changes)), since, links) };
 }
 
 // Pages
@@ -171,18 +136,26 @@ async function entityPage(name) {
     Handling: found.handling && code(handlerLabel(found.name, found.handling)),
     Mailbox: found.mailbox == null ? null : [count(found.mailbox), found.next && [muted(", next: "), code(found.next.map((each) => messageLabel(found.name, each)).join(", "))]],
   }).filter(([, value]) => value != null);
+  const hasWork = ["jobs", "outbox", "reminders"].some((key) => found[key]?.count);
+  const [stuck, finished, past] = await Promise.all([
+    hasWork ? optional("Needs attention", stuckWork(type ?? found.name, id)) : {},
+    found.stored ? optional("Finished jobs", latestFinished(type ?? found.name, id)) : {},
+    optional("History", historyOf(found)),
+  ]);
   const content = [
     title(type ? [typeLink(type), "/", bold(id)] : bold(labelOf(found.name))),
     gaps(found),
     found.problem && notice("bad", found.problem),
     element("section", "", element("dl", "", facts.map(([key, value]) => [element("dt", "", key), element("dd", "", value)]))),
+    stuck.content,
     failure && section("Last failure",
-      element("p", "", failureLine(found.name, failure), " on ", member(failure.member), " ", badge(failure.outcome, "warn")),
+      element("p", "", failureLine(found.name, failure), " on ", member(failure.member), ". ", muted(OUTCOMES[failure.outcome])),
       failure.traceback ? element("pre", "", failure.traceback) : hidden(found)),
     element("div", "pair", section("State", stateOf(found)), lists(found)),
-    await historyOf(found),
+    finished.content,
+    past.content,
   ];
-  return { content, isFinal: view.has("replay") };
+  return { content, isFinal: view.has("replay"), readAt: finished.readAt };
 }
 
 async function typePage(type) {
@@ -195,7 +168,7 @@ async function typePage(type) {
     ["Mailbox", "number", (row) => count(row.mailbox)],
     ["Last failure", "wrap wide", (row) => failureLine(type, row.failure)],
   ];
-  const links = element("nav", "", link({ type }, "All entities"), link({ type, failing: 1 }, "Failing entities"),
+  const links = element("nav", "", link({ type }, "All entities"), link({ type, failing: 1 }, "Failing entities"), link({ finished: type }, "Finished jobs"),
     found.next != null && link({ type, failing, after: found.next }, "Next page ›"));
   const rows = found.entities.length ? scrolling(table(columns, found.entities)) : empty("There are none on this page.");
   return { content: [title(bold(type), failing === "1" && muted(" failing")), gaps(found), element("section", "", links, rows)] };
@@ -206,7 +179,7 @@ const typeMatch = (name) => ({ name, target: { type: name }, content: [typeLink(
 
 // The entity types, singletons, tables and projections that have `text` in their name, in any case.
 async function findTypes(text) {
-  const { sharded, singletons } = await get("dashboard/state", {});
+  const { sharded, singletons } = await get("dashboard/state");
   const wanted = text.trim().replace(/(.)\/$/, "$1").toLowerCase();
   const own = singletons.filter((row) => !row.name.startsWith(COORDINATOR));
   const all = [...sharded.map((row) => typeMatch(row.name)), ...own.map((row) => actorMatch(row.name))];
@@ -225,40 +198,32 @@ async function searchPage(text) {
   const names = named && (named.status !== "stopped" || named.failure) ? [named.name, ...found.names] : found.names;
   const types = await findTypes(text);
   const exact = [...types.exact.filter((match) => !names.includes(match.target.inspect)), ...names.map(actorMatch)];
+  // An id may begin or end with a space, but a pasted one is more likely.
+  if (!exact.length && !found.incomplete.length && text.trim() && text.trim() !== text) return searchPage(text.trim());
   const matches = (exact.length ? exact : types.partial).map((match) => element("p", "", match.content));
   const none = !exact.length && empty(`No running, stored or failed entity has this id. ${matches.length ? "These names contain it:" : "No type has this name."}`);
-  const content = [title("Search for ", bold(text)), gaps(found), element("section", "", none, matches)];
+  const content = [title("Search for ", element("q", "", bold(text))), gaps(found), element("section", "", none, matches)];
   const isFinal = !found.incomplete.length;
   return { content, isFinal, only: isFinal && exact.length === 1 ? exact[0].target : null };
 }
 
-async function workPage(status) {
-  const after = view.get("after") ?? "";
-  const found = await get("work", { status, limit: WORK_MAX, ...(after && { after }) });
-  const links = element("nav", "", link({ work: "" }, "All"), STATUSES.map((each) => link({ work: each }, each)),
-    found.first_page && link({ work: status, after: found.first_page }, "Page through all ›"),
-    found.next && found.next !== after && link({ work: status, after: found.next }, "Next page ›"));
-  const rest = found.count > found.items.length && empty(`These are the oldest ${count(found.items.length)} of ${count(found.count)}.`);
-  const onPage = found.next === after ? "Still searching…" : "There is none on this page.";
-  const none = !found.items.length && !found.incomplete.length && empty(after ? onPage : `No ${status ? "such " : ""}work needs attention.`);
-  const content = [title(bold("Stored work"), status && muted(` ${status}`)), element("section", "", links, scrolling(workTable(found)), rest, none)];
-  return { content, pollMs: WORK_POLL_MS };
-}
-
-const PAGES = { inspect: entityPage, type: typePage, find: searchPage, work: workPage };
+const PAGES = { inspect: entityPage, type: typePage, find: searchPage, work: workPage, finished: finishedPage };
 
 export async function drawLatestTraceback({ path, member: address }) {
   if (Date.now() - tracebackAt < TRACEBACK_MS) return;
   tracebackAt = Infinity; // one request at a time
+  const askedAt = Date.now();
   try {
     const found = await get("entities/inspect", { name: path, member: address });
     const text = found.failure?.traceback;
     const isNew = byId("traceback").querySelector("pre")?.textContent !== text;
     show("traceback", muted("The latest traceback, of "), actor(path, address),
       text ? element("pre", "", text) : found.restricted ? hidden(found) : gaps(found));
+    dated("traceback-age", askedAt);
     if (isNew) byId("traceback").querySelector("pre")?.scrollTo(0, 1e6); // the exception is at the end
   } catch (error) {
     show("traceback", empty(`No traceback: ${error.message}.`));
+    dated("traceback-age", null);
   } finally {
     tracebackAt = Date.now();
   }
@@ -266,14 +231,20 @@ export async function drawLatestTraceback({ path, member: address }) {
 
 // Navigation
 
-async function refresh(own) {
+// If the member does not reply, the banner says so, and the page keeps what it has shown.
+async function refresh(own, isShown = false) {
   const name = Object.keys(PAGES).find((each) => view.has(each));
-  const failed = (error) => ({ content: [title(bold(view.get(name))), notice("bad", `${error.message}.`)] });
-  const page = document.hidden ? {} : await PAGES[name](view.get(name)).catch(failed);
+  const askedAt = Date.now();
+  const failed = (error) =>
+    error instanceof NoReply && isShown ? {} : { content: [title(bold(view.get(name))), notice("bad", `${error.message}.`)], isError: true };
+  const page = document.hidden ? {} : await PAGES[name](view.get(name), view).catch(failed);
   if (own !== visit) return;
   if (page.only) return location.replace(link(page.only).href);
-  if (page.content) show("page", page.content);
-  if (!page.isFinal) timer = setTimeout(refresh, page.pollMs ?? POLL_MS, own);
+  if (page.content) {
+    show("page", page.content);
+    dated("page-age", page.isError ? null : Math.min(askedAt, page.readAt ?? askedAt));
+  }
+  if (!page.isFinal) timer = setTimeout(refresh, page.pollMs ?? POLL_MS, own, page.content ? !page.isError : isShown);
 }
 
 function navigate() {
@@ -286,9 +257,11 @@ function navigate() {
   clearTimeout(timer);
   getSelection().removeAllRanges();
   visit += 1;
+  if (tracebackAt !== Infinity) tracebackAt = -Infinity; // the token may be new
   byId("overview").hidden = !isOverview();
   byId("page").hidden = isOverview();
   show("page", empty("Loading…"));
+  dated("page-age", null);
   if (!isOverview()) refresh(visit);
 }
 

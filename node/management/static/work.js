@@ -1,8 +1,18 @@
 // The stored work that needs attention, as `GET /work` lists it.
 
-import { actor, age, badge, code, count, element, member, muted, notice, plural, table } from "./elements";
+import { retryCommand } from "./commands";
+import {
+  actor, age, badge, bold, byId, code, count, duration, element, empty, gaps, link, member, muted, plural, scrolling, section, show,
+  table, title, withCode,
+} from "./elements";
+import { LATE_MS, dated } from "./freshness";
+import { get } from "./requests";
 
-const TONES = { failing: "bad", parked: "bad", postponed: "bad", waiting: "" };
+const POLL_MS = 10000;
+const PAGE_MAX = 500;
+const PANEL_MAX = 5;
+const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "orphaned", "failed", "waiting"];
+const TONES = { failing: "bad", failed: "bad", parked: "bad", postponed: "bad", waiting: "" };
 const OUTCOMES = { job: "JobEnded", outbox: "Undeliverable" };
 
 function step({ name, for_s, left_s }) {
@@ -15,11 +25,17 @@ export const awaits = (row) => [
   (row.awaits ?? []).map((place) => element("div", "", muted("awaits at "), code(place))),
 ];
 
+const subject = (row) =>
+  row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];
+
 function what(row) {
-  const subject = row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];
   const behind = row.kind === "job" && row.pending > 1 ? `, with ${count(row.pending - 1)} more behind it` : "";
-  return [row.is_outcome && `${OUTCOMES[row.kind]} of `, subject, muted(` ${row.message}${behind}`)];
+  return [row.is_outcome && `${OUTCOMES[row.kind]} of `, subject(row), muted(` ${row.message}${behind}`)];
 }
+
+export const statusOf = (status, text = status) => badge(text, TONES[status] ?? "warn");
+// Other work makes its next attempt by itself.
+const needsRetry = (row) => row.status === "failed" || row.status === "parked";
 
 function why(row) {
   if (row.status === "orphaned") return muted(`pre_start no longer sets it; next run in ${age(row.next_in_s ?? 0)}`);
@@ -29,15 +45,90 @@ function why(row) {
   return [row.error && element("div", "", code(row.error), failures, next), awaits(row)];
 }
 
-export function workTable({ items, incomplete }) {
+function nextStep(row) {
+  if (!needsRetry(row)) return null;
+  return row.item ? retryCommand([row.name, row.item]) : link({ inspect: row.name }, "Show the command that retries it");
+}
+
+function howToRetry({ items, restricted }) {
+  if (!items.some(needsRetry)) return null;
+  if (restricted) return empty(withCode(`\`tenure work retry\` needs a token: ${restricted}.`));
+  return empty(withCode("Fix the cause, and then run the item's command where `tenure work list` reaches this cluster."));
+}
+
+function workTable(found, { hasActors = true } = {}) {
+  const { items, restricted } = found;
   const columns = [
-    ["Actor", "wrap", (row) => actor(row.path, row.member)],
-    ["Work", "wrap", what],
-    ["Status", "keep", (row) => [badge(row.status, TONES[row.status] ?? "warn"), row.status !== "orphaned" && muted(` for ${age(row.for_s)}`)]],
+    hasActors && ["Actor", "wrap", (row) => actor(row.path, row.member)],
+    ["Work", "wrap", (row) => [what(row), row.item && !needsRetry(row) && element("div", "", muted("item "), code(row.item))]],
+    ["Status", "keep", (row) => [statusOf(row.status), row.status !== "orphaned" && muted(` for ${age(row.for_s)}`)]],
     ["Member", "", (row) => (row.member ? member(row.member) : muted("not running"))],
-    ["Details", "wrap", why],
+    ["Details", "wrap full", (row) => [why(row), !restricted && nextStep(row)]],
   ];
-  if (items[0]?.item) columns.splice(1, 0, ["Item", "", (row) => code(row.item)]);
-  const gaps = incomplete.map((each) => notice("warn", ["Incomplete: ", member(each.member), `: ${each.why}.`]));
-  return [gaps, items.length > 0 && table(columns, items)];
+  return [gaps(found), items.length > 0 && scrolling(table(columns.filter(Boolean), items)), howToRetry(found)];
+}
+
+// Failed jobs follow all other items. So once one is listed, so are all the others, and the rest have failed.
+function totals({ items, count: all, incomplete }) {
+  const counts = new Map();
+  for (const { status } of items) counts.set(status, (counts.get(status) ?? 0) + 1);
+  if (counts.has("failed")) counts.set("failed", counts.get("failed") + all - items.length);
+  const isKnown = counts.has("failed") || all === items.length;
+  const text = `${incomplete.length ? "At least " : ""}${plural(all, "item needs", "items need")} attention`;
+  return element("span", "", bold(text), " ", isKnown && [...counts].map(([status, part]) => statusOf(status, `${count(part)} ${status}`)));
+}
+
+// The overview's panel
+
+export function drawWork({ work, failing_work: reported, work_list: list, restricted }) {
+  const total = (kind, noun, text = "") => {
+    const { pending = 0, failing = 0 } = work[kind] ?? {};
+    return element("span", "", bold(plural(pending, noun)), `${text} `, failing > 0 && badge(`${count(failing)} failing`, "bad"));
+  };
+  const waited = work.outbox?.pending > 0 && `, the oldest for ${duration(work.outbox.oldest_s)}`;
+  const columns = [
+    ["Actor", "wrap", (row) => [actor(row.path, row.member), element("div", "", subject(row))]],
+    ["Last error", "wrap", (row) => [bold(row.error), " ", badge(plural(row.failures, "failure"), "bad")]],
+  ];
+  const running = [work.job?.pending > 0 && total("job", "job", " in memory"), total("outbox", "message", ` in outboxes${waited || ""}`)];
+  if (work.reminder?.failing > 0) running.push(badge(`${plural(work.reminder.failing, "reminder")} failing`, "bad"));
+  running.push(muted("of running actors"), link({ work: "waiting" }, "list waiting jobs"));
+  // An old list that is empty does not show that all is well.
+  const hasNews = list?.count > 0 || list?.age_s * 1000 > LATE_MS || Object.values(work).some((each) => each.pending > 0);
+  // It stays once it has appeared, so that short jobs do not make the page jump.
+  if (hasNews) byId("work-panel").hidden = false;
+  // A member that did not reply is missing from the list, but its last report has its failing work.
+  const rows = reported.filter((row) => !list || list.incomplete.some((each) => each.member === row.member));
+  const stuck = list?.count > 0 && [totals(list), link({ work: "" }, list.count > PANEL_MAX ? `list all ${count(list.count)}` : "details")];
+  show("work", element("div", "legend", running), element("div", "legend", list ? stuck : muted("Searching for work that needs attention…")),
+    list && workTable({ ...list, items: list.items.slice(0, PANEL_MAX), restricted }), rows.length > 0 && scrolling(table(columns, rows)));
+  dated("work-age", list && Date.now() - 1000 * list.age_s);
+}
+
+// Pages
+
+export async function stuckWork(type, id = "") {
+  const found = await get("work", { type, id });
+  const part = found.count > found.items.length && muted(` ${count(found.items.length)} of ${count(found.count)}`);
+  return { content: found.items.length > 0 && section(["Needs attention", part], workTable({ ...found, incomplete: [] }, { hasActors: false })) };
+}
+
+function retryAll({ items, restricted }) {
+  const failed = items.filter((row) => row.status === "failed");
+  const types = [...new Set(failed.map((row) => row.name.split("/")[0]))];
+  const line = (type) => element("p", "", "To retry all failed jobs of ", bold(type), ": ", retryCommand([type], ["--status", "failed", "--all"]));
+  return !restricted && failed.length > 1 && types.map(line);
+}
+
+export async function workPage(status, view) {
+  const after = view.get("after") ?? "";
+  const found = await get("work", { status, limit: PAGE_MAX, ...(after && { after }) });
+  const links = element("nav", "", link({ work: "" }, "All"), STATUSES.map((each) => link({ work: each }, each)),
+    found.first_page && link({ work: status, after: found.first_page }, "Page through all ›"),
+    found.next && found.next !== after && link({ work: status, after: found.next }, "Next page ›"));
+  const rest = found.count > found.items.length && empty(`These are the oldest ${count(found.items.length)} of ${count(found.count)}.`);
+  const onPage = found.next === after ? "Still searching…" : "There is none on this page.";
+  const none = !found.items.length && !found.incomplete.length && empty(after ? onPage : `No ${status ? "such " : ""}work needs attention.`);
+  const body = element("section", "", links, rest, retryAll(found), workTable(found), none);
+  return { content: [title(bold("Stored work"), status && muted(` ${status}`)), body], pollMs: POLL_MS };
 }

@@ -17,6 +17,7 @@ ID = "ann@example.com"
 AUTHORIZED = {"Authorization": "Bearer sesame"}
 GET_PATHS = [path for path, (method, _) in ROUTES.items() if method == "GET"]
 FILES = ("script", "elements", "inspection", "work", "style", "icon")
+FILES += ("commands", "finished", "freshness", "requests")
 OPEN = {"/", "/health/live", "/health/ready", "/metrics", "/cluster"}
 OPEN |= {f"/dashboard/{name}" for name in FILES}
 QUERIES = {

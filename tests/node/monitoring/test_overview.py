@@ -259,6 +259,27 @@ def test_a_lost_host_its_lease_and_the_absence_are_shown_until_the_successor_run
         assert (after["state"], after["absent_s"], after["lease_wait_s"]) == ("running", None, None)
 
 
+def test_a_restarted_member_shows_the_loss_of_its_predecessor_once():
+    with World(seed=1, nodes="a b c") as world:
+        world.until_all_up().crash("c")
+        world.run_for(s=20)
+        world.restart("c")
+        viewer = Viewer(world.until_all_up(), "c")
+        [lost] = viewer.read()["lost"]
+        assert (lost["name"], lost["address"]) == ("c", world["c"].address)
+        assert lost["ago_s"] > 15
+
+
+@pytest.mark.parametrize(
+    ("http", "shown"),
+    [(None, ""), ("0.0.0.0:0", ""), ("0.0.0.0:8550", "{}:8550"), ("[::1]:80", "[::1]:80")],
+)
+def test_each_member_has_the_address_of_its_dashboard(http, shown):
+    with World(seed=1, nodes="a b", settings=Settings(http=http)) as world:
+        for row in Viewer(world.until_all_up(), "a").read()["members"]:
+            assert row["http"] == shown.format(row["address"].rpartition(":")[0])
+
+
 def test_a_member_that_leaves_is_not_lost_and_a_loss_is_forgotten(monkeypatch):
     monkeypatch.setattr(losses, "KEPT_S", 20.0)
     with World(seed=1, nodes="a b c d", settings=LEASED) as world:
