@@ -26,17 +26,45 @@ WAIT_MAX_S = 0.02
 
 
 class StoreThread(concurrent.futures.ThreadPoolExecutor):
-    """A single-thread executor whose jobs make progress beside a fully loaded event loop."""
+    """A single-thread executor whose jobs make progress beside a fully loaded event loop.
 
-    def __init__(self, name: str) -> None:
+    `unavailable` makes the store's error from a reason.
+    """
+
+    def __init__(self, name: str, unavailable: Callable[[str], Exception]) -> None:
         super().__init__(1, name)
+        self._unavailable = unavailable
+        self._needs_thread = True
         self._jobs: deque[concurrent.futures.Future[Any]] = deque()
         self._armed_on: asyncio.AbstractEventLoop | None = None
+
+    def start(self) -> None:
+        """Start the thread unless it runs. Raises the store's error during a shortage."""
+        if self._needs_thread:
+            try:
+                # A job stays queued although its `submit` has failed, so the first does nothing.
+                super().submit(lambda: None)
+            except RuntimeError as error:
+                reason = f"{error}; check the limits on processes and memory"
+                raise self._unavailable(reason) from error
+            self._needs_thread = False
+
+    def finish(self, close: Callable[[], None]) -> asyncio.Future[None]:
+        """End the thread after its jobs and `close`. Without a thread, nothing was opened."""
+        if self._needs_thread:
+            self._needs_thread = False
+            closed = concurrent.futures.Future[None]()
+            closed.set_result(None)
+        else:
+            closed = self.submit(close)
+        self.shutdown(wait=False)
+        return asyncio.wrap_future(closed)
 
     def submit(
         self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
     ) -> concurrent.futures.Future[T]:
         """Queue a job. If the caller runs on an event loop, that loop makes room for the job."""
+        self.start()
         job = super().submit(fn, *args, **kwargs)
         try:
             loop = asyncio.get_running_loop()

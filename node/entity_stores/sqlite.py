@@ -92,7 +92,12 @@ class SqliteEntityStore(EntityStore):
         self.path = checked_place(path, "entity store")
         self._timeout_s = request_timeout_s
         self._closed = False
-        self._executor = StoreThread("tenure-entities-sqlite")
+        self._executor = StoreThread(
+            "tenure-entities-sqlite",
+            lambda why: EntityStoreUnavailableError(
+                f"the entity store {path} is unavailable: {why}"
+            ),
+        )
         # Used only by the executor's thread.
         self._file = SqliteFile(
             self.path, self._prepare, timeout_s=request_timeout_s, executor=self._executor
