@@ -135,7 +135,10 @@ class SqliteStore(LeaseStore):
         self._had_lock_at = -math.inf
         self._closed = False
         self._clock_identity = clock_identity()
-        self._executor = StoreThread("tenure-lease-sqlite")
+        self._executor = StoreThread(
+            "tenure-lease-sqlite",
+            lambda why: LeaseUnavailableError(f"the lease store {path} is unavailable: {why}"),
+        )
         self._requests: deque[_Request[Any]] = deque()
         self._waiters: set[_Waiter] = set()
         self._poller: asyncio.Task[None] | None = None
@@ -189,7 +192,7 @@ class SqliteStore(LeaseStore):
             raise error
 
     def remaining_s(self, record: LeaseRecord) -> float | None:
-        """See `LeaseStore`. Known if the record was written in this boot and time namespace."""
+        """See `LeaseStore`. Known if the record was written in this boot, on the same clock."""
         return store_remaining_s(record, self._clock_identity, boot_time_s())
 
     async def close(self) -> None:
@@ -200,9 +203,7 @@ class SqliteStore(LeaseStore):
         self._end_poller()
         for waiter in self._waiters:
             waiter.wake(self._was_closed())
-        loop = asyncio.get_running_loop()
-        disconnected = loop.run_in_executor(self._executor, self._file.close)
-        self._executor.shutdown(wait=False)
+        disconnected = self._executor.finish(self._file.close)
         # Never cancel this job: it must close the file even if it runs late.
         await asyncio.wait([disconnected], timeout=self._timeout_s)
 
@@ -215,6 +216,7 @@ class SqliteStore(LeaseStore):
 
     async def _ask(self, request: _Request[T]) -> T:
         self._check_open()
+        self._executor.start()  # a request that fails here must not stay queued
         self._requests.append(request)
         # Submit one job per request, although a job may serve many. Empty jobs are cheap, and this
         # avoids a race with a job that is about to finish.
