@@ -44,7 +44,7 @@ def register_metrics(
         RuntimeError: The system is not open.
         TypeError: `system` is not an `ActorSystem`. A client has no metrics.
     """
-    from prometheus_client import REGISTRY
+    from prometheus_client.core import REGISTRY
 
     if not isinstance(system, ActorSystem):
         raise TypeError(

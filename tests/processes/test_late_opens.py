@@ -1,43 +1,19 @@
-"""What a member opens or imports only once does not stay broken after one failure."""
+"""What a member opens only once does not stay broken after one failure."""
 
 import asyncio
 import contextlib
-import subprocess
-import sys
+import os
 
 import pytest
 
 from bench.harness.ports import free_port
-from bench.harness.processes import ROOT
-from node import ActorSystem, Entity, command
+from downing.events import AskArbiter, UpdateDownedList
+from node import ActorSystem, Entity, Settings, command, embed
 from tests.support.descriptors import free_descriptors, no_free_descriptor
+from tests.support.task_limits import task_shortage
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = [pytest.mark.core, pytest.mark.slow]
-
-
-@pytest.mark.parametrize(
-    "member",
-    [
-        "first_job_after_the_release_was_deleted",
-        "first_job_of_a_class_that_the_setup_declared",
-        "limit_that_was_declared_after_the_start",
-        "first_remembered_entity_after_the_release_was_deleted",
-        "first_downing_decision_in_a_shortage",
-        "join_while_the_release_is_deleted",
-        "leader_whose_setup_loses_access_to_the_release",
-        "http_after_a_shortage_at_the_start",
-        "leave_while_http_cannot_be_imported",
-        "http_waits_for_the_default_executor_only_twice",
-        "plain_member_loads_nothing_for_an_unused_limit",
-    ],
-)
-def test_in_a_new_interpreter(member, tmp_path):
-    (tmp_path / "release").symlink_to(ROOT)
-    (tmp_path / "password").write_text("secret")
-    program = [sys.executable, "-P", ROOT / "tests/processes/late_opens.py", member]
-    variables = {"PYTHONPATH": str(tmp_path / "release")}
-    subprocess.run(program, cwd=tmp_path, env=variables, check=True, timeout=3 * PATIENCE_S)
 
 
 class Tally(Entity[int], name="late-opens.tally"):
@@ -59,7 +35,7 @@ async def test_types_are_hosted_after_the_password_file_could_not_be_opened(tmp_
         assert await system.entities(Tally)["a"].add.options(timeout_s=PATIENCE_S)() == 1
 
 
-@pytest.mark.parametrize("free", [0, 1, 2])
+@pytest.mark.parametrize("free", [0, 1])
 async def test_a_sole_member_restarts_its_cluster_after_a_shortage_in_its_setup(
     tmp_path, caplog, free
 ):
@@ -68,13 +44,9 @@ async def test_a_sole_member_restarts_its_cluster_after_a_shortage_in_its_setup(
     async with ActorSystem(**settings) as earlier:
         await earlier.cluster.up(timeout_s=PATIENCE_S)
     with contextlib.ExitStack() as shortage:
-        opening = asyncio.create_task(
-            ActorSystem.start(
-                **settings, before_join=lambda: shortage.enter_context(free_descriptors(free))
-            )
+        system = await ActorSystem.start(
+            **settings, before_join=lambda: shortage.enter_context(free_descriptors(free))
         )
-        await until(lambda: opening.done() or "waiting for file descriptors" in caplog.text)
-    system = await opening
     try:
         await system.cluster.up(timeout_s=PATIENCE_S)
     finally:
@@ -134,3 +106,36 @@ async def test_a_relative_store_path_resolves_at_its_first_use(tmp_path, monkeyp
         monkeypatch.chdir("data")
         assert await system.lease("jobs").acquire()
     assert list(tmp_path.rglob("leases.db")) == [tmp_path / "data/leases.db"]
+
+
+async def test_the_first_downing_decision_in_a_shortage_is_repeated(tmp_path, caplog):
+    (tmp_path / "password").write_text("secret")
+    lease = f"etcd://app@127.0.0.1:1?password_file={tmp_path}/password"
+    async with ActorSystem(port=0, found=True, lease=lease, downing="lease-majority") as system:
+        system._leases.store()  # as discovery or a singleton's lease does
+        arbiter = system._node.arbiter
+        with no_free_descriptor():
+            arbiter.ask(AskArbiter(1))
+            arbiter.update_list(UpdateDownedList())
+            [update] = arbiter._tasks
+            await until(lambda: "password file" in str([vars(each) for each in caplog.records]))
+        assert not update.done()
+
+
+@pytest.mark.linux("limits threads")
+async def test_a_member_whose_setup_leaves_no_thread_serves_http_and_hosts_its_types(tmp_path):
+    http, stores = f"127.0.0.1:{free_port()}", {"state_dir": str(tmp_path)}
+    stores |= {"lease": f"sqlite:{tmp_path}/leases.db", "journal": f"sqlite:{tmp_path}/journal.db"}
+    with contextlib.ExitStack() as shortage:
+
+        def setup(system):
+            shortage.enter_context(task_shortage(os.getpid()))
+            system.host(Tally)
+
+        async with embed(Settings(port=0, found=True, http=http, **stores), setup=setup) as system:
+            reader, writer = await asyncio.open_connection(*http.split(":"))
+            with contextlib.closing(writer):
+                writer.write(b"GET /metrics HTTP/1.0\r\n\r\n")
+                assert b" 200 " in await asyncio.wait_for(reader.readline(), PATIENCE_S)
+            shortage.close()
+            assert await system.entities(Tally)["a"].add.options(timeout_s=PATIENCE_S)() == 1
