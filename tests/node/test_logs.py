@@ -6,6 +6,7 @@ import io
 import json
 import logging
 import os
+import select
 import time
 from collections.abc import Iterator
 
@@ -14,6 +15,8 @@ import pytest
 from node import Actor, ActorSystem, Ask, message, on
 from node.log_writer import PENDING_BYTES_MAX
 from node.logs import configure_logging, dropped_lines, print_error, show_fields
+from tests.support.task_limits import task_shortage
+from tests.support.waiting import PATIENCE_S
 
 
 @pytest.fixture(autouse=True)
@@ -139,3 +142,35 @@ def test_fields_appear_once_beside_a_standard_handler() -> None:
     assert first.startswith("100% lost store=postgresql://")
     assert "pw" not in first
     assert second == "own"
+
+
+@pytest.mark.linux("limits threads")
+@pytest.mark.parametrize("is_configured_first", [True, False])
+def test_lines_are_written_during_and_after_a_lack_of_threads(is_configured_first) -> None:
+    read_fd, write_fd = os.pipe()
+    with open(read_fd) as reader, open(write_fd, "w") as stream:
+
+        def logged_line(text: str) -> str:
+            logging.getLogger("app").warning(text)
+            assert select.select([reader], [], [], PATIENCE_S)[0]
+            return reader.readline()
+
+        if is_configured_first:
+            configure_logging("text", "warning", stream)
+        with task_shortage(os.getpid()):
+            if not is_configured_first:
+                configure_logging("text", "warning", stream)
+            assert "during" in logged_line("during")
+        assert "after" in logged_line("after")
+
+
+@pytest.mark.linux("limits threads")
+def test_a_stalled_reader_does_not_block_a_log_without_a_thread() -> None:
+    read_fd, write_fd = os.pipe()
+    with open(read_fd) as reader, open(write_fd, "w") as stream:
+        with task_shortage(os.getpid()):
+            configure_logging("json", "info", stream)
+            for number in range(500):
+                logging.getLogger("app").info("x" * 1_000, extra={"number": number})
+        logging.getLogger("app").info("after", extra={"number": 500})
+        assert [json.loads(reader.readline())["number"] for _ in range(501)] == list(range(501))
