@@ -10,7 +10,7 @@ from node.addresses import is_local
 
 def host_of(member: Member) -> str:
     """Identify a member's host by its kernel, which containers share, or else by its address."""
-    kernel = member.boot_id.partition("/")[0]  # the rest names a time namespace
+    kernel = member.boot_id.partition("/")[0]  # the rest names its clock's offset
     return kernel or ("localhost" if is_local(member.id.host) else member.id.host)
 
 

@@ -16,6 +16,7 @@ import pytest
 
 from gossip.lineage import Lineage
 from gossip.membership import NodeId
+from lease.host_clock import clock_identity
 from node.environment import real as zmq_environment
 from node.environment.interface import StateStore
 from node.environment.process_poll import PollingWatch
@@ -58,9 +59,9 @@ def test_host_facts_describe_this_process() -> None:
     assert facts.start_ticks == start_ticks_of(os.getpid())
     started_s = facts.start_ticks / os.sysconf("SC_CLK_TCK")
     assert 0 < started_s < boot_time_s()
-    boot_id, _, time_ns = facts.boot_id.partition("/")
+    boot_id = facts.boot_id.partition("/")[0]
     assert boot_id == Path("/proc/sys/kernel/random/boot_id").read_text().strip()
-    assert int(time_ns) == os.stat("/proc/self/ns/time").st_ino
+    assert facts.boot_id == clock_identity()
     assert facts.net_ns == Path("/proc/self/ns/net").stat().st_ino
     assert facts.pid_ns == Path("/proc/self/ns/pid").stat().st_ino
     assert facts == host_facts()
