@@ -3,7 +3,7 @@ cannot, because it is dead or paused.
 
 It runs as a script without `site`, in a session of its own. Its input has a line with the command's
 process group, and one with each new deadline. It is not the command's parent, so the command keeps
-its terminal, signals and exit code. If the backstop fails, only its protection is lost.
+its terminal, signals and exit code. If the backstop ends first, `acquire` kills the command.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ def main(clock: int) -> None:
     """Kill the group at its deadline on `clock`, or when the input ends."""
     # systemd sends a service's signals to all of its processes.
     signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+    os.write(1, b"ready")
     told = {b"group": 0.0, b"deadline": math.inf}
     while True:
         left_s = told[b"deadline"] - time.clock_gettime(clock)

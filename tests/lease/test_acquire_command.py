@@ -22,6 +22,7 @@ from lease import process_group
 from tests.lease import logging_program
 from tests.lease.shell import has_signal
 from tests.lease.shell import shell as shell
+from tests.support.task_limits import task_shortage
 from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core, pytest.mark.linux("reads /proc")]
@@ -118,6 +119,13 @@ def backstop_of(holder):
 def result(process):
     output, errors = process.communicate(timeout=PATIENCE_S)
     return process.returncode, output, errors
+
+
+def refusal(process):
+    """Return the error of an `acquire` that has no backstop."""
+    code, output, errors = result(process)
+    assert (code, output, len(errors.splitlines())) == (71, "", 1), errors
+    return errors
 
 
 def next_error(process):
@@ -229,7 +237,7 @@ def test_backstop_reads_its_deadline_on_the_clock_of_the_lease(monkeypatch):
     """The wall clock is far ahead of the monotonic one, as the boot clock is after a suspend."""
     monkeypatch.setattr(process_group, "CLOCK", time.CLOCK_REALTIME)
     with (
-        contextlib.closing(process_group.Backstop(pytest.fail)) as backstop,
+        contextlib.closing(process_group.Backstop()) as backstop,
         subprocess.Popen(
             ["cat"], stdin=subprocess.PIPE, process_group=0, preexec_fn=backstop.cover_this_child
         ) as command,
@@ -238,7 +246,7 @@ def test_backstop_reads_its_deadline_on_the_clock_of_the_lease(monkeypatch):
         block_until(lambda: command.poll() == -signal.SIGKILL, "the command is killed")
 
 
-def test_command_survives_a_backstop_that_has_stopped_reading(shell, program):
+def test_command_is_killed_if_its_backstop_has_stopped_reading(shell, program):
     """Hours of renewals would fill its pipe, and leave only outdated deadlines in it."""
     first = program()
     holder = hold(shell, first, *SHORT, *STANDBY)
@@ -252,26 +260,40 @@ def test_command_survives_a_backstop_that_has_stopped_reading(shell, program):
             for _ in range(1 << 20):
                 os.write(pipe, b"deadline 1\n")
         os.close(pipe)
-        assert "no backstop, because it has ended or is stopped" in next_error(holder)
+        assert "killed or stopped" in refusal(holder)
         assert not is_running(backstop)
     finally:
         if is_running(backstop):
             os.kill(backstop, signal.SIGCONT)
-    first.end()
-    assert result(holder) == (5, "", "")
+    assert not first.runs()
 
 
-def test_standby_reports_a_killed_backstop_and_runs_its_command(shell, program):
+def test_killed_backstop_ends_a_standby_and_a_command(shell, program):
     first, second = program(), program()
-    hold(shell, first, *LONG)
+    holder = hold(shell, first, *LONG, through=SCRIPT)
     standby, _ = start_waiter(shell, *LONG, *STANDBY, "--", *second.words)
-    backstop = backstop_of(standby)
-    os.kill(backstop, signal.SIGKILL)
-    block_until(lambda: not is_running(backstop), "the backstop is dead")
-    first.end()
-    second.end()
-    code, _, errors = result(standby)
-    assert (code, errors.count("no backstop")) == (5, 1)
+    for process in (standby, holder):
+        os.kill(backstop_of(process), signal.SIGKILL)
+        assert "killed or stopped" in refusal(process)
+    block_until(lambda: not first.runs(), "the program is killed")
+    assert (second.logged(), shell.show()["held"]) == ([], False)
+
+
+LOSES_ITS_BACKSTOP_BEFORE_THE_FORK = """
+from lease.process_group import Backstop
+import os
+start = Backstop.__init__
+def start_and_plan_the_kill(self):
+    start(self)
+    os.register_at_fork(before=lambda: (self._process.kill(), self._process.wait()))
+Backstop.__init__ = start_and_plan_the_kill
+"""
+
+
+def test_command_does_not_start_if_its_backstop_has_just_died(shell):
+    words = ("acquire", "demo", *LONG, "--", "echo", "ran")
+    assert "killed" in refusal(shell.start(*words, setup=LOSES_ITS_BACKSTOP_BEFORE_THE_FORK))
+    assert shell.show()["held"] is False
 
 
 def zipped(folder):
@@ -300,44 +322,66 @@ def deleted(folder):
     return {"setup": f"import sys; sys.executable = {str(folder / 'python')!r}"}
 
 
-@pytest.mark.parametrize("installation", [zipped, frozen, renamed, deleted])
-def test_command_runs_without_a_backstop_and_only_a_standby_reports_that(shell, installation):
+def broken(_folder):
+    """The backstop's process starts, but ends before it is ready."""
+    return {"setup": "import sys; sys.executable = '/bin/false'"}
+
+
+@pytest.mark.parametrize(
+    ("installation", "reason"),
+    [
+        *((each, "as a script") for each in (zipped, frozen, renamed)),
+        (deleted, "cannot be started"),
+        (broken, "during its start"),
+    ],
+)
+def test_without_a_backstop_no_lease_is_requested_and_no_command_runs(shell, installation, reason):
     options = installation(shell.folder)
-    command = ("--", "sh", "-c", "echo ran; exit 3")
-    cron_job = shell.start("acquire", "demo", *LONG, "--wait-s", "600", *command, **options)
-    assert result(cron_job) == (3, "ran\n", "")
-    code, output, errors = result(shell.start("acquire", "demo", *STANDBY, *command, **options))
-    assert (code, output, len(errors.splitlines())) == (3, "ran\n", 1)
-    assert ("cannot be started" if installation is deleted else "as a script") in errors
-    assert "no backstop" in errors
+    assert reason in refusal(shell.start("acquire", "demo", "--", "echo", "ran", **options))
+    assert not (shell.folder / "leases.db").exists()
     assert not (shell.folder / "application.started").exists()
 
 
-def test_standby_runs_its_command_although_its_warning_cannot_be_written(shell, monkeypatch):
+WAITS_FOR_INPUT = "import lease.cli; print(flush=True); input()"
+
+
+@pytest.mark.parametrize(
+    ("free", "code", "says"),
+    [
+        (0, 71, "limits of processes"),
+        (1, 69, "thread"),
+        (2, 69, ""),
+        (3, 127, "started"),
+        (4, 0, ""),
+    ],
+)
+def test_lack_of_threads_and_processes_is_an_error_of_one_line(shell, free, code, says):
+    """It starts the backstop, two threads for SQLite, and the command, in this order."""
+    if free and os.geteuid() != 0:
+        pytest.skip("only root can leave room for some tasks")
+    words = ("acquire", "demo", *LONG, "--", "echo", "ran")
+    holder = shell.start(*words, setup=WAITS_FOR_INPUT, stdin=subprocess.PIPE)
+    holder.stdout.readline()
+    with task_shortage(holder.pid, free=free):
+        output, errors = holder.communicate("\n", timeout=PATIENCE_S)
+    assert (holder.returncode, output) == (code, "" if code else "ran\n"), errors
+    assert (len(errors.splitlines()), says in errors) == (1 if code else 0, True), errors
+
+
+@pytest.mark.parametrize("stderr", ["closed", "full", "missing"])
+def test_unwritable_report_affects_neither_output_nor_exit_code(stderr, monkeypatch):
     monkeypatch.delenv("PYTHONUNBUFFERED", raising=False)
+    setup = "sys.stderr = None" if stderr == "missing" else ""  # as after `2>&-`
+    code = f"import sys, lease.cli\n{setup}\nlease.cli._warn('still waiting')"
     reader, writer = os.pipe()
-    os.close(reader)  # as after the exit of a log collector
-    words = ("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran")
-    standby = shell.start(*words, stderr=writer, **deleted(shell.folder))
-    os.close(writer)
-    assert result(standby)[:2] == (0, "ran\n")
-
-
-def test_standby_runs_its_command_although_nobody_reads_its_warning(shell):
-    reader, writer = os.pipe()
-    with open(reader, "rb"), open(writer, "wb", buffering=0) as full:
+    with open(reader, "rb") as collector, open(writer, "wb", buffering=0) as pipe:
         os.set_blocking(writer, False)
-        full.write(bytes(1 << 24))  # the pipe takes as much as it can hold
+        pipe.write(bytes(1 << 24))  # the pipe takes as much as it can hold
         os.set_blocking(writer, True)
-        words = ("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran")
-        standby = shell.start(*words, stderr=writer, **deleted(shell.folder))
-        assert result(standby)[:2] == (0, "ran\n")
-
-
-def test_warning_without_a_stderr_stays_out_of_the_commands_output(shell):
-    setup = deleted(shell.folder)["setup"] + "; sys.stderr = None"  # as after `2>&-`
-    standby = shell.start("acquire", "demo", *LONG, *STANDBY, "--", "echo", "ran", setup=setup)
-    assert result(standby) == (0, "ran\n", "")
+        if stderr == "closed":
+            collector.close()
+        command = [sys.executable, "-c", code]
+        assert subprocess.check_output(command, stderr=writer, timeout=PATIENCE_S) == b""
 
 
 # -- waiting
@@ -491,6 +535,20 @@ sys.exit(7)
     assert (holder.returncode, *seen) == (7, f"{holder.pid} True hello set()\n", "")
     daemon.started()
     assert daemon.runs()
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        "signal(signal.SIGCHLD, signal.SIG_IGN)",
+        "pthread_sigmask(signal.SIG_BLOCK, [signal.SIGCHLD])",
+    ],
+)
+def test_exit_is_noticed_although_sigchld_was_ignored_or_blocked(shell, program, setting):
+    first = program()
+    holder = hold(shell, first, *LONG, setup=f"import signal; signal.{setting}")
+    first.end()
+    assert result(holder) == (5, "", "")
 
 
 def test_command_that_is_killed_under_a_valid_lease_gives_137(shell):
