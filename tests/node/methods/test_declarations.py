@@ -22,6 +22,13 @@ NAMES = {
     name: getattr(node, name) for name in ("command", "query", "job", "Entity", "DurableActor")
 }
 NAMED = "Entity[int], name='mistaken'"
+LAZY = """
+__all__ = ["Lazy"]
+def __getattr__(name):
+    if name != "Lazy":
+        raise AttributeError(name)
+    {}
+"""
 
 
 def logged(method):
@@ -114,6 +121,16 @@ def test_types_share_the_methods_of_a_base_and_use_local_classes():
         ("class A(Entity[int], name='a'): pass\nclass B(A, name='b'): pass", ["A", "B"]),
         ("class A(Entity[int], name='a'): pass\nclass B(A): pass", ["B"]),
         ("__all__ = ['Purse']", ["Purse"]),
+        ("__all__ = ['Purse', 'submodule']", ["Purse"]),
+        (LAZY.format("from tests.node.methods.app import Purse; return Purse"), ["Purse"]),
+        pytest.param(
+            "lazy from tests.node.methods.app import Purse\n__all__ = ['Purse']",
+            ["Purse"],
+            marks=[
+                pytest.mark.skipif(sys.version_info < (3, 15), reason="no lazy imports"),
+                pytest.mark.asyncio_versions,
+            ],
+        ),
         ("class A(Purse): pass\ndef setup(system): system.host(Purse)", ["Purse"]),
     ],
 )
@@ -127,6 +144,8 @@ def test_a_module_hosts_what_it_defines_or_exports(module_of, source, hosted):
     ("source", "text"),
     [
         ("", "nothing to run"),
+        (LAZY.format("import no_such_module"), "'Lazy' in __all__.*no_such_module"),
+        (LAZY.format("return logged.misspelled"), "'Lazy' in __all__.*misspelled"),
         ("class A(Entity[int]): pass", "A does not declare a type"),
         ("class A(Purse):\n def __init__(self, id, pool): ...", r"pool.*system.host\(A"),
     ],
