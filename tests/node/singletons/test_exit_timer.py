@@ -1,6 +1,7 @@
 """The kernel timers of self-fencing, each set far from the other so that it alone can fire."""
 
 import contextlib
+import platform
 import re
 import signal
 import subprocess
@@ -10,8 +11,10 @@ from pathlib import Path
 import pytest
 
 from lease.host_clock import CLOCK
+from node import SettingsError
 from node.exit_codes import SELF_FENCED
 from node.singletons.exit_timer import ExitTimer, is_same_clock
+from node.singletons.self_fencing import check_timer
 
 pytestmark = pytest.mark.linux("the timers are those of Linux")
 
@@ -68,6 +71,20 @@ def test_both_timers_run_on_the_clock_of_the_lease():
     with contextlib.closing(ExitTimer()):
         added = [int(clock) for timer, clock in clocks().items() if timer not in before]
     assert added == [CLOCK, CLOCK]
+
+
+def test_only_a_32_bit_musl_is_refused(monkeypatch):
+    def check(bits, library):
+        with monkeypatch.context() as patch:
+            patch.setattr(sys, "maxsize", 2 ** (bits - 1) - 1)
+            patch.setattr(platform, "libc_ver", lambda: (library, ""))
+            check_timer("one")
+
+    check(64, "musl")
+    check(32, "glibc")
+    for name in ("musl", ""):  # not every Python recognizes musl
+        with pytest.raises(SettingsError, match=r"32-bit musl.*--no-self-fencing"):
+            check(32, name)
 
 
 def test_a_pause_between_readings_does_not_make_clocks_differ():
