@@ -18,7 +18,7 @@ from bench.harness.ports import free_port
 from node import Settings
 from node.management.auth import read_token
 from tests.docs.pages import page
-from tests.support.containers.image import stages
+from tests.support.containers.image import environment, stages
 
 MEMBERS = ("member-1", "member-2", "member-3")
 
@@ -52,6 +52,15 @@ def test_the_image_lets_its_user_read_the_files_of_a_private_checkout(tmp_path) 
         if instruction == "RUN" and arguments.startswith("chmod "):
             subprocess.run(arguments.split(), cwd=tmp_path, check=True, timeout=60)
     assert module.stat().st_mode & 0o777 == 0o644
+
+
+def test_the_image_takes_its_time_zones_from_the_pinned_tzdata() -> None:
+    build = stages()[0]
+    assert any(name == "COPY" and "constraints.txt" in arguments for name, arguments in build)
+    assert "--constraint constraints.txt" in dict(build)["RUN"]
+    assert re.search(r"(?m)^tzdata==[\d.]+$", page("constraints.txt"))
+    command = [sys.executable, "-c", "import zoneinfo; print(zoneinfo.TZPATH)"]
+    assert subprocess.check_output(command, env=environment(), text=True, timeout=60) == "()\n"
 
 
 def test_compose_keeps_the_database_in_a_named_volume(services) -> None:
@@ -95,12 +104,12 @@ def test_the_health_check_follows_readiness_despite_a_proxy(services, status, ex
             self.end_headers()
 
     program = services["member-1"]["healthcheck"]["test"][-1]
-    environment = {"http_proxy": f"http://127.0.0.1:{free_port()}"}
+    variables = {"http_proxy": f"http://127.0.0.1:{free_port()}"}
     with HTTPServer(("127.0.0.1", 0), Readiness) as server:
         command = [sys.executable, "-c", program.replace("8550", str(server.server_port))]
         threading.Thread(target=server.serve_forever, args=[0.01]).start()
         try:
-            assert subprocess.call(command, env=environment, timeout=60) == exit_code
+            assert subprocess.call(command, env=variables, timeout=60) == exit_code
         finally:
             server.shutdown()
 
@@ -113,10 +122,10 @@ def test_compose_creates_the_token_of_its_members_and_replaces_no_secret(
     keygen = services["keygen"]
     (path,) = {services[each]["environment"]["TENURE_HTTP_TOKEN_FILE"] for each in MEMBERS}
     token_file = tmp_path / Path(path).relative_to(keygen["working_dir"])
-    environment = {"PATH": f"{Path(sys.executable).parent}:{os.defpath}"}
+    variables = {"PATH": f"{Path(sys.executable).parent}:{os.defpath}"}
 
     def generate() -> tuple[str, str]:
-        subprocess.run(keygen["command"], cwd=tmp_path, env=environment, check=True, timeout=60)
+        subprocess.run(keygen["command"], cwd=tmp_path, env=variables, check=True, timeout=60)
         return (tmp_path / "cluster.key").read_text(), read_token("token", str(token_file))
 
     key, token = generate()

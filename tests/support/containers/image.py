@@ -7,6 +7,7 @@ machine, and RUN is replaced by installing the copied sources with this environm
 from __future__ import annotations
 
 import json
+import shlex
 import shutil
 import subprocess
 import sys
@@ -44,6 +45,11 @@ def stages() -> list[list[tuple[str, str]]]:
     return found
 
 
+def environment() -> dict[str, str]:
+    """Return the variables that the final stage sets."""
+    return dict(pair.split("=", 1) for pair in shlex.split(dict(stages()[-1])["ENV"]))
+
+
 def build(folder: Path, *applications: Path) -> Image:
     """Build the image in `folder`, with `applications` added to its working directory."""
     first, last = stages()
@@ -69,7 +75,7 @@ def build(folder: Path, *applications: Path) -> Image:
     borrowed = {path: Path(path) for path in (sys.base_prefix, dependencies)}
     return Image(
         folders={**borrowed, PREFIX: prefix, config["WORKDIR"]: workdir},
-        environment=dict(pair.split("=", 1) for pair in config["ENV"].split()),
+        environment=environment(),
         workdir=config["WORKDIR"],
         user=(uid, gid),
         entrypoint=json.loads(config["ENTRYPOINT"]),

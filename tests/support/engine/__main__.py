@@ -101,13 +101,14 @@ def prepare() -> None:
         *config["project"]["dependencies"],
         *config["project"]["optional-dependencies"]["postgresql"],
     ]
+    variables = {"PYTHON": sys.executable, "CONSTRAINTS": str(ROOT / "constraints.txt")}
     CACHE.mkdir(parents=True, exist_ok=True)
     with (CACHE / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         try:
             subprocess.check_call(
                 [*unshare("--ipc"), HERE / "prepare.sh", *requirements],
-                cwd=CACHE, env=os.environ | {"PYTHON": sys.executable}, timeout=LIMIT_S,
+                cwd=CACHE, env=os.environ | variables, timeout=LIMIT_S,
             )  # fmt: skip
         finally:
             shutil.rmtree(CACHE / "partial", ignore_errors=True)

@@ -47,8 +47,8 @@ bootstrap_root() {
 
 download_wheels() {
   "$PYTHON" -m pip download --quiet --disable-pip-version-check --dest "$partial/wheels" \
-    --python-version 3.13 --only-binary :all: "$@"
-  echo "$*" >"$partial/wheels/requirements"
+    --python-version 3.13 --only-binary :all: --constraint "$CONSTRAINTS" "$@"
+  echo "$wanted" >"$partial/wheels/requirements"
   rm -rf wheels
   mv "$partial/wheels" wheels
 }
@@ -59,4 +59,5 @@ if [ ! -e engine ] || [ ! -e root.tar ]; then
 fi
 [ -e engine ] || unpack_engine
 [ -e root.tar ] || bootstrap_root
-grep -qsxF "$*" wheels/requirements || download_wheels "$@"
+wanted="$* $(cksum <"$CONSTRAINTS")"
+grep -qsxF "$wanted" wheels/requirements || download_wheels "$@"
