@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import shlex
 
 import pytest
 
@@ -243,3 +244,24 @@ def test_migrate_continues_where_its_report_says(site, monkeypatch):
     assert "pass --after='ann b'" in site.run("migrate", "migrated", "--dry-run")
     assert "found 1 of version 1; 1 migrated" in site.run("migrate", "migrated", "--after=ann b")
     assert "2 of version 1, 1 of version 3" in site.run("migrate", "migrated", "--dry-run")
+
+
+def test_an_oversized_state_is_refused_before_it_is_converted(site, monkeypatch):
+    export = site.get("ann")
+    monkeypatch.delattr("node.persistence.state.stored_states.packed_from_json")
+    drafts = dict.fromkeys(map(str, range(110_000)), 0.5)
+    large = export | {"state": export["state"] | {"drafts": drafts}}
+    assert "exceeds the limit of 1048576 bytes" in site.set("ann", large, code=2)
+    assert site.get("ann") == export
+
+
+def test_the_hint_of_entities_continues_after_any_id(site):
+    names = ["-x", "ann", "o'brien$(touch ran)", "zoe"]
+    for name in names:
+        site.call(name, "open")
+    hint = []
+    for name in names[:-1]:
+        text = site.run("entities", "migrated", "--limit", "1", "--json", *hint)
+        assert json.JSONDecoder().raw_decode(text)[0]["id"] == name
+        hint = shlex.split(text.partition("may follow: pass ")[2])
+        assert hint in (["--after", name], [f"--after={name}"])

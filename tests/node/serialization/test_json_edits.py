@@ -16,7 +16,7 @@ from node import message
 from node.errors import MessageError
 from node.persistence.formats.records import unpack
 from node.persistence.formats.state_forms import StateForm
-from node.serialization.json_edits import packed_from_json
+from node.serialization.json_edits import is_surely_larger, packed_from_json
 from node.serialization.shapes import strict_shape
 
 
@@ -72,6 +72,7 @@ def read(annotation, value, *old):
         (list[Literal["a", 2, Plan.FREE]], ["a", 2, Plan.FREE]),
         (list[float | int | bool], [1.0, 1, True]),
         (Price, Price(2)),
+        (tuple[Plan, bytes, str, int, int], (Plan.FREE, b"a", "a", -32, 65_535)),
         (Model, Model(Plan=1)),
         (Keys, {"day": date(2027, 1, 1)}),
         (Any, {"a": [1, 2.5, "abcd", "NaN", None, True, [[1, 2]]]}),
@@ -80,6 +81,13 @@ def read(annotation, value, *old):
 def test_every_form_is_read_back(annotation, value):
     exported = json.loads(json.dumps(StateForm(annotation, __name__).json(value)))
     assert repr(read(annotation, exported)) == repr(value)
+    form = StateForm(list[annotation], __name__)
+    assert not is_surely_larger([exported] * 50, form.kind.shape, len(form.dump([value] * 50)))
+
+
+@pytest.mark.parametrize("item", [300, 0.5, "x", [1], {"key": None}])
+def test_an_oversized_value_is_recognized_without_packing_it(item):
+    assert is_surely_larger([item] * 600, StateForm(Any, __name__).kind.shape, 1024)
 
 
 def test_unchanged_parts_keep_what_json_cannot_show():
