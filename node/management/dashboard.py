@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import functools
 from importlib.resources import files
 
 from node.management.messages import Answer
@@ -25,11 +24,12 @@ FILES = {
     "/dashboard/style": ("dashboard.css", "text/css"),
     "/dashboard/icon": ("icon.svg", "image/svg+xml"),
 }
+# Read before the join: later, no descriptor may be free, or a deploy may have removed the files.
+_STATIC = files("node.management") / "static"
+_CONTENTS = {name: (_STATIC / name).read_bytes() for name, _ in FILES.values()}
 
 
-@functools.cache
 def page_file(path: str) -> Answer:
     """Return the file that is served at `path`."""
     name, content_type = FILES[path]
-    content = files("node.management").joinpath("static", name).read_bytes()
-    return Answer(200, content, f"{content_type}; charset=utf-8")
+    return Answer(200, _CONTENTS[name], f"{content_type}; charset=utf-8")
