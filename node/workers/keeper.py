@@ -13,6 +13,7 @@ The keeper signals only children that it has not reaped, so no signal can reach 
 from __future__ import annotations
 
 import contextlib
+import errno
 import math
 import os
 import select
@@ -25,6 +26,7 @@ from collections.abc import Callable
 DEADLINES = struct.Struct("dd")  # when to interrupt, and when to kill
 READ_BYTES = 16 * DEADLINES.size  # large reads of a few bytes would fragment the heap
 SIGNALLED = 128  # as in a shell, the exit code for a worker's signal is this plus its number
+NO_RESOURCE = SIGNALLED + 65  # the exit code for a shortage, which is above those of all signals
 LATE_MAX_S = 0.2  # after the time to kill, until the kernel takes over
 CLOCK_BOOTTIME = 7
 TIMER_ABSTIME = 1
@@ -142,4 +144,9 @@ def _kill_if_child(name: str) -> bool:
 
 if __name__ == "__main__":
     # The keeper also holds the worker's socket, whose end tells the member that all are dead.
-    os._exit(main(int(sys.argv[1]), int(sys.argv[2]), sys.argv[3:]))
+    try:
+        os._exit(main(int(sys.argv[1]), int(sys.argv[2]), sys.argv[3:]))
+    except OSError as error:  # also from the worker's `exec`
+        if error.errno in (errno.EAGAIN, errno.EMFILE, errno.ENFILE, errno.ENOMEM):
+            os._exit(NO_RESOURCE)
+        raise

@@ -3,12 +3,15 @@
 import asyncio
 import contextlib
 import logging
+import os
 import random
 import sqlite3
 import threading
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from lease.connections import shortages
 from node import (
     BlockingClient,
     DeadActorError,
@@ -24,6 +27,7 @@ from node import (
 )
 from node.persistence.work.job import threads
 from node.testkit import World
+from tests.support.task_limits import task_shortage
 from tests.support.waiting import PATIENCE_S, block_until, until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
@@ -97,6 +101,10 @@ class Desk(Entity[None], name="threads-desk"):
     @job(attempts=2, backoff_s=0.01)
     def twice(self, run: Run, key: str) -> None:
         return Desk.work(run, key)
+
+    @job(attempts=1)
+    async def stepped(self, run: Run, key: str) -> None:
+        await run.step("work", asyncio.to_thread, Desk.work, run, key)
 
     @on(JobEnded)
     def ended(self, ended: JobEnded) -> None:
@@ -176,6 +184,46 @@ async def test_a_retry_that_waits_for_a_thread_keeps_its_count_through_a_crash(w
         await desks["x"].is_busy()
         await until(lambda: "fails" in work.ended)
     assert attempts == [2]
+
+
+@pytest.mark.linux("limits tasks")
+@pytest.mark.parametrize("method", ["plain", "stepped"])
+async def test_jobs_wait_out_a_shortage_of_threads(work, caplog, monkeypatch, method):
+    monkeypatch.setattr(threads, "THREADS_MAX", 3)
+    work.go.set()
+    async with member() as (system, desks):
+        await desks["x"].is_busy()
+        asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor())  # no idle thread
+        with task_shortage(os.getpid()):
+            await desks["x"].begin(method, [*"abcd"])
+            await until(lambda: "no thread can start" in caplog.text or work.ended)
+            await asyncio.sleep(1.5 * shortages.RETRY_S)
+            await desks["x"].disturb("cancel", "b")
+            assert not work.began
+        await until(lambda: all(key in work.ended for key in "acd"))
+        pool = system._persistence.opened.threads
+        assert [pool.reserve() for _ in range(4)] == [True] * 3 + [False]
+    assert [work.ended[key] for key in "acd"] == ["done"] * 3
+    assert sorted(work.began) == [*"acd"]
+    assert caplog.text.count("no thread can start") == 1
+
+
+@pytest.mark.linux("limits tasks")
+async def test_a_crash_during_a_shortage_of_threads_uses_no_attempt(work, tmp_path, caplog):
+    work.go.set()
+    async with member(f"sqlite:{tmp_path}/live.db") as (_, desks):
+        await desks["x"].begin("plain", [])
+        with task_shortage(os.getpid()):
+            await desks["x"].begin("plain", ["a"])
+            await until(lambda: "no thread can start" in caplog.text)
+            await desks["x"].begin("plain", ["b"])  # whose commit follows that of the wait
+            with contextlib.closing(sqlite3.connect(tmp_path / "live.db")) as live:
+                live.execute("VACUUM INTO ?", [f"{tmp_path}/crashed.db"])
+    work.ended.clear()
+    async with member(f"sqlite:{tmp_path}/crashed.db") as (_, desks):
+        await desks["x"].is_busy()
+        await until(lambda: "a" in work.ended)
+    assert work.ended["a"] == "done"
 
 
 async def test_a_job_of_pre_start_gets_a_thread(work):
