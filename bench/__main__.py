@@ -23,7 +23,7 @@ from bench.messaging import command as messaging
 from bench.overload import command as overload
 from bench.partition import command as partition
 from bench.persistence import command as persistence
-from bench.persistence import foreign_keys, table_import
+from bench.persistence import ended_jobs, foreign_keys, table_import
 from bench.persistence.capacity import command as capacity
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing, write_cost
@@ -67,6 +67,7 @@ BENCHMARKS = {
     "migration": (migration, "`tenure migrate` under load, with a crash"),
     "table-import": (table_import, "the manual's import of a table, and the clean-up after it"),
     "foreign-keys": (foreign_keys, "an SQL table's query for its keys, in a large catalog"),
+    "ended-jobs": (ended_jobs, "a page of ended jobs, with 10,000 and with 100,000 of them"),
     "waits": (waits, "jobs that wait: memory, wake-ups, replays and a crash"),
     "gathering": (gathering, "a job that gathers many steps, beside an earlier release"),
     "timeouts": (timeouts, "how late 2,000 simultaneous timeouts around steps fire"),

@@ -17,6 +17,7 @@ from typing import TypeVar
 from node.journal import errors, rows
 from node.journal import sqlite_statements as sql
 from node.journal.errors import JournalDamagedError
+from node.journal.outcomes import OutcomeScan, StoredOutcome, newest_outcomes
 from node.journal.refusals import refusal
 from node.journal.sqlite_database import Database
 from node.journal.sqlite_deleting import Deletion, Steps, first_step
@@ -159,6 +160,29 @@ class SqliteOperations(Journal):
             ).fetchall(),
         )
         return rows.work_page(scan, found)
+
+    async def _outcomes(self, scan: OutcomeScan) -> list[StoredOutcome]:
+        rows.check_query(scan.cluster, scan.type_name, scan.limit)
+        db, type_id = self._db, rows.type_id(scan.cluster, scan.type_name)
+        statement, scope = sql.OUTCOMES_OF_TYPE, [*scan.before, scan.limit]
+        if scan.entity_id is not None:
+            statement = sql.OUTCOMES_OF_ENTITY
+            scope = [type_id, scan.entity_id, scan.before.at_us, scan.before.key, scan.limit]
+
+        def add_indexes() -> None:
+            for each in sql.INDEX_OUTCOMES:
+                db.execute(each)
+
+        def read() -> list[StoredOutcome]:
+            found = (
+                db.execute(statement, db.now_us(), type_id, digest, *scope).fetchall()
+                for digest in scan.digests
+            )
+            return newest_outcomes((row for part in found for row in part), scan.limit)
+
+        if not await self._run("outcomes", lambda: db.execute(sql.IS_INDEXED).fetchall()):
+            await self._run("outcomes", add_indexes, writes=True)
+        return await self._run("outcomes", read)
 
     async def read(
         self, cluster: str, type_name: str, after: int = 0, limit: int = PAGE_EVENTS

@@ -9,6 +9,7 @@ Placeholders have no numbers, because Python 3.12.0 to 3.12.3 mistake those for 
 
 from __future__ import annotations
 
+from node.journal.outcomes import ANSWER_BYTES, DIGEST_BYTES, OUTCOME_PREFIX
 from node.journal.refusals import CLAIM_LOG_US
 from node.journal.rows import HELD_US, INT_MAX, STREAM_TABLES
 
@@ -270,3 +271,26 @@ SETTLE_MARKS = (
 OLD_CLAIMS = f"""SELECT rowid AS place, 0 AS size FROM tenure_journal_claims
     WHERE epoch <= ? - {CLAIM_LOG_US}
         AND rowid < (SELECT min(rowid) FROM tenure_journal_claims) + ? LIMIT ?"""
+
+_IS_OUTCOME = f"""substr(key, 1, 2) = x'{OUTCOME_PREFIX.hex()}' AND length(digest) = {DIGEST_BYTES}
+    AND at_us < {HELD_US}"""
+INDEX_OUTCOMES = (
+    f"""CREATE INDEX IF NOT EXISTS tenure_journal_outcomes
+        ON tenure_journal_receipts (digest, at_us, stream, key) WHERE {_IS_OUTCOME}""",
+    f"""CREATE INDEX IF NOT EXISTS tenure_journal_outcomes_of
+        ON tenure_journal_receipts (stream, digest, at_us, key) WHERE {_IS_OUTCOME}""",
+)
+IS_INDEXED = "SELECT 1 FROM sqlite_schema WHERE name = 'tenure_journal_outcomes_of'"
+_OUTCOMES = f"""SELECT at_us, stream, key, ? - at_us, digest, substr(answer, 1, {ANSWER_BYTES}),
+        entity_id, erased, type = ? AND NOT ({_IS_UNCLAIMED})
+    FROM tenure_journal_receipts INDEXED BY {{}} CROSS JOIN tenure_journal_streams s ON id = stream
+    WHERE digest = ? AND {_IS_OUTCOME} AND {{}} LIMIT ?"""
+OUTCOMES_OF_TYPE = _OUTCOMES.format(
+    "tenure_journal_outcomes",
+    "(at_us, stream, key) < (?, ?, ?) ORDER BY at_us DESC, stream DESC, key DESC",
+)
+OUTCOMES_OF_ENTITY = _OUTCOMES.format(
+    "tenure_journal_outcomes_of",
+    """stream = (SELECT id FROM tenure_journal_streams WHERE type = ? AND entity_id = ?)
+        AND (at_us, key) < (?, ?) ORDER BY at_us DESC, key DESC""",
+)

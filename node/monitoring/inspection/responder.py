@@ -49,10 +49,16 @@ from node.monitoring.inspection.target import Target, parse_target
 from node.monitoring.inspection.troubles import Query, Search
 from node.monitoring.inspection.work import running_work, stored_work
 from node.monitoring.inspection.work_candidates import Rosters
+from node.monitoring.inspection.work_ended import job_names, read_ended
 from node.monitoring.inspection.work_inquiries import (
     COMMAND,
+    ENDED,
+    JOBS,
     WORK,
     CommandReply,
+    EndedPage,
+    EndedRequest,
+    JobsReply,
     QueryFields,
     Scopes,
     SearchResult,
@@ -111,6 +117,8 @@ class Responder:
                 FIND.served_by(lambda request: self._on_find(**request)),
                 ACTOR.served_by(lambda request: self._on_actor(**request)),
                 WORK.served_by(lambda request: self._on_work(**request)),
+                JOBS.served_by(lambda request: self._on_jobs(**request)),
+                ENDED.served_by(self._on_ended),
                 COMMAND.served_by(lambda request: self._on_command(**request)),
                 STATES.served_by(lambda request: self._on_states(**request)),
                 STREAMS.served_by(lambda request: self._on_streams(**request)),
@@ -325,6 +333,30 @@ class Responder:
             if self._is_persistent(name, is_sharded=True):
                 found[name] = {"count": region.count, "here": region.local_shards()}
         return {name: each for name, each in found.items() if only in ("", name)}
+
+    def _persistent_class(self, type_name: str) -> type | None:
+        persistence = self._sources.persistence()
+        if persistence is None:
+            return None
+        if kind := self._kind(type_name, type_name in self._sources.regions.by_type):
+            return kind.actor if is_persistent(kind.actor) else None
+        if type_name not in persistence.poller.sources:
+            return None
+        spawned = persistence.executors.items()  # with a `persistence_id`
+        return next((each.cell.cls for name, each in spawned if name.type_name == type_name), None)
+
+    async def _on_jobs(self, type_name: str) -> JobsReply:
+        names = (*self._sources.regions.by_type, *self._sources.core.singletons)
+        actor = self._persistent_class(type_name)
+        jobs = None if actor is None else job_names(actor, type_name)
+        return {"is_known": type_name in names, "jobs": jobs}
+
+    async def _on_ended(self, request: EndedRequest) -> EndedPage:
+        actor = self._persistent_class(request["type_name"])
+        assert actor is not None  # the desk has seen `jobs`
+        cluster = self._sources.settings.cluster_name
+        async with asyncio.timeout(JOURNAL_TIMEOUT_S):
+            return await read_ended(await self._journal(), cluster, actor, request, self._bytes_max)
 
     async def _on_command(
         self, name: str, is_private: bool, timeout_s: float, **order: Unpack[WorkOrder]

@@ -5,7 +5,7 @@ import json
 
 import pytest
 
-from node import ActorSystem, Ask, DurableActor, Entity, command, message, on
+from node import ActorSystem, Ask, DurableActor, Entity, Run, command, job, message, on
 from node.cli import dev_files
 from node.cli.entry import main
 from node.management.messages import Request
@@ -23,17 +23,23 @@ OPEN |= {f"/dashboard/{name}" for name in FILES}
 QUERIES = {
     "/entities": {"type": "token.inbox"},
     "/entities/find": {"id": ID},
+    "/work/ended": {"type": "token.inbox"},
     **{path: {"name": f"token.inbox/{ID}"} for path in ("/entities/inspect", "/state")},
 }
 COMMANDS = ["status", "shards", "check", "entities token.inbox", "work list", "limits"]
-COMMANDS += ["inspect token.inbox/ann"]
+COMMANDS += ["inspect token.inbox/ann", "work list token.inbox --status ended"]
 
 
 class Inbox(Entity[int], name="token.inbox"):
     @command
     def add(self) -> int:
         self.state += 1
+        self.sort.start("sort")
         return self.state
+
+    @job
+    async def sort(self, run: Run) -> None:
+        pass
 
 
 @message("token.store")

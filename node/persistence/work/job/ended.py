@@ -6,16 +6,17 @@ from dataclasses import dataclass
 from hashlib import blake2b
 from typing import TYPE_CHECKING, Protocol, cast, get_args
 
+from node.actors.calls.execution import hash_of
 from node.actors.parts import State
 from node.actors.supervision import describe
 from node.errors import MessageError
-from node.journal.store import Reminder
+from node.journal.store import Hold, Receipt, Reminder
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import JobCancelledError
 from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import payloads
 from node.persistence.work.job import results
-from node.persistence.work.job.outcomes import Starter
+from node.persistence.work.job.outcomes import Starter, keep_listed
 from node.persistence.work.job.result_queries import schema_of_job, store_outcome
 from node.persistence.work.job.runs import JobEnded, JobOutcome
 from node.persistence.work.pending import MessageEntry, PendingWork, WorkItem
@@ -120,15 +121,16 @@ class EndedEntry(MessageEntry):
 def keep_outcome(
     job: JobEntry | EndedEntry, transaction: Transaction, outcome: bytes | None
 ) -> None:
-    """Store a job's outcome for `JOB.result` and `run.result`. None is a cancellation."""
-    if schema_of_job(job.kind) is None:
-        return
+    """Store a job's outcome for `result` and the list of ended jobs. None is a cancellation."""
     if outcome is None:
         outcome = payloads.encode_error(JobCancelledError(f"the job {job.label!r} was cancelled"))
-    is_last = job.work.get(queue_key(job.name), transaction) is None
-    store_outcome(
-        job.work, transaction, job.name, job.kind, outcome, job.starter_hold, is_last=is_last
-    )
+    receipt = Receipt(hash_of(job.kind.name.encode()), outcome)
+    work, starter, has_result = job.work, job.starter_hold, schema_of_job(job.kind) is not None
+    if has_result:
+        is_last = work.get(queue_key(job.name), transaction) is None
+        store_outcome(work, transaction, job.name, receipt, starter, is_last=is_last)
+    is_dated = has_result and not isinstance(starter, Hold)  # a hold replaces the receipt's time
+    keep_listed(work, transaction, job.name, receipt, is_dated=is_dated)
 
 
 def queue_key(name: bytes) -> bytes:
