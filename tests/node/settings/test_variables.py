@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-from node import BlockingClient, Client, SettingsError, settings_from_environment
+from node import BlockingClient, Client, Entity, SettingsError, query, settings_from_environment
 from node.cli.entry import main
 from node.settings.loader import CLIENT_ONLY, environment_name, load_values
 from node.settings.model import setting_types
@@ -12,6 +12,12 @@ from node.settings.spellings import CHOICES
 
 KINDS = setting_types() | CLIENT_ONLY
 STRINGS = sorted({name for name, kind in KINDS.items() if kind is str} - {*CHOICES, "downing"})
+
+
+class Tally(Entity[int], name="variables.tally"):
+    @query
+    def count(self) -> int:
+        return self.state
 
 
 @pytest.fixture
@@ -120,13 +126,13 @@ def test_the_remedy_keeps_a_name_under_which_data_is_stored(environ):
         "crash-guard",
         "failover",
         "journal info",
-        "migrate a --app json --dry-run",
+        "migrate variables.tally --app {module} --dry-run",
     ],
 )
 @pytest.mark.parametrize("name", ["TENURE_JOURNAL", "TENURE_CONFIG"])
 def test_commands_refuse_and_create_nothing(environ, capsys, command, name):
     environ.setenv(name, "sqlite:journal.db ")
-    assert main(command.split()) == 2
+    assert main(command.format(module=__name__).split()) == 2
     assert f"{name} has trailing space" in capsys.readouterr().err
     assert os.listdir() == []
 
