@@ -86,7 +86,9 @@ class Page:
         self.call("Emulation.setDeviceMetricsOverride", **size)
 
     def screenshot(self, path: Path) -> None:
-        shot = self.call("Page.captureScreenshot", captureBeyondViewport=True)
+        shot = self.call(
+            "Page.captureScreenshot", captureBeyondViewport=True, optimizeForSpeed=True
+        )
         path.write_bytes(base64.b64decode(shot["data"]))
 
 

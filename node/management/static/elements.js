@@ -13,6 +13,8 @@ const UNSAFE = /[\0-\x08\x0b-\x1f\x7f-\x9f\p{Bidi_Control}\u200b\u2028\u2029\ufe
 const colours = new Map(); // by address; a member keeps its colour while the page is open
 const names = new Map(); // of former members too
 let shared = new Set(); // the labels that several current members have
+let learned;
+export const membersLearned = new Promise((resolve) => (learned = resolve));
 
 export const visible = (text) =>
   text.replace(UNSAFE, (mark) => `\\u${mark.charCodeAt(0).toString(16).padStart(4, "0")}`);
@@ -85,6 +87,7 @@ export function learnMembers(rows, lost) {
   for (const row of [...lost, ...rows]) names.set(row.address, row.name);
   rows.sort((a, b) => byName(a.address, b.address));
   for (const row of rows) coloured(element("span"), row.address); // assigns colours in this order
+  learned();
 }
 
 export function link(view, ...content) {

@@ -1,6 +1,6 @@
 // The jobs that have ended, as `GET /work/ended` lists them.
 
-import { actor, age, badge, code, element, empty, gaps, link, muted, scrolling, section, table, title, typeLink, withCode } from "./elements";
+import { actor, age, badge, code, element, empty, link, muted, scrolling, section, table, title, typeLink, withCode } from "./elements";
 import { get } from "./requests";
 
 const POLL_MS = 5000; // each request reads the journal
@@ -21,13 +21,13 @@ function list(found, { hasActors, isFirst }) {
     ["Ended", "", (row) => [utc(row.ended_at), " ", muted(`${age(Math.max(0, row.ago_s))} ago`)]],
     found.items.some((row) => row.error) && ["Error", "wrap", (row) => row.error && code(row.error)],
   ];
-  const isAll = isFirst && !found.next && !found.incomplete.length;
+  const isAll = isFirst && !found.next;
   const none = empty(isAll ? "No finished job is stored." : "There is none on this page.");
-  return [gaps(found), found.items.length ? scrolling(table(columns.filter(Boolean), found.items)) : none, empty(withCode(found.reach))];
+  return [empty(withCode(found.reach)), found.items.length ? scrolling(table(columns.filter(Boolean), found.items)) : none];
 }
 
 // The section of an entity's or singleton's page, and when it was read.
-export async function latestFinished(type, id = "") {
+export async function latestFinished(type, id, isStored) {
   const query = given({ type, id, limit: LATEST_MAX });
   const key = JSON.stringify(query);
   if (latest?.key !== key || Date.now() - latest.readAt >= POLL_MS) {
@@ -35,6 +35,7 @@ export async function latestFinished(type, id = "") {
     latest = { key, readAt, found: await get("work/ended", query) };
   }
   const { found, readAt } = latest;
+  if (!isStored && !found.items.length) return {}; // outcomes can outlast all other data
   const more = found.next && element("nav", "", link(given({ finished: type, id }), "List all ›"));
   return { content: section("Finished jobs", list(found, { isFirst: true }), more), readAt };
 }

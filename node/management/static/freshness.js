@@ -46,7 +46,7 @@ function ageOf(at) {
 function draw() {
   const ageMs = updatedAt == null ? null : Date.now() - updatedAt;
   const isStale = failure !== "" || ageMs > STALE_MS;
-  const text = ageMs == null ? "No data has arrived" : `This page is out of date: its data is ${age(ageMs / 1000)} old`;
+  const text = ageMs == null ? "No data has arrived" : `This page is out of date: the last update came ${age(ageMs / 1000)} ago`;
   const remedy = others.length ? ["Try ", others.map(otherDashboard), "."] : "Try another member's dashboard.";
   document.body.classList.toggle("is-stale", isStale);
   byId("stale").hidden = !isStale;

@@ -1,8 +1,8 @@
 // The pages of an entity, a type and a search, and the choice of a page by the URL's fragment.
 
 import {
-  COORDINATOR, actor, age, badge, bold, byId, code, count, element, empty, gaps, handlerLabel, labelOf, link, member, messageLabel,
-  muted, notice, plural, scrolling, section, show, table, title, typeLink,
+  COORDINATOR, actor, age, badge, bold, byId, code, count, element, empty, gaps, handlerLabel, labelOf, link, member, membersLearned,
+  messageLabel, muted, notice, plural, scrolling, section, show, table, title, typeLink,
 } from "./elements";
 import { finishedPage, latestFinished } from "./finished";
 import { dated } from "./freshness";
@@ -13,7 +13,7 @@ const POLL_MS = 2000;
 const TRACEBACK_MS = 3000;
 const TONES = { running: "good", stored: "", stopped: "", backoff: "bad", suspended: "bad" };
 const OUTCOMES = {
-  resume: "The actor kept running.",
+  resume: "Supervision did not restart the actor.",
   restart: "Supervision restarted the actor.",
   stop: "Supervision stopped the actor.",
   escalate: "Supervision passed the failure to the actor's parent.",
@@ -139,7 +139,7 @@ async function entityPage(name) {
   const hasWork = ["jobs", "outbox", "reminders"].some((key) => found[key]?.count);
   const [stuck, finished, past] = await Promise.all([
     hasWork ? optional("Needs attention", stuckWork(type ?? found.name, id)) : {},
-    found.stored ? optional("Finished jobs", latestFinished(type ?? found.name, id)) : {},
+    found.name.startsWith("/") ? {} : optional("Finished jobs", latestFinished(type ?? found.name, id, found.stored)),
     optional("History", historyOf(found)),
   ]);
   const content = [
@@ -234,6 +234,9 @@ export async function drawLatestTraceback({ path, member: address }) {
 // If the member does not reply, the banner says so, and the page keeps what it has shown.
 async function refresh(own, isShown = false) {
   const name = Object.keys(PAGES).find((each) => view.has(each));
+  // A page that is opened by its URL would show addresses in place of names.
+  await Promise.race([membersLearned, new Promise((resolve) => setTimeout(resolve, POLL_MS))]);
+  if (own !== visit) return;
   const askedAt = Date.now();
   const failed = (error) =>
     error instanceof NoReply && isShown ? {} : { content: [title(bold(view.get(name))), notice("bad", `${error.message}.`)], isError: true };

@@ -40,7 +40,7 @@ const needsRetry = (row) => row.status === "failed" || row.status === "parked";
 function why(row) {
   if (row.status === "orphaned") return muted(`pre_start no longer sets it; next run in ${age(row.next_in_s ?? 0)}`);
   const when = row.status === "failed" ? "can be retried for" : "next attempt in";
-  const next = row.next_in_s != null && row.status !== "parked" && muted(` ${when} ${age(row.next_in_s)}`);
+  const next = row.next_in_s != null && row.status !== "parked" && [" ", element("span", "muted whole", `${when} ${age(row.next_in_s)}`)];
   const failures = row.failures > 0 && [" ", badge(plural(row.failures, "failure"), "bad")];
   return [row.error && element("div", "", code(row.error), failures, next), awaits(row)];
 }
@@ -65,7 +65,7 @@ function workTable(found, { hasActors = true } = {}) {
     ["Member", "", (row) => (row.member ? member(row.member) : muted("not running"))],
     ["Details", "wrap full", (row) => [why(row), !restricted && nextStep(row)]],
   ];
-  return [gaps(found), items.length > 0 && scrolling(table(columns.filter(Boolean), items)), howToRetry(found)];
+  return [gaps(found), howToRetry(found), items.length > 0 && scrolling(table(columns.filter(Boolean), items))];
 }
 
 // Failed jobs follow all other items. So once one is listed, so are all the others, and the rest have failed.
