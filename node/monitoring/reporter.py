@@ -1,8 +1,7 @@
 """Exchange reports between members on the data lane, so that only one of them needs an HTTP port.
 
-A request and its report are tells. Either may be lost, and then the previous report grows old. The
-report's classes are imported on first use, because most members are never asked. An inquiry and
-its finding are tells too; see `node.monitoring.inspection`.
+A request and its report are tells. Either may be lost, and then the previous report grows old. An
+inquiry and its finding are tells too; see `node.monitoring.inspection`.
 """
 
 from __future__ import annotations
