@@ -1,7 +1,7 @@
-"""An application that uses up its file descriptors on request, and checks its cluster.
+"""An application that begins a shortage on request, and checks its cluster.
 
 Orders and marks are symbolic links, which a process can read and create without a descriptor.
-Release 0.12 can run this module too.
+Release 0.13 can run this module too.
 """
 
 import asyncio
@@ -9,15 +9,18 @@ import contextlib
 import itertools
 import json
 import os
+import re
 import resource
 import threading
+import time
 from pathlib import Path
 
-from node import Actor, Ask, Entity, Limit, Run, command, job, message, on
+from node import Actor, Ask, Entity, Limit, Run, Workers, command, job, message, on
 
 LIMIT = 512
 CALL_S = 15.0
 MAIL = Limit("mail", running=8)
+WORKERS = Workers(1)
 STATE = {}
 
 
@@ -47,6 +50,16 @@ class Order(Entity[None], name="order"):
     @job
     async def send(self, run: Run) -> str:
         return await run.limited(MAIL).step("send", asyncio.sleep, 0, os.environ["MEMBER"])
+
+    @command
+    def bill(self, key: str) -> None:
+        self.render.start(key)
+
+    @job(attempts=1)
+    async def render(self, run: Run) -> str:
+        await run.step("in a thread", time.sleep, 0)
+        await run.step("in a worker", WORKERS.run, os.getpid)
+        return os.environ["MEMBER"]
 
 
 def use_up_descriptors(free):
@@ -91,10 +104,15 @@ def _obey_shortage():
         return
 
     def begin():
-        timer = threading.Timer(order["for_s"], use_up_descriptors(order["free"]))
-        timer.daemon = True
-        timer.start()
+        if "descriptors" in order["of"]:
+            timer = threading.Timer(order["for_s"], use_up_descriptors(order["free"]))
+            timer.daemon = True
+            timer.start()
         _mark("began")
+        # The test takes the threads and processes. Block, so that nothing starts one before that.
+        until = time.monotonic() + CALL_S
+        while "tasks" in order["of"] and _link("began").is_symlink() and time.monotonic() < until:
+            time.sleep(0.005)
 
     if order["after_s"]:
         asyncio.get_running_loop().call_later(order["after_s"], begin)
@@ -108,6 +126,17 @@ async def _place(system, entity_id):
     return await order.send.result(key)
 
 
+async def _bill(system, entity_id):
+    order, key = system.entities(Order)[entity_id], f"{os.getpid()}-{next(STATE['keys'])}"
+    await order.bill(key)
+    try:
+        return await order.render.result(key)
+    except Exception as error:
+        if re.search("new thread|worker could not start|starting worker", str(error)):
+            _mark("failed-job", f"{error!r:.300}")
+        raise
+
+
 async def _reply(call):
     try:
         async with asyncio.timeout(CALL_S):
@@ -116,12 +145,12 @@ async def _reply(call):
         return f"failed: {error!r:.150}"
 
 
-async def _call(system, peers, ids):
+async def _call(system, peers, ids, *, bills):
     """Return the members that have replied for each type, and the errors."""
     calls = {
         "peers": [system.resolve(f"{peer}/user/echo").ask(Where()) for peer in peers],
         "order": [system.entities(Order)[each].where() for each in ids],
-        "job": [_place(system, ids[0])],
+        "job": [_place(system, ids[0]), *(_bill(system, each) for each in ids[:bills])],
         "device": [STATE["devices"][each].ask(Where()) for each in ids],
         "leader": [STATE["leader"].ask(Where())],
     }
@@ -133,12 +162,14 @@ async def _load(system, peers):
     for number in itertools.count():
         if not _link("loaded").is_symlink():
             return
-        await _call(system, peers, [str(number % 12)])
+        await _call(system, peers, [str(number % 12)], bills=1)
         await asyncio.sleep(0.05)
 
 
 async def _check(system, order):
-    _mark("checked", await _call(system, order["peers"], list(map(str, range(order["ids"])))))
+    await asyncio.to_thread(int)  # at the exit, asyncio needs a new thread to wait for this one
+    ids = list(map(str, range(order["ids"])))
+    _mark("checked", await _call(system, order["peers"], ids, bills=order["bills"]))
 
 
 async def _obey(system):

@@ -1,6 +1,6 @@
-"""A cluster recovers from shortages of file descriptors, with only its supervisors' help.
+"""A cluster recovers from shortages of descriptors, threads and processes by itself.
 
-Each seed puts four shortages on a new cluster, so `--long --postgresql` runs 100. Set
+Each seed puts five shortages on a new cluster, so `--long --postgresql` runs 100. Set
 `TENURE_TEST_SOURCE` to the directory of another checkout to run its members instead.
 """
 
@@ -34,15 +34,17 @@ def run_shortages(members, seed, store):
         cluster.during_a_join()
         cluster.under_load()
         cluster.during_a_change_of_keys()
+        cluster.during_a_restart()
+        cluster.stop_one_without_threads()
 
 
-@pytest.mark.parametrize("seed", seeds(ci=1, test_all=3, long=13))
+@pytest.mark.parametrize("seed", seeds(ci=1, test_all=3, long=10))
 def test_members_on_sqlite_recover(members, seed, tmp_path):
     run_shortages(members, seed, f"sqlite:{tmp_path}/store.db")
 
 
 @pytest.mark.postgresql
-@pytest.mark.parametrize("seed", seeds(ci=1, test_all=2, long=12))
+@pytest.mark.parametrize("seed", seeds(ci=1, test_all=2, long=10))
 def test_members_on_postgresql_recover(members, seed, tmp_path, server):
     (tmp_path / "password").write_text(PASSWORD)
     query = f"schema=shortage_{seed}&password_file={tmp_path}/password"
