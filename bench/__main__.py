@@ -22,6 +22,7 @@ from bench.lease import membership as store_load
 from bench.messaging import command as messaging
 from bench.overload import command as overload
 from bench.partition import command as partition
+from bench.paths import command as paths
 from bench.persistence import command as persistence
 from bench.persistence import ended_jobs, foreign_keys, table_import
 from bench.persistence.capacity import command as capacity
@@ -83,6 +84,7 @@ BENCHMARKS = {
     "feeds": (feeds, "feeds under faults, and their latency, fan-out and cost"),
     "tracing": (tracing, "instructions that tracing adds to an ask while it is off"),
     "web": (web, "the rate of the router's routes, as a ratio to a hand-written one"),
+    "paths": (paths, "the CPU time of awaits in jobs, pydantic models and starts of jobs"),
 }
 
 
