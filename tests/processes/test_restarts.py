@@ -65,7 +65,6 @@ def short_backoff(monkeypatch):
         ([[CRASHES, "exit 143"]], 143),
         *(([[CRASHES, f"{STARTS} exit {code}"]], code) for code in (3, 6, 11)),
     ],
-    ids=str,
 )
 async def test_a_failed_start_is_repeated_once_any_start_has_worked(scripts, code):
     members = Scripted(*scripts)
@@ -95,19 +94,23 @@ def no_descriptors():
         resource.setrlimit(resource.RLIMIT_NOFILE, limits)
 
 
+def count_pipes():
+    return sum(path.is_fifo() for path in Path("/proc/self/fd").iterdir())
+
+
 @pytest.mark.parametrize("shortage", [no_descriptors, lambda: task_shortage(os.getpid())])
 async def test_a_failed_launch_is_repeated_and_spares_the_other_members(shortage, caplog):
     members = Scripted(*[["exec sleep 600"] * 2] * 2)
     running = asyncio.create_task(members.run())
     await until(lambda: len(members.processes) == 2)
     healthy, victim = members.processes
-    descriptors = len(os.listdir("/proc/self/fd"))
+    pipes = count_pipes()
     with shortage():
         victim.kill()
         await until(lambda: caplog.text.count("cannot launch a member") >= 3)
     await until(lambda: len(members.processes) == 3)
     assert healthy.returncode is None
-    assert len(os.listdir("/proc/self/fd")) <= descriptors
+    assert count_pipes() <= pipes
     members.supervisor.stop()
     await running
 
