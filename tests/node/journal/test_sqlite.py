@@ -226,6 +226,7 @@ def test_no_statement_scans_a_growing_table(count):
     with contextlib.closing(sqlite3.connect(":memory:")) as db:
         db.executescript(sqlite_tables.TABLES)
         db.executescript(sqlite_tables.ADDED_TABLES.format(database="main"))
+        db.executescript(";".join(sqlite_statements.INDEX_OUTCOMES))
         for statement in statements:
             whole = statement.replace("{selection}", sqlite_statements.EXPIRED)
             text = with_values(
