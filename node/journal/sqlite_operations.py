@@ -161,7 +161,7 @@ class SqliteOperations(Journal):
         )
         return rows.work_page(scan, found)
 
-    async def _outcomes(self, scan: OutcomeScan) -> list[StoredOutcome]:
+    async def _job_outcomes(self, scan: OutcomeScan) -> list[StoredOutcome]:
         rows.check_query(scan.cluster, scan.type_name, scan.limit)
         db, type_id = self._db, rows.type_id(scan.cluster, scan.type_name)
         statement, scope = sql.OUTCOMES_OF_TYPE, [*scan.before, scan.limit]

@@ -27,7 +27,7 @@ async def end_a_job(journal):
 
 
 async def answers(journal):
-    return [row.answer for row in await journal._outcomes(SCAN)]
+    return [row.answer for row in await journal._job_outcomes(SCAN)]
 
 
 @pytest.mark.parametrize("entities", [1, JOBS])
@@ -55,7 +55,7 @@ async def test_a_page_reads_no_more_rows_than_it_returns(connect, url, schema, s
     for statistics in ("SELECT 1", "ANALYZE tenure_journal_receipts, tenure_journal_streams"):
         sql(statistics)
         for name, (scan, least) in scans.items():
-            found = await journal._outcomes(scan)
+            found = await journal._job_outcomes(scan)
             assert least <= len(found) <= 10, name
             places = [scan.before, *(row.place for row in found)]
             assert places == sorted(set(places), reverse=True), name

@@ -67,7 +67,7 @@ async def read_ended(
     scan = OutcomeScan(cluster, type_name, entity_id, [*jobs], limit + 1, before)
     items: list[EndedJob] = []
     for _ in range(BATCHES_MAX):
-        if (found := await journal._outcomes(scan)) is None:
+        if (found := await journal._job_outcomes(scan)) is None:
             raise JournalUnsupportedError(
                 f"the journal {journal.location} cannot list ended jobs, because it is a custom "
                 "store: record them in a handler of JobEnded"
