@@ -3,26 +3,20 @@
 Each closes its thread's Django connections, and one of a gated actor delays that actor's stop
 (`node.actors.threads`). The hook replaces `run_in_executor` on the loop object, so the executor
 stays the application's. The other code of a process that embeds a member is left alone.
-
-A call for which no thread can start waits for one, as it does when all threads are busy.
 """
 
 from __future__ import annotations
 
 import asyncio
-import concurrent.futures
 import contextlib
 import contextvars
 import functools
-import logging
 import os
 import socket
 import threading
-from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from lease.connections.shortages import RETRY_S, ShortageLog, start_thread
 from node import django_connections
 from node.actors.gating.hook import DETACHED, GATED_CELL, running_guard
 from node.actors.threads import Work
@@ -31,13 +25,10 @@ if TYPE_CHECKING:
     from node.actors.cell import Cell
     from node.actors.gating.guard import Guard
 
-logger = logging.getLogger(__name__)
-
 IN_MEMBER: contextvars.ContextVar[bool] = contextvars.ContextVar("tenure_in_member", default=False)
 """Whether this code descends from an actor or from a setup."""
 
 _INSTALLED = "_tenure_follows_executor"
-_NO_THREAD = "can't start new thread"  # an executor that was shut down raises the same class
 
 
 def follow_calls(loop: asyncio.AbstractEventLoop) -> None:
@@ -45,7 +36,6 @@ def follow_calls(loop: asyncio.AbstractEventLoop) -> None:
     if _INSTALLED in vars(loop):
         return
     submit = loop.run_in_executor
-    submitter = _Submitter(loop, functools.partial(submit, None))
 
     def run_in_executor(executor: Any, func: Callable[..., Any], *args: Any) -> asyncio.Future[Any]:
         if executor is not None or _is_name_lookup(func, loop):
@@ -55,7 +45,12 @@ def follow_calls(loop: asyncio.AbstractEventLoop) -> None:
         if owner is None and not IN_MEMBER.get():
             return submit(None, func, *args)
         call = _Call(func, args, guard)
-        future = submitter.submit(call)
+        with call.submitting:
+            try:
+                future = submit(None, call)
+            except RuntimeError:
+                call.withdraw()  # an executor that could start no thread keeps it in its queue
+                raise
         if owner is not None:
             threads = owner.runtime.threads
             threads.started(owner, call)
@@ -81,70 +76,6 @@ def _owner(guard: Guard | None, loop: asyncio.AbstractEventLoop) -> Cell | None:
     return None if detached is asyncio.current_task(loop) else scope.cell
 
 
-class _Submitter:
-    """Submits calls, and repeats those for which the executor could not start a thread.
-
-    Such a call stays in the executor's queue, without a future. So it gets one of its own, and
-    whichever of its copies comes first makes it.
-    """
-
-    def __init__(
-        self, loop: asyncio.AbstractEventLoop, submit: Callable[[_Call], asyncio.Future[Any]]
-    ) -> None:
-        self._loop = loop
-        self._submit = submit
-        self._delayed = deque[tuple[_Call, concurrent.futures.Future[Any]]]()
-        self._shortage = ShortageLog(logger, "calls are waiting, because no thread can start")
-
-    def submit(self, call: _Call) -> asyncio.Future[Any]:
-        with call.submitting:
-            try:
-                return self._submit(call)
-            except RuntimeError as error:
-                if str(error) != _NO_THREAD:
-                    raise
-                self._shortage.warn(error)
-                outcome = call.outcome = concurrent.futures.Future()
-                outcome.set_running_or_notify_cancel()  # only `withdraw` can tell if it is too late
-        if not self._delayed:
-            self._later(self._probe)
-        self._delayed.append((call, outcome))
-        future = asyncio.wrap_future(outcome, loop=self._loop)
-        future.add_done_callback(lambda _: call.withdraw())
-        return future
-
-    def _later(self, step: Callable[[], None]) -> None:
-        self._loop.call_later(RETRY_S, step, context=contextvars.Context())
-
-    def _probe(self) -> None:
-        """Try without the executor: Python 3.11 counts each failed submission as an idle thread."""
-        while self._delayed and not self._delayed[0][0].may_begin:
-            self._delayed.popleft()
-        if not self._delayed:
-            return
-        try:
-            start_thread(lambda: None, "tenure-probe")
-        except OSError as error:
-            self._shortage.warn(error)
-            self._later(self._probe)
-        else:
-            self._later(self._repeat)  # the probe may have taken the last free thread
-
-    def _repeat(self) -> None:
-        while self._delayed:
-            call, outcome = self._delayed[0]
-            try:
-                if call.may_begin:
-                    self._submit(call)
-            except RuntimeError as error:
-                if str(error) == _NO_THREAD:
-                    self._later(self._probe)
-                    return
-                if call.withdraw():
-                    outcome.set_exception(error)
-            self._delayed.popleft()
-
-
 class _Call(Work):
     """One call, which the executor's thread makes by calling this object."""
 
@@ -158,7 +89,6 @@ class _Call(Work):
         "_has_returned",
         "_is_withdrawn",
         "_loop",
-        "outcome",
         "submitting",
     )
 
@@ -177,22 +107,11 @@ class _Call(Work):
         self._ended: Callable[[Work], None] | None = None
         self._loop: asyncio.AbstractEventLoop | None = None  # set once the thread must report
         self.submitting = threading.RLock()  # an executor may make the call within `submit`
-        self.outcome: concurrent.futures.Future[Any] | None = None  # if `submit` has failed
 
     def __call__(self) -> Any:
         with self.submitting:
-            outcome = self.outcome
-        if not self._claim.acquire(blocking=False):
-            return None
-        if outcome is None:
-            return self._make()
-        try:
-            outcome.set_result(self._make())
-        except BaseException as error:  # noqa: BLE001 - the caller raises it
-            outcome.set_exception(error)
-        return None
-
-    def _make(self) -> Any:
+            if not self._claim.acquire(blocking=False):
+                return None
         pid = os.getpid()
         try:
             return self._func(*self._args)
@@ -237,11 +156,6 @@ class _Call(Work):
             return not (self._has_returned or self.withdraw())
         is_shared = self._guard is not None and self._guard.task is not None
         return not (is_shared or self._has_returned)
-
-    @property
-    def may_begin(self) -> bool:
-        """Whether the call has neither begun nor been withdrawn."""
-        return not self._claim.locked()
 
     def withdraw(self) -> bool:
         self._is_withdrawn = self._is_withdrawn or self._claim.acquire(blocking=False)
