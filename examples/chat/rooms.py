@@ -9,6 +9,7 @@ class Line:
 
     user: str
     text: str
+    line_id: str = ""  # chosen by the page that has sent it
 
 
 class Room(Entity[None], name="room", shard_count=30):
@@ -19,10 +20,10 @@ class Room(Entity[None], name="room", shard_count=30):
     # the history out.
     notes = Feed[Line | Reset](keep=10_000, durable=False)
 
-    @command
-    def say(self, user: str, text: str) -> None:
-        """Every subscriber gets the line once it is durable."""
-        self.lines.publish(Line(user, text))
+    @command(key="line_id")
+    def say(self, user: str, text: str, line_id: str) -> None:
+        """Every subscriber gets the line once it is durable. A repeat publishes nothing."""
+        self.lines.publish(Line(user, text, line_id))
 
     @on(Joined)
     def joined(self, joined: Joined) -> None:

@@ -2,22 +2,30 @@
 
 import asyncio
 import contextlib
+import logging
 import pathlib
 from collections.abc import AsyncIterator
+from dataclasses import asdict
 from typing import Annotated
 
-from fastapi import FastAPI, Query, WebSocket, WebSocketDisconnect
+from fastapi import Body, FastAPI, Query, Request, Response, WebSocket, WebSocketDisconnect
 from fastapi.responses import FileResponse
 
-from node import Client, FeedGapError, Reset
+from node import Client, FeedGapError, Reset, TenureError
 
 from .rooms import Line, Room
 
+NAME_MAX = 64
 TEXT_MAX = 2000
-START_OVER = 4000  # the close code that makes the page load the history again
-Name = Annotated[str, Query(min_length=1, max_length=64)]
+WAIT_S = 10  # for the cluster; after that, the page tries again
+# Close codes. After the first, the page loads the history again. After the second, it gives up.
+START_OVER, REFUSED, TRY_AGAIN = 4000, 4001, 1013
+RoomName = Annotated[str, Query(min_length=1, max_length=NAME_MAX)]
+Name = Annotated[str, Body(min_length=1, max_length=NAME_MAX)]
+Text = Annotated[str, Body(min_length=1, max_length=TEXT_MAX)]
 
-client = Client.from_environment()
+log = logging.getLogger(__name__)
+client = Client.from_environment(ask_timeout_s=WAIT_S)
 rooms = client.entities(Room)
 
 
@@ -32,6 +40,13 @@ async def lifespan(_app: FastAPI) -> AsyncIterator[None]:
 app = FastAPI(title="Chat", lifespan=lifespan)
 
 
+@app.exception_handler(TenureError)
+async def unavailable(_request: Request, error: TenureError) -> Response:
+    """The call may have taken effect, so the page repeats it with the same id."""
+    log.warning("a call failed: %r", error)
+    return Response(status_code=503)
+
+
 @app.get("/")
 async def page() -> FileResponse:
     """The only page."""
@@ -39,45 +54,50 @@ async def page() -> FileResponse:
 
 
 @app.get("/who")
-async def who(room: Name) -> list[str]:
+async def who(room: RoomName) -> list[str]:
     """List the users in a room."""
     return await rooms[room].who()
 
 
-@app.websocket("/lines")
-async def lines(socket: WebSocket, room: Name, user: Name, after: str | None = None) -> None:
-    """Send the room's lines after a cursor, and its notes from now on. Take the user's lines."""
-    position: dict[str, int | str] = {}  # of the last line, from which the page continues
-    sending = asyncio.Lock()
+@app.post("/say")
+async def say(room: RoomName, user: Name, text: Text, line_id: Name) -> None:
+    """Reply once the line is durable."""
+    await rooms[room].say(user, text, line_id)
 
-    async def send(line: Line, **following: int | str) -> None:
-        async with sending:
-            position.update(following)
-            await socket.send_json({**position, "user": line.user, "text": line.text})
+
+@app.websocket("/lines")
+async def lines(socket: WebSocket, room: str, user: str, after: str | None = None) -> None:
+    """Send the room's lines after a cursor, and its notes from now on."""
 
     async def push_notes(notes: AsyncIterator[tuple[int, Line | Reset]]) -> None:
         async for _, note in notes:
             if isinstance(note, Line):
-                await send(note)
+                await socket.send_json(asdict(note))
 
     async def push() -> None:
         async with (
-            rooms[room].subscribe(Room.notes, after="end") as notes,
-            rooms[room].subscribe(Room.lines, after=after, name=user) as feed,
+            rooms[room].subscribe(Room.notes, after="end", timeout_s=WAIT_S) as notes,
+            rooms[room].subscribe(Room.lines, after=after, name=user, timeout_s=WAIT_S) as feed,
         ):
-            position.update(offset=feed.offset, cursor=feed.cursor)
             tasks.create_task(push_notes(notes))
-            async for offset, line in feed:
-                await send(line, offset=offset, cursor=feed.cursor)
+            async for _, line in feed:
+                await socket.send_json({"cursor": feed.cursor, **asdict(line)})
 
-    await socket.accept()
+    await socket.accept()  # first, because a browser cannot see why a handshake has failed
+    if not all(1 <= len(name) <= NAME_MAX for name in (room, user)):
+        await socket.close(REFUSED, f"A name must have 1 to {NAME_MAX} characters.")
+        return
+    code = TRY_AGAIN
     try:
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(push())
             while True:
-                text = (await socket.receive_text())[:TEXT_MAX]
-                await rooms[room].say(user, text)
+                await socket.receive_text()  # raises when the page closes
     except* WebSocketDisconnect:
         pass
     except* (FeedGapError, ValueError):  # the second if `after` is not a cursor
-        await socket.close(START_OVER)
+        code = START_OVER
+    except* TenureError as errors:
+        log.warning("a subscription failed: %r", errors.exceptions[0])
+    with contextlib.suppress(WebSocketDisconnect, RuntimeError):  # if it is closed already
+        await socket.close(code)

@@ -13,7 +13,7 @@ import httpx
 import pytest
 
 from bench.harness import programs
-from tests.processes.test_feed_examples import LONG_S, host_of, served
+from tests.processes.web_workers import LONG_S, host_of, served
 from tests.support.browser import chromium
 
 LINE = {"at": "2027-01-01T00:00:00Z"}

@@ -11,8 +11,8 @@ import pytest
 from bench.harness import programs
 from bench.harness.ports import free_ports
 from tests.docs.pages import block
-from tests.processes.test_feed_examples import LONG_S, is_serving, served
 from tests.processes.test_router import CHECKS, LINE, output_of
+from tests.processes.web_workers import LONG_S, is_serving, served
 from tests.support.browser import chromium
 
 ACTORS, WEB = "tests.node.web.claims", "tests.node.web.strict_claims:served"

@@ -19,7 +19,7 @@ def test_a_restart_of_the_web_server_leaves_the_history_alone(monkeypatch) -> No
         lobby = world.until_all_up().system("a").entities(rooms.Room)["lobby"]
         notes = Listener(world, "a", lobby.subscribe(rooms.Room.notes, after="end"))
         serve("web")
-        world.run(lobby.say("user0", "hello"), node="a")
+        world.run(lobby.say("user0", "hello", "1"), node="a")
         world.crash("web")
         assert notes.until(20)[-1] == "user9 has left"
         assert [page.until(1) for page in serve("web2")] == [["hello"]] * 10

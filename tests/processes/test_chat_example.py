@@ -1,0 +1,252 @@
+"""examples/chat in two browsers, one as wide as a desktop and one as a phone, through faults."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import signal
+
+import httpx
+import pytest
+from websockets.exceptions import ConnectionClosed
+from websockets.sync.client import connect
+
+from bench.harness.facts import boottime_s
+from bench.harness.processes import Members
+from tests.conftest import loop_name
+from tests.processes.web_workers import LONG_S, MARKUP, host_of, served, submit
+from tests.support.browser import chromium
+
+pytestmark = [pytest.mark.chromium, pytest.mark.linux("the kernel must prove a crash")]
+
+APP = "examples.chat.rooms"
+SIZES = {"alice": (1280, 720), "bob": (390, 660)}
+SENT, PENDING = "#log p:not(.note)", ".pending"
+MAIN = "document.querySelector('main')"
+BELOW_VIEW = f"{MAIN}.scrollHeight - {MAIN}.scrollTop - {MAIN}.clientHeight"
+
+
+class Chat:
+    """The members, the web workers, and a page for each user. Each test has its own room."""
+
+    def __init__(self, members, address, pages):
+        self.members = members
+        self.address = address
+        self.pages = pages
+        self.room = ""
+
+    @property
+    def running(self):
+        return [each for each in self.members.members if each.running]
+
+    @property
+    def web_log(self):
+        return (self.members.directory / "uvicorn.log").read_text()
+
+    def wait(self, what, condition):
+        def holds():
+            assert "Traceback" not in self.web_log
+            return all(map(condition, self.pages.values()))
+
+        self.members.wait(what, holds)
+
+    def shows(self, selector, texts):
+        self.wait(f"{selector}: {texts}", lambda page: page.texts(selector) == texts)
+
+    def open(self, **query):
+        """Load the page again. `Page.reload` would not wait for the old one to go."""
+        for user, page in self.pages.items():
+            url = httpx.URL(f"http://{self.address}/", params={"room": self.room, "user": user})
+            page.call("Page.navigate", url="about:blank")
+            page.call("Page.navigate", url=str(url.copy_merge_params(query)))
+        self.wait("the script", lambda page: any(page.texts("h1")))
+
+    def enter(self, room):
+        self.room = room
+        self.open()
+        self.shows("#status", ["Here: alice, bob"])
+
+    def type(self, *texts):
+        for page in self.pages.values():
+            for text in texts:
+                submit(self.members, page, text)
+
+    def post(self, *texts):
+        with httpx.Client(trust_env=False, timeout=LONG_S) as http:
+            for text in texts:
+                line = {"user": "carol", "text": text, "line_id": text}
+                url = f"http://{self.address}/say?room={self.room}"
+                http.post(url, json=line).raise_for_status()
+
+    def is_pending(self, *texts):
+        for user, page in self.pages.items():
+            assert page.texts(PENDING) == [user + text for text in texts]
+
+    def audit(self, *texts):
+        """The room has each user's lines once and in order, and both pages show just those."""
+        self.shows(PENDING, [])
+        self.wait("empty storage", lambda page: page.evaluate("localStorage.length") == 0)
+        self.post("end")
+        url, stored = f"ws://{self.address}/lines?room={self.room}&user=carol", []
+        with connect(url, proxy=None, open_timeout=LONG_S) as feed:
+            while stored[-1:] != [("carol", "end")]:
+                line = json.loads(feed.recv(LONG_S))
+                stored += [(line["user"], line["text"])] if line["user"] else []
+        for user in self.pages:
+            assert tuple(text for author, text in stored if author == user) == texts
+        self.shows(SENT, [user + text for user, text in stored])
+        self.shows("#status", ["Here: alice, bob"])
+
+    def restart(self, stopped):
+        seeds = [each.port for each in self.members.members[:3]]
+        flags = ["--journal", f"sqlite://{self.members.directory}/journal.db"]
+        for old in stopped:
+            self.members.wait_end(old)
+            name, options = f"{old.name}-again", {"app": APP, "http": True, "arguments": flags}
+            self.members.start(name, port=old.port, seeds=seeds, **options)
+        self.members.wait_all_up(self.running)
+
+    def screenshot(self, name):
+        for user, page in self.pages.items():
+            assert page.evaluate("document.documentElement.scrollWidth") == SIZES[user][0]
+            page.screenshot(self.members.directory / f"chat-{name}-{SIZES[user][0]}.png")
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    directory, pages = tmp_path_factory.mktemp("chat"), {}
+    with contextlib.ExitStack() as stack:
+        members = stack.enter_context(Members(directory, loop=loop_name()))
+        _, address = stack.enter_context(
+            served(members, directory, APP, "examples.chat.web:app", 1)
+        )
+        for user, size in SIZES.items():
+            (directory / user).mkdir()
+            pages[user] = stack.enter_context(chromium(directory / user))
+            pages[user].resize(*size)
+        yield Chat(members, address, pages)
+
+
+@pytest.fixture
+def chat(site):
+    yield site
+    assert [page.seen("Runtime.exceptionThrown") for page in site.pages.values()] == [[], []]
+    assert "Traceback" not in site.web_log
+
+
+@pytest.mark.core
+def test_the_view_follows_new_lines_only_at_the_end(chat):
+    def is_at_end():
+        return all(page.evaluate(BELOW_VIEW) <= 1 for page in chat.pages.values())
+
+    def others_write(*texts):
+        chat.post(*texts)
+        chat.wait("the last line", lambda page: page.texts(SENT)[-1:] == [f"carol{texts[-1]}"])
+
+    chat.enter("scrolling")
+    others_write(*(f"line {number}" for number in range(40)))
+    assert is_at_end()
+    for page in chat.pages.values():
+        page.evaluate(f"{MAIN}.scrollTop = 48")
+    others_write("more", "and more")
+    assert [page.evaluate(f"{MAIN}.scrollTop") for page in chat.pages.values()] == [48, 48]
+    chat.screenshot("scrolled")
+    chat.type(MARKUP)
+    chat.audit(MARKUP)
+    assert is_at_end()
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("field", ["user", "room"])
+def test_a_long_name_gets_a_message_and_no_reconnect(chat, field):
+    chat.room = "names"
+    chat.open(**{field: "n" * 65})
+    chat.wait("the message", lambda page: "1 to 64 characters" in page.texts("body")[0])
+    chat.screenshot(f"long-{field}")
+    for page in chat.pages.values():
+        page.events.clear()
+        page.evaluate("setTimeout(() => window.isLater = true, 1200)")  # a reconnect takes 1 s
+    chat.wait("the timer", lambda page: page.evaluate("window.isLater"))
+    for page in chat.pages.values():
+        assert (page.seen("Network.webSocketCreated"), page.texts("form")) == ([], [])
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("after", ["999", "no cursor"])
+def test_a_position_that_the_room_lacks_makes_the_page_start_over(chat, after):
+    url = httpx.URL(f"ws://{chat.address}/lines", params={"room": "r", "user": "u", "after": after})
+    with connect(str(url), proxy=None) as feed, pytest.raises(ConnectionClosed, match="4000"):
+        list(iter(lambda: feed.recv(LONG_S), None))
+
+
+@pytest.mark.core
+def test_a_refused_line_is_marked_and_blocks_no_other(chat):
+    chat.enter("refusals")
+    chat.type("x" * 2001, "half \ud83d")
+    chat.shows(PENDING, [])
+    for user, page in chat.pages.items():
+        assert page.texts(".refused") == [user + "x" * 2001]
+    chat.screenshot("refused")
+    chat.open()
+    chat.audit("half \ufffd")
+
+
+@pytest.mark.parametrize("end", [pytest.param("resumed", marks=pytest.mark.core), "downed"])
+def test_lines_to_a_hung_host_survive_a_reload(chat, end):
+    """The first line reaches a host that resumes twice: from the old page and from the new one."""
+    texts = ("one", "two", "three", "four")
+    chat.enter(f"hung-{end}")
+    host = host_of(chat.running, f"room/{chat.room}")
+    host.signal(signal.SIGSTOP)
+    try:
+        chat.type(*texts)
+        chat.is_pending(*texts)
+        chat.open()
+        chat.is_pending(*texts)
+        chat.screenshot("hung")
+        if end == "downed":
+            chat.audit(*texts)
+    finally:
+        host.signal(signal.SIGCONT)
+    if end == "downed":
+        chat.restart([host])
+    else:
+        chat.audit(*texts)
+        chat.screenshot("resumed")
+
+
+def test_no_line_is_lost_when_the_host_is_killed(chat):
+    chat.enter("lobby")
+    chat.type("one", "two")
+    host = host_of(chat.running, "room/lobby")
+    host.signal(signal.SIGKILL)
+    chat.type("three", "four")
+    chat.audit("one", "two", "three", "four")
+    chat.restart([host])
+
+
+@pytest.mark.parametrize("outage_s", [pytest.param(0, marks=pytest.mark.core), 75])
+def test_lines_arrive_after_an_outage_that_outlasts_every_timeout(chat, outage_s):
+    def has_timed_out(page):
+        statuses = [each["response"]["status"] for each in page.seen("Network.responseReceived")]
+        return page.texts("#status") == ["Reconnecting…"] and 503 in statuses
+
+    chat.enter(f"outage-{outage_s}")
+    chat.type("before")
+    chat.shows(PENDING, [])
+    stopped = chat.running
+    for member in stopped:
+        member.signal(signal.SIGTERM)
+    for member in stopped:
+        chat.members.wait_end(member)
+    ends_at_s = boottime_s() + outage_s
+    for page in chat.pages.values():
+        page.events.clear()
+    chat.type("one", "two", "three")
+    chat.wait("the timeouts", has_timed_out)
+    chat.members.wait_until(ends_at_s)
+    chat.is_pending("one", "two", "three")
+    chat.screenshot("outage")
+    chat.restart(stopped)
+    chat.audit("before", "one", "two", "three")
+    chat.screenshot("recovered")
