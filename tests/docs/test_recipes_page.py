@@ -267,10 +267,13 @@ def test_a_page_that_reconnects_misses_and_repeats_nothing(monkeypatch, expect_w
                 incoming.put_nowait({"type": "websocket.receive", "text": frame})
                 assert "error" in json.loads((await outgoing.get())["text"].encode())
 
-    async def return_too_late(cursor):
-        await asyncio.gather(*(room.say("b", "more") for _ in range(500)))
+    async def close_code(cursor):
         async with connected("a", cursor) as (_, outgoing):
             return (await outgoing.get())["code"]
+
+    async def return_too_late(cursor):
+        await asyncio.gather(*(room.say("b", "more") for _ in range(500)))
+        return await close_code(cursor)
 
     with World(1, "a b c", setup=[recipe.Room]) as world:
         room = world.until_all_up().client("web").entities(recipe.Room)["1"]
@@ -281,6 +284,8 @@ def test_a_page_that_reconnects_misses_and_repeats_nothing(monkeypatch, expect_w
         assert [(line["user"], line["text"]) for line in lines] == [("b", "two"), ("a", "three")]
         world.run(send_invalid(), node="web")
         assert world.run(return_too_late(first["cursor"]), node="web") == 4000
+        world.crash(["a", "b", "c"])
+        assert world.run(close_code(None), node="web") == 1013
 
 
 @pytest.mark.dev_extra
@@ -288,4 +293,6 @@ def test_the_recipes_are_well_typed(tmp_path):
     (tmp_path / "orders.py").write_text(block("docs/jobs.md", "order"))
     (tmp_path / "rooms.py").write_text(block(*ROOMS))
     header = "# mypy: disable-error-code=import-untyped\n"  # asyncpg has no types
-    type_check(tmp_path, *(header + block(PAGE, name) for name in markers(PAGE, "python")))
+    # The others are excerpts of examples/stream.py, which `make check` covers.
+    programs = [name for name in markers(PAGE, "python") if not name.startswith("stream-")]
+    type_check(tmp_path, *(header + block(PAGE, name) for name in programs))
