@@ -66,6 +66,10 @@ class EndedEntry(MessageEntry):
     def label(self) -> str:
         return self.name.decode(errors="replace")
 
+    @property
+    def user_key(self) -> bytes:
+        return self.name
+
     def content(self) -> JobEnded:
         _, outcome, answer, payload = payloads.split(self.data, bytes, str, bytes, bytes)
         if outcome not in get_args(JobOutcome):
@@ -140,8 +144,8 @@ def queue_key(name: bytes) -> bytes:
 
 def is_taken(work: PendingWork, transaction: Transaction | None, name: bytes) -> bool:
     """Return whether a user's key has a job or a `JobEnded` after the transaction."""
-    rows = work.after(JOB_PREFIX, transaction) + work.after(EndedEntry.PREFIX, transaction)
-    return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
+    groups = JOB_PREFIX, EndedEntry.PREFIX
+    return any(each.group in groups for each in work.named(name, transaction))
 
 
 def unblock_queue(work: PendingWork, transaction: Transaction, name: bytes) -> None:

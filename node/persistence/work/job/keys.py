@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import functools
-from typing import cast
 
 from node.actors.calls.ask import Asker
 from node.actors.parts import State
@@ -11,7 +10,6 @@ from node.errors import MessageError
 from node.journal.store import Kind
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError
-from node.persistence.receipts.run_keys import JOB_PREFIX
 from node.persistence.work import payloads
 from node.persistence.work.job.conclusion import final_outcome
 from node.persistence.work.job.declarations import encode_request
@@ -123,9 +121,7 @@ def resume_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
     check_count(work, transaction)
     job = failed[-1].resumed()
     work.stage(transaction, job.key, None)
-    assert transaction.work_changes is not None
-    # Not counted towards the limit, so that a job with a large request can be resumed.
-    transaction.work_changes[job.key] = job
+    work.stage_uncounted(transaction, job.key, job)  # so that one with a large request can resume
     return True
 
 
@@ -139,9 +135,8 @@ def _stage_end(
 ) -> None:
     notice = entry.notice(outcome, answer)
     entry.work.stage(transaction, entry.key, None)
-    assert transaction.work_changes is not None
     # Not counted towards the limit, so that a job with a large request can be cancelled.
-    transaction.work_changes[notice.key] = notice
+    entry.work.stage_uncounted(transaction, notice.key, notice)
 
 
 def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> bool:
@@ -149,9 +144,8 @@ def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> b
     name, ended = encode_key(key, "job"), work.rows(EndedEntry.PREFIX)
     if work.get(queue_key(name), transaction):
         return True
-    rows = work.after(JOB_PREFIX, transaction)
-    rows += [each for each in ended.values() if work.get(each.key, transaction)]
-    return any(cast("JobEntry | EndedEntry", each).name == name for each in rows)
+    rows = work.named(name, transaction)
+    return any(type(each) is JobEntry or each.key in ended for each in rows)
 
 
 def _has_job_or_queue(work: PendingWork, name: bytes) -> bool:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import weakref
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, cast
 
@@ -40,6 +41,14 @@ class Rest:
         attempt = self._job.attempt
         is_open = attempt is not None and bool(attempt.waits.open.with_condition)
         return is_open or any(each.has_condition for each in self.waiting)
+
+    def enlist(self) -> None:
+        """Note that the job's row has the form of one that waits."""
+        job, work = self._job, self._job.work
+        if job not in work.with_waits:
+            work.with_waits[job] = next(reversed(work.with_waits.values()), 0) + 1
+        if self.has_condition:
+            work.with_conditions[job] = None
 
     def begin(self, waiting: tuple[Waiting, ...], left_s: float) -> None:
         """Let an attempt that only waits give up its record and its slot, for at most `left_s`."""
@@ -131,7 +140,7 @@ class Recheck(StoredMessage):
 def recheck(work: PendingWork, transaction: Transaction | None) -> None:
     """Evaluate the jobs' wait conditions in `transaction`, or else queue a `Recheck`."""
     mailbox = work.cell.mailbox
-    if not any(job.rest.has_condition for job in _jobs_with_waits(work)):
+    if not _jobs_with_conditions(work):
         return
     if transaction is not None:
         transaction.policy = cast(Any, work.cell.executor).policy
@@ -140,8 +149,13 @@ def recheck(work: PendingWork, transaction: Transaction | None) -> None:
         work.cell.push(Recheck(work))
 
 
-def _jobs_with_waits(work: PendingWork) -> list[JobEntry]:
-    return cast("list[JobEntry]", list(work.with_waits))
+def _jobs_with_conditions(work: PendingWork) -> list[JobEntry]:
+    """Return the jobs whose waits a commit can end, in the order in which they first waited."""
+    known = cast("Iterable[JobEntry]", work.with_conditions)
+    jobs = [job for job in known if job.rest.has_condition and job in work.with_waits]
+    if len(jobs) < len(work.with_conditions):
+        work.with_conditions = dict.fromkeys(jobs)
+    return sorted(jobs, key=work.with_waits.__getitem__)
 
 
 def replay_jobs(work: PendingWork) -> bool:
@@ -151,7 +165,7 @@ def replay_jobs(work: PendingWork) -> bool:
     A command then meets their conditions, and a cancellation their `finally`, as if the actor had
     stayed in memory.
     """
-    jobs = _jobs_with_waits(work)
+    jobs = cast("list[JobEntry]", list(work.with_waits))
     for job in jobs:
         job.rest.replay()
     work.must_replay = any(job.attempt and job.attempt.is_catching_up for job in jobs)
@@ -160,7 +174,7 @@ def replay_jobs(work: PendingWork) -> bool:
 
 def wake_jobs(work: PendingWork, transaction: Transaction) -> None:
     """End the waits that a handler's changes satisfy, in its commit, so no wake-up is lost."""
-    for job in _jobs_with_waits(work):
+    for job in _jobs_with_conditions(work):
         if job.attempt is not None:
             job.attempt.waits.capture(transaction)
         is_unknown = job.attempt is None or job.attempt.is_catching_up

@@ -7,7 +7,7 @@ under its key. That commit adds the outcome, which is then sent until the awaiti
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any, NamedTuple, cast
+from typing import Any, NamedTuple
 
 from node.actors.calls.ask import LocalAsk
 from node.actors.calls.execution import hash_of
@@ -83,6 +83,11 @@ class WatcherEntry(WorkItem):
         return cls(work, watched.key, _KIND, payloads.join(*watched), work.now() + DELAY_MAX_S)
 
     @property
+    def user_key(self) -> bytes:
+        """The awaited key."""
+        return payloads.first_part(self.data, b"")
+
+    @property
     def watched(self) -> Watched:
         """The row's decoded data. Raises `MessageError`."""
         return Watched(*payloads.split(self.data, bytes, str, str, list, bytes, str, bytes))
@@ -131,8 +136,7 @@ class WatcherEntry(WorkItem):
 
 def is_watched(work: PendingWork, name: bytes) -> bool:
     """Return whether a `run.result` step awaits the key `name`."""
-    rows = work.rows(WatcherEntry.PREFIX).values()
-    return any(payloads.first_part(each.data, b"") == name for each in rows)
+    return any(isinstance(each, WatcherEntry) for each in work.named(name, None))
 
 
 def notify(work: PendingWork, transaction: Transaction, name: bytes, kept: Receipt | None) -> None:
@@ -140,8 +144,8 @@ def notify(work: PendingWork, transaction: Transaction, name: bytes, kept: Recei
 
     Without `kept`, its queue was cleared between two jobs, and they read the earlier outcome.
     """
-    for entry in cast("list[WatcherEntry]", list(work.rows(WatcherEntry.PREFIX).values())):
-        if payloads.first_part(entry.data, b"") != name or entry.status.error:
+    for entry in work.named(name, None):
+        if not isinstance(entry, WatcherEntry) or entry.status.error:
             continue
         if (watched := entry.watched).outcome or entry.has_record:
             continue
