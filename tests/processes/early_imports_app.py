@@ -9,7 +9,6 @@ import logging
 import os
 import signal
 import sys
-import time
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
@@ -49,7 +48,7 @@ class Order(node.Entity[Basket], name="order"):
 
     @node.job
     async def send(self, run: node.Run) -> int:
-        await run.step("block", time.sleep, 0)
+        await run.step("block", os.getpid)
         return await run.limited(MAIL).step("send", asyncio.sleep, 0, 7)
 
 

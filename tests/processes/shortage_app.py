@@ -57,7 +57,7 @@ class Order(Entity[None], name="order"):
 
     @job(attempts=1)
     async def render(self, run: Run) -> str:
-        await run.step("in a thread", time.sleep, 0)
+        await run.step("in a thread", os.getpid)
         await run.step("in a worker", WORKERS.run, os.getpid)
         return os.environ["MEMBER"]
 

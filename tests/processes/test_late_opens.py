@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import os
+import threading
 
 import pytest
 
@@ -139,3 +140,20 @@ async def test_a_member_whose_setup_leaves_no_thread_serves_http_and_hosts_its_t
                 assert b" 200 " in await asyncio.wait_for(reader.readline(), PATIENCE_S)
             shortage.close()
             assert await system.entities(Tally)["a"].add.options(timeout_s=PATIENCE_S)() == 1
+
+
+async def test_a_start_that_lacks_its_last_thread_raises_that_error_and_frees_its_port(monkeypatch):
+    """A real limit would have to pass libzmq's threads, for which it aborts the process."""
+    start = threading.Thread.start
+
+    def start_unless_fencer(thread):
+        if thread.name == "tenure-fencer":
+            raise RuntimeError("can't start new thread")
+        start(thread)
+
+    monkeypatch.setattr(threading.Thread, "start", start_unless_fencer)
+    settings = {"port": free_port(), "found": True, "protection": "downing"}
+    with pytest.raises(RuntimeError, match="new thread"):
+        await ActorSystem.start(**settings, self_fencing=True)
+    async with ActorSystem(**settings) as system:
+        await system.cluster.up(timeout_s=PATIENCE_S)

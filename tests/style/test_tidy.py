@@ -59,6 +59,7 @@ HEAVY_MODULES = {
     "node.cli.status": Path("node/cli/status.py"),
     "node.entity_stores.etcd": Path("node/entity_stores/etcd.py"),
     "node.management.app": Path("node/management/app.py"),
+    "node.management.server": Path("node/management/server.py"),
 }
 """Modules that import a heavy package at load time, and so must be imported lazily themselves."""
 BANNED_CALLS = ("hash", "Random", "random.Random")
