@@ -84,6 +84,6 @@ jobs:
         run: >-
           sudo --set-home env "PATH=$PATH:$CONDA/bin" PYTHON=python3 tests/support/install.sh
           postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini
-          systemd-analyze chromium nginx promtool node openapi-typescript uwsgi agents
+          systemd-analyze redis chromium nginx promtool node openapi-typescript uwsgi agents
       - name: Run make test-all
         run: sudo --set-home env "PATH=$PATH:$CONDA/bin" make test-all --keep-going REQUIRE_ALL=1

@@ -16,11 +16,11 @@ PARTS := demo test check docs test-core test-core-processes compare slow-style $
 	$(POSTGRESQLS) containers dist
 
 # `test-core-processes` has no option for these programs, so it leaves out their tests.
-NOT_IN_CI := slow and not ($(CORE) and not (alone or chromium or nginx or typescript or uwsgi))
+NOT_IN_CI := slow and not ($(CORE) and not (alone or nginx or typescript or uwsgi))
 BESIDE_OTHERS := $(NOT_IN_CI) and not alone
 SERVERS := $(WITH_SERVERS) --agents --etcd --kubernetes
 PROGRAMS := postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini \
-	systemd-analyze chromium nginx promtool node openapi-typescript uwsgi agents
+	systemd-analyze redis chromium nginx promtool node openapi-typescript uwsgi agents
 shard = --shard=$(lastword $(subst -, ,$@))/$(words $(1))
 
 .PHONY: parts programs $(PARTS)

@@ -237,10 +237,11 @@ def test_any_failing_command_fails_ci(tmp_path, failing):
     assert run_ci(tmp_path, "", failing)[0] == 1
 
 
-def test_ci_installs_promtool_and_runs_its_tests():
+@pytest.mark.parametrize("program", ["promtool", "chromium", "redis"])
+def test_ci_installs_a_program_and_runs_its_tests(program):
     (installed,) = re.findall(r"(?s)install\.sh (.*?)&", (ROOT / ".ci/run").read_text())
-    assert "promtool" in installed.split()
-    assert "--promtool" in recipe(STAGES["processes"])[-1].split()
+    assert program in installed.split()
+    assert f"--{program}" in recipe(STAGES["processes"])[-1].split()
 
 
 def test_every_invariant_has_a_test_in_ci():
