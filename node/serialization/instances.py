@@ -10,6 +10,7 @@ import dataclasses
 import functools
 import inspect
 import types
+from collections.abc import Callable
 from typing import Any
 
 from node.errors import MessageError
@@ -44,6 +45,13 @@ def allocator(cls: type) -> Any:
     """Return the built-in `__new__` of a class, which may override it."""
     found = (vars(base).get("__new__") for base in cls.__mro__)
     return next(each for each in found if type(each) is types.BuiltinFunctionType)
+
+
+def dict_setter(cls: type) -> Callable[[object, dict[str, Any]], None]:
+    """Return the function that replaces the `__dict__` of an instance."""
+    descriptor = next(vars(base)["__dict__"] for base in cls.__mro__ if "__dict__" in vars(base))
+    setter: Callable[[object, dict[str, Any]], None] = descriptor.__set__
+    return setter
 
 
 def blank(cls: type) -> Any:

@@ -1,7 +1,8 @@
 """`python -m tests.node.web.bodies ROUNDS` posts generated bodies, and prints what the worst cost.
 
 The kernel caps its memory and its CPU time. The member runs in the same process.
-`--cpu` adds the worst CPU time as a multiple of that of `ORDINARY`, which cancels out the machine.
+`--cpu` adds the worst CPU time as a multiple of the time in which pydantic alone reads `ORDINARY`.
+That cancels out the machine, and does not change when tenure gets faster or slower.
 """
 
 from __future__ import annotations
@@ -127,7 +128,7 @@ ITEMS = [
 ]
 # A valid body that has nearly as many values as a router accepts.
 ORDINARY = "sheet", json.dumps({"value": {"items": [{f"f{n}": n for n in range(60)}] * 160}})
-SUSPECTS, REPEATS = 5, 3
+SUSPECTS, REPEATS, READINGS = 5, 3, 20
 
 
 def generated(rng):
@@ -153,14 +154,20 @@ def post(site, method, body):
     return response.status_code, time.process_time() - began
 
 
+def yardstick_s():
+    """Return the CPU time of parsing and validating `ORDINARY` without tenure."""
+    began = time.process_time()
+    for _ in range(READINGS):
+        Sheet.model_validate(json.loads(ORDINARY[1])["value"])
+    return (time.process_time() - began) / READINGS
+
+
 def relative_cost(site, seed):
-    """Post a seed's body and `ORDINARY` in turn. Noise only adds time, so the least times count."""
+    """Time a seed's body and the yardstick in turn. Noise only adds time, so the least counts."""
     method, body = generated(random.Random(seed))
     generated_s, ordinary_s = [], []
     for _ in range(REPEATS):
-        status, cpu_s = post(site, *ORDINARY)
-        assert status == 200, status
-        ordinary_s.append(cpu_s)
+        ordinary_s.append(yardstick_s())
         generated_s.append(post(site, method, body)[1])
     return min(generated_s) / min(ordinary_s), f"{seed}: {method} {body[:60]}"
 
@@ -178,6 +185,7 @@ def main(rounds, *, with_cpu):
             times_s[seed] = cpu_s
         found = {"statuses": statuses, "mb": memory_mb("VmHWM") - before}
         if with_cpu:
+            assert post(site, *ORDINARY)[0] == 200
             suspects = times_s.most_common(SUSPECTS)
             found["costliest"] = max(relative_cost(site, seed) for seed, _ in suspects)
         print(json.dumps(found))  # noqa: T201

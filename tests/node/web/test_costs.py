@@ -154,7 +154,8 @@ def test_generated_bodies_take_little_memory():
 
 @pytest.mark.alone
 @pytest.mark.linux("it reads /proc")
-def test_no_generated_body_costs_as_much_as_six_ordinary_ones(how_many):
+def test_no_generated_body_costs_much_more_than_parsing_the_largest_one(how_many):
+    """The costliest is a megabyte of empty arrays, nearly all of whose time is the parser's."""
     found = fuzzed(how_many(short=400, long=3000), "--cpu")
-    assert found["costliest"][0] < 6, found
+    assert found["costliest"][0] < 270, found
     assert found["mb"] < 100
