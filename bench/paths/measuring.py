@@ -47,10 +47,7 @@ async def measure(ratio: Ratio, rounds: int) -> Row:
     await _round(ratio)
     gc.collect()
     gc.freeze()  # the collector's pauses would depend on the rows before this one
-    try:
-        pairs = [await _round(ratio) for _ in range(rounds)]
-    finally:
-        gc.unfreeze()
+    pairs = [await _round(ratio) for _ in range(rounds)]
     metric = Metric(ratio.name, "×", target=ratio.guard, is_guard=True)
     row = metric.row([measured / baseline for measured, baseline in pairs], rounds)
     costs = (shown(1e6 * statistics.median(side), "µs") for side in zip(*pairs, strict=True))

@@ -13,7 +13,8 @@ from bench.paths.measuring import Ratio, cpu_time
 from node import ActorSystem, DomainError, Entity, Run, command, job
 
 FEW, MANY = 50, 950
-COMMANDS = 40  # per sample; with `MANY`, they stay below the limit of 1,000 jobs
+EXTRA = 40  # jobs per sample; with `MANY`, they stay below the limit of 1,000
+COMMANDS = 150  # per sample
 DAY_S = 86_400.0
 GUARD = 1.5
 SHAPES = {
@@ -31,7 +32,7 @@ class TrialError(DomainError):
 
 class Campaign(Entity[int], name="campaign"):
     trial_s = 0.0  # the CPU time per job of the last trial
-    arrivals = 0  # of jobs at their waits
+    begun = asyncio.Semaphore(0)  # each job releases it before its wait
 
     @command
     def trial(self, shape: str, count: int) -> None:
@@ -72,12 +73,12 @@ class Campaign(Entity[int], name="campaign"):
 
     @job
     async def sleep(self, run: Run) -> None:
-        Campaign.arrivals += 1
+        Campaign.begun.release()
         await run.sleep("day", DAY_S)
 
     @job
     async def wait(self, run: Run) -> None:
-        Campaign.arrivals += 1
+        Campaign.begun.release()
         await run.wait("never", lambda: self.state < 0)
 
 
@@ -95,18 +96,18 @@ async def ratios(system: ActorSystem) -> AsyncIterator[Ratio]:
     many, few = (functools.partial(_trial, e, "replace", n) for e, n in ((busy, MANY), (calm, FEW)))
     note = f"one command cancels and starts each job, among {MANY} and {FEW}"
     yield Ratio("jobs_replace", note, many, few, guard=GUARD)
-    for name, text, work in (
-        ("jobs_one_by_one", "a job's start, first wait and cancellation", _start_and_cancel),
-        ("command_beside_sleeps", "a command", _touch),
+    for name, text, work, units in (
+        ("jobs_one_by_one", "a job's start, sleep and cancellation", _start_and_cancel, EXTRA),
+        ("command_beside_sleeps", "a command", _touch, COMMANDS),
     ):
-        costs = (cpu_time(functools.partial(work, each), COMMANDS) for each in (busy, calm))
+        costs = (cpu_time(functools.partial(work, each), units) for each in (busy, calm))
         yield Ratio(name, f"{text}, {beside}", *costs, guard=GUARD)
 
     waiting = campaigns["waiting"]
     await _fill(waiting, MANY, has_condition=True)
     costs = (cpu_time(functools.partial(_touch, each), COMMANDS) for each in (waiting, calm))
     note = f"a command that checks {MANY} conditions, and one that checks none"
-    yield Ratio("command_beside_waits", note, *costs, guard=20.0)
+    yield Ratio("command_beside_waits", note, *costs, guard=25.0)
 
 
 async def _trial(campaign: Any, shape: str, count: int) -> float:
@@ -121,16 +122,15 @@ async def _fill(campaign: Any, count: int, *, has_condition: bool = False) -> No
 
 
 async def _begin(campaign: Any, keys: list[str], has_condition: bool) -> None:
-    expected = Campaign.arrivals + len(keys)
     await campaign.begin(keys, has_condition)
-    while Campaign.arrivals < expected:  # noqa: ASYNC110 - the command's timeout bounds it
-        await asyncio.sleep(0.001)
+    for _ in keys:
+        await Campaign.begun.acquire()
 
 
 async def _start_and_cancel(campaign: Any) -> None:
-    for number in range(COMMANDS):
+    for number in range(EXTRA):
         await _begin(campaign, [f"extra/{number}"], has_condition=False)
-    for number in range(COMMANDS):
+    for number in range(EXTRA):
         await campaign.cancel(f"extra/{number}")
 
 

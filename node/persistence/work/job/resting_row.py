@@ -35,19 +35,12 @@ class Rest:
     def _job(self) -> JobEntry:
         return cast("JobEntry", self._owner())
 
-    @property
-    def has_condition(self) -> bool:
-        """Whether a commit can end one of the job's waits."""
-        attempt = self._job.attempt
-        is_open = attempt is not None and bool(attempt.waits.open.with_condition)
-        return is_open or any(each.has_condition for each in self.waiting)
-
     def enlist(self) -> None:
         """Note that the job's row has the form of one that waits."""
         job, work = self._job, self._job.work
         if job not in work.with_waits:
             work.with_waits[job] = next(reversed(work.with_waits.values()), 0) + 1
-        if self.has_condition:
+        if _has_condition(job):
             work.with_conditions[job] = None
 
     def begin(self, waiting: tuple[Waiting, ...], left_s: float) -> None:
@@ -149,10 +142,17 @@ def recheck(work: PendingWork, transaction: Transaction | None) -> None:
         work.cell.push(Recheck(work))
 
 
+def _has_condition(job: JobEntry) -> bool:
+    """Return whether a commit can end one of the job's waits."""
+    if job.attempt is not None and job.attempt.waits.open.with_condition:
+        return True
+    return any(each.has_condition for each in job.rest.waiting)
+
+
 def _jobs_with_conditions(work: PendingWork) -> list[JobEntry]:
     """Return the jobs whose waits a commit can end, in the order in which they first waited."""
     known = cast("Iterable[JobEntry]", work.with_conditions)
-    jobs = [job for job in known if job.rest.has_condition and job in work.with_waits]
+    jobs = [job for job in known if _has_condition(job) and job in work.with_waits]
     if len(jobs) < len(work.with_conditions):
         work.with_conditions = dict.fromkeys(jobs)
     return sorted(jobs, key=work.with_waits.__getitem__)
@@ -174,9 +174,10 @@ def replay_jobs(work: PendingWork) -> bool:
 
 def wake_jobs(work: PendingWork, transaction: Transaction) -> None:
     """End the waits that a handler's changes satisfy, in its commit, so no wake-up is lost."""
+    now = work.runtime.wall_clock()
     for job in _jobs_with_conditions(work):
         if job.attempt is not None:
-            job.attempt.waits.capture(transaction)
+            job.attempt.waits.capture(transaction, now)
         is_unknown = job.attempt is None or job.attempt.is_catching_up
         if is_unknown and any(each.has_condition for each in job.rest.waiting):
             job.rest.rouse(transaction)  # only its code can tell

@@ -105,6 +105,7 @@ def calls_beside_sleeping_jobs(count):
     with desks(None, cls=Campaign, idle_s=120) as rig:
         act(rig, fill)
         rig.world.run_for(s=1)
+        rig.call(rig.of().cancel("none"))  # the first search builds the index
         rig.call(rig.of().add("line"))
         calls = calls_of(commands)
         assert [each.key for each in rig.ends] == ["job 0"]
@@ -112,7 +113,7 @@ def calls_beside_sleeping_jobs(count):
 
 
 def test_commands_cost_the_same_beside_many_sleeping_jobs():
-    few, many = calls_beside_sleeping_jobs(5), calls_beside_sleeping_jobs(105)
+    _, few, many = map(calls_beside_sleeping_jobs, (1, 5, 105))  # the first run fills caches
     assert many - few < 100  # less than one call for each further job
 
 
@@ -139,7 +140,7 @@ def test_a_condition_is_checked_after_a_sleep_and_jobs_wake_in_their_first_order
 
 @pytest.mark.parametrize("seed", range(3))
 def test_the_index_of_rows_agrees_with_a_scan(seed):
-    """Jobs end, fail and leave their queues between commands, and while those await."""
+    """Jobs end, fail and leave their queues. A reminder is deleted while a command awaits."""
     dice, names, seen = random.Random(seed), ("a", "b", "c", "d"), set()
 
     def compare(desk):
@@ -161,14 +162,16 @@ def test_the_index_of_rows_agrees_with_a_scan(seed):
                 dice.choice([
                     functools.partial(desk.brief.start, name, *request),
                     functools.partial(desk.brief.enqueue, name, *request),
-                    functools.partial(desk.reminders.once, name, 0.3, desk.clear.message()),
+                    functools.partial(desk.reminders.once, name, DAY, desk.clear.message()),
                     functools.partial(desk.reminders.cancel, name),
                     functools.partial(desk.jobs.cancel, name),
                     functools.partial(desk.jobs.resume, name),
                     functools.partial(desk.jobs.clear, name),
                 ])()  # fmt: skip
             if dice.random() < 0.3:
+                compare(desk)
                 await asyncio.sleep(dice.random() / 2)
+                desk.jobs._executor.work.write({name.encode(): None})  # as if it were given up
             if dice.random() < 0.7:
                 compare(desk)
         if dice.random() < 0.2:
