@@ -15,7 +15,6 @@ from tests.support.alert_rules import FOLDER, RULES, SCRAPE_S, USED, Scrapes, pr
 from tests.support.dashboard import get
 
 pytestmark = [pytest.mark.slow, pytest.mark.promtool]
-ALIASES = {"tenure_contact_remaining_s", "tenure_lease_remaining_s", "tenure_lease_acquire_s"}
 
 
 @pytest.fixture(scope="module")
@@ -30,9 +29,8 @@ def scraped(tmp_path_factory):
         return observed.request(member, "GET /metrics")[1]
 
 
-def test_only_the_deprecated_aliases_are_reported(scraped):
-    _, report = promtool("check", "metrics", text=scraped)
-    assert sorted(line.split()[0] for line in report.splitlines()) == sorted(ALIASES), report
+def test_promtool_accepts_every_metric(scraped):
+    assert promtool("check", "metrics", text=scraped) == (0, "")
 
 
 @pytest.mark.core
@@ -45,7 +43,7 @@ def test_every_alert_passes_its_test():
 
 
 def test_alerts_use_only_metrics_that_a_healthy_member_exports(scraped):
-    assert USED - (set(re.findall(r"(?m)^tenure_\w+", scraped)) - ALIASES) == set()
+    assert USED - set(re.findall(r"(?m)^tenure_\w+", scraped)) == set()
     assert (
         'tenure_failover_duration_seconds_bucket{cause="failure",kind="singleton",le="60.0"}'
         in (scraped)
