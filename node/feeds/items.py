@@ -13,8 +13,8 @@ from typing import Any
 import msgpack
 
 from node.errors import MessageError
-from node.serialization.messages import wire_name
 from node.serialization.payloads import message_from
+from node.serialization.registry import wire_name
 from node.serialization.schema import ValueSchema, schema_of, value_schema
 from node.serialization.shapes import SHAPES, Shape
 

@@ -53,9 +53,10 @@ class Update(NamedTuple):
 class Attached(NamedTuple):
     """The reply to `Attach`: the member, the token of its link and an update, or a refusal.
 
-    A host that `takes_changes` understands `NameChange`. If the actor `has_stand_ins`, the link's
-    polls carry a request id, which asks to be told of the host's silence. One that `is_stand_in`
-    reports no presence, so the process must leave its subscription on the host in place.
+    If the actor `has_stand_ins`, the link's polls carry a request id, which asks to be told of the
+    host's silence. One that `is_stand_in` reports no presence, so the process must leave its
+    subscription on the host in place. Every host sets `takes_changes`, without which release 0.13
+    sends no `NameChange`.
     """
 
     host: int = 0
@@ -91,8 +92,8 @@ class Attach(Ask[Attached]):
 
     `roster` is the last one that the process got, under the stamp `stamp`.
 
-    A request with a `change` has version 0, so a host that lacks its base or does not know the
-    field keeps the names. The version in the reply shows that, and the process sends them all.
+    A request with a `change` has version 0, so a host that lacks its base keeps the names. The
+    version in the reply shows that, and the process sends them all.
     """
 
     feed: str

@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from node.actors.actor import Actor, on
-from node.entities.api import Entities, Sharding
+from node.entities.api import Sharding
+from node.entities.handle import Entities
 from node.errors import MessageError
 from node.feeds.feed import Feed
 from node.feeds.topics import KEEP, SHARD_COUNT, TYPE_NAME, Publish

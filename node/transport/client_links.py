@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Protocol
 if TYPE_CHECKING:
     from node.transport.shared_keys import DialKeys
 
-# A member's frames begin differently, so release 0.1 refuses these as "no-hello".
+# A member's frames begin differently, so one port can serve both members and clients.
 CLIENT_HELLO = b"\xc1client"
 CLIENT_DATA = b"\xc1>"
 

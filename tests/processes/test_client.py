@@ -1,20 +1,18 @@
-"""Clients against member processes that are killed, paused, or run release 0.1."""
+"""Clients against member processes that are killed or paused."""
 
 from __future__ import annotations
 
-import os
+import contextlib
 import signal
 import sys
-from unittest import mock
 
 import pytest
+import zmq
 
 import node
 from bench.harness.ports import free_ports
 from node import BlockingClient
-from tests.compat import release
 from tests.node.client.app import KeyedWhere, Poison, Where
-from tests.support.rolling_upgrade import old_source  # noqa: F401
 
 pytestmark = pytest.mark.slow
 
@@ -110,15 +108,10 @@ def test_fifty_killed_or_paused_clients_do_not_affect_the_cluster(members):
         assert "Traceback" not in member.log()
 
 
-@pytest.mark.parametrize("old_source", ["0.1"], indirect=True)
-def test_a_client_reports_that_release_0_1_does_not_reply(members, old_source):  # noqa: F811
-    with mock.patch.dict(os.environ, release.environment(old_source)):
-        old = members.start("old", port=free_ports(1)[0], app=APP)
-    members.wait("old is up", old.up_members, LONG_S)
-    client = BlockingClient(seeds=[old.address])
-    members.wait("the explanation", lambda: "no reply: it may be" in client.ready()[1], LONG_S)
-    members.wait("old ignores the hello", lambda: "no-hello" in old.log(), LONG_S)
-    with pytest.raises(node.AskTimeoutError, match="not sent"):
-        client.singleton("counter").ask(Where(), 0.1)
-    client.close()
-    assert old.log().count("no-hello") == 1
+def test_a_client_reports_a_seed_that_does_not_reply(members):
+    with zmq.Context() as context, context.socket(zmq.ROUTER) as silent:
+        port = silent.bind_to_random_port("tcp://127.0.0.1")
+        with contextlib.closing(BlockingClient(seeds=[f"127.0.0.1:{port}"])) as client:
+            members.wait("the reason", lambda: "no reply: it may be" in client.ready()[1], LONG_S)
+            with pytest.raises(node.AskTimeoutError, match="not sent"):
+                client.singleton("counter").ask(Where(), 0.1)

@@ -53,24 +53,15 @@ def test_a_client_whose_only_member_is_frozen_gets_its_reply_and_the_host_catche
             assert balances == list(range(3, 3 + len(balances)))
 
 
-def deposit_with_release(version, member, directory):
-    (directory / version).mkdir()
-    try:
-        source = release.extract(directory / version, version)
-    except release.ReleaseMissingError as error:
-        pytest.skip(str(error))
-    command = [sys.executable, "-c", OLD_CLIENT, member.address, str(source)]
+def test_a_client_of_the_latest_release_reaches_a_stand_in(tmp_path):
+    source = release.extract(tmp_path / "old", release.LATEST)
     environment = clean_environment() | release.environment(source)
-    return int(subprocess.check_output(command, env=environment, cwd=source, timeout=120))
-
-
-def test_a_client_of_release_0_2_reaches_the_host_and_one_of_0_3_a_stand_in(tmp_path):
     with Members(tmp_path) as members:
         host = app.start(members, NO_SUCCESSOR)
         gateway = next(each for each in members.members if each is not host)
-        assert deposit_with_release("0.2", gateway, tmp_path) == 1
         app.freeze(members, host)
-        assert deposit_with_release("0.3", gateway, tmp_path) == 2
+        command = [sys.executable, "-c", OLD_CLIENT, gateway.address, str(source)]
+        assert int(subprocess.check_output(command, env=environment, cwd=source, timeout=120)) == 1
 
 
 @pytest.mark.chromium

@@ -2,8 +2,7 @@
 
 Such a commit stores a *cut*: a stamp above those of all earlier items. Subscribers are shown the
 cut in place of any lower stamp. One that holds an earlier stamp therefore finds another history and
-gets a gap, whatever its release. The stored items keep their own stamps, so a new subscriber can
-still read them.
+gets a gap. The stored items keep their own stamps, so a new subscriber can still read them.
 """
 
 from __future__ import annotations

@@ -7,7 +7,7 @@ import itertools
 from collections.abc import Callable
 from typing import Any
 
-from node.actors.ref import TIMEOUT_MAX_S
+from node.actors.calls.ask import TIMEOUT_MAX_S
 from node.actors.runtime import Runtime
 from node.actors.subscribing import After, Readable
 from node.errors import DeadActorError

@@ -1,4 +1,4 @@
-"""The application that the clients' tests call. It also runs on release 0.1."""
+"""The application that the clients' tests call."""
 
 from __future__ import annotations
 

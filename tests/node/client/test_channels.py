@@ -230,7 +230,7 @@ def test_a_detour_avoids_a_member_that_was_lost_too():
     assert driver.ask(8).uid == 3
 
 
-def test_a_detour_avoids_a_member_of_an_older_release_also_once_the_host_is_stale():
+def test_a_detour_avoids_a_member_without_stand_ins_also_once_the_host_is_stale():
     driver = with_stand_ins(covering=(2, 3))
     driver.learn(2)
     driver.silent.add(2)

@@ -16,7 +16,7 @@ from node.transport import keys
 from node.transport.client_key import ClientKey
 from node.transport.cluster_key import derive
 from node.transport.handshake import Hello, pack_hello
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from node.transport.wire import DATA_VERSION_MAX
 from tests.node.client import app
 from tests.node.client.app import Add, Where

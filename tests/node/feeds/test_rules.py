@@ -27,7 +27,6 @@ from node.feeds.protocol import Attach
 from node.feeds.subscriber import pages
 from node.feeds.subscriber import service as subscriber
 from node.management.metrics import exposition
-from node.serialization import messages
 from node.testkit import World
 from tests.node.feeds.rooms import Board, Line, Listener, Room, Say, Type, Who, chat
 
@@ -170,16 +169,6 @@ def test_items_are_matched_by_field_name_and_an_unreadable_one_is_an_error() -> 
         room.ask(Type([]))
         marks = room.world.run(read(room.ref().subscribe("marks")), node="web")
         assert marks == [(1, "default"), (3, "y")]
-
-
-def test_a_member_that_does_not_know_feeds_gives_a_clear_error(monkeypatch) -> None:
-    monkeypatch.delitem(messages._by_name, "tenure.feed.attach")  # as in release 0.2
-    with chat() as room:
-        room.say("1")
-        for node in ("web", room.other()):
-            error = room.listen(node).error
-            assert type(error) is FeedError
-            assert "release without feeds" in str(error)
 
 
 @pytest.mark.slow
