@@ -6,7 +6,6 @@ This covers `asyncio.timeout`, `wait_for` and `wait`, and anyio's cancel scopes.
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import math
 from collections.abc import Callable
 from typing import Any
@@ -24,16 +23,15 @@ _DELAY_MIN_S = 0.001
 def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
     """Pause a suspended coroutine's running timeouts, and return a function to restart each."""
     stack = interpreter.stack_of(coroutine)
-    restarts = [
-        _pause_wait(timer, waiter, loop) for timer, waiter in interpreter.timed_waits(stack)
-    ]
-    for manager in interpreter.entered(stack):
+    wait = interpreter.timed_wait(stack)
+    restarts = [] if wait is None else [_pause_wait(*wait, loop)]
+    for manager in interpreter.entered(interpreter.may_have_blocks(stack)):
         kind = type(manager)
         if kind is asyncio.Timeout:
             restarts.append(_pause_timeout(manager, loop))
         elif kind.__name__ == "CancelScope" and kind.__module__.startswith("anyio."):
             restarts.append(_pause_cancel_scope(manager, loop))
-    return [restart for restart in restarts if restart is not None]
+    return list(filter(None, restarts))
 
 
 def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | None:
@@ -55,8 +53,10 @@ def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | N
         # An overdue timeout would set no timer, so a job could not store its expiry.
         if left_s < _DELAY_MIN_S:
             setattr(timeout, _PROLONGED, True)
-        with contextlib.suppress(RuntimeError, AssertionError):  # its block has ended
+        try:  # noqa: SIM105 - each queued resumption would pay three calls for `suppress`
             timeout.reschedule(loop.time() + max(left_s, _DELAY_MIN_S))
+        except (RuntimeError, AssertionError):  # its block has ended
+            pass
 
     return restart
 

@@ -1,0 +1,143 @@
+"""Awaits that go through the run queue: those of concurrent jobs, and of many busy entities."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable
+from typing import Any
+
+from bench.paths.measuring import Cost, Ratio, cpu_time
+from node import Actor, ActorSystem, Ask, Entity, Run, command, job, message, on
+
+AWAITS = 6000  # of one round, shared by its entities
+TIMEOUT_S = 600
+FEW, MANY = 32, 3000
+
+
+async def request(depth: int) -> None:
+    """Suspend `depth` calls deep, as an HTTP client does. Each call has some variables."""
+    method, url, retries = "GET", "/", 0
+    headers, body, trace = {"accept": "*/*"}, b"", [depth]
+    await (request(depth - 1) if depth else asyncio.sleep(0))
+    del method, url, headers, body, retries, trace
+
+
+async def without_timeout(count: int, depth: int) -> None:
+    for _ in range(count):
+        await request(depth)
+
+
+async def in_one_timeout(count: int, depth: int) -> None:
+    async with asyncio.timeout(TIMEOUT_S):
+        await without_timeout(count, depth)
+
+
+async def in_own_timeouts(count: int, depth: int) -> None:
+    for _ in range(count):
+        await in_one_timeout(1, depth)
+
+
+async def in_tasks(count: int, depth: int) -> None:
+    async with asyncio.timeout(TIMEOUT_S):
+        await asyncio.gather(*(without_timeout(count // 4, depth) for _ in range(4)))
+
+
+SHAPES = {
+    each.__name__: each for each in (without_timeout, in_one_timeout, in_own_timeouts, in_tasks)
+}
+
+
+async def crawl(shape: str, count: int, depth: int) -> int:
+    await SHAPES[shape](count, depth)
+    return count
+
+
+class Crawler(Entity[int], name="bench-crawler"):
+    """Runs the same awaits in a command or as a job's step."""
+
+    @command
+    async def now(self, shape: str, count: int, depth: int) -> int:
+        return await crawl(shape, count, depth)
+
+    @command
+    def later(self, shape: str, count: int, depth: int) -> None:
+        self.work.start("crawl", shape, count, depth)
+
+    @job
+    async def work(self, run: Run, shape: str, count: int, depth: int) -> int:
+        return await run.step("crawl", crawl, shape, count, depth)
+
+
+@message("bench.paths.await_ten_times")
+class AwaitTenTimes(Ask[int]):
+    pass
+
+
+class Busy(Actor):
+    """An entity without a journal, whose commit would hide the cost of its awaits."""
+
+    def __init__(self, _entity_id: str) -> None:
+        pass
+
+    @on(AwaitTenTimes)
+    async def await_ten_times(self, _request: AwaitTenTimes) -> int:
+        for _ in range(10):
+            await asyncio.sleep(0)
+        return 10
+
+
+async def _in_job(crawler: Any, *arguments: object) -> object:
+    await crawler.later(*arguments)
+    return await crawler.work.result("crawl")
+
+
+async def _in_command(crawler: Any, *arguments: object) -> object:
+    return await crawler.now(*arguments)
+
+
+def _crawls(crawlers: Any, jobs: int, shape: str, depth: int) -> tuple[Cost, Cost]:
+    """Return the cost of an await in concurrent jobs, and in as many commands."""
+    count = AWAITS // jobs
+
+    def cost(how: Callable[..., Awaitable[object]]) -> Cost:
+        async def work() -> None:
+            calls = (how(crawlers[str(each)], shape, count, depth) for each in range(jobs))
+            assert await asyncio.gather(*calls) == [count] * jobs
+
+        return cpu_time(work, AWAITS)
+
+    return cost(_in_job), cost(_in_command)
+
+
+def _handlers(entities: Any, count: int) -> Cost:
+    """Return the cost of a handler while `count` entities have one caller each."""
+    refs, asks = [entities[str(each)] for each in range(count)], 2 * MANY // count
+
+    async def call(ref: Any) -> None:
+        for _ in range(asks):
+            assert await ref.ask(AwaitTenTimes(), TIMEOUT_S) == 10
+
+    return cpu_time(lambda: asyncio.gather(*map(call, refs)), asks * count)
+
+
+async def ratios(system: ActorSystem) -> AsyncIterator[Ratio]:
+    """Yield the rows of this part."""
+    crawlers = system.host(Crawler)
+    for name, note, jobs, shape, depth, guard in (
+        ("await_in_jobs", "10 calls deep in a timeout", 100, "in_one_timeout", 10, 9),
+        ("await_in_jobs_untimed", "10 calls deep", 100, "without_timeout", 10, 9),
+        ("await_in_jobs_shallow", "1 call deep in a timeout", 100, "in_one_timeout", 0, 9),
+        ("await_in_jobs_deep", "40 calls deep in a timeout", 300, "in_one_timeout", 40, 9),
+        ("await_in_jobs_timed", "each in its own timeout", 20, "in_own_timeouts", 5, 9),
+        ("await_in_tasks_of_jobs", "4 tasks each in a timeout", 50, "in_tasks", 5, 9),
+    ):
+        costs = _crawls(crawlers, jobs, shape, depth)
+        yield Ratio(name, f"{jobs} jobs against commands, {note}", *costs, guard=guard, target=4)
+
+    entities = system.cluster.sharding.start(type_name="bench-busy", actor=Busy)
+    costs = _handlers(entities, MANY), _handlers(entities, FEW)
+    note = f"a handler with ten awaits among {MANY:,} entities and among {FEW}"
+    yield Ratio("busy_entities", note, *costs, guard=3.5)
+    yield Ratio(
+        "busy_entities_collected", f"{note}, with collections", *costs, guard=5, collects=True
+    )
