@@ -29,7 +29,6 @@ from lease.errors import LeaseUnavailableError, WriteConflict
 from lease.host_clock import boot_time_s, clock_identity
 from lease.record import LeaseRecord, store_remaining_s
 from lease.sqlite_file import SqliteFile, checked_place
-from lease.sqlite_tables import FORMAT as FORMAT
 from lease.sqlite_tables import prepare, select, versions_of, write
 from lease.store import LeaseStore
 

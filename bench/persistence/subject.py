@@ -23,7 +23,7 @@ from bench.harness.ports import free_ports
 from bench.harness.session import resident_bytes, say
 from bench.persistence.timing import ENTITIES, KEYS, NOTE, TIMEOUT_S, rate_of, require
 from node import ActorRef, ActorSystem, Ask, DurableActor, PersistentActor, message, on
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.journal.urls import journal_from_url
 
 SHORT_EVENTS = 1000

@@ -3,7 +3,8 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 
-from node.actors.actor import Actor, Terminated
+from node.actors.actor import Actor
+from node.actors.events import Terminated
 from node.actors.flow.credits import KEPT
 from node.actors.mailbox import Delivery, Signal
 from node.actors.supervision import StopCause

@@ -13,7 +13,8 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from node.actors.actor import Actor, Terminated, checked_by, on
+from node.actors.actor import Actor, checked_by, on
+from node.actors.events import Terminated
 from node.actors.mailbox import WhenFull
 from node.actors.ref import ActorRef
 from node.actors.supervision import Supervision

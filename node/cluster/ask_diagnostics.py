@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from node.control.core import COORDINATOR_PREFIX, NodeCore
+from node.control.core import NodeCore
+from sharding.settings import COORDINATOR_PREFIX
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime

@@ -6,8 +6,8 @@ import re
 from typing import Any
 
 from gossip.membership import MembershipView
-from node.control.core import COORDINATOR_PREFIX
 from node.entities.declaration import EntityType
+from sharding.settings import COORDINATOR_PREFIX
 from singleton.election import hosted, in_reach, referee
 
 # The start of a coordinator's terms, which `Singletons.coordinator` writes.

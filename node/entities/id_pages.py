@@ -12,10 +12,11 @@ from typing import TYPE_CHECKING, cast
 from node.actors.calls.ask import Asker
 from node.actors.mailbox import Delivery
 from node.actors.spawning import is_persistent
-from node.control.core import COORDINATOR_PREFIX, NodeCore
+from node.control.core import NodeCore
 from node.entities.listing import IdPage, ListIds
 from node.entities.region import HOPS_MAX, Region
 from node.journal.errors import JournalUnavailableError
+from sharding.settings import COORDINATOR_PREFIX
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
@@ -83,7 +84,7 @@ async def _with_feeds(journal: Journal, heads: list[Head]) -> set[int]:
     from node.journal.store import Range
 
     heads = [head for head in heads if head.version and head.seq == head.erased]
-    if not heads or journal.revision < 2:
+    if not heads:
         return set()
     found: set[int] = set()
     for start in range(0, len(heads), VALUES_TOGETHER):

@@ -12,7 +12,8 @@ from typing import Any, NoReturn, TypeVar
 from node.actors.ref import ActorRef
 from node.errors import AskTimeoutError, DeadActorError, UnhandledMessageError
 from node.journal.errors import JournalError, JournalUnavailableError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.settings.model import is_unicode
 
 TIMEOUT_S = 30.0

@@ -13,7 +13,8 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 
 PREFIX = "/feeds/"
 HOSTS = PREFIX + "host"  # a kind, in the terms of a client's directory

@@ -17,7 +17,7 @@ from typing import TYPE_CHECKING, Any, Protocol
 from node.actors.calls.ask import TRACE_BYTES_MAX, Asker, LocalAsk
 from node.errors import SettingsError
 from node.serialization.domain_errors import DomainError
-from node.serialization.messages import wire_name
+from node.serialization.registry import wire_name
 
 if TYPE_CHECKING:
     from opentelemetry.trace import Span, SpanKind, TracerProvider

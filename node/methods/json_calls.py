@@ -6,9 +6,11 @@ import dataclasses
 from typing import Any
 
 from node.errors import MessageError
-from node.methods.messages import KEY_FIELD, Generated
+from node.methods.messages import Generated
+from node.serialization.calls import KEY_FIELD
 from node.serialization.json_messages import message_from_json
-from node.serialization.messages import KEYED, message_class, wire_name
+from node.serialization.messages import KEYED, message_class
+from node.serialization.registry import wire_name
 
 METHODS: dict[str, dict[str, Generated]] = {}
 """The methods that this process declares, by the path of their type."""

@@ -7,7 +7,8 @@ from typing import Any, Generic, NamedTuple, TypeVar
 
 from node.persistence.reader import ErasedStream
 from node.persistence.reader import EventEntry as Entry
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 
 __all__ = ["Entry", "GetStatus", "Nudge", "Page", "Rebuild", "Retry", "Skip", "Status"]
 

@@ -22,12 +22,11 @@ from node.errors import MessageError, TenureError
 from node.serialization import definitions
 from node.serialization.definitions import qualified
 from node.serialization.models import is_model
-from node.serialization.registry import REGISTRATIONS, Registration
-from node.serialization.registry import Ask as Ask
-from node.serialization.registry import answer_annotation as answer_annotation
-from node.serialization.registry import defining_scope as defining_scope
-from node.serialization.registry import entity_field as entity_field
-from node.serialization.registry import wire_name as wire_name
+from node.serialization.registry import (
+    REGISTRATIONS,
+    Registration,
+    wire_name,
+)
 from node.serialization.schema import check_types
 from node.serialization.typed_dicts import is_typed_dict
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from node.errors import MessageError
-from node.serialization.messages import message_class, wire_name
+from node.serialization.messages import message_class
+from node.serialization.registry import wire_name
 from node.serialization.schema import schema_of
 from node.serialization.shapes import Shape
 

@@ -17,7 +17,8 @@ from node.feeds.errors import FeedGapError, FeedTimeoutError
 from node.feeds.events import Joined, Left
 from node.feeds.feed import Feed
 from node.persistence.actor import PersistentActor
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.simulation.feeds_checker import Received, Session
 
 KEEP = 40

@@ -43,8 +43,7 @@ from node.simulation.urls import STORE_URL
 from node.simulation.workloads import SUBJECT, Customer, Leased
 from node.system.actor_system import ActorSystem
 from node.testkit.checkers import StepLog, view_differences
-from node.testkit.sim_node import SimNode
-from node.testkit.stage import Where
+from node.testkit.sim_node import SimNode, Where
 from node.testkit.stores import SimStore
 from node.testkit.subject import PlainSubject, Subject, Work
 from node.testkit.timeline import WorldError

@@ -60,8 +60,7 @@ from node.simulation.probes import Probe
 from node.simulation.sharded import ShardedWorld
 from node.simulation.workloads import IDS, TYPE
 from node.system.actor_system import ActorSystem
-from node.testkit.sim_node import SimNode
-from node.testkit.stage import Where
+from node.testkit.sim_node import SimNode, Where
 from sharding.events import ShardsMoved
 
 ENTITIES = IDS[:6]

@@ -15,11 +15,12 @@ from collections.abc import Callable
 from typing import Any, Literal
 
 from node.actors.actor import Actor, on
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.errors import TenureError
 from node.persistence.actor import PersistentActor
 from node.persistence.work.job.runs import JobEnded, Run, job
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.simulation.persistence_checker import Verdict
 from node.simulation.persistence_releases import NEW_PREFIX
 from node.simulation.persistence_streams import Stored

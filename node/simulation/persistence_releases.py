@@ -12,12 +12,13 @@ from dataclasses import dataclass
 from typing import Any, Literal, NamedTuple
 
 from node.actors.actor import Actor, on
-from node.entities.api import Entities
 from node.entities.declaration import EntityType
+from node.entities.handle import Entities
 from node.errors import TenureError
 from node.persistence.actor import PersistentActor
 from node.persistence.work.job.runs import JobEnded, Run, job
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 
 SUBSCRIPTION, INVOICE = "subscription", "invoice"
 SUBSCRIPTIONS, INVOICES = 12, 2

@@ -17,7 +17,7 @@ from typing import Any, Literal
 from node.actors.actor import Actor, on
 from node.actors.authority import AuthorityCancelled
 from node.actors.parts import State
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.errors import TenureError
 from node.journal.store import Journal, Loaded, Span
 from node.persistence.actor import DurableActor, PersistentActor
@@ -25,7 +25,8 @@ from node.persistence.formats import records
 from node.persistence.work.job.runs import JobEnded, Run, job
 from node.persistence.work.outbox import Undeliverable
 from node.serialization.domain_errors import DomainError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.simulation.persistence_transfer_checker import Stored, StoredStep
 from node.system.actor_system import ActorSystem
 

@@ -20,7 +20,8 @@ from node.persistence.formats import records
 from node.persistence.hosting import catalog
 from node.persistence.reader import JournalReader
 from node.serialization.domain_errors import DomainError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.simulation.persistence_checker import Call, Event, checksum_after
 from node.simulation.persistence_queues import COURIER
 from node.simulation.persistence_releases import INVOICE, SUBSCRIPTION

@@ -16,7 +16,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from gossip.membership import MembershipView, NodeId
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.errors import TenureError
 from node.settings.model import Settings
 from node.simulation import operations, probes

@@ -16,7 +16,7 @@ from node.actors.cell import Cell
 from node.actors.parts import State
 from node.errors import AuthorityLost
 from node.monitoring.mistakes import Mistakes
-from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.formats.job_rows import JOB_PREFIX
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.runs import Run
 from node.system.actor_system import ActorSystem

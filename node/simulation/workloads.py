@@ -10,9 +10,10 @@ from typing import Any
 from node.actors.actor import Actor, on
 from node.actors.ref import ActorRef
 from node.actors.supervision import PASSIVATION, StopReason
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.errors import TenureError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.testkit.checkers import StepLog
 from node.testkit.subject import Subject, Toil, Work, work_in_tasks
 

@@ -13,7 +13,8 @@ if TYPE_CHECKING:
     from lease import LeaseStore
     from node.actors.runtime import Runtime
     from node.journal.store import Journal
-    from node.persistence.service import Membership, Persistence
+    from node.persistence.hosting.hosted_types import Membership
+    from node.persistence.service import Persistence
 
 
 @dataclass(eq=False, repr=False)

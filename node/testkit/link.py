@@ -8,7 +8,8 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Protocol
 
 from gossip.membership import NodeId
-from node.transport.interface import Lane, LinkMemory
+from node.transport.interface import LinkMemory
+from node.transport.lanes import Lane
 from node.transport.outbox import ControlOutbox, DataOutbox
 
 if TYPE_CHECKING:

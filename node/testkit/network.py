@@ -14,12 +14,9 @@ from typing import Literal
 
 from gossip.events import DialOutcome
 from node.errors import AddressInUseError
-from node.testkit.link import DELAY_S as DELAY_S
-from node.testkit.link import Endpoint, Link
-from node.testkit.link import Path as Path
-from node.testkit.link import Place as Place
+from node.testkit.link import Endpoint, Link, Path, Place
 from node.testkit.timeline import Timeline
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 
 IntoCut = Literal["held", "lost"]
 

@@ -11,7 +11,7 @@ from lease.delays import Delay, seconds
 from node.actors.actor import Actor, on
 from node.actors.events import ActorFailed, DeadLetter
 from node.actors.ref import ActorRef
-from node.serialization.messages import Ask
+from node.serialization.registry import Ask
 from node.testkit.timeline import Timeline, Trace, WorldError
 
 T = TypeVar("T")

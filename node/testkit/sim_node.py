@@ -14,7 +14,8 @@ from node.testkit.timeline import WorldError
 from node.testkit.transport import SimTransport
 
 if TYPE_CHECKING:
-    from node.system.actor_system import ActorSystem, Terminated
+    from node.system.actor_system import ActorSystem
+    from node.system.shutdown import Terminated
 
 _T = TypeVar("_T")
 

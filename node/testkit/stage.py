@@ -25,8 +25,7 @@ from node.testkit.host import SimHost, SimProcessWatch
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.network import IntoCut, SimNetwork
 from node.testkit.processor import CpuLimit, Processor
-from node.testkit.sim_node import SimNode
-from node.testkit.sim_node import Where as Where
+from node.testkit.sim_node import SimNode, Where
 from node.testkit.timeline import Timeline, Trace, WorldError
 from node.testkit.transport import SimTransport
 

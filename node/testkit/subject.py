@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from lease.delays import Delay, seconds
 from node.actors.actor import Actor, on
 from node.actors.supervision import StopReason
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.testkit.checkers import StepLog
 
 IN_WAIT = 4

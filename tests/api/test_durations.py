@@ -57,7 +57,6 @@ CONVERTING = {
 # Only the runtime or a store passes a duration to these.
 NOT_FOR_APPLICATIONS = {
     "ActorRef.relay",
-    "GossipSettings.__init__",
     "Journal.expire_receipts",
     "LeaseLost.__init__",
     "LeaseRecord.__init__",

@@ -48,7 +48,7 @@ from node import *
 NOT_OUTCOMES = {
     "AddressInUseError", "AuthorityTooShortError", "BootstrapRefusedError", "ConnectError",
     "EntityStoreFullError", "EntityStoreUnavailableError", "FeedError", "FeedGapError",
-    "FeedTimeoutError", "JoinRefusedError", "JournalError", "MemberEndedError", "NoSeedError",
+    "FeedTimeoutError", "JoinRefusedError", "JournalError", "MemberEndedError",
     "ProjectionError", "SettingsError",
 }  # fmt: skip
 

@@ -13,7 +13,6 @@ from node.web import problems
 from tests.docs.pages import blocks, load, page, section, type_check
 
 PAGE = "docs/errors.md"
-NEVER_RAISED = {"NoSeedError"}
 BASES = {"TenureError", "JournalError", "LeaseError"}
 
 
@@ -27,7 +26,7 @@ def test_each_public_error_has_a_row_with_a_cause_and_a_remedy():
     classes = filter(inspect.isclass, [*values, *vars(journal_errors).values()])
     public = {cls.__name__ for cls in classes if issubclass(cls, BaseException)}
     cells = re.findall(r"(?m)^\| (`[A-Z][^|]+) \|(?: [^|]+ \|){2,}$", page(PAGE))
-    assert set(re.findall(r"\w+", " ".join(cells))) == public - BASES - NEVER_RAISED
+    assert set(re.findall(r"\w+", " ".join(cells))) == public - BASES
 
 
 def test_the_outcome_of_each_call_agrees_with_its_docstring():

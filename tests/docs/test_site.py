@@ -71,13 +71,12 @@ def test_the_reference_shows_listed_members_only() -> None:
     assert ":members: start, enqueue, result, matches\n" in pages["boundjob.rst"]
 
 
-def test_the_reference_has_three_parts() -> None:
+def test_the_reference_has_two_parts() -> None:
     _, tables = reference.read(page("docs/api.md"))
     part_of = {path: table.part for table in tables for path in table.paths}
     assert part_of["node.Entity"] == part_of["node.testkit.World"] == "Application API"
     assert part_of["node.Actor"] == part_of["lease.Lease"] == "Low-level API"
-    assert part_of["lease.LeaseKeeper"] == "Kept for compatibility"
-    application, low_level, _ = reference.part_pages(tables).values()
+    application, low_level = reference.part_pages(tables).values()
     assert "boundjob.rst" in application
     assert "boundjob.rst" not in low_level
 

@@ -19,7 +19,7 @@ from node import ActorSystem, DeadLetter
 from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport import wire as w
 from node.transport.handshake import Hello, pack_hello
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from tests.api.snippets import Add, Counter
 from tests.support.waiting import PATIENCE_S, until
 

@@ -20,7 +20,7 @@ from node.control.driver import Driver
 from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport import wire as w
 from node.transport.handshake import Hello, pack_hello
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from tests.api.snippets import Add, Counter
 from tests.support.runtimes import definitions_of
 from tests.support.waiting import PATIENCE_S, until

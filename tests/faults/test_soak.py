@@ -27,10 +27,10 @@ from node import (
     Terminated,
     message,
     on,
-    wire,
 )
 from node.serialization.schema import schema_of
 from node.testkit import World
+from node.transport import wire
 from tests.conftest import HowMany
 
 NODES = "a b c"

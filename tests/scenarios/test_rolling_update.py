@@ -14,7 +14,7 @@ from node.logs import TextFormatter
 from node.settings.model import Settings
 from node.singletons.proxy import DrainMark
 from node.testkit import World
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from tests.deployment.ledger import Account, Add, Echo
 from tests.support.marks import long_after
 

@@ -17,10 +17,10 @@ from types import MappingProxyType
 from typing import Any
 
 from node.actors.ref import ActorRef
-from node.serialization.messages import wire_name
 from node.serialization.models import is_model
 from node.serialization.numpy_kinds import array_bytes
 from node.serialization.numpy_scalars import is_equal, without_numpy
+from node.serialization.registry import wire_name
 
 SPELLINGS_MAX = 256
 _EXPONENT_LIMIT = 1000  # the ratio of a `Decimal` has about as many digits as its exponent says

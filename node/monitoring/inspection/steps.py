@@ -12,7 +12,8 @@ from node.monitoring.inspection.actor_inquiries import StepRow, StreamReply
 from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.stored import MESSAGE_BYTES
 from node.monitoring.texts import PATH_MAX, short
-from node.persistence.receipts.run_keys import JOB_PREFIX, RUN_ID_BYTES
+from node.persistence.formats.job_rows import JOB_PREFIX
+from node.persistence.receipts.run_keys import RUN_ID_BYTES
 from node.persistence.work.job import exceptions, results
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.failures import Kept
@@ -30,8 +31,6 @@ async def stored_steps(
     journal: Journal, head: Head, rows_max: int, *, is_private: bool
 ) -> StreamReply:
     """Return the `steps` of the first jobs or a `problem`. Names are the application's data too."""
-    if journal.revision < 2:
-        return {}
     count = 0
     rows: list[StepRow] = []
     try:

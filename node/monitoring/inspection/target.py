@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from node.entities.entity import ID_MAX, PREFIX, escaped, unescaped
 from node.settings.model import is_unicode
-from node.singletons.proxy import PREFIX as SINGLETON_PREFIX
+from node.singletons import PREFIX as SINGLETON_PREFIX
 
 NAME_MAX = 2_000
 TYPE_BYTES_MAX = 255

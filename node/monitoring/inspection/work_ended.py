@@ -11,14 +11,14 @@ from typing import Any
 import msgpack
 
 from node.actors.calls.execution import hash_of
-from node.journal.errors import JournalUnsupportedError
+from node.journal.errors import JournalError
 from node.journal.outcomes import NEWEST, OutcomeScan, Place, StoredOutcome
 from node.journal.store import Journal
 from node.monitoring.inspection.work_inquiries import EndedJob, EndedPage, EndedRequest
 from node.monitoring.texts import short
 from node.persistence.errors import JobCancelledError
 from node.persistence.work.job.outcomes import erased_of, is_failure, is_outcome_of
-from node.serialization.messages import wire_name
+from node.serialization.registry import wire_name
 
 # A page passes over at most this many batches of receipts, such as those of erased entities.
 BATCHES_MAX = 4
@@ -68,7 +68,7 @@ async def read_ended(
     items: list[EndedJob] = []
     for _ in range(BATCHES_MAX):
         if (found := await journal._job_outcomes(scan)) is None:
-            raise JournalUnsupportedError(
+            raise JournalError(
                 f"the journal {journal.location} cannot list ended jobs, because it is a custom "
                 "store: record them in a handler of JobEnded"
             )

@@ -31,7 +31,8 @@ from node.persistence.formats import migrating_reader
 from node.persistence.formats.class_versions import stamped
 from node.persistence.formats.state_forms import CHANGED, Changed, changed_reader
 from node.serialization.domain_errors import DomainError, decode_error, encode_error
-from node.serialization.messages import message_class, wire_name
+from node.serialization.messages import message_class
+from node.serialization.registry import wire_name
 from node.serialization.schema import ANSWERS, Schema, ValueSchema, schema_of
 from node.serialization.shape_format import SHAPE_BYTES_MAX
 from node.serialization.shape_notes import split_note, with_note

@@ -30,8 +30,8 @@ from node.journal.store import Receipt
 from node.persistence.formats.records import stored_fingerprint
 from node.serialization.class_fields import fields_of
 from node.serialization.fields import Field, FieldKind
-from node.serialization.messages import wire_name
 from node.serialization.models import FIELDS_SET, is_model
+from node.serialization.registry import wire_name
 from node.serialization.schema import schema_of
 from node.serialization.shapes import SHAPES, field_names
 

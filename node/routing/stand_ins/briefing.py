@@ -16,7 +16,8 @@ from node.actors.runtime import Runtime
 from node.routing.stand_ins.context import PREFIX, last_hosts, shards_of
 from node.routing.stand_ins.offers import SINGLETON, Offers
 from node.routing.stand_ins.silences import Silences
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 
 ASKS_MAX = 10  # per kind, which may never have had a host
 TIMEOUT_S = 1.0

@@ -17,7 +17,8 @@ from node.actors.routing import kind_of
 from node.actors.runtime import Runtime
 from node.routing.stand_ins.context import PREFIX, Ticker, is_moving, last_host
 from node.routing.stand_ins.offers import Offers
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 
 PATHS_MAX = 200  # per check
 OWED_MAX = 100_000

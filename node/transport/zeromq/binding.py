@@ -10,7 +10,7 @@ from typing import NamedTuple
 from lease.shell import shell_option
 from node.addresses import is_loopback, is_wildcard, packed_number, resolve
 from node.errors import AddressInUseError, SettingsError
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 
 log = logging.getLogger(__name__)
 

@@ -16,7 +16,7 @@ from node.transport.dial_faults import (
     handshake_fault,
     no_member_behind,
 )
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from node.transport.zeromq.probe import probe
 
 if TYPE_CHECKING:

@@ -17,7 +17,8 @@ from node.errors import (
     MessageError,
     UnhandledMessageError,
 )
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.testkit import World
 from tests.support.runtimes import Add, Collector, Greet, Stage, Unheard
 

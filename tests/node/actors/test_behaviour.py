@@ -7,10 +7,12 @@ from typing import Any
 
 import pytest
 
-from node.actors.actor import Actor, Terminated, on
+from node.actors.actor import Actor, on
+from node.actors.events import Terminated
 from node.actors.supervision import Restart
 from node.errors import UnhandledMessageError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.support.runtimes import Add, Greet, Stage, Unheard
 
 

@@ -15,7 +15,8 @@ from node.actors.events import ActorFailed
 from node.actors.runtime import Runtime
 from node.actors.supervision import Restart, Resume, Stop, StopReason
 from node.errors import ActorFailedError, DeadActorError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.support.runtimes import Add, Greet, Stage
 
 

@@ -9,7 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from node.actors.actor import Actor, Terminated, on
+from node.actors.actor import Actor, on
+from node.actors.events import Terminated
 from node.actors.supervision import (
     AllForOne,
     Escalate,
@@ -22,7 +23,8 @@ from node.actors.supervision import (
     Supervision,
 )
 from node.errors import ActorFailedError, DeadActorError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.support.runtimes import Add, Greet, Stage
 
 FAST = Restart(backoff_s=0.0)

@@ -22,7 +22,8 @@ from node.errors import (
     MessageError,
     SendTimeoutError,
 )
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair, Stage
 
 

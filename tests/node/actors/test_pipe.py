@@ -11,7 +11,8 @@ import pytest
 
 from node.actors.actor import Actor, on
 from node.actors.supervision import Restart, Resume, Stop, StopReason
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.support.runtimes import Add, Greet, Stage
 
 

@@ -17,7 +17,8 @@ from node.actors.events import LoopBlocked
 from node.actors.mailbox import BATCH
 from node.actors.runtime import Runtime
 from node.actors.turns import PUMP_S
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.conftest import HowMany
 from tests.support.runtimes import Add, Collector, Greet, Stage
 

@@ -10,7 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from node.actors.actor import Actor, Terminated, on
+from node.actors.actor import Actor, on
+from node.actors.events import Terminated
 from node.actors.routers import (
     Broadcast,
     ConsistentHash,
@@ -23,7 +24,8 @@ from node.actors.routers import (
 )
 from node.actors.supervision import Restart, Stop
 from node.errors import ActorFailedError, DeadActorError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.support.runtimes import A, Add, Greet, Pair, Stage
 
 

@@ -23,7 +23,8 @@ from node.actors.supervision import (
     restart_delay_s,
 )
 from node.errors import ActorFailedError, DeadActorError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.support.runtimes import Add, Greet, Stage
 
 

@@ -13,7 +13,7 @@ from gossip.membership import MembershipView, Status
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem
 from node.testkit import StepLog, Subject, World
-from node.testkit.stage import Where
+from node.testkit.sim_node import Where
 from tests.support.marks import slow_after_first
 
 LEVELS = ("keep-majority", "none")

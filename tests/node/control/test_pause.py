@@ -13,9 +13,9 @@ import pytest
 
 from gossip.effects import Paused
 from gossip.events import PeerFrame
+from lease.host_clock import boot_time_s
 from node import ActorSystem, Settings
 from node.control.driver import DRAIN_S
-from node.environment.real import boot_time_s
 from node.testkit import World
 from tests.conftest import HowMany, loop_name
 from tests.node.environment.test_real import state_of

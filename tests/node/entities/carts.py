@@ -8,7 +8,7 @@ from typing import Any
 
 from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
 from node.actors.supervision import StopReason
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.testkit import World
 from sharding.settings import shard_of
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from node import Actor, ActorSystem, on
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.errors import SettingsError
 from node.testkit import World
 from tests.node.entities.carts import (

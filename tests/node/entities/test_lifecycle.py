@@ -8,7 +8,7 @@ import pytest
 
 from node import Actor, on
 from node.actors.supervision import Stop
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.errors import AskTimeoutError
 from node.testkit import World
 from tests.node.entities.carts import (

@@ -9,7 +9,7 @@ import pytest
 
 from node import Actor, Ask, message, on
 from node.actors.supervision import StopReason
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.testkit import World
 from tests.node.entities.carts import (
     Carts,

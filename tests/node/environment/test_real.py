@@ -16,20 +16,12 @@ import pytest
 
 from gossip.lineage import Lineage
 from gossip.membership import NodeId
-from lease.host_clock import clock_identity
+from lease.host_clock import boot_time_s, clock_identity
+from node.discovery.state_dir import FileStateStore, MemoryStateStore, check_state_dir
 from node.environment import real as zmq_environment
 from node.environment.interface import StateStore
 from node.environment.process_poll import PollingWatch
-from node.environment.real import (
-    FileStateStore,
-    MemoryStateStore,
-    PidfdWatch,
-    boot_time_s,
-    check_state_dir,
-    host_facts,
-    real_environment,
-    start_ticks_of,
-)
+from node.environment.real import PidfdWatch, host_facts, real_environment, start_ticks_of
 from node.errors import SettingsError
 from node.transport.zeromq.transport import ZmqTransport
 from tests.node.transport.zeromq.stage import WAIT_S, on_both_loops, open_descriptors
@@ -415,7 +407,7 @@ async def test_environments_have_independent_random_numbers() -> None:
 @pytest.mark.slow
 def test_import_loads_no_unneeded_modules() -> None:
     code = (
-        "import sys, node.zmq_environment\n"
+        "import sys, node.environment.real\n"
         "print(*sorted({name.partition('.')[0] for name in sys.modules}))"
     )
     loaded = subprocess.run(

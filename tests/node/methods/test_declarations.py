@@ -14,7 +14,7 @@ import node
 from node import Entity, SettingsError, Singleton, command, query
 from node.cli.application import ApplicationError, load_application
 from node.methods.hosting import setup_of
-from node.serialization.messages import wire_name
+from node.serialization.registry import wire_name
 from node.testkit import World
 from tests.node.methods.app import Purse
 

@@ -10,7 +10,8 @@ import pytest
 
 from node import Entity, Run, job, message
 from node.client.permissions import forbidden_in
-from node.serialization.messages import READ_ONLY, wire_name
+from node.serialization.messages import READ_ONLY
+from node.serialization.registry import wire_name
 from node.serialization.schema import ANSWERS
 
 T = TypeVar("T")

@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 
 from gossip.membership import NodeId
-from node.actors.actor import Actor, Terminated, on
+from node.actors.actor import Actor, on
+from node.actors.events import Terminated
 from node.actors.ref import ActorRef
 from node.actors.supervision import StopCause, StopReason
 from node.remote import death_watch as remote

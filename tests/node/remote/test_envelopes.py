@@ -10,7 +10,8 @@ from node.actors.calls.ask import WITHDRAWN, LocalAsk
 from node.actors.ref import ActorRef
 from node.errors import DeadActorError
 from node.remote.codec import Codec, Envelope, EnvelopeKind
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.serialization.schema import answer_schema
 from tests.support.runtimes import A, Add, B, Collector, Greet, Pair
 

@@ -24,7 +24,8 @@ from node.errors import (
     MessageError,
     UnhandledMessageError,
 )
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.serialization.shapes import MESSAGE_SHAPES
 from node.transport.interface import LinkMemory
 from tests.support.runtimes import A, Add, B, Collector, Greet, Intercept, Pair, Unheard, Wire

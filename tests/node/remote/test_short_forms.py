@@ -17,7 +17,8 @@ from node.remote.codec import (
     SHORT_REPLY,
     SHORT_TELL,
 )
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.transport.chunking import only_piece
 from node.transport.interface import LinkMemory
 from node.transport.interning import NAMES_MAX

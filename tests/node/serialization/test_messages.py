@@ -7,7 +7,8 @@ import dataclasses
 import pytest
 
 from node.errors import MessageError
-from node.serialization.messages import Ask, answer_annotation, message, message_class, wire_name
+from node.serialization.messages import message, message_class
+from node.serialization.registry import Ask, answer_annotation, wire_name
 
 
 @message("test.message.point")

@@ -355,7 +355,7 @@ def test_containers_without_item_types_hold_any_plain_value() -> None:
 
 
 def test_decimal_and_uuid_are_imported_lazily() -> None:
-    text = "import sys, node.schema; sys.exit('uuid' in sys.modules or 'decimal' in sys.modules)"
+    text = "import sys, node.serialization.schema; assert not {'uuid', 'decimal'} & {*sys.modules}"
     assert (
         subprocess.run([sys.executable, "-c", text], timeout=PATIENCE_S, check=False).returncode
         == 0

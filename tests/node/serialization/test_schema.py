@@ -15,7 +15,8 @@ from hypothesis import strategies as st
 
 from gossip.membership import Member, NodeId, Status, Tombstone
 from node.errors import MessageError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.serialization.schema import (
     CHECKS,
     DEPTH_MAX,

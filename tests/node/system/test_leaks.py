@@ -12,16 +12,18 @@ from typing import Any
 
 import pytest
 
-from node.actors.actor import Actor, Terminated, on
+from node.actors.actor import Actor, on
 from node.actors.calls.ask import LocalAsk, RemoteAsk
 from node.actors.cell import Cell
+from node.actors.events import Terminated
 from node.actors.mailbox import Delivery, TimerTick
 from node.actors.pipe import Pipe
 from node.actors.ref import ActorRef
 from node.actors.runtime import Runtime
 from node.actors.supervision import AllForOne, Restart, StopReason
 from node.errors import DeadActorError, TenureError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from tests.conftest import HowMany
 from tests.support.runtimes import Greet, Pair
 

@@ -13,7 +13,8 @@ from node.testkit.sim_node import SimNode
 from node.testkit.stage import Stage
 from node.testkit.transport import SimTransport
 from node.transport.chunking import Whole
-from node.transport.interface import Lane, LinkMemory, Transport
+from node.transport.interface import LinkMemory, Transport
+from node.transport.lanes import Lane
 
 
 class Recorder:

@@ -13,7 +13,7 @@ from node.errors import AddressInUseError
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import Stage
 from node.testkit.transport import CONTROL_LINKS_MAX, SimTransport
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from node.transport.outbox import ITEM_BYTES
 from tests.node.testkit.bare import Bare, Recorder, send_data
 

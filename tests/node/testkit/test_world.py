@@ -6,10 +6,12 @@ import asyncio
 
 import pytest
 
-from node.actors.actor import Actor, Terminated, on
+from node.actors.actor import Actor, on
+from node.actors.events import Terminated
 from node.actors.ref import ActorRef
 from node.errors import SettingsError
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 from node.settings.model import Settings
 from node.system.actor_system import ActorSystem
 from node.testkit.checkers import StepLog, TwoOnlyWhileViewsDiffer, check_one_view

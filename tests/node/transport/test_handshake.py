@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from gossip.membership import NodeId
 from node.transport.handshake import MAGIC, Hello, HelloRefusal, pack_hello, unpack_hello
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 
 UIDS = st.integers(1, 2**64 - 1)
 PORTS = st.integers(1, 65535)

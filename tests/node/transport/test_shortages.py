@@ -10,8 +10,8 @@ import pytest
 
 from gossip.membership import NodeId
 from node.transport.cluster_key import ClusterKey, new_secret
-from node.transport.interface import Lane
 from node.transport.keys import KeyDirectory, new_pair
+from node.transport.lanes import Lane
 from node.transport.zeromq import listener
 from node.transport.zeromq.tcp_connections import hang_up, identify, traffic_of
 from tests.node.transport.zeromq.secure_stage import key_directory, mount_secret, trust

@@ -18,7 +18,7 @@ from gossip.membership import Status
 from node import Actor, ActorSystem
 from node.settings.model import Settings
 from node.simulation.sabotage import sabotage
-from node.testkit.stage import Where
+from node.testkit.sim_node import Where
 from node.testkit.timeline import WorldError
 from node.testkit.world import World
 from tests.conftest import HowMany

@@ -6,7 +6,7 @@ import logging
 import pytest
 
 from node import AskTimeoutError, Broadcast, PersistentActor, Pool, Router, message, on
-from node.serialization.messages import Ask
+from node.serialization.registry import Ask
 from tests.scenarios.flow.jobs import KINDS, Job, Jobs, Worker, outcome
 from tests.support.marks import slow
 

@@ -13,7 +13,7 @@ import pytest
 from node import ActorRef, ActorSystem
 from node.settings.model import Settings
 from node.testkit import StepLog, World, acting_max
-from node.testkit.stage import Where
+from node.testkit.sim_node import Where
 from tests.scenarios.subject import SUBJECT, Entry, Ledger
 from tests.support.marks import slow_after_first
 

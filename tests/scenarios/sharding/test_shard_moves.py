@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
-from node.actors.actor import Terminated
+from node.actors.events import Terminated
 from node.actors.supervision import StopReason
-from node.entities.api import Entities
+from node.entities.handle import Entities
 from node.entity_stores.store import MemoryEntityStore
 from node.errors import DeadActorError, EntityStoreUnavailableError, SettingsError
 from node.testkit import World

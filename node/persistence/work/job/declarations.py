@@ -7,7 +7,7 @@ from typing import Any
 from node.journal.store import Kind, RowKind
 from node.persistence.errors import PersistError
 from node.persistence.formats import records
-from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.formats.job_rows import JOB_PREFIX
 from node.persistence.work.due.slots import Slots
 from node.persistence.work.job.runs import Declared
 from node.persistence.work.pending import PendingWork, WorkHost

@@ -13,7 +13,7 @@ from node.errors import MessageError
 from node.journal.store import Hold, Receipt, Reminder
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.persistence.errors import JobCancelledError
-from node.persistence.receipts.run_keys import JOB_PREFIX
+from node.persistence.formats.job_rows import JOB_PREFIX
 from node.persistence.work import payloads
 from node.persistence.work.job import results
 from node.persistence.work.job.outcomes import Starter, keep_listed

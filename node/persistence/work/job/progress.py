@@ -13,7 +13,7 @@ from node.persistence.receipts.keys import valid_key_of
 from node.persistence.work import payloads
 from node.persistence.work.job import net_changes, results
 from node.serialization.domain_errors import DomainError
-from node.serialization.messages import wire_name
+from node.serialization.registry import wire_name
 from node.serialization.schema import ANSWERS
 
 if TYPE_CHECKING:

@@ -38,8 +38,8 @@ from node.persistence.work.job.result_trees import (
     schema_if_any,
 )
 from node.serialization.losses import losses
-from node.serialization.messages import wire_name
 from node.serialization.models import is_model
+from node.serialization.registry import wire_name
 from node.serialization.schema import DEPTH_MAX, ValueSchema
 from node.serialization.shapes import SHAPES
 from node.serialization.signatures import own_annotations

@@ -31,7 +31,8 @@ from node.persistence.work.job.step_log import AGAIN, WATCHED, Logged, StepLog
 from node.persistence.work.job.waits import REPLAY_S
 from node.persistence.work.job.watcher_rows import Ended, Watched, WatcherEntry
 from node.persistence.work.pending import PendingWork
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 
 if TYPE_CHECKING:
     from node.persistence.work.job.entry import JobEntry

@@ -23,7 +23,8 @@ from node.persistence.work.job.outcomes import read_for_step
 from node.persistence.work.life_cycle import DELAYS_S, Rules
 from node.persistence.work.outbox import ref_at
 from node.persistence.work.pending import PendingWork, WorkItem
-from node.serialization.messages import Ask, message
+from node.serialization.messages import message
+from node.serialization.registry import Ask
 
 TIMEOUT_S = 60.0
 _KIND = Kind("tenure.job-watcher", b"")

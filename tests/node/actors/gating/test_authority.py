@@ -22,8 +22,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from node import AuthorityLost, AuthorityLostError, DeadActorError
-from node.actors.actor import Actor, Terminated, on
+from node.actors.actor import Actor, on
 from node.actors.authority import Gate
+from node.actors.events import Terminated
 from node.actors.gating.guard import CANCELS_MAX
 from node.actors.handler_task import HandlerTask
 from node.actors.ref import ActorRef

@@ -14,7 +14,6 @@ import zmq
 from bench.harness.ports import free_ports
 from bench.harness.relays import Gate, Relays
 from gossip.membership import NodeId
-from node.transport.interface import Lane
 from node.transport.keys import (
     PUBLIC_FILE,
     TRUSTED_FILE,
@@ -25,7 +24,9 @@ from node.transport.keys import (
     new_pair,
     parse_trusted,
 )
-from node.transport.zeromq.transport import TransportLimits, ZmqTransport
+from node.transport.lanes import Lane
+from node.transport.zeromq.limits import TransportLimits
+from node.transport.zeromq.transport import ZmqTransport
 from tests.node.transport.zeromq.stage import HOST, WAIT_S, RecordingInbox
 from tests.support.patience import PATIENT_LIMITS
 from tests.support.waiting import until

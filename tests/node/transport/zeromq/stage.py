@@ -22,10 +22,11 @@ from bench.harness.ports import free_port, free_ports
 from gossip.membership import NodeId
 from node.transport.chunking import Whole
 from node.transport.handshake import Hello, pack_hello, versions_on
-from node.transport.interface import Inbox, Lane, LinkMemory
+from node.transport.interface import Inbox, LinkMemory
+from node.transport.lanes import Lane
 from node.transport.wire import DATA_VERSION_MAX, DATA_VERSION_MIN
-from node.transport.zeromq.links import LinkTiming
-from node.transport.zeromq.transport import FRAME_BYTES_MAX, TransportLimits, ZmqTransport
+from node.transport.zeromq.limits import LinkTiming, TransportLimits
+from node.transport.zeromq.transport import FRAME_BYTES_MAX, ZmqTransport
 from tests.conftest import LOOPS
 from tests.support.patience import NEVER_S, PATIENT_LIMITS
 from tests.support.waiting import PATIENCE_S

@@ -13,7 +13,7 @@ from bench.harness.relays import Relays
 from node import Actor, ActorSystem, Ask, message, on
 from node.errors import AddressInUseError, SettingsError
 from node.settings.model import Settings
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from node.transport.zeromq.binding import Bind, bind_error, bind_number, listens_at
 from tests.node.transport.zeromq.secure_stage import OLD, mount_secret
 from tests.node.transport.zeromq.stage import HOST, on_both_loops

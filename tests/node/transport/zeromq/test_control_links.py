@@ -8,7 +8,7 @@ from collections.abc import Callable
 import pytest
 
 from gossip.membership import NodeId
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from node.transport.zeromq.listener import Listener
 from tests.node.transport.zeromq.stage import (
     HEAD,

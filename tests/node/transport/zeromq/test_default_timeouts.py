@@ -15,7 +15,7 @@ import zmq
 from gossip.membership import NodeId
 from node import Settings
 from node.system.assembly import build_environment
-from node.transport.interface import Lane
+from node.transport.lanes import Lane
 from tests.node.transport.zeromq.stage import HOST, RecordingInbox, process, send_data
 from tests.support.waiting import until
 

@@ -14,8 +14,8 @@ import zmq
 from bench.harness.ports import free_port, free_ports
 from gossip.membership import NodeId
 from node.errors import SettingsError
-from node.transport.interface import Lane
 from node.transport.keys import KeyPair, new_pair
+from node.transport.lanes import Lane
 from tests.node.transport.zeromq.secure_stage import (
     Keyed,
     KeyedStage,

@@ -14,8 +14,8 @@ from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.transport.cluster_key import ClusterKey, derive
 from node.transport.handshake import HELLO_BYTES_MAX, Hello, pack_hello
-from node.transport.interface import Lane
 from node.transport.keys import KeyDirectory
+from node.transport.lanes import Lane
 from node.transport.shared_keys import SharedKeys
 from node.transport.zeromq import security
 from node.transport.zeromq.transport import ZmqTransport

@@ -20,7 +20,8 @@ from gossip.membership import NodeId
 from node.errors import AddressInUseError, SettingsError
 from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO
 from node.transport.handshake import MAGIC
-from node.transport.interface import Lane, LinkMemory
+from node.transport.interface import LinkMemory
+from node.transport.lanes import Lane
 from node.transport.outbox import FRAME_BYTES_TARGET, ITEM_BYTES
 from node.transport.zeromq.client_socket import ClientSockets
 from node.transport.zeromq.links import STALE_ATTEMPT_S
