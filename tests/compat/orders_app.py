@@ -4,7 +4,6 @@ The note is filled from a header. A refusal prints its status. The members run t
 """
 
 import asyncio
-import inspect
 import sys
 from typing import Annotated
 
@@ -31,8 +30,7 @@ async def main(seed, *orders):
         return x_note
 
     app, client = FastAPI(), Client(seeds=[seed], connect_timeout_s=120)
-    guard = {"user" if "user" in inspect.signature(router).parameters else "allow": user}
-    app.include_router(router(client, Orders, expose=[Orders.add], fill={"note": note}, **guard))
+    app.include_router(router(client, Orders, expose=[Orders.add], user=user, fill={"note": note}))
     http = httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://app")
     async with client, http:
         for key, item, text in (each.split(":") for each in orders):

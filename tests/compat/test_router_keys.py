@@ -19,7 +19,6 @@ APP = "tests.compat.orders_app"
 @pytest.mark.core
 def test_each_key_counts_once_through_an_upgrade_and_a_rollback(tmp_path):
     old = release.environment(release.extract(tmp_path / "old", release.LATEST))
-    lenient = release.environment(release.extract(tmp_path / "0.6", "0.6"))  # it has only `allow=`
     new, port = release.environment(release.ROOT), free_port()
 
     @contextlib.contextmanager
@@ -42,7 +41,6 @@ def test_each_key_counts_once_through_an_upgrade_and_a_rollback(tmp_path):
         assert post(new, "a:tea:1 b:tea:1 b:tea:1 b:tea:2") == [1, 2, 2, 2]
     with member(new):
         assert post(new, "a:tea:1 b:tea:1 c:tea:1 c:tea:2 c:cup:1") == [1, 2, 3, 3, 422]
-        assert post(old, "c:tea:2") == [3]
-        assert post(lenient, "c:tea:1 d:tea:1") == [3, 4]
+        assert post(old, "c:tea:2 c:tea:1 d:tea:1") == [3, 3, 4]
     with member(old):
         assert post(old, "b:tea:1 c:tea:2 c:cup:1 d:tea:1 e:tea:1") == [2, 3, 422, 4, 5]

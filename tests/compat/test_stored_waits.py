@@ -106,6 +106,7 @@ async def test_a_history_continues_and_a_repair_is_not_repeated(system, capsys):
 
 @nothing_is_due
 async def test_a_repeated_request_gets_the_stored_reply_of_its_own_caller(system):
+    """Releases 0.6 to 0.13 stored these keys under `allow=`, which returned the caller or None."""
     for number, caller in enumerate(("änn", None, "new"), 1):
         assert (await app.post(system, caller, f"by {caller}")).json() == number
     assert (await app.post(system, "änn", "another text")).status_code == 422

@@ -9,7 +9,6 @@ from tests.docs.pages import page
 PRINTED = [
     "custom-stores.md",
     "database-copies.md#moving-to-another-database",
-    "fastapi.md#from-allow",
     "journal-stores.md#a-renamed-schema",
     "journal-stores.md#postgresql",
     "postgresql.md",

@@ -13,7 +13,7 @@ const first: number | undefined = (await api.POST("/web-claim/{id}/add", keyed))
 const again = await api.POST("/web-claim/{id}/add", keyed);
 const body = { line: { ...line, amount: "101" } };
 const refused = await api.POST("/web-claim/{id}/add", { params: { path }, body });
-const users = await api.GET("/web-claim/{id}/users", { params: { path, query: { kinds: ["travel"] } } });
+const users = await api.POST("/web-claim/{id}/users", { params: { path }, body: { kinds: ["travel"] } });
 await api.POST("/web-claim/{id}/submit", { params: { path }, body: { key: "k" } });
 const settled = await api.GET("/web-claim/{id}/settle", { params: { path, query: { key: "k" } } });
 const echo = await api.POST("/web-claim/{id}/echo", { params: { path }, body: { value: { money } } });

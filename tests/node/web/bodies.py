@@ -24,8 +24,7 @@ import pydantic
 
 from node import Singleton, message, query
 from node.testkit import World
-from tests.node.web.sites import JSON, Site
-from tests.node.web.test_strict import serve
+from tests.node.web.sites import JSON, Site, serve
 
 BUILT = collections.Counter()
 Narrow = pydantic.create_model("Narrow", **{f"f{n}": (int, ...) for n in range(8)})

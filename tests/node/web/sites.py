@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import httpx
+from fastapi import FastAPI
 
+from node.web import router
 from tests.node.web.claims import Claim, application
 
 LINE = {"amount": "19.90", "at": "2027-01-01T00:00:00+02:00", "kind": "travel"}
@@ -72,6 +74,12 @@ class Site:
     def add(self, claim, user="", key=None, **line):
         headers = {"x-user": user} | ({} if key is None else {"idempotency-key": key})
         return self.post(f"/web-claim/{claim}/add", {"line": LINE | line}, headers=headers)
+
+
+def serve(site, cls, *expose, **options):
+    """Replace the application of `site` by one with a single router."""
+    site.app = FastAPI()
+    site.app.include_router(router(site.client, cls, expose=expose, **options))
 
 
 def refusal(response, status=422):

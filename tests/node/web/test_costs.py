@@ -11,12 +11,7 @@ import pytest
 from node.serialization import model_input
 from node.testkit import World
 from tests.node.web.bodies import BUILT, Sink, nested
-from tests.node.web.claims import anyone
-from tests.node.web.sites import Site, refusal
-from tests.node.web.test_strict import serve
-
-PUBLIC, ALLOW = {"public": True}, {"allow": anyone}
-on_all_routers = pytest.mark.parametrize("options", [PUBLIC, ALLOW], ids=["strict", "allow"])
+from tests.node.web.sites import Site, refusal, serve
 
 
 @pytest.fixture(scope="module")
@@ -26,12 +21,16 @@ def site():
 
 
 @pytest.fixture
+def options():
+    return {}
+
+
+@pytest.fixture
 def post(site, options):
-    serve(site, Sink, Sink.plain, Sink.folder, Sink.sheet, **options)
+    serve(site, Sink, Sink.plain, Sink.folder, Sink.sheet, public=True, **options)
     return lambda method, **value: site.post(f"/web-sink/{method}", {"value": value})
 
 
-@on_all_routers
 def test_a_decimal_is_bounded_however_it_is_written(post):
     huge = "1e999990", "1e-999990", " 1E+9_999", "١e٩٩٩", "1." + "0" * 2000, 10**400, [0, [1], 9999]
     for method in ("plain", "folder"):
@@ -43,12 +42,10 @@ def test_a_decimal_is_bounded_however_it_is_written(post):
         refusal(post(method, by_price={"1e999990": 1}))
 
 
-@on_all_routers
 def test_an_overflow_inside_pydantic_is_bad_input(post):
     assert "out of range" in refusal(post("folder", pattern="a{99999999999999}"))
 
 
-@on_all_routers
 @pytest.mark.parametrize(("step", "status"), [(0, 200), (1, 200), (sys.hash_info.modulus, 422)])
 def test_keys_with_one_hash_are_refused(post, step, status):
     numbers = [step * each for each in range(100)]
@@ -57,7 +54,6 @@ def test_keys_with_one_hash_are_refused(post, step, status):
         assert post(method, ids=[str(UUID(int=e)) for e in numbers]).status_code == status
 
 
-@on_all_routers
 @pytest.mark.parametrize(
     ("method", "fields_of"),
     [
@@ -86,14 +82,12 @@ def test_colliding_keys_are_refused_before_a_set_or_dict_has_them(
         assert BUILT["comparisons"] < 3000
 
 
-@on_all_routers
 def test_a_model_is_not_validated_again_for_each_unknown_key(post):
     BUILT.clear()
     refusal(post("sheet", **{f"k{n}": 0 for n in range(100)}))
     assert BUILT["sheet"] == 2
 
 
-@on_all_routers
 def test_a_model_is_not_inspected_again_for_each_absent_field(post, monkeypatch):
     infos_of = Mock(wraps=model_input.infos_of)
     monkeypatch.setattr(model_input, "infos_of", infos_of)
@@ -101,7 +95,6 @@ def test_a_model_is_not_inspected_again_for_each_absent_field(post, monkeypatch)
     assert infos_of.call_count < 5 * 100  # each object lacks 60 fields
 
 
-@on_all_routers
 def test_nested_unions_are_read_in_linear_time(post):
     BUILT.clear()
     assert post("plain", filters=[nested(14)]).status_code == 200
@@ -109,7 +102,6 @@ def test_nested_unions_are_read_in_linear_time(post):
     refusal(post("plain", filters=[nested(28, 1)]))
 
 
-@on_all_routers
 def test_many_wrong_items_give_few_errors(post):
     wrong = dict.fromkeys(map(str, range(300)), "")
     for value in ({"numbers": [""] * 300}, {"by_price": wrong}, {"named": {"a": wrong}}, wrong):
@@ -120,18 +112,16 @@ def test_many_wrong_items_give_few_errors(post):
 @pytest.mark.parametrize(
     ("options", "values", "status"),
     [
-        (PUBLIC, 10_000, 200),
-        (PUBLIC, 10_001, 422),
-        (PUBLIC | {"body_values_max": 20_000}, 20_000, 200),
-        (ALLOW, 20_000, 200),
-        (ALLOW | {"body_values_max": 10}, 11, 422),
+        ({}, 10_000, 200),
+        ({}, 10_001, 422),
+        ({"body_values_max": 20_000}, 20_000, 200),
+        ({"body_values_max": 10}, 11, 422),
     ],
 )
 def test_the_values_of_a_body_are_limited(post, values, status):
     assert post("plain", numbers=[1] * (values - 3)).status_code == status
 
 
-@pytest.mark.parametrize("options", [PUBLIC])
 def test_long_paths_and_absent_fields_count_towards_the_limit(post):
     assert "10000 values" in refusal(post("folder", named={"k" * 50_000: {"items": [{}] * 100}}))
     assert "10000 values" in refusal(post("sheet", items=[{}] * 5000))

@@ -9,9 +9,8 @@ import pytest
 from node import DomainError, Entity, command, query
 from node.testkit import World
 from node.web import router
-from tests.node.web.claims import anyone, current_user
-from tests.node.web.sites import Site, refusal
-from tests.node.web.test_strict import serve
+from tests.node.web.claims import current_user
+from tests.node.web.sites import Site, refusal, serve
 
 NUMBERS = itertools.count()
 
@@ -41,10 +40,6 @@ async def request_number():
     return str(next(NUMBERS))
 
 
-async def nameless():
-    return ""
-
-
 @pytest.fixture
 def site():
     with World(seed=1, nodes="a", setup=[Buyer]) as world:
@@ -60,16 +55,14 @@ def buy(site, *arguments, **options):
     return site.world.run(buying(site, *arguments, **options), node="web")
 
 
-@pytest.mark.parametrize("keyword", ["user", "allow"])
-def test_a_repeat_gets_the_first_reply_whatever_its_defaults_and_filled_values(site, keyword):
-    serve(site, Buyer, Buyer.buy, fill={"note": request_number}, **{keyword: current_user})
+def test_a_repeat_gets_the_first_reply_whatever_its_defaults_and_filled_values(site):
+    serve(site, Buyer, Buyer.buy, fill={"note": request_number}, user=current_user)
     assert [buy(site, "tea", user).json() for user in ("ann", "bob", "ann", "bob")] == [1, 2, 1, 2]
     assert "Idempotency-Key" in refusal(buy(site, "cup"))
 
 
-@pytest.mark.parametrize("guard", [{"public": True}, {"allow": anyone}, {"allow": nameless}])
-def test_an_anonymous_caller_does_not_get_the_reply_of_another(site, guard):
-    serve(site, Buyer, Buyer.buy, fill={"note": current_user}, **guard)
+def test_an_anonymous_caller_does_not_get_the_reply_of_another(site):
+    serve(site, Buyer, Buyer.buy, fill={"note": current_user}, public=True)
     assert [buy(site, "tea", "ann", number=0).json() for _ in range(2)] == [1, 1]
     refusal(buy(site, "tea", "bob", number=0))
 

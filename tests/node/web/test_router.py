@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import copy
 import json
-import operator
 import subprocess
 import sys
 from typing import Annotated
@@ -15,25 +15,30 @@ from fastapi.security import APIKeyQuery
 
 from node import ActorRef, BlockingClient, Client, Entity, query
 from node.testkit import World
-from node.web import Operation, router
+from node.web import router
 from node.web.routes import _scoped
-from tests.node.web.claims import Address, Budget, Claim, anyone, application, current_user
-from tests.node.web.sites import EVERYTHING, JSON, LINE, Site, refusal
+from tests.node.web.claims import Address, Budget, Claim, application, current_user, nothing
+from tests.node.web.sites import EVERYTHING, JSON, LINE, Site, refusal, serve
 
 
 @pytest.fixture(scope="module")
-def site():
+def shared():
     """Each test uses ids of its own."""
     with World(seed=1, nodes="a", setup=[Claim, Budget]) as world:
         yield Site(world)
 
 
+@pytest.fixture
+def site(shared):
+    return copy.copy(shared)  # a test may replace its application
+
+
 def test_commands_queries_singletons_and_jobs_have_routes(site):
     assert site.add("routes", "ann").json() == 1
-    assert site.add("routes", "bob", kind="food").headers["x-checked"] == "add"
-    assert site.post("/web-claim/routes/users").json() == ["ann", "bob"]
-    assert site.get("/web-claim/routes/users?skip=1&level=2").json() == ["bob"]
-    assert site.get("/web-claim/routes/users?kinds=travel").json() == ["ann"]
+    assert site.add("routes", "bob", kind="food").headers["x-checked"] == b"routes".hex()
+    assert site.post("/web-claim/routes/users", {}).json() == ["ann", "bob"]
+    assert site.post("/web-claim/routes/users", {"skip": 1, "level": 2}).json() == ["bob"]
+    assert site.post("/web-claim/routes/users", {"kinds": ["travel"]}).json() == ["ann"]
     assert site.post("/web-budget/spend", {"id": 3}).json() == 3
     assert site.post("/web-claim/routes/submit", {"key": "a/b"}).json() is None
     assert site.get("/web-claim/routes/settle?key=a/b").json() == "0.10"
@@ -52,45 +57,12 @@ def test_a_request_reaches_only_what_is_exposed_and_allowed(site):
     assert site.add("closed").status_code == 403
     assert "body.user" in refusal(site.post("/web-claim/guarded/add", {"line": LINE, "user": "b"}))
     assert "query.user" in refusal(site.post("/web-claim/guarded/add?user=b", {"line": LINE}))
-    assert site.get("/web-claim/closed/users").json() == []
-    assert site.get("/web-claim/guarded/users").json() == []
+    for name in ("closed", "guarded"):
+        assert site.world.run(site.client.entities(Claim)[name].users(), node="web") == []
 
 
-def test_an_allow_that_returns_false_lets_nothing_through(site, monkeypatch):
-    async def is_owner():
-        return False
-
-    monkeypatch.setitem(site.app.dependency_overrides, anyone, is_owner)
-    refusal(site.post("/web-budget/spend", {"id": 1}), 500)
-
-
-@pytest.mark.parametrize("denied", [Claim.add, Claim.settle, Claim.news])
-@pytest.mark.parametrize("compare", [operator.eq, operator.ne])
-def test_an_operation_compared_with_a_method_raises(site, monkeypatch, denied, compare):
-    async def allow(operation: Operation):
-        assert operation in {"spend"}
-        assert operation not in (None, [], "add")
-        compare(operation, denied)
-
-    monkeypatch.setitem(site.app.dependency_overrides, anyone, allow)
-    with pytest.raises(TypeError, match="compare it with a string"):
-        site.post("/web-budget/spend", {"id": 1})
-
-
-def test_an_operation_can_be_passed_to_an_entity(site, monkeypatch):
-    async def allow(operation: Operation):
-        await site.client.entities(Claim)["audited"].role(operation)
-
-    monkeypatch.setitem(site.app.dependency_overrides, anyone, allow)
-    assert site.post("/web-budget/spend", {"id": 0}).status_code == 200
-
-
-def test_a_filled_none_replaces_the_default(site, monkeypatch):
-    monkeypatch.setattr(site, "app", FastAPI())
-    fill = {"user": anyone}
-    site.app.include_router(
-        router(site.client, Claim, expose=[Claim.role], allow=anyone, fill=fill)
-    )
+def test_a_filled_none_replaces_the_default(site):
+    serve(site, Claim, Claim.role, public=True, fill={"user": nothing})
     assert site.get("/web-claim/a/role").json() is None
 
 
@@ -100,7 +72,6 @@ class Registry(Entity[int], name="web-registry"):
 
 
 def by_wrong_name(claim_id: str): ...
-def by_plain_operation(operation: str): ...
 def indirectly(user: Annotated[str, Depends(by_wrong_name)]): ...
 def by_id(id: str): ...  # noqa: A002
 def without_depends(user: Address): ...
@@ -113,14 +84,14 @@ def by_roles(roles: list[str]): ...
         ({"expose": [Claim.audit]}, "audit is internal"),
         ({"expose": ["add"]}, "cannot expose 'add'"),
         ({"expose": [Budget.spend]}, "cannot expose"),
-        ({"fill": {"usr": anyone}}, "'usr'"),
-        ({"allow": None}, "allow=None"),
-        ({"allow": by_wrong_name}, "could set claim_id"),
-        ({"allow": by_plain_operation}, "could set operation"),
+        ({"fill": {"usr": nothing}}, "'usr'"),
+        ({"user": None}, "user=None"),
+        ({"user": by_wrong_name}, "could set claim_id"),
         ({"fill": {"user": indirectly}}, "could set claim_id"),
-        ({"allow": without_depends}, "could set user in the body"),
+        ({"user": without_depends}, "could set user in the body"),
         ({"fill": {"user": by_roles}}, "could set roles in the body"),
-        ({"cls": Budget, "expose": [Budget.spend], "allow": by_id}, "could set id"),
+        ({"cls": Budget, "expose": [Budget.spend], "user": by_id}, "reads id from the URL"),
+        ({"cls": Budget, "expose": [Budget.spend], "fill": {"id": by_id}}, "could set id"),
         ({"cls": Registry, "expose": [Registry.find]}, "ActorRef"),
         ({"client": BlockingClient(seeds=["127.0.0.1:1"])}, "expected a Client"),
     ],
@@ -128,7 +99,7 @@ def by_roles(roles: list[str]): ...
 def test_an_unsafe_router_is_refused(arguments, text):
     usual = {"client": Client(seeds=["127.0.0.1:1"]), "cls": Claim, "expose": [Claim.add]}
     with pytest.raises(TypeError, match=text):
-        router(**usual | {"allow": anyone} | arguments)
+        router(**usual | {"user": current_user} | arguments)
 
 
 async def by_token(
@@ -137,9 +108,8 @@ async def by_token(
     return token
 
 
-def test_a_dependency_may_declare_query_parameters(site, monkeypatch):
-    monkeypatch.setattr(site, "app", FastAPI())
-    site.app.include_router(router(site.client, Claim, expose=[Claim.own_id], allow=by_token))
+def test_a_dependency_may_declare_query_parameters(site):
+    serve(site, Claim, Claim.own_id, user=by_token)
     assert site.get("/web-claim/a/own_id?token=1&key=2").json() == "a"
     parameters = site.app.openapi()["paths"]["/web-claim/{id}/own_id"]["get"]["parameters"]
     assert [e["schema"]["maxLength"] for e in parameters if e["name"] == "id"] == [256]
@@ -152,27 +122,33 @@ class Options(pydantic.BaseModel):
 class ByInstance:
     __globals__ = globals()  # where FastAPI 0.115 looks for the names of annotations
 
-    async def __call__(self, token: Annotated[str, Query()]): ...
+    async def __call__(self, token: Annotated[str, Query()]):
+        return token
 
 
-async def by_model(options: Annotated[Options, Query()]): ...
+async def by_model(options: Annotated[Options, Query()]):
+    return options.token
+
+
+async def guest():
+    return "guest"
+
+
 async def by_plain_token(token: str): ...
 
 
 @pytest.mark.parametrize(
-    ("allow", "of_app", "of_inclusion"),
+    ("user", "of_app", "of_inclusion"),
     [
-        (anyone, [Depends(by_plain_token)], []),
-        (anyone, [], [Depends(by_plain_token)]),
+        (guest, [Depends(by_plain_token)], []),
+        (guest, [], [Depends(by_plain_token)]),
         (by_model, [], []),
         (ByInstance(), [], []),
     ],
 )
-def test_any_dependency_makes_a_query_parameter_known(
-    site, monkeypatch, allow, of_app, of_inclusion
-):
-    monkeypatch.setattr(site, "app", FastAPI(dependencies=of_app))
-    routes = router(site.client, Claim, expose=[Claim.own_id], allow=allow)
+def test_any_dependency_makes_a_query_parameter_known(site, user, of_app, of_inclusion):
+    site.app = FastAPI(dependencies=of_app)
+    routes = router(site.client, Claim, expose=[Claim.own_id], user=user)
     site.app.include_router(routes, prefix="/v1", dependencies=of_inclusion)
     assert site.get("/v1/web-claim/a/own_id?token=1").json() == "a"
     assert "query.tokne" in refusal(site.get("/v1/web-claim/a/own_id?token=1&tokne=1"))
@@ -197,34 +173,37 @@ def test_a_key_counts_once_for_each_caller(site):
     assert site.add("keys", "an", "nk").json() == 4
     assert "header.Idempotency-Key" in refusal(site.add("keys", "ann", "k", amount="1"))
     assert "header.Idempotency-Key" in refusal(site.add("keys", "ann", "k" * 257))
-    blocking = site.post("/web-claim/keys/pay", {"reference": _scoped("ann", "next")})
-    assert "body.reference" in refusal(blocking)
+    headers = {"idempotency-key": _scoped("ann", "next")}
+    assert "body.reference" in refusal(site.post("/web-claim/keys/pay", {}, headers=headers))
     assert site.add("keys", "ann", "next").json() == 5
 
 
 def test_a_command_keeps_its_own_key(site):
-    assert site.post("/web-claim/own/pay", {"reference": "r", "cents": 1}).json() == 1
-    for body in ({"reference": "r", "cents": 2}, {"reference": ""}):
-        again = site.post("/web-claim/own/pay", body, headers={"idempotency-key": "k"})
-        assert "body.reference" in refusal(again)
+    serve(site, Claim, Claim.pay, public=True, fill={"reference": current_user})
+
+    def pay(reference, cents, key):
+        headers = {"x-user": reference, "idempotency-key": key}
+        return site.post("/web-claim/own/pay", {"cents": cents}, headers=headers)
+
+    assert pay("r", 1, "first").json() == pay("r", 1, "second").json() == 1
+    assert "body.reference" in refusal(pay("r", 2, "third"))
+    assert "body.reference" in refusal(pay("", 1, "fourth"))
 
 
-def test_an_own_key_is_required_even_if_its_default_is_none(site, monkeypatch):
-    monkeypatch.setattr(site, "app", application(site.client, Claim.refund))
+def test_an_own_key_is_required_even_if_its_default_is_none(site):
+    serve(site, Claim, Claim.refund, public=True, fill={"reference": nothing})
     assert "body.reference" in refusal(site.post("/web-claim/own/refund", {}))
 
 
-def test_a_filled_key_cannot_block_the_key_of_a_caller(site, monkeypatch):
-    monkeypatch.setattr(site, "app", FastAPI())
-    fill = {"reference": current_user}
-    site.app.include_router(router(site.client, Claim, expose=[Claim.pay], allow=anyone, fill=fill))
-    blocking = site.post("/web-claim/own/pay", headers={"x-user": _scoped("ann", "next")})
-    assert "reference" in refusal(blocking)
+def test_a_filled_key_cannot_block_the_key_of_a_caller(site):
+    serve(site, Claim, Claim.pay, public=True, fill={"reference": current_user})
+    blocking = site.post("/web-claim/own/pay", {}, headers={"x-user": _scoped("ann", "next")})
+    assert "body.reference" in refusal(blocking)
 
 
-def test_a_caller_without_a_key_is_not_blamed_for_a_conflict(site, monkeypatch):
-    monkeypatch.setattr(site, "app", application(site.client, Claim.conflict))
-    refusal(site.post("/web-claim/nested/conflict"), 500)
+def test_a_caller_without_a_key_is_not_blamed_for_a_conflict(site):
+    site.app = application(site.client, Claim.conflict)
+    refusal(site.post("/web-claim/nested/conflict", {}), 500)
 
 
 def test_a_refusal_has_its_name_and_fields(site):
@@ -234,15 +213,15 @@ def test_a_refusal_has_its_name_and_fields(site):
     assert response.json()["fields"] == {"limit": "100.00", "status": "open"}
 
 
-def test_the_fields_of_a_refusal_are_written_like_a_reply(site, monkeypatch):
-    monkeypatch.setattr(site, "app", application(site.client, Claim.refuse))
-    fields = site.post("/web-claim/a/refuse").json()["fields"]
+def test_the_fields_of_a_refusal_are_written_like_a_reply(site):
+    site.app = application(site.client, Claim.refuse)
+    fields = site.post("/web-claim/a/refuse", {}).json()["fields"]
     assert (fields["ratio"], fields["anything"]) == (None, "_w==")
     assert fields["address"]["streetName"] == "High"
 
 
 def test_a_failure_is_logged_and_reveals_nothing(site, caplog):
-    response = site.post("/web-claim/failing/crash")
+    response = site.post("/web-claim/failing/crash", {})
     refusal(response, 500)
     assert "secret" not in response.text
     assert "RuntimeError" not in response.text
@@ -309,10 +288,10 @@ def test_an_invalid_request_is_refused_by_name(site):
     for content in (b"{", b"\xff", b"[" * 100_000, b"1" * 5000, b"1e" + b"9" * 30, b"[]"):
         assert "body" in refusal(site.post("/web-claim/a/echo", content=content, headers=JSON))
     assert "Content-Type" in refusal(site.post("/web-claim/a/users", content=b"{}"), 415)
-    assert "query.skpi" in refusal(site.get("/web-claim/a/users?skpi=1"))
+    assert "query.skpi" in refusal(site.get("/web-claim/a/own_id?skpi=1"))
     assert "query.after" in refusal(site.get("/web-claim/a/news?after=x"))
     for name in ("", "x" * 257):
-        assert "path.id" in refusal(site.get(f"/web-claim/{name}/users"))
+        assert "path.id" in refusal(site.get(f"/web-claim/{name}/own_id"))
 
 
 @pytest.mark.parametrize(("headers", "read"), [({}, 3), ({"content-length": "50000000"}, 0)])

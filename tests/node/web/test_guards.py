@@ -1,4 +1,4 @@
-"""Whom a strict router admits, and that its guard sees the request that the method gets."""
+"""Whom a router admits, and that its guard sees the request that the method gets."""
 
 from datetime import datetime
 from decimal import Decimal
@@ -10,10 +10,9 @@ from fastapi import Depends, FastAPI, Path, Query, Security
 from pydantic import AfterValidator
 
 from node.testkit import World
-from node.web import Operation, router
-from tests.node.web.claims import Budget, Claim, anyone, current_user
-from tests.node.web.sites import EVERYTHING, JSON, Site, refusal
-from tests.node.web.strict_claims import application
+from node.web import router
+from tests.node.web.claims import Budget, Claim, application, current_user, nothing
+from tests.node.web.sites import EVERYTHING, JSON, Site, refusal, serve
 
 ANN = {"x-user": "ann"}
 
@@ -28,11 +27,6 @@ def shared():
 def site(shared):
     shared.app = application(shared.client, Claim.forget, Claim.news)
     return shared
-
-
-def serve(site, cls, *expose, **options):
-    site.app = FastAPI()
-    site.app.include_router(router(site.client, cls, expose=expose, **options))
 
 
 @pytest.mark.parametrize(
@@ -55,7 +49,6 @@ def test_only_a_non_empty_string_admits(shared, name, status):
     assert not filled
 
 
-async def by_operation(operation: Operation): ...
 async def by_query(skip: Annotated[int, Query()]): ...
 async def by_prefix(skip: Annotated[int, Path()]): ...
 
@@ -67,15 +60,11 @@ async def by_prefix(skip: Annotated[int, Path()]): ...
         ({"public": "no"}, "exactly one"),
         ({"user": "ann"}, "exactly one"),
         ({"user": current_user, "public": True}, "exactly one"),
-        ({"user": current_user, "allow": anyone}, "exactly one"),
-        ({"allow": anyone, "public": True}, "exactly one"),
         ({"user": Depends(current_user)}, "write user=current_user"),
         ({"user": Annotated[str, Depends(current_user)]}, "write user=current_user"),
         ({"user": Security(current_user, scopes=["admin"])}, "write user=scoped.*scopes="),
-        ({"allow": Depends(anyone)}, "write allow=anyone"),
-        ({"public": True, "fill": {"by": Depends(anyone)}}, "write fill={'by': anyone}"),
+        ({"public": True, "fill": {"by": Depends(nothing)}}, "write fill={'by': nothing}"),
         ({"public": True, "fill": {"by": "ann"}}, "invalid fill for 'by'"),
-        ({"user": by_operation}, "Operation"),
         ({"user": by_query}, "reads skip"),
         ({"user": by_prefix}, "reads skip"),
         ({"public": True, "expose": [Claim.pay]}, "fill reference"),
@@ -87,24 +76,14 @@ def test_an_unsafe_router_is_refused(shared, arguments, text):
 
 
 @pytest.mark.parametrize(("guard", "query"), [(by_prefix, ""), (by_query, "?skip=1")])
-@pytest.mark.parametrize(("keyword", "status"), [("user", 500), ("allow", 200)])
-def test_an_outer_dependency_sees_no_other_argument(shared, guard, query, keyword, status, caplog):
-    routes = router(shared.client, Claim, expose=[Claim.users], **{keyword: current_user})
+def test_an_outer_dependency_sees_no_other_argument(shared, guard, query, caplog):
+    routes = router(shared.client, Claim, expose=[Claim.users], user=current_user)
     shared.app = FastAPI()
     prefix = "/1" if query else "/{skip}"
     shared.app.include_router(routes, prefix=prefix, dependencies=[Depends(guard)])
     response = shared.post(f"/1/web-claim/outer/users{query}", {"skip": 2}, headers=ANN)
-    assert response.status_code == status
-    assert ("reads skip from the URL" in caplog.text) == (keyword == "user")
-
-
-def test_allow_warns_once_and_keeps_each_spelling_of_an_id(shared):
-    async def allow(id: int): ...  # noqa: A002
-
-    with pytest.warns(FutureWarning, match="None.*user= or public=True") as warned:
-        serve(shared, Claim, Claim.own_id, Claim.users, allow=allow)
-    assert [each.filename for each in warned] == [__file__]
-    assert shared.post("/web-claim/042/own_id").json() == "042"
+    assert response.status_code == 500
+    assert "reads skip from the URL" in caplog.text
 
 
 def test_arguments_come_only_from_a_json_body(site):
