@@ -2,11 +2,12 @@
 
 import math
 import random
+from decimal import Decimal
 
 import pytest
 from pydantic import AliasChoices, AliasPath, BaseModel, Field, TypeAdapter, ValidationError
 
-from node.web.costs import check_hashes, has_more_values
+from node.web.costs import check_decimal, check_hashes, has_more_values
 from node.web.json_types import json_type
 from tests.support.python_calls import python_calls
 
@@ -86,3 +87,10 @@ def test_sixteen_keys_may_have_one_hash():
     check_hashes([*others, *colliding[:16], *colliding[:16]])
     with pytest.raises(ValueError, match="same hash"):
         check_hashes([*others, *colliding])
+
+
+def test_a_decimal_may_be_as_large_as_a_float():
+    for text in ("1.7e308", "0e400", "Infinity", "NaN"):
+        check_decimal(Decimal(text))
+    with pytest.raises(ValueError, match="range of a float"):
+        check_decimal(Decimal("-1.8e308"))
