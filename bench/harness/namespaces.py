@@ -8,12 +8,13 @@ import shutil
 import socket
 import struct
 import subprocess
+import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple, Self
 
-from node.libc import linux_function
+from lease.libc import load_libc
 
 CLONE_NEWNET = 0x40000000
 SIOCGIFFLAGS, SIOCSIFFLAGS, IFF_UP = 0x8913, 0x8914, 0x1
@@ -33,8 +34,8 @@ class Traffic(NamedTuple):
 
 
 def can_make_networks() -> bool:
-    """Return whether this process is root, `ip` is installed and Python can call `setns`."""
-    return bool(linux_function("setns") and os.geteuid() == 0 and shutil.which("ip"))
+    """Return whether this process is root on Linux, and `ip` is installed."""
+    return bool(sys.platform == "linux" and os.geteuid() == 0 and shutil.which("ip"))
 
 
 @contextmanager
@@ -43,7 +44,7 @@ def own_network() -> Iterator[bool]:
 
     Yields False and changes nothing if that is not permitted.
     """
-    if linux_function("setns") is None:
+    if sys.platform != "linux":
         yield False
         return
     import ctypes
@@ -54,7 +55,7 @@ def own_network() -> Iterator[bool]:
         yield False
         return
     try:
-        libc = ctypes.CDLL(None, use_errno=True)
+        libc = load_libc()
         if libc.unshare(CLONE_NEWNET) != 0:
             yield False
             return
@@ -134,7 +135,7 @@ class Hosts:
         """Move this thread into a host's namespace for the duration of the block."""
         import ctypes
 
-        libc = ctypes.CDLL(None, use_errno=True)
+        libc = load_libc()
         before = os.open("/proc/thread-self/ns/net", os.O_RDONLY | os.O_CLOEXEC)
         there = os.open(f"/run/netns/{self._names[host]}", os.O_RDONLY | os.O_CLOEXEC)
         try:

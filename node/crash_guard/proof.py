@@ -12,11 +12,12 @@ from __future__ import annotations
 import contextlib
 import os
 import stat
-from collections.abc import Callable, Iterable, Iterator
+import sys
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
 
-from node.libc import linux_function
+from lease.libc import load_libc
 
 # The numbers are from <linux/magic.h>. On overlayfs a mapping keeps no lock, and NFS can lose one.
 FILE_SYSTEMS = {0x01021994: "tmpfs", 0xEF53: "ext4", 0x58465342: "xfs", 0x9123683E: "btrfs"}
@@ -37,7 +38,7 @@ def create_locked(path: Path) -> str:
 
     Raises `OSError` if that lock could give no proof. The caller then deletes the file.
     """
-    map_file = _libc("mmap")
+    map_file = _libc().mmap
     descriptor = os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL | _FLAGS, _MODE)
     try:
         os.fchmod(descriptor, _MODE)  # whatever the umask
@@ -136,7 +137,7 @@ def identity_of(descriptor: int) -> str:
 
     Raises `OSError` if its lock could give no proof.
     """
-    fstatfs = _libc("fstatfs")
+    fstatfs = _libc().fstatfs
     import ctypes
 
     statfs = (ctypes.c_ulong * 64)()  # larger than `struct statfs`, which begins with the type
@@ -156,11 +157,10 @@ def _lock(descriptor: int, *, is_shared: bool) -> None:
     fcntl.flock(descriptor, (fcntl.LOCK_SH if is_shared else fcntl.LOCK_EX) | fcntl.LOCK_NB)
 
 
-def _libc(name: str) -> Callable[..., int]:
-    function = linux_function(name)
-    if function is None:
-        raise OSError("the crash guard needs Linux, and a Python with ctypes")
-    return function
+def _libc() -> Any:
+    if sys.platform != "linux":
+        raise OSError("the crash guard needs Linux")
+    return load_libc()
 
 
 def _map_forever(map_file: Any, descriptor: int) -> None:

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from node import libc
+from node.cli import main
 from node.cli.application import ApplicationError, load_application
 from node.entity_stores.sqlite import SqliteEntityStore
 from node.journal.sqlite import SqliteJournal
@@ -44,8 +44,9 @@ def test_missing_standard_module_is_blamed_on_python(monkeypatch, tmp_path, miss
     assert (f"built without {missing}" in str(raised.value)) == is_standard
 
 
-@pytest.mark.linux("prctl")
-def test_missing_prctl_is_logged(monkeypatch, caplog):
+@pytest.mark.linux("only its C library is called")
+@pytest.mark.parametrize("flags", ["--found", "--processes 1"])
+def test_a_python_without_ctypes_is_refused(monkeypatch, capsys, flags):
     monkeypatch.setitem(sys.modules, "ctypes", None)
-    assert libc.load_prctl.__wrapped__() is None
-    assert "ctypes" in caplog.text
+    assert main(flags.split()) == 2
+    assert "use a dynamically linked Python with ctypes" in capsys.readouterr().err

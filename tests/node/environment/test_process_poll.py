@@ -10,8 +10,7 @@ import sys
 
 import pytest
 
-from bench.harness.ports import free_ports, ports_in_a_row
-from bench.harness.processes import clean_environment
+from bench.harness.ports import free_ports
 from examples.counter import Add, Counter
 from gossip.membership import NodeId
 from node import ActorSystem
@@ -164,43 +163,3 @@ async def test_singleton_fails_over_without_pidfd(monkeypatch, caplog):
             peer.kill()
         await peer.wait()
     assert [record.message for record in caplog.records if record.levelno >= logging.ERROR] == []
-
-
-ASKING_APP = """
-import asyncio, pathlib
-from examples.counter import Add, Counter
-
-tasks = []
-
-async def ask(system):
-    counter = system.cluster.singleton.start(type_name="counter", actor=Counter)
-    reply = await counter.ask(Add(5), 60)
-    try:
-        import ctypes
-    except ImportError:
-        pathlib.Path("reply").write_text(f"{reply}, without ctypes")
-    await system.leave()
-
-def setup(system):
-    tasks.append(asyncio.ensure_future(ask(system)))
-"""
-
-
-@pytest.mark.slow
-def test_python_without_ctypes_can_run_members(tmp_path):
-    """The supervisor and its member both import this `ctypes`, which fails."""
-    (tmp_path / "ctypes.py").write_text("raise ImportError('built without ctypes')")
-    (tmp_path / "asking.py").write_text(ASKING_APP)
-    port = ports_in_a_row(2)[0]
-    flags = f"--processes 1 --no-restart --port {port} --app asking:setup"
-    ended = subprocess.run(
-        [sys.executable, "-m", "node", *flags.split()],
-        cwd=tmp_path,
-        env=clean_environment() | {"PYTHONPATH": f"{tmp_path}{os.pathsep}{ROOT}"},
-        capture_output=True,
-        text=True,
-        timeout=PATIENCE_S,
-        check=False,
-    )
-    assert (ended.returncode, "Traceback" in ended.stderr) == (0, False), ended.stderr
-    assert (tmp_path / "reply").read_text() == "5, without ctypes"
