@@ -12,6 +12,7 @@ from datetime import timedelta
 from types import NoneType
 from typing import Any, Literal, NamedTuple, get_args
 
+from lease.typos import nearest
 from node.actors.supervision import Supervision
 
 
@@ -62,10 +63,8 @@ def advice(cls: type, name: str, value: str = "…") -> str:
     """Say where an option of this class belongs. `value` is its source text."""
     option = OPTIONS.get(name)
     if option is None:
-        import difflib
-
-        guess = difflib.get_close_matches(name, OPTIONS, 1)
-        return f"{name} is not an option: {f'did you mean {guess[0]}?' if guess else 'remove it'}"
+        guess = nearest(name, OPTIONS)
+        return f"{name} is not an option: {f'did you mean {guess}?' if guess else 'remove it'}"
     if not _applies(cls, option):
         return f"{name} is only for {option.only_for}: remove it"
     if option.place == "body":

@@ -12,9 +12,9 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import TYPE_CHECKING
 
+from lease.typos import nearest
 from node.cli.signals import InterruptedBySignalError, Signals
 from node.errors import SettingsError, TenureError
-from node.settings.model import nearest
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
