@@ -1,16 +1,12 @@
-"""The parameters of a PostgreSQL URL, and the URL to use in place of one that only libpq accepts.
+"""The parameters of a PostgreSQL URL.
 
-A parameter that the client cannot honour is never dropped in silence. The error names it, and shows
-the corrected URL without its secrets.
+A parameter that the client cannot honour is never dropped in silence: the error names it.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from urllib.parse import quote
-
-from lease.connections.redaction import HIDDEN, PUBLIC_PARAMETERS
 
 # Every accepted parameter, and the environment variable that supplies its default.
 VARIABLES = {
@@ -79,81 +75,37 @@ _LIBPQ_ONLY_VALUES = {
 } | dict.fromkeys(LIBPQ_ONLY, ".+")
 # These guard against a server in the middle, as a verified certificate does.
 _GUARDS = ("channel_binding", "gssencmode", "require_auth")
-_KEYWORD = re.compile(r"\s*(\w+)\s*=\s*+(?:'((?:\\.|[^'\\])*+)'|(?!')((?:\\.|[^\s\\])*+))\s*")
 
 
 def refuse_keywords(text: str) -> None:
-    """Raise ValueError, with the URL to use, if `text` has libpq's form `host=db dbname=app`."""
+    """Raise ValueError if `text` has libpq's form `host=db dbname=app`."""
     first = re.match(r"\s*(\w+)\s*=", text)
-    if first is None or first[1] not in KNOWN:
-        return
-    problem = "expected a URL, not PostgreSQL's keyword form"
-    values, at = {}, 0
-    while at < len(text):
-        match = _KEYWORD.match(text, at)
-        if match is None or match[1] not in KNOWN:
-            raise ValueError(f"{problem}: write postgresql://user@host:port/database")
-        values[match[1]] = re.sub(r"\\(.)", r"\1", match[2] or match[3] or "")
-        at = match.end()
-    raise _correction([problem], values, values)
+    if first is not None and first[1] in KNOWN:
+        raise ValueError(
+            "expected a URL, not PostgreSQL's keyword form: write "
+            "postgresql://user:password@host:port/database"
+        )
 
 
 def refuse_unsupported(given: Mapping[str, str], resolved: Mapping[str, str]) -> None:
-    """Raise ValueError, with the URL to use, if a parameter needs libpq.
+    """Raise ValueError if a parameter needs libpq.
 
     `given` are the values in the URL. `resolved` adds those of the service and the environment.
     """
-    if _unsupported(resolved):
-        raise _correction([], given, resolved)
-
-
-def _unsupported(values: Mapping[str, str]) -> list[str]:
     patterns = _LIBPQ_ONLY_VALUES.items()
-    return [name for name, pattern in patterns if re.fullmatch(pattern, values.get(name, ""))]
+    names = [name for name, pattern in patterns if re.fullmatch(pattern, resolved.get(name, ""))]
+    notes = [_why_unsupported(name, is_given=name in given) for name in names]
+    if any(name in _GUARDS for name in names):
+        notes.append("to rule out a server in the middle, use sslmode=verify-full instead")
+    if notes:
+        raise ValueError("; ".join(notes))
 
 
-def _correction(
-    problems: list[str], given: Mapping[str, str], resolved: Mapping[str, str]
-) -> ValueError:
-    removed = _unsupported(resolved)
-    kept = {name: value for name, value in given.items() if value and name not in removed}
-    notes = [*problems, *(_why_removed(name, is_given=name in given) for name in removed)]
-    if "hostaddr" in removed:
-        kept["host"] = resolved["hostaddr"]
-    if any(name in removed for name in _GUARDS):
-        notes.append("verify the server's certificate instead, to rule out a server in the middle")
-        kept.pop("sslmode", None)
-        kept["sslmode"] = "verify-full"
-        if "sslrootcert" not in resolved:
-            kept["sslrootcert"] = "system"
-    url = _url_without_secrets(kept)
-    hidden = " and ".join(each for each in ("PASSWORD", HIDDEN) if each in url)
-    fill = f" (with your percent-encoded text for {hidden})" if hidden else ""
-    return ValueError(f"{'; '.join(notes)}: use {url}{fill}")
-
-
-def _why_removed(name: str, *, is_given: bool) -> str:
+def _why_unsupported(name: str, *, is_given: bool) -> str:
     if name in LIBPQ_ONLY:
-        return f"unsupported parameter {name!r}, which the client cannot honour"
+        remedy = "give that address as the host" if name == "hostaddr" else "remove it"
+        return f"unsupported parameter {name!r}, which the client cannot honour: {remedy}"
     sources = " or ".join(filter(None, (VARIABLES[name], "the service")))
     source = "" if is_given else f" (remove it from {sources})"
     expected = CHOICES.get(name) or ["utf8" if name == "client_encoding" else "seconds"]
     return f"unsupported value of {name}{source}, expected {', '.join(expected)}"
-
-
-def _url_without_secrets(values: Mapping[str, str]) -> str:
-    rest = dict(values)
-    login = address = ""
-    if rest.pop("password", ""):
-        login = f"{quote(rest.pop('user', ''), safe='')}:PASSWORD@"
-    if re.fullmatch(r"[\w.-]+", rest.get("host", "")):
-        address = rest.pop("host")
-        if rest.get("port", "").isdecimal():
-            address += f":{rest.pop('port')}"
-    database = quote(rest.pop("dbname", ""), safe="")
-    query = "&".join(
-        f"{name}={quote(value, safe='/,') if name in PUBLIC_PARAMETERS else HIDDEN}"
-        for name, value in rest.items()
-        if name not in IGNORED
-    )
-    return f"postgresql://{login}{address}/{database}" + (f"?{query}" if query else "")

@@ -190,9 +190,11 @@ def test_plus_is_a_space_only_where_sqlalchemy_wrote_it():
         assert dsn.parameters["application_name"] == name
 
 
-def test_required_channel_binding_is_answered_with_a_url_that_verifies_the_server():
-    with pytest.raises(ValueError, match="channel_binding") as caught:
-        parse_dsn("postgresql://u:SECRET@db/app?sslmode=require&channel_binding=require&schema=s")
-    fixed = "postgresql://u:PASSWORD@db/app?schema=s&sslmode=verify-full&sslrootcert=system"
-    assert fixed in str(caught.value)
-    assert parse_dsn(fixed).schema == "s"
+def test_required_channel_binding_is_answered_with_the_mode_that_verifies_the_server():
+    with pytest.raises(SettingsError, match=r"channel_binding.*use sslmode=verify-full instead"):
+        Settings(store="postgresql://u:SECRET@db/app?sslmode=require&channel_binding=require")
+
+
+def test_the_keyword_form_is_answered_with_the_form_of_a_url():
+    with pytest.raises(SettingsError, match="write postgresql://user:password@host:port/database"):
+        Settings(store="host=db dbname=app password=SECRET")
