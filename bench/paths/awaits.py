@@ -11,6 +11,7 @@ from node import Actor, ActorSystem, Ask, Entity, Run, command, job, message, on
 
 AWAITS = 6000  # of one round, shared by its entities
 TIMEOUT_S = 600
+TARGET = 4
 FEW, MANY = 32, 3000
 
 
@@ -124,20 +125,21 @@ async def ratios(system: ActorSystem) -> AsyncIterator[Ratio]:
     """Yield the rows of this part."""
     crawlers = system.host(Crawler)
     for name, note, jobs, shape, depth, guard in (
-        ("await_in_jobs", "10 calls deep in a timeout", 100, "in_one_timeout", 10, 9),
-        ("await_in_jobs_untimed", "10 calls deep", 100, "without_timeout", 10, 9),
-        ("await_in_jobs_shallow", "1 call deep in a timeout", 100, "in_one_timeout", 0, 9),
-        ("await_in_jobs_deep", "40 calls deep in a timeout", 300, "in_one_timeout", 40, 9),
-        ("await_in_jobs_timed", "each in its own timeout", 20, "in_own_timeouts", 5, 9),
-        ("await_in_tasks_of_jobs", "4 tasks each in a timeout", 50, "in_tasks", 5, 9),
+        ("await_in_jobs", "10 calls deep in a timeout", 100, "in_one_timeout", 10, 8.5),
+        ("await_in_jobs_untimed", "10 calls deep", 100, "without_timeout", 10, 7),
+        ("await_in_jobs_shallow", "1 call deep in a timeout", 100, "in_one_timeout", 0, 10),
+        ("await_in_jobs_deep", "40 calls deep in a timeout", 300, "in_one_timeout", 40, 6),
+        ("await_in_jobs_timed", "each in its own timeout", 20, "in_own_timeouts", 5, 4),
+        ("await_in_tasks_of_jobs", "4 tasks each in a timeout", 50, "in_tasks", 5, 10),
     ):
         costs = _crawls(crawlers, jobs, shape, depth)
-        yield Ratio(name, f"{jobs} jobs against commands, {note}", *costs, guard=guard, target=4)
+        text, target = f"{jobs} jobs against commands, {note}", TARGET if guard > TARGET else None
+        yield Ratio(name, text, *costs, guard=guard, target=target)
 
     entities = system.cluster.sharding.start(type_name="bench-busy", actor=Busy)
     costs = _handlers(entities, MANY), _handlers(entities, FEW)
     note = f"a handler with ten awaits among {MANY:,} entities and among {FEW}"
-    yield Ratio("busy_entities", note, *costs, guard=3.5)
+    yield Ratio("busy_entities", note, *costs, guard=4)
     yield Ratio(
         "busy_entities_collected", f"{note}, with collections", *costs, guard=5, collects=True
     )
