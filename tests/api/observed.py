@@ -7,11 +7,10 @@ import json
 
 from prometheus_client.parser import text_string_to_metric_families
 
-import node
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from examples import carts, counter
-from node import Actor, BlockingClient, Entity, PersistentActor, Run, Settings, command, job
+from node import Actor, BlockingClient, Entity, Limit, PersistentActor, Run, Settings, command, job
 from node.testkit import World
 from tests.api.surface import json_keys
 
@@ -24,8 +23,7 @@ def setup(system):
 
 def setup_with_journal(system):
     """The same, and one persistent actor and a limit."""
-    if hasattr(node, "Limit"):  # releases before 0.7 run this too
-        node.Limit("observed", running=1)
+    Limit("observed", running=1)
     setup(system)
     system.spawn(_Persistent, persistence_id="observed", name="observed").tell("a first call")
     # No member has this role, so the projection adds its metrics but no instance.
@@ -66,6 +64,12 @@ def observe_member(directory, routes, *flags, app="setup"):
             lambda: len(member.seen("started")) >= 2 and member.seen("term"),
             60,
         )
+        if app == setup_with_journal.__name__:
+            members.wait(
+                "the persistent actor handles its first call",
+                lambda: "tenure_method_duration_seconds_sum" in request(member, "GET /metrics")[1],
+                60,
+            )
         answers = {route: request(member, route) for route in routes}
         exit_code = members.wait_end(member)
     families = text_string_to_metric_families(answers["GET /metrics"][1])

@@ -1,13 +1,14 @@
-"""The names, commands, routes and events that the releases promise to keep."""
+"""The names, commands, routes and events that the next release promises to keep."""
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 from tests.api import observed
-from tests.compat.release import COMMITS
+from tests.compat.release import LATEST
 
-RECORDS = {version: Path(__file__).with_name(f"released-{version}.json") for version in COMMITS}
+RECORD = Path(__file__).with_name(f"released-{LATEST}.json")
 
 EXPORTS = {
     "node": (
@@ -16,7 +17,7 @@ EXPORTS = {
         "AuthorityTooShortError", "Broadcast", "ConsistentHash", "Context", "DeadActorError",
         "DeadLetter", "Entities", "EntityRef", "EntityStoreFullError",
         "EntityStoreUnavailableError", "Escalate", "JoinRefusedError", "LinkFullError",
-        "LoopBlocked", "MailboxFullError", "MessageError", "NoSeedError", "Pool", "RandomChoice",
+        "LoopBlocked", "MailboxFullError", "MessageError", "Pool", "RandomChoice",
         "Restart", "Resume", "RoundRobin", "Router", "SendTimeoutError", "Settings",
         "SettingsError", "Stop", "StopCause", "StopReason", "TenureError", "Terminated",
         "UnhandledMessageError", "Why", "WrongProcessError", "WrongThreadError", "message", "on",
@@ -39,20 +40,13 @@ EXPORTS = {
         "TwoOnlyWhileViewsDiffer", "World", "WorldError", "acting_max", "check_one_view",
         "overlaps",
     ),
-    "node.web": ("Operation", "router"),
-    "node.schema": (
-        "CHECKS", "DEPTH_MAX", "LARGE_BYTES_MIN", "Extension", "Large", "Schema", "ValueSchema",
-        "answer_schema", "schema_of", "value_schema",
-    ),
+    "node.web": ("router",),
     "lease": (
-        "Fence", "Lease", "LeaseError", "LeaseKeeper", "LeaseLost", "LeaseMachine", "LeaseRecord",
+        "Fence", "Lease", "LeaseError", "LeaseLost", "LeaseRecord",
         "LeaseSettings", "LeaseStore", "LeaseUnavailableError", "MemoryStore", "SqliteStore",
         "StaleTokenError", "WriteConflict", "from_url", "LeaseBackend", "LeaseLostError",
     ),
-    "gossip": (
-        "Cause", "GossipMachine", "GossipSettings", "Member", "MembershipView", "NodeId", "Status",
-        "Tombstone",
-    ),
+    "gossip": ("Cause", "Member", "MembershipView", "NodeId", "Status", "Tombstone"),
 }  # fmt: skip
 JOURNAL_NAMES = (
     "Commit", "Due", "Entry", "Head", "Kind", "Loaded", "Name", "Outcome", "Page", "Receipt",
@@ -61,22 +55,22 @@ JOURNAL_NAMES = (
 JOURNAL_ERRORS = (
     "JournalDamagedError", "JournalError", "JournalFormatError", "JournalFullError",
     "JournalNotFoundError", "JournalReadOnlyError", "JournalReplacedError",
-    "JournalUnavailableError", "JournalTrimmedError", "JournalUnsupportedError",
+    "JournalUnavailableError", "JournalTrimmedError",
     "JournalWentBackError", "JournalRenamedError",
 )  # fmt: skip
 NAMES = (
     *(f"{module}.{name}" for module, names in EXPORTS.items() for name in names),
     "node.cli.main", "node.logs.configure_logging", "node.logs.TextFormatter",
-    "node.tuning.tune_process", "node.remembered.EntityStore", "node.mailbox.WhenFull",
-    "node.settings_loader.load_settings", "lease.conformance.LeaseStoreContract",
+    "node.tuning.tune_process",
+    "lease.conformance.LeaseStoreContract",
     "lease.etcd.EtcdStore", "examples.counter.Add", "examples.counter.Counter",
     "examples.counter.setup", "examples.carts.AddItem", "examples.carts.Cart",
     "examples.carts.setup", "node.tuning.limit_collection_pauses",
     "lease.conformance.LeaseBackendContract", "lease.postgresql_tables.SCHEMA",
     "node.entity_stores.postgresql.SCHEMA", "node.journal.postgresql_tables.SCHEMA",
     "node.journal.conformance.JournalContract", "node.journal.sqlite.SqliteJournal",
-    "node.journal.urls.journal_from_url", "node.journal.conformance_2.JournalContract2",
-    "node.journal.memory.MemoryJournal", "node.journal.conformance_full.FullJournalContract",
+    "node.journal.urls.journal_from_url",
+    "node.journal.memory.MemoryJournal",
     "node.logs.EntityFilter", "node.__version__",
     *(f"node.journal.store.{name}" for name in JOURNAL_NAMES),
     *(f"node.journal.errors.{name}" for name in JOURNAL_ERRORS),
@@ -95,21 +89,20 @@ COMMANDS = (
     "node failover", "node limits", "node crash-guard",
 )  # fmt: skip
 EXIT_CODES = {
-    "node.cli.LEFT_IN_ORDER": 0,
-    "node.client.SAYS_NO": 1,
-    "node.cli.WRONG_USAGE": 2,
-    "node.cli.REFUSED_AT_JOIN": 3,
-    "node.cli.NO_SEED": 4,
-    "node.cli.ADDRESS_IN_USE": 5,
-    "node.cli.APPLICATION_FAILED": 6,
-    "downing.machine.DOWNED_EXIT": 10,
-    "downing.machine.BY_OPERATOR_EXIT": 11,
+    "node.exit_codes.OK": 0,
+    "node.exit_codes.FAILED": 1,
+    "node.exit_codes.USAGE": 2,
+    "node.exit_codes.REFUSED_AT_JOIN": 3,
+    "node.exit_codes.ADDRESS_IN_USE": 5,
+    "node.exit_codes.APPLICATION_FAILED": 6,
+    "downing.state.DOWNED_EXIT": 10,
+    "downing.state.BY_OPERATOR_EXIT": 11,
     "gossip.admission.GONE_EXIT": 12,
     "node.exit_codes.SELF_FENCED": 13,
     "node.exit_codes.DAMAGED": 65,
     "node.exit_codes.NOT_FOUND": 66,
-    "node.client.NOT_REACHABLE": 69,
-    "node.cli.BUG": 70,
+    "node.exit_codes.NOT_REACHABLE": 69,
+    "node.exit_codes.BUG": 70,
     "node.exit_codes.INTERRUPTED": 130,
     "node.exit_codes.OUTPUT_CLOSED": 141,
 }
@@ -166,6 +159,11 @@ RARE_EVENTS = {
     "downing_unsettled", "suspended", "resumed", "fit", "unfit", "not_proven", "terms_differ",
     "region_refused", "shards_not_proven", "bootstrap_blocked", "agreed",
 }  # fmt: skip
+
+
+def released():
+    """The record of the latest release."""
+    return json.loads(RECORD.read_text())
 
 
 def observe_member(directory):

@@ -1,9 +1,8 @@
 """A public class or exception stays in the module in which its release defined it.
 
-Journals store that path for a step's exception, and for a result without an annotation. Reading
-imports nothing, so an import that is left in the old place does not help: unless that module is
-loaded, an exception comes back as its base class, and a result parks its job. The previous release
-does not know the new path either. Only the records from 0.11 on have the paths.
+Journals store that path for a step's exception, and for a result without an annotation. If the
+path is gone, an exception comes back as its base class, and a result parks its job. An import that
+is left in the old place is not enough, because the previous release does not know the new path.
 """
 
 from __future__ import annotations
@@ -11,26 +10,29 @@ from __future__ import annotations
 import ast
 import functools
 import inspect
-import json
 import sys
 
 import pytest
 
-from tests.api import observed, surface
-from tests.api.promised import RECORDS
+from tests.api import observed, promised, surface
+from tests.api.intended import is_removed
 
 pytestmark = pytest.mark.core
 
 REMEDY = "journals store these paths: define each class in its old module, under its old name"
 
 
-@pytest.fixture(scope="module", params=list(RECORDS)[10:])
-def released(request):
-    """Pairs of a class and the path that it had in a release."""
+@pytest.fixture(scope="module")
+def released():
+    """Pairs of a class and the path that it had in the latest release."""
     reachable = observed.reachable_classes()
-    paths = json.loads(RECORDS[request.param].read_text())["class_paths"]
+    paths = promised.released()["class_paths"]
     assert paths["node.WorkerError"] == "node.workers.errors:WorkerError"
-    return [(reachable.get(name) or surface.resolve(name), path) for name, path in paths.items()]
+    return [
+        (reachable.get(name) or surface.resolve(name), path)
+        for name, path in paths.items()
+        if not is_removed(name)
+    ]
 
 
 @functools.cache

@@ -9,15 +9,14 @@ from __future__ import annotations
 
 import importlib
 import inspect
-import json
 import re
 from pathlib import Path
 
 from node import Settings
 from node.settings.loader import flag_name, setting_types
-from tests.api import observed, surface
-from tests.api.promised import EXPORTS, NAMES, RECORDS
-from tests.compat.release import LATEST, ROOT
+from tests.api import observed, promised, surface
+from tests.api.promised import EXPORTS, NAMES
+from tests.compat.release import ROOT
 
 LISTED = Path(__file__).with_name("listed_names.txt")
 REMEDY = (
@@ -62,7 +61,7 @@ def test_each_new_public_member_is_documented_or_listed():
     }
     values = {name: surface.resolve(name) for name in names} | observed.reachable_classes()
     classes = {name: value for name, value in values.items() if inspect.isclass(value)}
-    record = json.loads(RECORDS[LATEST].read_text())
+    record = promised.released()
     released = {
         classes[name]: {*old["members"], *old["undocumented"].split()}
         for name, old in (record["names"] | record["reachable"]).items()

@@ -1,9 +1,8 @@
-"""The programs in `snippets.py`, and the examples of each release's manual, run as written."""
+"""The programs in `snippets.py` and the examples of the latest release run as written."""
 
 from __future__ import annotations
 
 import asyncio
-import json
 import sys
 import types
 from pathlib import Path
@@ -31,7 +30,7 @@ from node import (
 )
 from node.serialization import definitions
 from node.testkit import World
-from tests.api.promised import RECORDS
+from tests.api import promised
 from tests.api.snippets import (
     Add,
     Counter,
@@ -270,9 +269,9 @@ async def test_concurrent_leave_calls_all_complete() -> None:
     assert ended.exit_code == 0
 
 
-@pytest.fixture(params=list(RECORDS)[3:])
-def manual(request, monkeypatch):
-    """A release's recorded examples as one module. It has their wire names only for this test."""
+@pytest.fixture
+def manual(monkeypatch):
+    """The recorded examples as one module. It has their wire names only for this test."""
     module = types.ModuleType("released_manual")
     monkeypatch.setitem(sys.modules, module.__name__, module)
     with pytest.MonkeyPatch.context() as patch:
@@ -283,19 +282,15 @@ def manual(request, monkeypatch):
             (monkeypatch.setitem if is_example else register)(table, name, cls)
 
         patch.setattr(definitions, "register", borrow)
-        for page, lines in json.loads(RECORDS[request.param].read_text())["examples"]:
+        for page, lines in promised.released()["examples"]:
             exec(compile("\n".join(lines), page, "exec", dont_inherit=True), vars(module))
     return module
 
 
 def test_released_examples_of_method_calls_run(manual) -> None:
     def setup(system):
-        if manual.setup.__code__.co_filename == "methods":  # or else it is another page's
-            manual.setup(system)
-        else:
-            system.host(manual.Account)
-        if "Allowance" not in manual.setup.__code__.co_names:
-            system.host(manual.Allowance)
+        system.host(manual.Account)
+        system.host(manual.Allowance)
 
     with World(1, "a", setup=setup) as world:
         client, system = world.until_all_up().client("web"), world.system("a")
@@ -318,33 +313,6 @@ def test_released_example_of_a_map_runs(manual) -> None:
         assert world.run(board.latest(1)) == [(2, manual.Line("b", 1))]
 
 
-@pytest.mark.parametrize("manual", ["0.4", "0.5"], indirect=True)
-def test_released_examples_of_reads_and_jobs_run(manual, capsys) -> None:
-    classes = [manual.Stock, manual.Approval]
-    with World(1, "a", setup=classes) as world:
-        system = world.until_all_up().system("a")
-        stock, approval = (system.entities(each)["x"] for each in classes)
-        world.run(stock.add(3))
-        assert world.run(stock.available()) == 3
-        world.run(approval.request(7))
-        world.run(approval.decide(is_approved=True))
-        world.run_for(s=1)
-    assert capsys.readouterr().out.splitlines() == ["building 7"]
-
-
-@pytest.mark.parametrize("manual", ["0.4"], indirect=True)
-def test_released_examples_of_a_singleton_and_a_job_queue_run(manual, capsys) -> None:
-    with World(1, "a", setup=[manual.Account, manual.Payroll, manual.Newsletter]) as world:
-        system = world.until_all_up().system("a")
-        world.run(system.singleton(manual.Payroll).close("may", {"alice": 100}))
-        for text in "ab":
-            world.run(system.entities(manual.Newsletter)["x"].add(text))
-        world.run_for(s=1)
-        assert world.run(system.entities(manual.Account)["alice"].balance()) == 100
-    assert capsys.readouterr().out.splitlines() == ["sending a", "sending b"]
-
-
-@pytest.mark.parametrize("manual", list(RECORDS)[4:], indirect=True)
 def test_released_examples_of_steps_results_and_inner_calls_run(manual) -> None:
     def setup(system):
         system.host(manual.Order, manual.charge_card)
@@ -367,7 +335,6 @@ def test_released_examples_of_steps_results_and_inner_calls_run(manual) -> None:
         world.run(entities(manual.Chat)["c"].say("hi"))
 
 
-@pytest.mark.parametrize("manual", list(RECORDS)[5:], indirect=True)
 def test_released_examples_of_waits_and_history_run(manual) -> None:
     with World(1, "a", setup=[manual.Card, manual.Gift, manual.Parcel]) as world:
         entities = world.until_all_up().system("a").entities
@@ -382,7 +349,6 @@ def test_released_examples_of_waits_and_history_run(manual) -> None:
         assert [world.run(cards[each].add(0)) for each in "ab"] == [20, 10]
 
 
-@pytest.mark.parametrize("manual", list(RECORDS)[6:], indirect=True)
 def test_released_example_of_a_limit_runs(manual) -> None:
     async def charge_card(cents, key):
         started_at.append(world.now)

@@ -1,15 +1,14 @@
 """docs/metrics.md lists every metric and history event that a member can produce."""
 
 import fnmatch
-import json
 import re
 
 import pytest
 
 from node import Why
 from node.management.metrics import metric_name
-from tests.api import observed
-from tests.api.promised import RECORDS
+from tests.api import observed, promised
+from tests.api.intended import REMOVED_METRICS
 from tests.docs.pages import page
 from tests.style.sources import ROOT
 
@@ -68,10 +67,15 @@ def test_counters_that_appear_on_first_use_are_documented():
     """The source omits prefixes such as `lease_`, which are added when counters are collected."""
     literals = re.findall(r'(?<!parse_)count\("([^"/]+)"', SOURCE)
     literals += re.findall(r'(?<![a-z])(?:counters|counts|ignored)\["([^"/]+)"\]', SOURCE)
-    counters = json.loads(RECORDS["0.1"].read_text())["counters"]
-    released = [name for name in counters if "{" not in name]
+    counters = promised.released()["counters"]
+    released = [
+        name
+        for name, metric in counters.items()
+        if "{" not in name and metric not in REMOVED_METRICS
+    ]
     names = {bare(name) for name in (*literals, *released, *Why.__members__) if bare(name) != "_"}
     documented = set(re.findall(r"`(?:downing_|lease_)?(\w+)`", part("Counters")))
+    names -= {"invalid_client_data", "limited_steps"}  # under `refused_*`; a count of `erase-type`
     assert names - documented - listed("Counters") == set()
 
 

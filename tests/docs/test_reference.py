@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import dataclasses
-import json
 import re
 from pathlib import Path
 
@@ -16,6 +15,7 @@ from node.settings.loader import flag_name
 from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
 from tests.api import promised
+from tests.api.intended import REMOVED_METRICS
 from tests.docs.pages import block, blocks, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
@@ -93,8 +93,10 @@ def test_documented_routes_are_those_served() -> None:
 def test_released_gauges_and_history_events_are_documented() -> None:
     text = page("docs/metrics.md")
     documented = set(re.findall(r"`(\w+)`", "".join(first_cells(text))))
-    metrics = json.loads(promised.RECORDS["0.1"].read_text())["metrics"]
-    gauges = {name for name, metric in metrics.items() if metric["type"] != "counter"}
+    metrics = promised.released()["metrics"]
+    gauges = {
+        name for name, metric in metrics.items() if metric["type"] != "counter"
+    } - REMOVED_METRICS
     assert (
         gauges | promised.HISTORY_KEYS | promised.COMMON_EVENTS | promised.RARE_EVENTS
     ) - documented == set()
