@@ -14,7 +14,7 @@ from tests.docs.pages import markers, page, section
 from tests.style.sources import ROOT
 
 PAGE = "docs/upgrading.md"
-HISTORICAL = ("upgrading.md", "upgrading-from-0.x.md", "support.md", "benchmarks.md", "decisions")
+HISTORICAL = ("upgrading.md", "support.md", "benchmarks.md", "decisions")
 # The number of a release, unless it is part of an address, a value in code or a quantity.
 NUMBER = "|".join(map(re.escape, COMMITS))
 MENTION = re.compile(
@@ -79,4 +79,3 @@ def test_each_change_is_headed_by_whom_it_affects_with_the_risks_to_data_first()
 
 def test_every_example_is_covered():
     assert markers(PAGE, "python") == []
-    assert markers("docs/upgrading-from-0.x.md", "python") == []
