@@ -20,7 +20,7 @@ FORMER_MAX = 64
 
 @frozen
 class Lineage:
-    """Where a list of remembered addresses comes from. Release 0.1 stores and sends none.
+    """Where a list of remembered addresses comes from. A state file of release 0.1 has none.
 
     Attributes:
         cluster_id: The cluster that the list describes; 0 if unknown, or if there are several.

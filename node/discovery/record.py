@@ -38,13 +38,13 @@ class ClusterRecord:
         cluster_id: 0 if the record names no cluster or cannot be read.
         members: The advertised `host:port` of up to `MEMBERS_MAX` members, the best seed first.
         replaced: The clusters that this one has succeeded, the most recent first.
-        renewals: Grows when a member changes the content, and with each renewal by release 0.2.
+        renewals: Grows when a member changes the content.
             It is 0 until a member has written the record.
         is_provisional: The cluster was bootstrapped recently, without waiting for a whole TTL.
         ttl_s: How long the record must stay unchanged before another cluster may replace it.
             It may be infinite.
         outage_s: How long members may run singletons and entities after this write. It is None
-            if the writer sets no limit, as at level none or in release 0.2.
+            if the writer sets no limit, as at level none or in a record of release 0.2.
         is_renewal: A member wrote it, which proves that the cluster was running.
         is_stopped: The last member has stopped.
     """
@@ -77,7 +77,7 @@ def encode(name: str, record: ClusterRecord, write_id: str, token: int | None) -
         "replaced": [f"{cluster_id:016x}" for cluster_id in record.replaced[:REPLACED_MAX]],
         "renewals": record.renewals,
         "provisional": record.is_provisional,
-        "ttl_s": min(record.ttl_s, MAX_TTL_S),  # release 0.2 accepts no more
+        "ttl_s": min(record.ttl_s, MAX_TTL_S),  # the format keeps a longer one in `long_ttl_s`
     }
     if record.ttl_s > MAX_TTL_S:
         content["long_ttl_s"] = _to_json(record.ttl_s)

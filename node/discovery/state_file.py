@@ -1,7 +1,7 @@
 """The format of one file in the state directory.
 
-The file is a JSON object of format 1. Release 0.1 writes `format`, `key` and `members`. Later
-releases add `lineage`, which release 0.1 ignores, so a member can be rolled back.
+The file is a JSON object of format 1. It has `format`, `key`, `members` and, unless release 0.1
+wrote it, `lineage`.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Tell another member that one of its calls began late; see `node.actors.overload.chains`.
 
-The first two fields of a notice are padding, because release 0.8 reads the others by position.
+The first two fields of a notice are padding, because the others are read by position.
 """
 
 from __future__ import annotations

@@ -7,11 +7,10 @@ data, for which the caller sends its defaults along with the shape.
 from __future__ import annotations
 
 import functools
-from typing import Any, NamedTuple
+from typing import Any
 
 from node.errors import MessageError
 from node.serialization.shape_format import parse_shape
-from node.serialization.shape_notes import split_note
 from node.serialization.shape_reader import UnknownFieldError
 from node.serialization.shapes import READER
 
@@ -19,27 +18,19 @@ from node.serialization.shapes import READER
 KEY_FIELD = "idempotency_key"
 
 
-class UnknownArgument(NamedTuple):
-    """A parameter, or a field in one. Release 0.4 does not say whether it has its default."""
-
-    name: str
-    may_be_default: bool
-
-
-def unknown_argument(cls: type, shape: bytes, fields: list[Any]) -> UnknownArgument | None:
-    """Search the packed fields of a call that was read as `cls`. Raises nothing."""
+def unknown_argument(cls: type, shape: bytes, fields: list[Any]) -> str | None:
+    """Name a parameter, or a field in one, that reading a call as `cls` loses. Raises nothing."""
     try:
-        root, has_defaults = _parsed(shape)
-        READER.read_class(fields, root, cls, 0)
+        READER.read_class(fields, _parsed(shape), cls, 0)
     except UnknownFieldError as error:
-        return UnknownArgument(error.field.removeprefix(f"{cls.__name__}."), not has_defaults)
+        return error.field.removeprefix(f"{cls.__name__}.")
     except MessageError as error:  # its defaults are malformed
-        return UnknownArgument(f"({error})", False)
+        return f"({error})"
     return None
 
 
 @functools.lru_cache(maxsize=256)
-def _parsed(shape: bytes) -> tuple[Any, bool]:
+def _parsed(shape: bytes) -> Any:
     root: Any = parse_shape(shape, is_strict=True)
     root.optional = (KEY_FIELD,)
-    return root, split_note(shape)[1] is not None
+    return root

@@ -1,8 +1,7 @@
 """`DomainError`, and its serialized form.
 
 The form is `[type name, text, wire names, shape, fields]`: the wire names of the class and its
-bases, and the fields as msgpack. It starts like a plain failure, which is all that release 0.1
-reads.
+bases, and the fields as msgpack. It starts like a plain failure.
 """
 
 from __future__ import annotations

@@ -334,7 +334,7 @@ class _Compiler:
         return _hints(holder, self._scope, where or str(annotation))["value"]
 
     def _model_field_kind(self, cls: type, name: str, annotation: Any) -> FieldKind:
-        """A type that release 0.2 left to pydantic keeps that form, if pydantic has one."""
+        """A type that `_FormerCompiler` refuses is stored in pydantic's form, if it has one."""
         where = f"{cls.__name__}.{name}"
         try:
             _FormerCompiler(self._scope, only_checks=True).kind(annotation, where)
@@ -353,7 +353,7 @@ class _Compiler:
             raise
 
     def _has_init_false(self, annotation: Any, seen: set[type]) -> bool:
-        """Release 0.2 stored such a dataclass in a model in its JSON form, so that form stays."""
+        """Inside a model, such a dataclass is stored in its JSON form."""
         annotation = _underlying(annotation)
         cls = get_origin(annotation) or annotation
         parts = [*get_args(annotation)]
@@ -511,7 +511,7 @@ class _Unresolved:
 
 
 class _FormerCompiler(_Compiler):
-    """Refuses the annotations that release 0.2 refused."""
+    """Refuses the annotations that the format leaves to pydantic in a model's field."""
 
     def _expand(self, annotation: Any, bindings: Bindings) -> Any:
         return annotation

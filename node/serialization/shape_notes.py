@@ -1,4 +1,4 @@
-"""Attach opaque bytes to a stored shape, in a way that release 0.2 ignores.
+"""Attach opaque bytes to a stored shape, without changing the types that it describes.
 
 The note is a last definition that no type refers to: an enum without a name, whose only value is
 the note.

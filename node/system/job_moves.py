@@ -9,11 +9,12 @@ from functools import partial
 
 from node.entities.router import Regions
 from node.system.journal import LazyPersistence
-from sharding.coordinator import DRAIN_MAX_S
 from sharding.effects import DrainJobs
 from sharding.events import JobsDrained
 from singleton.effects import DrainInstance
 from singleton.events import InstanceDrained
+
+REBALANCE_DRAIN_MAX_S = 600.0
 
 
 @dataclass(eq=False, repr=False)
@@ -30,7 +31,7 @@ class JobMoves:
         drains.shard_of[name] = self._regions.by_type[name].shard_of
         drains.request(
             {(name, each): partial(self._feed, JobsDrained(name, each)) for each in effect.shards},
-            2 * DRAIN_MAX_S,
+            REBALANCE_DRAIN_MAX_S,
         )
 
     def drain_singleton(self, effect: DrainInstance) -> None:

@@ -4,10 +4,9 @@
 """
 
 import os
-import sys
 from dataclasses import dataclass
 
-from node import BlockingClient, Singleton, command, query
+from node import Singleton, command, query
 
 IS_NEW = os.environ.get("PARAMETERS", "new") == "new"
 
@@ -48,8 +47,3 @@ class Till(Singleton[int], name="parameters-till", role="till"):
         @command(key="day")
         def close(self, day: str) -> str:
             return day
-
-
-if __name__ == "__main__":
-    with BlockingClient(seeds=[sys.argv[1]]) as client:
-        print(client.singleton(Till).take(Order(1), dry_run=True))  # noqa: T201

@@ -1,4 +1,4 @@
-"""`tenure journal erase-type` on SQLite, beside a member of an earlier release."""
+"""`tenure journal erase-type` on SQLite, beside a member of the latest release."""
 
 import json
 import signal
@@ -17,10 +17,7 @@ from tests.support.waiting import PATIENCE_S
 
 @pytest.mark.slow
 @pytest.mark.core
-@pytest.mark.parametrize("version", ["0.8", release.LATEST])
-def test_a_type_is_erased_only_after_the_old_member_has_dropped_it(
-    version, tmp_path, monkeypatch, capsys
-):
+def test_a_type_is_erased_only_after_the_old_member_has_dropped_it(tmp_path, monkeypatch, capsys):
     def start(name, source, app, seeds):
         with monkeypatch.context() as patch:
             for variable in release.environment(source).items():
@@ -38,7 +35,7 @@ def test_a_type_is_erased_only_after_the_old_member_has_dropped_it(
         assert main(["journal", "streams", "bench-tenant", *journal]) == 0
         return json.loads(capsys.readouterr().out)["events"]
 
-    released = release.extract(tmp_path / "release", version)
+    released = release.extract(tmp_path / "release", release.LATEST)
     journal = ["--journal", f"sqlite://{tmp_path}/j.db"]
     token = tmp_path / "token"
     token.write_text("0123456789abcdef" * 4)
@@ -50,8 +47,7 @@ def test_a_type_is_erased_only_after_the_old_member_has_dropped_it(
         with BlockingClient(seeds=[host.address], **patience) as client:
             client.entities(Euros)["ann"].pay()
         assert f"still hosted by {host.address}" in erase(new, 1)
-        refusal = "older release" if version == "0.8" else f"still hosted by {host.address}"
-        assert refusal in erase(host, 1)
+        assert f"still hosted by {host.address}" in erase(host, 1)
         assert main(["journal", "erase", "bench-tenant", "--yes", *journal]) == 66
         assert "erase-type" in capsys.readouterr().err
         assert events()

@@ -137,15 +137,3 @@ def test_a_member_of_either_release_repairs_by_call(tmp_path, capsys):
         assert "6 repaired, 1 unchanged" in repair(new, add_up)
         assert "1 unchanged, 6 repaired before" in repair(old)
         assert {call(old, name, "show") for name in "pqrstu"} == {(4, 7)}
-
-
-def test_the_command_explains_that_release_0_7_cannot_repair_by_call(tmp_path, capsys):
-    variables = release.environment(release.extract(tmp_path / "release", "0.7"))
-    with Members(tmp_path) as members:
-        (old,), flags = start(members, f"sqlite://{tmp_path}/journal.db", "o", variables)
-        period = ["--method", "reweigh", "--since", datetime.now(UTC).isoformat()]
-        call(old, "p", "reweigh", 3)
-        period += ["--until", datetime.now(UTC).isoformat()]
-        add_up = f"{parcels_app.__name__}:add_up"
-        assert main(["state", "repair", "parcel", add_up, *period, *flags]) == 2
-        assert "release 0.7" in capsys.readouterr().err

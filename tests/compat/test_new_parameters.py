@@ -4,8 +4,6 @@ import asyncio
 import json
 import os
 import signal
-import subprocess
-import sys
 from unittest import mock
 
 import pytest
@@ -24,11 +22,6 @@ pytestmark = pytest.mark.slow
 def members(tmp_path):
     with Members(tmp_path) as started:
         yield started
-
-
-@pytest.fixture(scope="module")
-def source(tmp_path_factory):
-    return release.extract(tmp_path_factory.mktemp("release"), "0.4")
 
 
 def start(members, name, version, *, source=release.ROOT, role="till"):
@@ -92,15 +85,8 @@ def test_member_that_lacks_a_parameter_forwards_it(members, tmp_path, is_gateway
     members.wait("both read the other's report", lambda: reports() == ["fresh"] * 4, WAIT_S)
 
 
-def test_caller_of_0_4_is_served_with_a_warning(members, source):
-    host = start(members, "host", "old")
-    command = [sys.executable, "-m", parameters_app.__name__, host.address]
-    variables = os.environ | release.environment(source)
-    assert subprocess.check_output(command, env=variables, timeout=WAIT_S).strip() == b"-1"
-    wait_for_warning(members, host, "ran without the argument")
-
-
-def test_host_of_0_4_reads_a_call_that_has_its_defaults(members, source):
+def test_host_of_the_latest_release_reads_a_call_that_has_its_defaults(members, tmp_path):
+    source = release.extract(tmp_path / "old", release.LATEST)
     host = start(members, "host", "new", source=source)
     with BlockingClient(seeds=[host.address]) as client:
         till = client.singleton(Till)

@@ -1,17 +1,12 @@
 """The dashboard of real members in a real browser. Screenshots are left in `tmp_path`."""
 
 import json
-import os
 import re
 import signal
-from unittest import mock
 
 import pytest
 
-from bench.harness.ports import free_ports
 from bench.harness.processes import Members
-from node.cli.entry import main
-from tests.compat import release
 from tests.processes import buggy_bank, parcels, slow_wallets
 from tests.processes.dashboard_app import MARKUP
 from tests.processes.test_store_strategy import damage_record, store_flags
@@ -177,20 +172,6 @@ def test_slow_method_and_hot_entity_are_on_the_first_page(tmp_path):
         assert page.texts("main img") == []
         assert page.evaluate("'attacked' in window") is False
         assert page.seen("Runtime.exceptionThrown") == []
-
-
-def test_a_command_that_release_0_2_lacks_says_so(tmp_path, capsys):
-    (tmp_path / "release").mkdir()
-    try:
-        source = release.extract(tmp_path / "release", "0.2")
-    except release.ReleaseMissingError as error:
-        pytest.skip(str(error))
-    with Members(tmp_path) as members:
-        with mock.patch.dict(os.environ, release.environment(source)):
-            old = members.start("old", port=free_ports(1)[0], http=True)
-        members.wait("the counter starts", lambda: old.seen("started"), WAIT_S)
-        assert main(["inspect", "counter", "--http", old.http, "--timeout-s", str(WAIT_S)]) == 1
-        assert "older release" in capsys.readouterr().err
 
 
 @pytest.mark.chromium

@@ -1,4 +1,4 @@
-"""The digest of a keyed message: one hash, which is all that release 0.2 stores and compares.
+"""The digest of a keyed message: one hash, which is all that a receipt of release 0.2 has.
 
 A digest shows whether a repeated key came with the same content. Newer receipts have a fingerprint.
 """

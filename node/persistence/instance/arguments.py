@@ -28,16 +28,12 @@ def turns_away(cell: Cell, delivery: Delivery, diagnostics: Diagnostics) -> bool
     unknown = unknown_argument(cls, *delivery.original)
     if unknown is None:
         return False
-    if unknown.may_be_default:
-        text = f"ran without the argument {unknown.name}, from a caller that sends no defaults"
-        _warn(diagnostics, cls.__name__, f"{text}: upgrade its tenure, {_REMEDY}")
-        return False
-    text = f"does not run calls with the argument {unknown.name}, which it lacks: {_REMEDY}"
+    text = f"does not run calls with the argument {unknown}, which it lacks: {_REMEDY}"
     _warn(diagnostics, cls.__name__, text)
     if delivery.asker is None:
         runtime.dead_letter(delivery, cell.path, Why.UNREADABLE)
     else:
-        # Callers of every release send the call again after this error.
+        # Callers send the call again after this error.
         delivery.asker.fail(AuthorityLostError(f"{cls.__name__} on {runtime.here.address} {text}"))
     return True
 
