@@ -9,7 +9,7 @@ import pytest
 
 from bench.harness.ports import free_port
 from downing.events import AskArbiter, UpdateDownedList
-from node import ActorSystem, Entity, Settings, command, embed
+from node import ActorSystem, Entity, Settings, SettingsError, command, embed
 from tests.support.descriptors import free_descriptors, no_free_descriptor
 from tests.support.task_limits import task_shortage
 from tests.support.waiting import PATIENCE_S, until
@@ -157,3 +157,28 @@ async def test_a_start_that_lacks_its_last_thread_raises_that_error_and_frees_it
         await ActorSystem.start(**settings, self_fencing=True)
     async with ActorSystem(**settings) as system:
         await system.cluster.up(timeout_s=PATIENCE_S)
+
+
+async def test_a_setup_may_change_the_directory_of_the_state_and_the_store(tmp_path, monkeypatch):
+    (tmp_path / "data").mkdir()
+    settings = {"port": free_port(), "store": "sqlite:store.db", "state_dir": "state"}
+    settings |= {"cluster_name": "shop", "before_join": lambda: os.chdir("data")}
+    remembered = []
+    for _ in range(2):
+        monkeypatch.chdir(tmp_path)
+        system = await ActorSystem.start(**settings)
+        try:
+            remembered.append(system._node._recall().addresses)
+            await system.cluster.up(timeout_s=PATIENCE_S)
+        finally:
+            await system.leave()
+    assert remembered == [(), (f"127.0.0.1:{settings['port']}",)]
+    assert list(tmp_path.rglob("store.db")) == [tmp_path / "data/store.db"]
+
+
+async def test_a_discovery_store_that_the_setup_leaves_unusable_ends_the_start(tmp_path):
+    url = f"etcd://app@127.0.0.1:{free_port()}?password_file={tmp_path}/password"
+    settings = {"port": 0, "lease": url, "discovery": "lease", "cluster_name": "shop"}
+    (tmp_path / "password").write_text("secret")
+    with pytest.raises(SettingsError, match="cannot be read"):
+        await ActorSystem.start(**settings, before_join=(tmp_path / "password").unlink)
