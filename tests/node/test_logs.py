@@ -174,3 +174,18 @@ def test_a_stalled_reader_does_not_block_a_log_without_a_thread() -> None:
                 logging.getLogger("app").info("x" * 1_000, extra={"number": number})
         logging.getLogger("app").info("after", extra={"number": 500})
         assert [json.loads(reader.readline())["number"] for _ in range(501)] == list(range(501))
+
+
+@pytest.mark.linux("limits threads")
+def test_a_log_without_a_thread_writes_its_pending_lines_at_exit() -> None:
+    read_fd, write_fd = os.pipe()
+    with open(read_fd, "rb", 0) as reader, open(write_fd, "w") as stream:
+        with task_shortage(os.getpid()):
+            configure_logging("text", "info", stream)
+            while select.select([], [stream], [], 0)[1]:
+                os.write(write_fd, b"x" * select.PIPE_BUF)
+            logging.getLogger("app").info("last")
+            assert b"last" not in reader.read(1 << 20)
+            logging.getLogger().handlers[0].flush_at_exit()
+        assert select.select([reader], [], [], 0)[0]
+        assert b"last" in reader.read(1 << 20)
