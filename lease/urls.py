@@ -119,7 +119,7 @@ def sqlite_path(url: str) -> str:
             raise ValueError(
                 f"{url!r} is ambiguous, because three slashes start an absolute path here: write "
                 f"sqlite:{rest[3:]} for that path, or sqlite:///{os.path.normpath(path)} for the "
-                f"file that release 0.1 used"
+                "absolute one"
             )
     if path.lstrip("/") == ":memory:" and not rest.startswith("////"):
         raise ValueError(

@@ -9,7 +9,6 @@ Callers pass only nodes that may host shards.
 from __future__ import annotations
 
 import hashlib
-import math
 from collections.abc import Collection, Mapping
 
 from gossip.membership import NodeId
@@ -63,13 +62,6 @@ def evening_moves(
         left[emptiest].insert(0, shard)
         moves[shard] = emptiest
     return moves
-
-
-def rendezvous_moves(
-    shards: Mapping[NodeId, Collection[int]], type_name: str, limit: int
-) -> dict[int, NodeId]:
-    """Plan up to `limit` moves to the nodes that the hash selects, as shard → destination."""
-    return RendezvousPlanner(type_name, comparisons_max=math.inf).moves(shards, limit)
 
 
 class RendezvousPlanner:

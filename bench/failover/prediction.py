@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from bench.failover.rounds import LEVEL_PAUSE_TTL_S, OUTAGE_TTLS, PAUSES
 from downing.settings import DowningSettings
 from lease.machine import LOOK_TIMEOUT_MAX_S
-from singleton.machine import HEARSAY_S
+from singleton.lease_tracker import HEARSAY_S
 
 
 @dataclass(frozen=True, slots=True)

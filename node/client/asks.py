@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from node.actors.calls.ask import LocalAsk, Tallies
 from node.client.payloads import ReceivedClass
 from node.errors import ActorFailedError, MessageError, TenureError
-from node.serialization.schema import ValueSchema
+from node.serialization.value_schemas import ValueSchema
 
 if TYPE_CHECKING:
     from node.client.session import Session

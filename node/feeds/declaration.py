@@ -8,7 +8,8 @@ import typing
 from typing import Any, Generic, TypeVar, cast
 
 from node.feeds import items
-from node.serialization.schema import ValueSchema, value_schema
+from node.serialization.schema import value_schema
+from node.serialization.value_schemas import ValueSchema
 
 T = TypeVar("T")
 

@@ -15,8 +15,9 @@ import msgpack
 from node.errors import MessageError
 from node.serialization.payloads import message_from
 from node.serialization.registry import wire_name
-from node.serialization.schema import ValueSchema, schema_of, value_schema
+from node.serialization.schema import schema_of, value_schema
 from node.serialization.shapes import SHAPES, Shape
+from node.serialization.value_schemas import ValueSchema
 
 STAMPS = struct.Struct(">QQ")
 OVERHEAD_BYTES = 128  # what a buffer is charged for an item besides its record

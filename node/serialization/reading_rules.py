@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from node.serialization.plain_types import kinds_within
-from node.serialization.schema import ValueSchema, schema_of
+from node.serialization.schema import schema_of
 from node.serialization.shapes import describe, describe_stored
+from node.serialization.value_schemas import ValueSchema
 
 
 def reading_rules(target: type | ValueSchema) -> list[object]:

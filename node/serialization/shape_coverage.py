@@ -10,10 +10,11 @@ from typing import Any
 
 from node.errors import MessageError
 from node.serialization.fields import FieldKind
-from node.serialization.schema import ValueSchema, schema_of
+from node.serialization.schema import schema_of
 from node.serialization.shape_notes import split_note
 from node.serialization.shape_reader import local_class
 from node.serialization.shapes import READER, SHAPES, Shape
+from node.serialization.value_schemas import ValueSchema
 
 
 def reads_all(shape: Shape, target: type | ValueSchema) -> bool:

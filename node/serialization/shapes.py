@@ -26,7 +26,7 @@ import msgpack
 from node.errors import MessageError
 from node.serialization.models import FIELDS_SET
 from node.serialization.registry import CALLS, wire_name
-from node.serialization.schema import ValueSchema, schema_of
+from node.serialization.schema import schema_of
 from node.serialization.shape_format import (
     SHAPE_BYTES_MAX,
     Describer,
@@ -37,6 +37,7 @@ from node.serialization.shape_format import (
 )
 from node.serialization.shape_notes import with_note
 from node.serialization.shape_reader import ShapeReader, collection_levels, corrupt
+from node.serialization.value_schemas import ValueSchema
 
 T = TypeVar("T")
 

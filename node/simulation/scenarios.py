@@ -13,7 +13,7 @@ from node.simulation.workloads import SUBJECT
 from node.system.actor_system import ActorSystem
 from node.testkit.stores import SimStore
 from node.testkit.subject import IN_WAIT, Toil
-from singleton.machine import CANDIDATE
+from singleton.state import CANDIDATE
 
 
 def inject_store_faults(world: ScenarioWorld, store: SimStore) -> None:

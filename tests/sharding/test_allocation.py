@@ -2,22 +2,29 @@
 
 from __future__ import annotations
 
+import math
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from gossip.membership import NodeId
 from sharding.allocation import (
+    RendezvousPlanner,
     evening_moves,
     least_shard,
     rendezvous,
-    rendezvous_moves,
     round_limit,
 )
 from tests.sharding.worlds import A, B, C, D
 
 NODES = [NodeId(f"10.0.0.{number}", 25520, number) for number in range(1, 11)]
 SPREADS = st.lists(st.integers(0, 30), min_size=1, max_size=8)
+
+
+def rendezvous_moves(shards, type_name, limit):
+    """One round of a new planner, without a bound on its comparisons."""
+    return RendezvousPlanner(type_name, comparisons_max=math.inf).moves(shards, limit)
 
 
 def spread(counts: list[int]) -> dict[NodeId, list[int]]:

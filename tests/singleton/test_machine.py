@@ -50,16 +50,11 @@ from singleton.events import (
     StopRequested,
     TermsDiffer,
 )
-from singleton.machine import (
-    DRAIN_LATE_MAX_S,
-    TRANSITIONS,
-    SingletonMachine,
-    State,
-    Trigger,
-    answer_unhosted,
-)
+from singleton.lease_tracker import DRAIN_LATE_MAX_S
+from singleton.machine import SingletonMachine, answer_unhosted
 from singleton.messages import AnswerKind, HandOverAnswer, HandOverAsk, HandOverState, NoticeKind
 from singleton.settings import SingletonSettings, terms_of
+from singleton.state import TRANSITIONS, State, Trigger
 from tests.singleton.worlds import (
     TYPE,
     A,

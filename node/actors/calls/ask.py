@@ -23,7 +23,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Protocol
 from gossip.membership import NodeId
 from node.actors.timer_wheel import Bucket
 from node.errors import ActorFailedError, AskTimeoutError, MessageError, TenureError
-from node.serialization.schema import ValueSchema
+from node.serialization.value_schemas import ValueSchema
 
 if TYPE_CHECKING:
     from node.actors.ref import ActorRef

@@ -15,17 +15,10 @@ from hypothesis import strategies as st
 
 from gossip.membership import Member, NodeId, Status, Tombstone
 from node.errors import MessageError
+from node.serialization.fields import DEPTH_MAX, LARGE_BYTES_MIN, Large
 from node.serialization.messages import message
 from node.serialization.registry import Ask
-from node.serialization.schema import (
-    CHECKS,
-    DEPTH_MAX,
-    LARGE_BYTES_MIN,
-    Large,
-    answer_schema,
-    schema_of,
-    value_schema,
-)
+from node.serialization.schema import CHECKS, answer_schema, schema_of, value_schema
 
 UserId = NewType("UserId", str)
 

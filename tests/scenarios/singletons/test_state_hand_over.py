@@ -11,7 +11,7 @@ from node.actors.supervision import StopReason
 from node.settings.model import Settings
 from node.testkit import World
 from node.testkit.stores import SimStore
-from singleton.machine import STATE_BYTES_MAX
+from singleton.instance import STATE_BYTES_MAX
 from tests.support.marks import slow_after_first
 
 NAME = "warm"
