@@ -1,4 +1,4 @@
-"""The application of the rolling-upgrade test. It uses only the API of release 0.1.
+"""The application of the rolling-upgrade test.
 
 Every member hosts a singleton and two sharded types, and asks all of them continuously until it
 gets SIGUSR1. Actors and callers append what they do to one shared file, one JSON line per write,

@@ -1,4 +1,4 @@
-"""The rolling-upgrade application with stored work. It uses only the API of release 0.3.
+"""The rolling-upgrade application with stored work.
 
 `setup` adds relays to the actors of `persistent_app`. Each command to a relay starts a job, sets a
 reminder, sends a message through the outbox and publishes to a feed, all with the command's

@@ -1,4 +1,4 @@
-"""A member with feeds, or its client. It runs on this release and on 0.3.
+"""A member with feeds, or its client.
 
 `member JOURNAL [SEED]` prints its address, and leaves when its input ends. `client SEED…`
 subscribes and prints what it sees, before and after its input has a line.

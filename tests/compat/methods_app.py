@@ -1,4 +1,4 @@
-"""The rolling-upgrade application with method calls. Its actors use only the API of release 0.4.
+"""The rolling-upgrade application with method calls.
 
 `setup` adds couriers to the actors of `durable_app`. Each call to a courier adds an entry to its
 map, and stores three calls: a queued job, a reminder and an outbox message. Run as a program, this

@@ -1,4 +1,4 @@
-"""The rolling-upgrade application with persistent actors. It uses only the API of release 0.2.
+"""The rolling-upgrade application with persistent actors.
 
 `setup` adds a persistent singleton and a persistent sharded type to those of `app`. Run as a
 program, this module is a client that puts the same load on the cluster.

@@ -35,7 +35,7 @@ class ReleaseMissingError(Exception):
     """The checkout does not contain the release commit."""
 
 
-def extract(directory: Path, version: str = "0.1") -> Path:
+def extract(directory: Path, version: str = LATEST) -> Path:
     """Write the release's packages and manual, but no tests, into `directory` and return it."""
     command = ["git", "archive", COMMITS[version], *PRODUCT, "examples", "docs"]
     try:

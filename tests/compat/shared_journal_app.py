@@ -1,4 +1,4 @@
-"""Pay orders in a journal, on whichever release is imported: `… JOURNAL VERSION KEY:CENTS ...`."""
+"""Pay orders in a journal: `… JOURNAL VERSION KEY:CENTS ...`."""
 
 import asyncio
 import dataclasses
@@ -40,8 +40,6 @@ class Paid:
 
 
 class FlaggedError(DomainError, name="shared.flagged"):
-    """Without a docstring, early releases cannot declare this class on Python 3.11.2."""
-
     cents: int
 
 

@@ -1,4 +1,4 @@
-"""A shop that uses every kind of stored data of release 0.5. Run as a program, it is a client.
+"""A shop that uses many kinds of stored data. Run as a program, it is a client.
 
 Each order leaves one of each of `EFFECTS` in a ledger, which counts them. A ledger's commands
 have no key, so only the runtime keeps a count from reaching two.

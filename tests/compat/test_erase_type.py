@@ -7,11 +7,11 @@ import pytest
 
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
-from bench.persistence.migration.euros import Euros
 from node import BlockingClient
 from node.cli import main
 from node.cli.admin import Connection
 from tests.compat import release
+from tests.compat.euros import Euros
 from tests.support.waiting import PATIENCE_S
 
 
@@ -28,11 +28,11 @@ def test_a_type_is_erased_only_after_the_old_member_has_dropped_it(tmp_path, mon
 
     def erase(member, code):
         flags = ["--http", member.http, "--token-file", str(token), "--yes"]
-        assert main(["journal", "erase-type", "bench-tenant", *flags, *journal]) == code
+        assert main(["journal", "erase-type", "compat-tenant", *flags, *journal]) == code
         return "".join(capsys.readouterr())
 
     def events():
-        assert main(["journal", "streams", "bench-tenant", *journal]) == 0
+        assert main(["journal", "streams", "compat-tenant", *journal]) == 0
         return json.loads(capsys.readouterr().out)["events"]
 
     released = release.extract(tmp_path / "release", release.LATEST)
@@ -41,14 +41,14 @@ def test_a_type_is_erased_only_after_the_old_member_has_dropped_it(tmp_path, mon
     token.write_text("0123456789abcdef" * 4)
     with Members(tmp_path) as group:
         new = start("new", release.ROOT, None, ())
-        host = start("host", released, "bench.persistence.migration.euros", [new.port])
+        host = start("host", released, "tests.compat.euros", [new.port])
         group.wait_all_up([new, host])
         patience = {"ask_timeout_s": PATIENCE_S, "connect_timeout_s": PATIENCE_S}
         with BlockingClient(seeds=[host.address], **patience) as client:
             client.entities(Euros)["ann"].pay()
         assert f"still hosted by {host.address}" in erase(new, 1)
         assert f"still hosted by {host.address}" in erase(host, 1)
-        assert main(["journal", "erase", "bench-tenant", "--yes", *journal]) == 66
+        assert main(["journal", "erase", "compat-tenant", "--yes", *journal]) == 66
         assert "erase-type" in capsys.readouterr().err
         assert events()
         idle = start("idle", released, None, [new.port])

@@ -36,7 +36,7 @@ class Meter(Entity[int], name="compat-meter"):
         return self.state
 
 
-@pytest.mark.parametrize("version", ["0.4", "this"])
+@pytest.mark.parametrize("version", [release.LATEST, "this"])
 async def test_even_from_one_with_the_cluster_key_and_another_declaration(version, tmp_path):
     async def output_of(*words):
         process = await asyncio.create_subprocess_exec(

@@ -1,4 +1,4 @@
-"""A migration is deployed over members of the latest release. Release 0.4 never reads it."""
+"""A migration is deployed over members of the latest release. The old code never reads it."""
 
 import asyncio
 import json
@@ -12,9 +12,9 @@ import pytest
 
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
-from bench.persistence.migration.euros import Euros
 from node import ActorFailedError, Client
 from tests.compat import release
+from tests.compat.euros import Euros
 
 
 def readiness(member):
@@ -35,7 +35,7 @@ async def test_rolling_deploy_from_the_latest_release(tmp_path, monkeypatch):
             for variable in release.environment(old if app == "euros" else release.ROOT).items():
                 patch.setenv(*variable)
             arguments = [*journal, release.UNPROTECTED, *flags]
-            options = {"app": f"bench.persistence.migration.{app}", "arguments": arguments}
+            options = {"app": f"tests.compat.{app}", "arguments": arguments}
             member = group.start(name, port=free_port(), seeds=seeds, http=True, **options)
         await asyncio.to_thread(group.wait, "up", lambda: readiness(member).endswith("up"))
         return member
@@ -47,10 +47,10 @@ async def test_rolling_deploy_from_the_latest_release(tmp_path, monkeypatch):
     async def dry_run():
         own = [
             "migrate",
-            "bench-tenant",
+            "compat-tenant",
             "--dry-run",
             "--app",
-            "bench.persistence.migration.cents",
+            "tests.compat.cents",
             "--json",
         ]
         command = [sys.executable, "-m", "node", *own, *journal]
@@ -82,7 +82,6 @@ async def test_rolling_deploy_from_the_latest_release(tmp_path, monkeypatch):
             is_over = True
         assert await dry_run() == {"2": 8}
         await stop(b)
-        old = release.extract(tmp_path / "0.4", "0.4")
         forced = await start("d", "euros", (), "--allow-unreadable-events")
         async with Client(seeds=[forced.address]) as client:
             with pytest.raises(ActorFailedError, match="version is unknown here"):

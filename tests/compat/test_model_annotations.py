@@ -1,9 +1,12 @@
 """Pydantic models in every kind of annotation, between this version and earlier releases."""
 
+import base64
+import json
 import os
 import pickle
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -19,14 +22,13 @@ UNDECIDABLE = {("twins", "undeclared"), ("lookalikes", "undeclared"), ("has extr
 
 
 @pytest.fixture
-def run_release(other, tmp_path):
-    source = release.extract(tmp_path / "release", other)
+def run_release(tmp_path):
+    source = release.extract(tmp_path / "release")
     environment = os.environ | release.environment(source)
     return lambda *a: subprocess.check_output([sys.executable, *a], env=environment, timeout=200)
 
 
-@pytest.mark.parametrize("other", ["0.5", release.LATEST])
-def test_each_release_reads_the_states_of_the_other(other, run_release, tmp_path):
+def test_each_release_reads_the_states_of_the_other(run_release, tmp_path):
     """Covers I-970."""
     modules = {name: load(case.source()) for name, case in CASES.items()}
     path = tmp_path / "states"
@@ -34,11 +36,24 @@ def test_each_release_reads_the_states_of_the_other(other, run_release, tmp_path
     run_release("-m", "tests.node.serialization.model_cases", path)
     found = pickle.loads(path.read_bytes())
     assert {name: outcome for name, (outcome, _) in found.items()} == dict.fromkeys(CASES, True)
+    check_states({name: row for name, (_, row) in found.items()})
 
-    for name, (_, row) in found.items():
-        assert content(restored(modules[name], row)) == content(modules[name].value), name
+
+def test_the_states_of_0_5_are_read():
+    recorded = json.loads((Path(__file__).with_name("rare") / "model-states.json").read_text())
+    rows = {name: tuple(map(base64.b64decode, row)) for name, row in recorded.items()}
+    check_states(rows, UNDECIDABLE)
+    with pytest.raises(MessageError, match="tip"):
+        restored(load(CASES["has extras"].source("added")), rows["has extras"])
+
+
+def check_states(rows, undecidable=()):
+    """Read the rows with their own classes, and with changed ones."""
+    for name, row in rows.items():
+        module = load(CASES[name].source())
+        assert content(restored(module, row)) == content(module.value), name
         for version in ("added", "renamed", "undeclared"):
-            if other == "0.5" and (name, version) in UNDECIDABLE:
+            if (name, version) in undecidable:
                 continue
             reader = load(CASES[name].source(version))
             if version == "undeclared" or (version == "renamed" and CASES[name].limit):
@@ -47,15 +62,11 @@ def test_each_release_reads_the_states_of_the_other(other, run_release, tmp_path
             else:
                 assert content(restored(reader, row)) == content(reader.value), (name, version)
 
-    source, row = CASES["has extras"].source("added"), found["has extras"][1]
-    if other == "0.5":
-        with pytest.raises(MessageError, match="tip"):
-            restored(load(source), row)
+    source = CASES["has extras"].source("added")
     reader = load(source.replace("note:", "__former_defaults__ = {'note': 'n'}; note:"))
-    assert restored(reader, row) == reader.value
+    assert restored(reader, rows["has extras"]) == reader.value
 
 
-@pytest.mark.parametrize("other", [release.LATEST])
 def test_the_release_reads_a_step_that_returned_the_values_of_libraries(run_release):
     from tests.node.persistence.work.job.library_values import response, row
 

@@ -113,8 +113,7 @@ def test_an_upgrade_a_rollback_and_another_upgrade(level, old_source, url, tmp_p
 
 
 @pytest.mark.postgresql
-@pytest.mark.parametrize("old_source", ["0.5", "0.6"], indirect=True)
-def test_skipping_a_release_with_a_full_stop(old_source, url, tmp_path):
+def test_an_upgrade_with_a_full_stop(old_source, url, tmp_path):
     with Members(tmp_path) as members:
         flags = ["--protection=downing", f"--journal={url}"]
         cluster = Deployment(members, old_source, flags, application=shop_app)

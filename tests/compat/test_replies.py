@@ -17,9 +17,8 @@ OLD, NEW = {"price": 19.99, "amount": 2}, {"cents": 1999, "amount": 200}
 
 @pytest.fixture
 def start(tmp_path):
-    """Start the application's `version` on `this` release, the `latest` one or `0.5`."""
+    """Start the application's `version` on `this` release or the `latest` one."""
     sources = {"this": release.ROOT, "latest": release.extract(tmp_path, release.LATEST)}
-    sources["0.5"] = release.extract(tmp_path / "0.5", "0.5")
     with contextlib.ExitStack() as stack:
 
         def run(source, version, kind, *arguments):
@@ -44,13 +43,11 @@ def test_members_and_clients_read_the_replies_of_an_old_host(start, source):
     lines = start("this", "new", "member", old)
     new = next(lines)
     assert json.loads(next(lines)) == [1999, 200]
-    for client in (source, "0.5"):
-        assert json.loads(next(start(client, "old", "client", new))) == OLD
+    assert json.loads(next(start(source, "old", "client", new))) == OLD
     for gateway in (old, new):
         assert json.loads(next(start("this", "new", "client", gateway))) == NEW
 
 
-@pytest.mark.parametrize("source", ["0.5", "latest"])
-def test_an_erasure_ends_the_subscription_of_an_older_client(start, source):
+def test_an_erasure_ends_the_subscription_of_an_older_client(start):
     member = next(start("this", "old", "member"))
-    assert json.loads(next(start(source, "old", "viewer", member))) == [1, "gap", 2, "gap"]
+    assert json.loads(next(start("latest", "old", "viewer", member))) == [1, "gap", 2, "gap"]

@@ -102,11 +102,9 @@ asyncio.run(main())
 """
 
 
-@pytest.fixture(scope="module", params=["0.5", release.LATEST])
-def old(request, tmp_path_factory):
-    """Release 0.5 stores neither what a projection has handled nor the classes inside a model."""
-    folder = tmp_path_factory.mktemp("release")
-    return os.environ | release.environment(release.extract(folder, request.param))
+@pytest.fixture(scope="module")
+def old(tmp_path_factory):
+    return os.environ | release.environment(release.extract(tmp_path_factory.mktemp("release")))
 
 
 def output(program, folder, variables, *arguments):
@@ -122,14 +120,10 @@ def test_a_release_reads_a_rewrite_and_what_it_has_handled_is_not_repeated(old, 
     assert run(None, 2, "", "abc") == "[] ['4 red', '4 red', '2 red']"
 
 
-@pytest.mark.parametrize(
-    ("old", "rewritten"),
-    [("0.5", "['cash', 'cash-map'"), (release.LATEST, "['card', 'card-map', 'cash', 'cash-map'")],
-    indirect=["old"],
-)
-def test_an_upgrade_of_tenure_rewrites_a_state_only_if_its_class_changed(old, rewritten, tmp_path):
-    """From 0.6 a shape has all classes of a union, so a change to one affects every state."""
+def test_an_upgrade_of_tenure_rewrites_a_state_only_if_its_class_changed(old, tmp_path):
+    """A shape has all classes of a union, so a change to one affects every state."""
     run = functools.partial(output, MODELS, tmp_path)
     assert run(old | {"PYTHONHASHSEED": "1"}, "first") == "[]"
     assert run(os.environ | {"PYTHONHASHSEED": "2"}, "same") == "[]"  # its sets have another order
-    assert run(None, "wider").startswith(rewritten)  # the alias stores all classes
+    # The alias stores all classes.
+    assert run(None, "wider").startswith("['card', 'card-map', 'cash', 'cash-map'")

@@ -287,6 +287,6 @@ def test_overlap_check_finds_a_second_instance():
 
 
 def test_missing_history_is_reported_with_its_fix(tmp_path, monkeypatch):
-    monkeypatch.setitem(release.COMMITS, "0.1", "1" * 40)
+    monkeypatch.setitem(release.COMMITS, release.LATEST, "1" * 40)
     with pytest.raises(release.ReleaseMissingError, match="git fetch --unshallow"):
         release.extract(tmp_path)

@@ -20,11 +20,7 @@ from tests.support.waiting import PATIENCE_S, until
 
 __all__ = ["schema", "url"]
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.core,
-    pytest.mark.parametrize("version", ["0.7", release.LATEST]),  # 0.7 has no seals
-]
+pytestmark = [pytest.mark.slow, pytest.mark.core]
 IDS = ids(20)
 PROGRAM = """
 import asyncio, sys
@@ -82,9 +78,7 @@ def journal_of(system):
     return system._runtime.persistence().client.journal
 
 
-async def test_only_the_first_start_after_an_earlier_release_walks(
-    version, url, tmp_path, monkeypatch
-):
+async def test_only_the_first_start_after_an_earlier_release_walks(url, tmp_path, monkeypatch):
     """Covers I-993."""
 
     async def run_old(function):
@@ -94,7 +88,7 @@ async def test_only_the_first_start_after_an_earlier_release_walks(
     async def states(url):
         return sorted(int(state) for (state,) in await fetch(url, "SELECT state FROM orders"))
 
-    old = os.environ | release.environment(release.extract(tmp_path, version))
+    old = os.environ | release.environment(release.extract(tmp_path))
     async with settled(url) as system:
         await change(system, IDS)
         reads = count_reads(monkeypatch, type(journal_of(system)))
@@ -119,7 +113,7 @@ async def test_only_the_first_start_after_an_earlier_release_walks(
         assert await states(copy) == [1] * 18 + [2]
 
 
-async def test_a_stored_search_does_not_hide_what_an_earlier_release_writes(version, url, tmp_path):
+async def test_a_stored_search_does_not_hide_what_an_earlier_release_writes(url, tmp_path):
     def host(system, *tiers):
         return system.cluster.sharding.start(type_name="account", actor=in_state(plan(*tiers)))
 
@@ -134,7 +128,7 @@ async def test_a_stored_search_does_not_hide_what_an_earlier_release_writes(vers
     async with member(url) as system:
         host(system)
         await stored(system, b"searches/entities/account")
-    old = os.environ | release.environment(release.extract(tmp_path, version))
+    old = os.environ | release.environment(release.extract(tmp_path))
     command = [sys.executable, "-c", BUY_GOLD, url]
     await asyncio.to_thread(subprocess.run, command, env=old, check=True, timeout=PATIENCE_S)
     async with member(url) as system:

@@ -1,6 +1,6 @@
 """`python -m tests.compat.waits_app JOURNAL STAGE` prints what the jobs did in it, as JSON.
 
-The stage "before" is followed by "finish", or by "rollback" on release 0.5 and then "upgrade".
+The stage "before" is followed by "finish". The stage "upgrade" continues `rare/waits.sqlite`.
 Each desk has the job of its name:
 
 - `waiting` waits for an approval, which it gets in the second stage.
@@ -113,11 +113,6 @@ async def main(journal, stage):
         elif stage == "finish":
             await desks["waiting"].note("approved")
             await await_ends(WITH_WAITS + CHILDREN)
-        elif stage == "rollback":
-            for name in WITH_WAITS:
-                await desks[name].note("approved")
-            await await_ends(CHILDREN)
-            await until(lambda: system.counters().get("journal: work parked", 0) >= 3)
         else:
             await until(lambda: len(done) == 2)  # without a call that would start their entities
             await await_ends(WITH_WAITS)

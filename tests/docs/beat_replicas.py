@@ -78,7 +78,7 @@ def words_of(command: str) -> list[str]:
 class Replicas:
     """Like a service manager, it restarts each `acquire` that has exited."""
 
-    def __init__(self, folder: Path, url: str, command: str, settings: str, source: Path = ROOT):
+    def __init__(self, folder: Path, url: str, command: str, settings: str):
         self.folder = folder
         (folder / "broker").mkdir()
         (folder / "proj.py").write_text(block(PAGE, "settings") + PROBE + settings)
@@ -86,7 +86,7 @@ class Replicas:
         self._command = command.replace(SCHEDULE, "schedule").rstrip() + " --loglevel debug"
         self._environment = clean_environment() | {
             "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}",
-            "PYTHONPATH": str(source),
+            "PYTHONPATH": str(ROOT),
             "CELERY_BROKER_URL": "filesystem://",
         }
         self._messages: dict[Path, Sent] = {}

@@ -130,7 +130,7 @@ async def check_200_leases_on_three_members(opened, url):
     assert len(held) == len(set(held)) == 200
 
 
-async def check_contention_with_release_0_1(url, folder):
+async def check_contention_with_the_latest_release(url, folder):
     """A process of each release takes turns at one lease."""
     try:
         source = release.extract(folder)

@@ -1,4 +1,4 @@
-"""Acquire and release one lease 20 times, and print each holding. Also runs on release 0.1."""
+"""Acquire and release one lease 20 times, and print each holding."""
 
 import asyncio
 import contextlib

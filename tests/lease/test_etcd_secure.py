@@ -183,9 +183,9 @@ async def test_200_leases_on_three_members(etcd, opened):
     await http_stores.check_200_leases_on_three_members(opened, etcd.store_url)
 
 
-async def test_contention_with_release_0_1(tmp_path):
+async def test_contention_with_the_latest_release(tmp_path):
     with EtcdCluster(tmp_path) as cluster:
-        await http_stores.check_contention_with_release_0_1(cluster.store_url, tmp_path)
+        await http_stores.check_contention_with_the_latest_release(cluster.store_url, tmp_path)
 
 
 @pytest.mark.parametrize("jwt", [False, True], ids=["simple", "jwt"])

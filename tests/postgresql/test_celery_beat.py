@@ -9,9 +9,6 @@ import pytest
 
 from tests.docs.beat_replicas import OVERDUE, PAGE, SCHEDULE, Replicas
 from tests.docs.pages import block, quoted
-from tests.support.rolling_upgrade import old_source
-
-__all__ = ["old_source"]
 
 pytestmark = [
     pytest.mark.postgresql,
@@ -32,8 +29,8 @@ def die_once(sender, **_):
 def start(url, tmp_path):
     with contextlib.ExitStack() as stack:
 
-        def start_replicas(command=COMMAND, settings=OVERDUE, **options):
-            replicas = Replicas(tmp_path, url, command, settings, **options)
+        def start_replicas(command=COMMAND, settings=OVERDUE):
+            replicas = Replicas(tmp_path, url, command, settings)
             stack.callback(replicas.close)
             replicas.wait_for_ticks(2)
             return replicas
@@ -99,11 +96,3 @@ def test_no_task_is_sent_twice_without_a_file(start):
     inject(replicas, rounds=1, seed=2)
     assert replicas.repeats() == []
     assert list(replicas.folder.glob("schedule*")) == []
-
-
-@pytest.mark.parametrize("old_source", ["0.12"], indirect=True)
-def test_two_beats_run_beside_a_paused_acquire_of_0_12(start, old_source):
-    replicas = start(COMMAND.replace("--wait-s inf", "--wait-s 1e7"), source=old_source)
-    replicas.pause()
-    assert replicas.overlaps()
-    assert {first for first, _ in replicas.repeats()} - replicas.interrupted()

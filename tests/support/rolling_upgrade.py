@@ -42,11 +42,10 @@ STEPS = [("a", "new"), ("b", "new"), ("a", "old"), ("c", "new"), ("b", "new"), (
 
 
 @pytest.fixture(scope="module")
-def old_source(request, tmp_path_factory):
-    """The source of the latest release, or of the one that a test passes indirectly."""
-    version = getattr(request, "param", release.LATEST)
+def old_source(tmp_path_factory):
+    """The source of the latest release."""
     try:
-        return release.extract(tmp_path_factory.mktemp("release"), version)
+        return release.extract(tmp_path_factory.mktemp("release"))
     except release.ReleaseMissingError as error:
         if os.environ.get("CI") == "true":
             raise
@@ -127,9 +126,9 @@ class Deployment:
         addresses = {each.address for each in self.running.values()}
         self.wait(f"{member.name} sees every member up", lambda: addresses <= member.up_members())
 
-    def start_client(self, version, settings, application=None):
-        name, application = f"client-{version}", application or self.application
-        command = [sys.executable, "-m", application.__name__, json.dumps(settings)]
+    def start_client(self, version, settings):
+        name = f"client-{version}"
+        command = [sys.executable, "-m", self.application.__name__, json.dumps(settings)]
         variables = {"MEMBER": name, "DIRECTORY": str(self.members.directory)}
         variables |= release.environment(self.sources[version])
         self.clients.append(self.members.spawn(name, command, **variables))
