@@ -1,1 +1,1 @@
-"""`python -m bench feeds`: the correctness of feeds under faults, their speed and their cost."""
+"""`python -m bench feeds`: the correctness of feeds under faults."""

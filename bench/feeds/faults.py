@@ -15,12 +15,11 @@ import sys
 from collections import Counter
 from collections.abc import Callable
 from contextlib import ExitStack, closing
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from bench.feeds import participant
 from bench.feeds.participant import FEEDS, SUBSCRIBERS, Heads
-from bench.feeds.plan import Plan
 from bench.harness.cluster import Cluster, Network, links_between
 from bench.harness.facts import boottime_s
 from bench.harness.processes import NotSeenError, Process, Tail
@@ -49,6 +48,18 @@ ANOMALIES = {
     "false_gap": "FeedGapError, although the feeds keep every item",
     "behind": "items that a live subscriber lacks at the end",
 }
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Plan:
+    """`command.SIZES` describes each size. `is_quick` has short faults."""
+
+    items: int
+    cycles: int
+    within_s: float
+    is_quick: bool
+    seed: int
+    sabotage: str | None
 
 
 class Fleet(Cluster):

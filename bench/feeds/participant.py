@@ -1,4 +1,4 @@
-"""A process of the fault part, which runs the simulator's writers and subscribers.
+"""A process that runs the simulator's writers and subscribers.
 
 A member runs `--app bench.feeds.participant:setup`, and a client `python -m
 bench.feeds.participant SEED…`. Both append what they receive to PID.received in $BENCH_DIRECTORY,

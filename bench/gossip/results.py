@@ -14,16 +14,13 @@ TITLES = {
     "S1": "Simulated host loss",
     "S2": "Simulated process crash",
     "S3": "Simulated repeated pauses",
-    "R1": "Process crash",
-    "R2": "Process pause",
-    "R4": "Idle cluster",
     "speed": "Simulator speed",
 }
 PAGE = Page(
     "gossip.md",
     "Membership results",
     "Simulated experiments run the gossip state machine in virtual time, so a seed gives the same\n"
-    "figures on any hardware. The others run real processes on one machine. A *verdict* is one\n"
+    "figures on any hardware. A *verdict* is one\n"
     "member marking another as unreachable, down or removed.",
     order=tuple(TITLES.values()),
 )

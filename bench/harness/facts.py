@@ -12,7 +12,7 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-FACTS, GO = "BENCH_FACTS", "BENCH_GO"
+FACTS = "BENCH_FACTS"
 """Environment variables: the event file and the barrier FIFO."""
 
 ORPHANS_END_AFTER_S = 2.0
@@ -61,30 +61,6 @@ class Facts:
     def write_all(self, event: str, whos: Sequence[str]) -> None:
         for who in whos:
             self.write(event, who)
-
-
-async def wait_for_start() -> None:
-    """Wait until the benchmark closes the FIFO named by $BENCH_GO, which releases all members."""
-    loop = asyncio.get_running_loop()
-    fifo = os.open(os.environ[GO], os.O_RDONLY | os.O_NONBLOCK)
-    ended = loop.create_future()
-
-    def check() -> None:
-        try:
-            is_over = os.read(fifo, 1) == b""
-        except BlockingIOError:
-            return
-        if is_over and not ended.done():
-            ended.set_result(None)
-
-    check()  # A late starter finds no writer, and polling would not report that.
-    if not ended.done():
-        loop.add_reader(fifo, check)
-        try:
-            await ended
-        finally:
-            loop.remove_reader(fifo)
-    os.close(fifo)
 
 
 def cpu_s(pid: int) -> float:

@@ -1,4 +1,4 @@
-"""The cluster of the sharding benchmark: members that host entities, and optionally a client."""
+"""The cluster of the size benchmark: members that host entities, and optionally a client."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any
 from bench.harness.child import Child, NotMeasuredError
 from bench.harness.facts import boottime_s
 from bench.harness.processes import ProcessGroup
-from bench.harness.steps import Instance, StepsFile
+from bench.harness.steps import StepsFile
 
 APP = "bench.harness.sharding_app:setup"
 ROLE = "host"
@@ -77,13 +77,6 @@ class Fleet(ProcessGroup):
         for node in running:
             node.ask("up", count=len(running))
 
-    def leave(self, host: Node) -> None:
-        """Stop a host gracefully and wait for its exit."""
-        host.signal(signal.SIGTERM)
-        self.hosts.remove(host)
-        if code := self.wait_end(host, END_S):
-            raise NotMeasuredError(f"failed: {host.name} left with exit code {code}")
-
     def kill(self, host: Node) -> float:
         """Kill a host and return the time just before the signal."""
         at_s = host.signal(signal.SIGKILL)
@@ -115,8 +108,3 @@ class Fleet(ProcessGroup):
             time.sleep(self.poll_s)
             if (now := self.counts()) != last:
                 since_s, last = boottime_s(), now
-
-    def lives(self) -> dict[str, list[Instance]]:
-        """Return the instances of each entity so far, oldest first."""
-        self.steps.read()
-        return self.steps.by_subject()

@@ -1,4 +1,4 @@
-"""Inject faults into a `Cluster` round by round, for the partition and failover benchmarks."""
+"""Inject faults into a `Cluster` round by round, for the failover benchmark."""
 
 from __future__ import annotations
 

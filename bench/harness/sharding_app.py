@@ -1,4 +1,4 @@
-"""The application of the sharding and size benchmarks: `--app bench.harness.sharding_app:setup`.
+"""The application of the size benchmark: `--app bench.harness.sharding_app:setup`.
 
 It serves requests over `bench.harness.session`.
 """
@@ -6,17 +6,13 @@ It serves requests over `bench.harness.session`.
 from __future__ import annotations
 
 import asyncio
-import gc
-import itertools
 import os
 from collections import Counter
 from collections.abc import Callable, Sequence
 from time import perf_counter
 from typing import Any
 
-from bench.harness.driver import Driver
-from bench.harness.messaging_app import OurSide, Receiver, Where
-from bench.harness.session import facts, report_failure, requests, resident_bytes, say
+from bench.harness.session import facts, report_failure, requests, say
 from bench.harness.step_writer import STOP, StepWriter
 from gossip.membership import Status
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
@@ -42,21 +38,8 @@ class Touch(Ask[int]):
     """Starts an entity."""
 
 
-class Cart(Receiver):
-    """The entity counterpart of the plain `Receiver`."""
-
-    def __init__(self, entity_id: str, plain: ActorRef[Any]) -> None:
-        super().__init__()
-        self._plain = plain
-
-    @on(Where)
-    def where(self, _msg: Where) -> ActorRef[Any]:
-        """Return the plain actor on the same node."""
-        return self._plain
-
-
 class Idle(Actor):
-    """An entity with one field, for measuring memory."""
+    """An entity with one field, for simulated clusters."""
 
     def __init__(self, entity_id: str) -> None:
         self.count = 0
@@ -172,11 +155,9 @@ class Member:
         self._sharding = system.cluster.sharding
         self._node = system.cluster.self_id.address
         self._entities: dict[str, Entities[Any]] = {}
-        self._drivers: dict[str, Driver] = {}
         self._role: str | None = None
         self._load: Load | None = None
         self._later: asyncio.Task[dict[str, object]] | None = None
-        self._plain: ActorRef[Any] = system.spawn(Receiver, name="plain")
         self._task = asyncio.get_running_loop().create_task(self._serve())
         self._task.add_done_callback(report_failure)
 
@@ -190,20 +171,14 @@ class Member:
         os._exit(1)  # The benchmark has exited without stopping this member.
 
     async def host(
-        self, type_name: str, shard_count: int, role: str | None, steps: str = ""
+        self, type_name: str, shard_count: int, role: str | None, steps: str
     ) -> dict[str, object]:
-        """Host an entity type. `steps` is the file for entities that record steps."""
-        kinds: dict[str, tuple[type[Actor], tuple[object, ...]]] = {
-            "cart": (Cart, (self._plain,)),
-            "idle": (Idle, ()),
-            "walker": (Walker, (self._node, steps)),
-        }
-        actor, args = kinds[type_name]
+        """Host an entity type. `steps` is the file in which its entities record their steps."""
         self._role = role
         self._entities[type_name] = self._sharding.start(
             type_name=type_name,
-            actor=actor,
-            args=args,
+            actor=Walker,
+            args=(self._node, steps),
             shard_count=shard_count,
             role=role,
             idle_s=None,
@@ -226,49 +201,6 @@ class Member:
         """Wait until `count` members are up."""
         await self._system.cluster.up(count, timeout_s=LONG_TIMEOUT_S)
         return {}
-
-    async def drive(self, id_prefix: str, here: str, away: str) -> dict[str, object]:
-        """Find an entity and a plain actor at each of the addresses `here` and `away`."""
-        carts = self._entities["cart"]
-        nodes: dict[str, ActorRef[Any]] = {}
-        for number in itertools.count():
-            ref = carts[f"{id_prefix}{number}"]
-            await ref.ask(Where(), timeout_s=LONG_TIMEOUT_S)
-            homes: dict[str, list[int]] = self._sharding.state()[0]["homes"]
-            [address] = [one for one, shards in homes.items() if ref.shard_id in shards]
-            nodes.setdefault(address, ref)
-            if {here, away} <= nodes.keys():
-                break
-        for side, address in (("here", here), ("away", away)):
-            plain = await nodes[address].ask(Where(), timeout_s=LONG_TIMEOUT_S)
-            self._drivers[f"entity {side}"] = Driver(OurSide(nodes[address]))
-            self._drivers[f"plain {side}"] = Driver(OurSide(plain))
-        return {}
-
-    async def measure(self, side: str, load: str, for_s: float) -> dict[str, object]:
-        """Run one workload of `bench.harness.driver`."""
-        return dict(await self._drivers[side].run(load, for_s))
-
-    async def fill(self, first: int, count: int, outstanding: int) -> dict[str, object]:
-        """Start `count` idle entities by asking each once."""
-        entities = self._entities["idle"]
-        numbers = iter(range(first, first + count))
-
-        async def asker() -> int:
-            answered = 0
-            for number in numbers:
-                await entities[f"e{number}"].ask(Touch(), timeout_s=LONG_TIMEOUT_S)
-                answered += 1
-            return answered
-
-        begun_at = perf_counter()
-        answered = sum(await asyncio.gather(*[asker() for _ in range(outstanding)]))
-        return {"answered": answered, "per_s": answered / (perf_counter() - begun_at)}
-
-    async def memory(self) -> dict[str, object]:
-        """Return the resident memory after a garbage collection."""
-        gc.collect()
-        return {"bytes": resident_bytes()}
 
     async def load(self, ids: int, per_s: float, first: int = 0) -> dict[str, object]:
         """Start a `Load` on `ids` entities."""

@@ -1,1 +1,1 @@
-"""`python -m bench persistence`: the correctness of persistent actors under faults, and speed."""
+"""The benchmarks of persistent actors, and their check under faults."""

@@ -1,6 +1,6 @@
-"""`python -m bench persistence PART`: check or measure persistent actors.
+"""`python -m bench persistence faults`: check persistent actors on real processes.
 
-`faults` exits with 1 for an anomaly or an incomplete run, and with `--sabotage` if it finds none.
+It exits with 1 for an anomaly or an incomplete run, and with `--sabotage` if it finds none.
 """
 
 from __future__ import annotations
@@ -10,12 +10,10 @@ import sys
 import tempfile
 from dataclasses import asdict, replace
 from pathlib import Path
-from typing import Any
 
 from bench.harness import flags
 from bench.harness.databases import KINDS, open_store
-from bench.harness.environments import CACHE
-from bench.persistence import applications, failovers, faults, size, speed, state
+from bench.persistence import failovers, faults
 from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row
@@ -29,111 +27,50 @@ PAGE = Page(
     "[Running the benchmarks](../README.md#persistence) describes the method.\n"
     "A *guard* is a bound set from earlier results, to reveal a regression.",
 )
-SIZES: dict[str, flags.Sizes] = {
-    "faults": {
-        "commands": (100_000, 1000, "acknowledged commands per store, at least"),
-        "transfers": (10_000, 200, "transfers per store through outboxes and sagas, at least"),
-        "cycles": (3, 1, "faults of each kind per store, at least"),
-        "within-s": (600.0, 210.0, "seconds per store after which the run counts as incomplete"),
-    },
-    "speed": {
-        "rounds": (5, 1, "interleaved rounds"),
-        "for-s": (1.0, 0.2, "seconds per timed loop"),
-        "replay-events": (20_000, 2000, "events of the replayed stream"),
-        "long-events": (1_000_000, 10_000, "events of the stream that recovers from a snapshot"),
-        "idle-entities": (20_000, 2000, "entities whose memory is measured"),
-    },
-    "applications": {
-        "rounds": (3, 1, "rounds"),
-        "for-s": (2.0, 0.2, "seconds per timed loop"),
-        "transfers": (1000, 50, "transfers of each kind among 8 accounts"),
-        "commits": (40, 5, "commits that are timed until a projection has them"),
-    },
-    "state": {
-        "rounds": (5, 1, "interleaved rounds"),
-        "asks": (1000, 50, "asks per round and size"),
-        "entries": (100_000, 2000, "entries of the map that is recovered"),
-    },
-    "size": {"events": (1_000_000, 50_000, "writes of each kind of actor, in steps of 1,000")},
+SIZES: flags.Sizes = {
+    "commands": (100_000, 1000, "acknowledged commands per store, at least"),
+    "transfers": (10_000, 200, "transfers per store through outboxes and sagas, at least"),
+    "cycles": (3, 1, "faults of each kind per store, at least"),
+    "within-s": (600.0, 210.0, "seconds per store after which the run counts as incomplete"),
 }
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     parts = parser.add_subparsers(dest="part", required=True)
-    of_faults = parts.add_parser("faults", help="kills, pauses, partitions and failovers")
-    of_faults.add_argument("--seed", type=int, default=0, help="chooses the faults' victims (0)")
-    of_faults.add_argument("--sabotage", choices=SABOTAGES, help="a bug that must be detected")
-    of_faults.add_argument("--stand-ins", action="store_true", help="set stand_in on the classes")
-    of_speed = parts.add_parser("speed", help="writes, replay, recovery and memory")
-    add = of_speed.add_argument
-    add("--peers", type=flags.names(speed.PEERS, allow_all=True), default=(), metavar="NAME,…",
-        help=f"also measure these libraries: {', '.join(speed.PEERS)}, or all")  # fmt: skip
-    add("--envs", type=Path, default=CACHE, metavar="DIR", help=f"peer environments ({CACHE})")
-    parts.add_parser("applications", help="the outbox, sagas, resumption, projections")
-    parts.add_parser("state", help="the cost of queries and entries as the data grows")
-    parts.add_parser("size", help="the journal's growth under retention")
-    for name, part in parts.choices.items():
-        add = part.add_argument
-        kinds = KINDS + failovers.KINDS if name == "faults" else KINDS
-        add("--stores", type=flags.names(kinds), metavar="NAME,…",
-            help=f"the journals ({','.join(kinds)})")  # fmt: skip
-        flags.add_sizes(part, SIZES[name])
-        flags.add_outputs(part, results=True)
-
-
-def _plan_of(arguments: argparse.Namespace) -> tuple[Any, str]:
-    """Return the plan, and the flags that reproduce it."""
-    sizes = flags.chosen_sizes(arguments, table := SIZES[arguments.part])
-    words = flags.spelled(arguments, "quick", *table, "peers", "seed", "sabotage", "stand-ins")
-    if arguments.part == "state":
-        return state.Plan(**sizes), words
-    if arguments.part == "size":
-        return size.Plan(**sizes), words
-    if arguments.part == "applications":
-        return applications.Plan(**sizes), words
-    if arguments.part == "speed":
-        return speed.Plan(**sizes, peers=arguments.peers, environments=arguments.envs), words
-    options = {name: getattr(arguments, name) for name in ("seed", "sabotage", "stand_ins")}
-    return faults.Plan(**sizes, **options), words
+    part = parts.add_parser("faults", help="kills, pauses, partitions and failovers")
+    add, kinds = part.add_argument, KINDS + failovers.KINDS
+    add("--seed", type=int, default=0, help="chooses the faults' victims (0)")
+    add("--sabotage", choices=SABOTAGES, help="a bug that must be detected")
+    add("--stand-ins", action="store_true", help="set stand_in on the classes")
+    add("--stores", type=flags.names(kinds), metavar="NAME,…",
+        help=f"the journals ({','.join(kinds)})")  # fmt: skip
+    flags.add_sizes(part, SIZES)
+    flags.add_outputs(part, results=True)
 
 
 def run(arguments: argparse.Namespace) -> int:
-    plan, words = _plan_of(arguments)
+    options = {name: getattr(arguments, name) for name in ("seed", "sabotage", "stand_ins")}
+    plan = faults.Plan(**flags.chosen_sizes(arguments, SIZES), **options)
+    words = flags.spelled(arguments, "quick", *SIZES, "seed", "sabotage", "stand-ins")
     everything: list[Row] = []
-    sabotage = getattr(arguments, "sabotage", None)
-    has_failovers = arguments.part == "faults" and not sabotage
-    kinds = KINDS + failovers.KINDS if has_failovers else KINDS
-    for kind in arguments.stores or kinds:
+    for kind in arguments.stores or (KINDS if plan.sabotage else KINDS + failovers.KINDS):
         with tempfile.TemporaryDirectory(prefix="tenure-bench-") as directory:
             rows = _rows_of(kind, Path(directory), plan)
-        title = f"{arguments.part.title()} on {kind}" + (f" with {sabotage}" if sabotage else "")
-        title += " with stand-ins" if getattr(arguments, "stand_ins", False) else ""
+        title = f"Faults on {kind}" + (f" with {plan.sabotage}" if plan.sabotage else "")
+        title += " with stand-ins" if plan.stand_ins else ""
         report.draw(title, rows, with_p95=False)
         if arguments.results is not None:
-            command = f"python -m bench persistence {arguments.part} --stores {kind}{words}"
+            command = f"python -m bench persistence faults --stores {kind}{words}"
             PAGE.write(arguments.results, title, command, rows)
         everything += [replace(row, metric=f"{kind}_{row.metric}") for row in rows]
-    settings = {key: value for key, value in asdict(plan).items() if key != "environments"}
-    return report.publish(arguments.json, f"persistence {arguments.part}", settings, everything)
+    return report.publish(arguments.json, "persistence faults", asdict(plan), everything)
 
 
-def _rows_of(
-    kind: str,
-    directory: Path,
-    plan: faults.Plan | speed.Plan | applications.Plan | size.Plan | state.Plan,
-) -> list[Row]:
-    if isinstance(plan, faults.Plan) and kind in failovers.KINDS:
+def _rows_of(kind: str, directory: Path, plan: faults.Plan) -> list[Row]:
+    if kind in failovers.KINDS:
         outcome = faults.run_failovers(kind, directory, plan)
         return _faults(outcome, plan) + _losses(outcome, may_lose=kind != failovers.SYNCHRONOUS)
     with open_store(kind, directory) as store:
-        if isinstance(plan, speed.Plan):
-            return speed.run(store, plan)
-        if isinstance(plan, state.Plan):
-            return state.run(store, plan)
-        if isinstance(plan, size.Plan):
-            return size.run(store, plan)
-        if isinstance(plan, applications.Plan):
-            return applications.run(store, plan)
         return _faults(faults.run(store, plan), plan)
 
 

@@ -1,4 +1,4 @@
-"""The application of the fault part: `--app bench.persistence.member:setup`.
+"""The application of `persistence faults`: `--app bench.persistence.member:setup`.
 
 Each member hosts the simulator's ledgers and purses, and calls them as fast as they reply. It
 appends what it sees to files in $BENCH_DIRECTORY, and stops when the file `stop` appears there.

@@ -8,8 +8,6 @@ import uuid
 from collections.abc import Awaitable, Callable
 from time import perf_counter
 
-NOTE = "n" * 96  # makes an event of about 100 bytes
-ENTITIES = 256
 TIMEOUT_S = 120.0
 KEYS = map(f"{uuid.uuid4().hex}-{{}}".format, itertools.count())  # unused idempotency keys
 

@@ -9,8 +9,6 @@ from pathlib import Path
 import pytest
 
 from bench.harness.processes import spawn
-from bench.scale.command import metrics as metrics_of_scale
-from bench.sharding.results import METRICS as METRICS_OF_SHARDING
 from node import Settings
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("the benchmarks read /proc")]
@@ -37,30 +35,6 @@ def test_quick_smoke_run_reports_every_metric(tmp_path: Path) -> None:
     for metric, row in rows.items():
         assert "error" not in row, row
         assert 0 < row["median"] < 600, metric
-
-
-LEASE_METRICS = {
-    "acquire_ms",
-    "renew_ms",
-    "takeover_after_expiry_s",
-    "takeover_after_release_ms",
-    "handled_after_pause",
-    "outages_survived",
-    "requests_per_ttl",
-}
-
-
-def test_quick_lease_run_reports_every_metric(tmp_path: Path) -> None:
-    result, log = tmp_path / "lease.json", tmp_path / "log"
-    store = f"sqlite://{tmp_path}/leases.db"
-    command = [sys.executable, "-m", "bench", "lease", "--store", store, "--quick"]
-    command += ["--ttl-s", "7"]  # the holder survives a stall of half the TTL
-    assert spawn([*command, "--json", str(result)], log).wait(timeout=240) == 0, log.read_text()
-    rows = {row["metric"]: row for row in json.loads(result.read_text())["rows"]}
-    assert set(rows) == LEASE_METRICS
-    assert not [row for row in rows.values() if "error" in row]
-    assert rows["handled_after_pause"]["max"] == 0
-    assert rows["takeover_after_expiry_s"]["min"] > -0.1
 
 
 def test_quick_failover_run_writes_consistent_results(tmp_path: Path) -> None:
@@ -112,50 +86,11 @@ def test_failover_partitions_with_proxies(tmp_path: Path) -> None:
         assert worst["lease+guard", metric] == 0
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["partition", "failover"])
-def test_the_fault_benchmarks_run_with_the_strategy_store(tmp_path, name) -> None:
+def test_failover_runs_with_the_strategy_store(tmp_path) -> None:
     result, log, config = (tmp_path / file for file in ("result.json", "log", "cluster.toml"))
     config.write_text('downing = "store"')
-    flags = {
-        "partition": ["--downing=store", "--nodes=3", "--faults=lone-host"],
-        "failover": [f"--config={config}", "--levels=downing", "--faults=partition"],
-    }
-    command = [sys.executable, "-m", "bench", name, "--quick", *flags[name], f"--json={result}"]
+    flags = [f"--config={config}", "--levels=downing", "--faults=partition", f"--json={result}"]
+    command = [sys.executable, "-m", "bench", "failover", "--quick", *flags]
     assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
     worst = {row["metric"]: row["max"] for row in json.loads(result.read_text())["rows"]}
     assert worst["acting_overlap_s"] == 0
-
-
-SHARDING_ZERO = {
-    "rolling_restart_lost",
-    "rolling_restart_handled_twice",
-    "rolling_restart_overlaps",
-    "kill9_overlaps",
-    "lease_loss_failed_asks",
-    "lease_loss_new_served_early",
-    "lease_loss_new_unserved",
-}
-
-
-def test_quick_sharding_run_reports_every_metric(tmp_path: Path) -> None:
-    """No ask is lost without a crash, and no entity runs twice."""
-    out, log = tmp_path / "out", tmp_path / "log"
-    command = [sys.executable, "-m", "bench", "sharding", "--quick", "--out", str(out)]
-    assert spawn(command, log).wait(timeout=280) == 0, log.read_text()
-    rows = {row["metric"]: row for row in json.loads((out / "sharding.json").read_text())["rows"]}
-    assert not [row for row in rows.values() if "error" in row]
-    assert rows.keys() == {one.name for part in METRICS_OF_SHARDING.values() for one in part}
-    assert {metric for metric, row in rows.items() if row["max"] == 0} == SHARDING_ZERO
-    assert rows["shard_spread"]["max"] <= 1.1
-    assert "Smoke test" in (out / "sharding.md").read_text()
-
-
-def test_quick_scale_run_reports_every_metric(tmp_path: Path) -> None:
-    result, log = tmp_path / "scale.json", tmp_path / "log"
-    command = [sys.executable, "-m", "bench", "scale", "--entities", "600", "--shards", "6"]
-    command += ["--factor", "1", "--asks-per-s", "200", "--json", str(result)]
-    assert spawn(command, log).wait(timeout=240) == 0, log.read_text()
-    rows = {row["metric"]: row for row in json.loads(result.read_text())["rows"]}
-    assert set(rows) == {f"1x {metric.name}" for metric in metrics_of_scale()}
-    assert rows["1x leave_hooks_missed"]["max"] == 0

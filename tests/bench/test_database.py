@@ -1,4 +1,4 @@
-"""Quick runs of the comparison with PostgreSQL, and of the cost of imports."""
+"""Quick runs of the benchmarks of persistence."""
 
 import asyncio
 import json
@@ -12,7 +12,6 @@ from bench.harness.databases import open_store
 from bench.harness.processes import spawn
 from bench.persistence.database import sides, workloads, write_cost
 from bench.persistence.database.command import COMPARISONS, Run, rows_of
-from bench.persistence.limits.burst import fewest_starts
 
 
 def medians_of(tmp_path, name, *flags):
@@ -138,72 +137,8 @@ def test_a_write_stays_within_its_budget(tmp_path):
     assert [row["median"] > 0.9 * row["target"] for row in rows] == [True] * 3, "lower the budget"
 
 
-@pytest.mark.postgresql
-def test_waiting_jobs_are_replayed_and_woken_and_survive_a_kill(tmp_path):
-    medians = medians_of(tmp_path, "waits")
-
-    expected = medians["cold_command"] / medians["cold_write"]
-    assert medians["cold_command_ratio"] == pytest.approx(expected, rel=0.02)
-    assert medians["cold_command_requests"] > medians["cold_write_requests"] >= 2
-    assert medians["spread_replay_requests"] > medians["burst_replay_requests"] > 0
-    assert medians["long_loop_replay"] > 0
-    assert (medians["sleeps_lost"], medians["sleeps_doubled"]) == (0, 0)
-
-
-@pytest.mark.slow
-def test_imports_are_divided_by_those_of_the_dependencies(tmp_path):
-    medians = medians_of(tmp_path, "imports")
-
-    for name in ("Client", "ActorSystem"):
-        expected = medians[name] / medians["dependencies"]
-        assert medians[f"{name} / dependencies"] == pytest.approx(expected, rel=0.02)
-
-
-@pytest.mark.slow
-def test_gathering_runs_on_both_releases(tmp_path):
-    medians = medians_of(tmp_path, "gathering")
-
-    assert medians["idle_spread"] > 90
-    assert medians["busy_together_ratio"] > 0
-
-
 @pytest.mark.slow
 def test_timeouts_fire_after_their_commit(tmp_path):
     medians = medians_of(tmp_path, "timeouts")
 
     assert min(medians["one_job"], medians["many_entities"], medians["unfired"]) > 0
-
-
-@pytest.mark.postgresql
-def test_a_limit_adds_few_commits(tmp_path):
-    medians = medians_of(tmp_path, "limits")
-
-    assert medians["commits_unlimited"] < medians["commits_free"] <= 7
-    assert medians["commits_waiting"] <= 13
-    assert 0 < medians["permits_in_use"] <= 100
-
-
-@pytest.mark.postgresql
-def test_growth_finds_all_work_among_copied_entities(tmp_path):
-    medians = medians_of(tmp_path, "growth")
-
-    assert (medians["list_found"], medians["check_found"], medians["repair_found"]) == (20, 20, 10)
-    assert 0 < medians["check_requests"] <= 2
-
-
-@pytest.mark.postgresql
-def test_a_burst_is_measured_on_one_member_and_on_three(tmp_path):
-    medians = medians_of(tmp_path, "burst")
-
-    for members in ("one", "three"):
-        assert medians[f"{members}_starts"] <= 110
-        assert medians[f"{members}_other_wait"] > 0
-    assert medians["cpu_ratio"] == pytest.approx(medians["many_cpu"] / medians["few_cpu"], rel=0.01)
-
-
-@pytest.mark.parametrize(
-    ("gap", "fewest"), [((), 10), (range(4), 7), (range(7, 14), 3), (range(25, 31), 4)]
-)
-def test_the_worst_window_of_a_burst_has_the_whole_gap(gap, fewest):
-    starts = [at for at in range(31) if at not in gap]
-    assert fewest_starts(starts, 0, 30, 10) == fewest

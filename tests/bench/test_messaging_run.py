@@ -35,7 +35,6 @@ from bench.messaging.table import (
     reported,
     summarize,
 )
-from bench.persistence import speed
 from bench.reporting import report
 from tests.support.waiting import PATIENCE_S
 
@@ -186,7 +185,7 @@ def test_a_failed_installation_reports_its_last_error_line(
 
 @pytest.mark.parametrize(
     "peer",
-    [environments.PEERS["ray"], environments.PEERS["erlang"], speed.PEERS["restate"]],
+    [environments.PEERS["ray"], environments.PEERS["erlang"]],
     ids=lambda peer: peer.name,
 )
 def test_an_isolated_peer_is_refused_without_a_namespace(

@@ -24,10 +24,6 @@ def published() -> dict[Path, int]:
     "words",
     [
         "gossip simulate --experiment S2 --members 4 --seeds 1 --jobs 1",
-        pytest.param("partition --experiment frames --nodes 51", marks=pytest.mark.slow),
-        pytest.param(
-            "gossip processes --experiment R1 --members 3 --rounds 1", marks=pytest.mark.slow
-        ),
         pytest.param("messaging", marks=pytest.mark.slow),
     ],
 )

@@ -18,7 +18,7 @@ PROJECT = tomllib.loads(page("pyproject.toml"))["project"]
 def test_each_command_installs_what_its_extra_does():
     rows = re.findall(r"\| `(\w+)` \| `pip install (.+)` \|", section(PAGE, "Optional libraries"))
     extras = PROJECT["optional-dependencies"]
-    public = extras.keys() - {"test", "dev", "docs", "bench"}
+    public = extras.keys() - {"test", "dev", "docs"}
     assert {name: shlex.split(words) for name, words in rows} == {e: extras[e] for e in public}
 
 

@@ -90,28 +90,6 @@ async def test_a_remembered_entity_starts_in_a_new_cluster_without_a_message(url
                     await asyncio.sleep(0.02)
 
 
-def test_the_load_benchmark_counts_renewals_and_losses(url, tmp_path):
-    result = tmp_path / "result.json"
-    flags = ["--store", url, "--singletons", "10", "--duration-s", "8", "--ttl-s", "12"]
-    command = [sys.executable, "-m", "bench", "lease-load", *flags, "--json", result]
-    subprocess.run(command, cwd=ROOT, check=True, timeout=240)
-    values = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
-    assert (values["leases_lost"], values["leases_not_held"]) == (0, 0)
-    assert values["renewals"] > 0
-
-
-@pytest.mark.linux("reads the server's CPU time from /proc")
-def test_the_store_load_benchmark_counts_a_commit_for_each_read(tmp_path):
-    result = tmp_path / "result.json"
-    flags = ["--nodes", "3", "--lost", "2", "--duration-s", "10", "--json", result]
-    command = [sys.executable, "-m", "bench", "store-load", *flags]
-    subprocess.run(command, cwd=ROOT, check=True, timeout=240)
-    values = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
-    assert values["idle_commits"] == pytest.approx(values["idle_requests"], rel=0.5)
-    assert min(values["idle_wal_bytes"], values["idle_server_cpu_ms"], values["loss_writes"]) > 0
-    assert values["healthy_exited"] == 0
-
-
 @pytest.mark.linux("reads the CPU clock of another process")
 def test_the_recovery_benchmark_sees_the_coordinators_move(tmp_path):
     result = tmp_path / "result.json"

@@ -19,7 +19,7 @@ from bench.harness.cluster import NO_PROOF, Cluster, LoopbackNetwork, NamespaceN
 from bench.harness.namespaces import Hosts
 from bench.harness.ports import free_ports
 from bench.harness.proxies import OneWayProxies, ProxyNetwork
-from bench.partition.rounds import DOWNED
+from downing.state import DOWNED_EXIT
 from tests.conftest import loop_name
 
 pytestmark = pytest.mark.slow
@@ -71,7 +71,7 @@ def test_isolated_host_is_suspended_exits_and_rejoins(three: Cluster) -> None:
     )
     assert first_s - at_s > DOWN_AFTER_S, "the decision came before down_after_s"
     three.wait("the loser exits", lambda: not loser.running, TIMEOUT_S)
-    assert loser.process.returncode == DOWNED, loser.member.log()
+    assert loser.process.returncode == DOWNED_EXIT, loser.member.log()
     assert "keep-majority" in loser.lines("downing_decided", at_s)[-1].detail
     assert three.steps.overlap_s(at_s) == 0.0
     assert old.steps[-1] < first_s
@@ -106,7 +106,7 @@ def test_paused_host_runs_no_step_before_it_exits(tmp_path: Path) -> None:
         finally:
             woken_s = cluster.signal(sleeper, signal.SIGCONT)
         cluster.wait("the sleeper exits", lambda: not sleeper.running, TIMEOUT_S)
-        assert sleeper.process.returncode == DOWNED, sleeper.member.log()
+        assert sleeper.process.returncode == DOWNED_EXIT, sleeper.member.log()
         assert old.steps_from(woken_s) == []
         assert cluster.steps.overlap_s(at_s) == 0.0
 

@@ -21,8 +21,7 @@ from bench.harness.namespaces import Hosts
 from bench.harness.ports import free_ports
 from bench.harness.processes import ROOT, clean_environment
 from bench.harness.stores import SingleEtcd, SqliteFile
-from bench.partition.rounds import DOWNED
-from downing.state import BY_OPERATOR_EXIT
+from downing.state import BY_OPERATOR_EXIT, DOWNED_EXIT
 from lease.connections.file_locks import FileLocks
 from tests.api.observed import request
 from tests.conftest import loop_name
@@ -83,7 +82,7 @@ def test_the_larger_side_continues_and_then_the_only_member_with_the_store(five)
     companion, *larger = (life for life in five.running if life is not host)
     links = links_between([host.host, companion.host], [life.host for life in larger])
     assert successor(five, old, five.cut(links)) in larger
-    assert exit_codes(five, [host, companion]) == {DOWNED}
+    assert exit_codes(five, [host, companion]) == {DOWNED_EXIT}
     assert five.running == larger
     five.heal(links)
     for life in (host, companion):
@@ -98,7 +97,7 @@ def test_the_larger_side_continues_and_then_the_only_member_with_the_store(five)
     assert successor(five, old, old.steps[-1]) is survivor
     for link in links:
         five.network.hosts.heal(*link)
-    assert exit_codes(five, majority) == {DOWNED}
+    assert exit_codes(five, majority) == {DOWNED_EXIT}
     assert five.life_of(five.wait("the survivor acts", five.acting)) is survivor
     assert five.steps.overlap_s() == 0.0
 
@@ -143,7 +142,7 @@ def test_one_of_four_outlives_a_kill_a_leave_and_a_freeze(tmp_path, guarded):
             at_s = cluster.signal(host, signal.SIGSTOP)
         survivor = successor(cluster, old, at_s)
         cluster.signal(host, signal.SIGCONT)
-        assert exit_codes(cluster, [host]) == {DOWNED}
+        assert exit_codes(cluster, [host]) == {DOWNED_EXIT}
         assert cluster.running == [survivor]
         assert cluster.steps.overlap_s() == 0.0
 

@@ -13,9 +13,9 @@ from bench.harness.facts import cpu_s
 from bench.harness.ports import free_ports
 from bench.harness.processes import Members
 from bench.persistence.capacity import app
+from bench.persistence.capacity.journal import GrownJournal, order_id
 from bench.persistence.database.sides import create_keys, server_cpu_s
 from bench.persistence.database.workloads import PRODUCTION_MEMBERS, RECOMMENDED
-from bench.persistence.growth.journal import GrownJournal, order_id
 from bench.persistence.timing import TIMEOUT_S, require
 from bench.reporting.report import Metric
 from node import Client
@@ -72,7 +72,7 @@ class Cluster:
         journal.reserve_positions()
         for _ in range(FIRST_WRITES):
             await self.write(0)
-        await asyncio.to_thread(journal.copy_first_order, with_table=False)
+        await asyncio.to_thread(journal.copy_first_order)
         await asyncio.to_thread(journal.ask, _COPY_RECEIPTS)
         self._copies = entities
 

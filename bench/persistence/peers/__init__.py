@@ -1,1 +1,1 @@
-"""Adapters of the libraries that the speed part measures. Each runs in its own environment."""
+"""Adapters of the libraries that `database` measures. Each runs in its own environment."""

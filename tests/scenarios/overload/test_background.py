@@ -7,10 +7,10 @@ from collections import defaultdict
 import anyio
 import pytest
 
-from bench.overload.calls.loops import open_loop
 from node import Actor, Entity, Run, command, job, query
 from node.testkit import World
 from tests.scenarios.overload.kit import SEEN, Tab, bulk, burn, play
+from tests.scenarios.overload.loops import open_loop
 
 COUNT, COST_S = 120, 0.05
 BURST_S = COUNT * COST_S

@@ -6,11 +6,11 @@ import random
 
 import pytest
 
-from bench.overload.calls.loops import open_loop
 from node import Entity, command
 from node.remote.codec import LATE_CALL
 from node.testkit import World
 from tests.scenarios.overload.kit import SEEN, bulk, burn, hurried, play
+from tests.scenarios.overload.loops import open_loop
 
 pytestmark = pytest.mark.slow
 

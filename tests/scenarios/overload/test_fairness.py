@@ -4,7 +4,6 @@ import asyncio
 
 import pytest
 
-from bench.overload.calls.loops import open_loop
 from tests.scenarios.overload.kit import (
     CAPACITY,
     COST_S,
@@ -15,6 +14,7 @@ from tests.scenarios.overload.kit import (
     hurried,
     play,
 )
+from tests.scenarios.overload.loops import open_loop
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 

@@ -5,7 +5,6 @@ from collections import Counter
 
 import pytest
 
-from bench.overload.calls.loops import closed_loop, impatient, open_loop
 from node.actors.calls.ask import LocalAsk
 from node.actors.mailbox import Delivery
 from node.journal.memory import MemoryJournal
@@ -26,6 +25,7 @@ from tests.scenarios.overload.kit import (
     outage,
     play,
 )
+from tests.scenarios.overload.loops import closed_loop, impatient, open_loop
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,6 @@ from collections import Counter
 
 import pytest
 
-from bench.overload.calls.loops import open_loop
 from node import AskTimeoutError, DeadActorError, LinkFullError, OverloadedError, Settings
 from tests.scenarios.overload.kit import (
     CAPACITY,
@@ -26,6 +25,7 @@ from tests.scenarios.overload.kit import (
     outage,
     play,
 )
+from tests.scenarios.overload.loops import open_loop
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 

@@ -1,10 +1,9 @@
-"""A PostgreSQL journal that grows by copies of one order, and counts what members ask of it."""
+"""A PostgreSQL journal that grows by copies of one order."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
-from bench.persistence.growth.app import TABLE, TYPE_NAME
 from node.journal.rows import type_id
 
 if TYPE_CHECKING:
@@ -32,12 +31,6 @@ FROM copies JOIN tenure_journal_marks ON stream = original;
 INSERT INTO tenure_journal_batches (type, position, count, streams, firsts, lasts)
 SELECT :type, n, 1, ARRAY[copy], ARRAY[seq], ARRAY[seq]
 FROM copies JOIN tenure_journal_events ON stream = original;"""
-_COPY_ROWS = f"""
-INSERT INTO {TABLE} SELECT label, seq, state, error FROM copies, {TABLE} WHERE id = :'original';
-INSERT INTO {TABLE}_map SELECT label, key, value FROM copies, {TABLE}_map WHERE id = :'original';
-INSERT INTO tenure_projections_marks
-SELECT cluster, name, label::bytea, form, log, changes, has_moved
-FROM copies, tenure_projections_marks WHERE entity_id = :'original';"""
 
 # A compaction has just passed the copies, as it would have passed real orders.
 _SETTLE = """
@@ -47,37 +40,15 @@ FROM tenure_journal_types WHERE id = :type
 ON CONFLICT (type) DO UPDATE SET kept = excluded.kept;
 VACUUM ANALYZE;"""
 
-_COST = """
-SELECT coalesce(sum(shared_blks_hit + shared_blks_read), 0), coalesce(sum(calls), 0)
-FROM pg_stat_statements JOIN pg_database ON oid = dbid
-WHERE datname = :'name' AND userid = 'app'::regrole"""
-
-
-class Cost(NamedTuple):
-    buffers: float
-    requests: float
-
-    def since(self, earlier: Cost, per: float = 1) -> Cost:
-        return Cost(*((now - then) / per for now, then in zip(self, earlier, strict=True)))
-
 
 def order_id(number: int) -> str:
     return f"{number:0{ID_DIGITS}}"
 
 
-def count_statements(server: Postgresql) -> None:
-    """Restart the server with the extension that `GrownJournal.cost` reads."""
-    server.ask("ALTER SYSTEM SET shared_preload_libraries = pg_stat_statements")
-    server.restart()
-    server.ask("CREATE EXTENSION pg_stat_statements")
-
-
 class GrownJournal:
     """A database for the orders 0 to `size - 1`. Leases have another, so they are not counted."""
 
-    def __init__(
-        self, server: Postgresql, name: str, size: int, type_name: str = TYPE_NAME
-    ) -> None:
+    def __init__(self, server: Postgresql, name: str, size: int, type_name: str) -> None:
         self.name = name
         self.size = size
         self.url = f"{server.url().removesuffix('app')}{name}?sslmode=disable"
@@ -95,25 +66,12 @@ class GrownJournal:
         row = f"{self._type}, '{CLUSTER}', '{self._type_name}', {self.size}"
         self.ask(f"INSERT INTO tenure_journal_types VALUES ({row})")
 
-    def shows_cents(self, entity_id: str, cents: int) -> bool:
-        """Return whether the table has this state of an order."""
-        if self.ask(f"SELECT to_regclass('{TABLE}')") != [TABLE]:
-            return False
-        found = self.ask(f"SELECT state ->> 'cents' FROM {TABLE} WHERE id = :'id'", id=entity_id)
-        return found == [str(cents)]
-
-    def copy_first_order(self, *, with_table: bool = True) -> None:
+    def copy_first_order(self) -> None:
         """Add the other orders while none is in use. They have no receipts, as after a day."""
-        copy = _COPY + _COPY_ROWS if with_table else _COPY
         for first in range(1, self.size, COPIES_PER_REQUEST):
             last = min(first + COPIES_PER_REQUEST, self.size) - 1
-            self.ask(copy, type=self._type, original=order_id(0), first=first, last=last)
+            self.ask(_COPY, type=self._type, original=order_id(0), first=first, last=last)
         self.ask(_SETTLE, type=self._type, count=self.size)
-
-    def cost(self) -> Cost:
-        """Return the sum over all requests of members and commands so far."""
-        (line,) = self._server.ask(_COST, name=self.name)
-        return Cost(*map(float, line.split("|")))
 
     def ask(self, sql: str, **variables: object) -> list[str]:
         return self._server.ask(f"\\connect {self.name}\n{sql}", **variables)

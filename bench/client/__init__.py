@@ -1,1 +1,0 @@
-"""The ask latency of a client, as a ratio to a member's."""

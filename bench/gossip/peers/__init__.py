@@ -1,1 +1,0 @@
-"""The member program of each implementation in the process experiments."""

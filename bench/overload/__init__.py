@@ -1,1 +1,0 @@
-"""Twice the capacity, with rolling restarts."""

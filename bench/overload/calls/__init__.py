@@ -1,1 +1,0 @@
-"""Method calls in an open loop, against real members on PostgreSQL."""

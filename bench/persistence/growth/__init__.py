@@ -1,1 +1,0 @@
-"""The cost of routine work on a journal with many passivated entities. Start at `command.py`."""

@@ -1,1 +1,0 @@
-"""`tenure migrate` under load and through a crash."""

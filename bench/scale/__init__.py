@@ -1,1 +1,0 @@
-"""Join, rebalance, leave and crash with many entities and shards."""

@@ -1,1 +1,0 @@
-"""The sharding benchmark: entity overhead, rolling restarts, crashes and lease loss."""
