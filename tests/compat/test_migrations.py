@@ -84,5 +84,5 @@ async def test_rolling_deploy_from_the_latest_release(tmp_path, monkeypatch):
         await stop(b)
         forced = await start("d", "euros", (), "--allow-unreadable-events")
         async with Client(seeds=[forced.address]) as client:
-            with pytest.raises(ActorFailedError, match="version is unknown here"):
+            with pytest.raises(ActorFailedError, match="this code only version 1"):
                 await client.entities(Euros)["s"].pay()

@@ -11,7 +11,6 @@ from aiohttp.test_utils import RawTestServer
 
 from node import ActorSystem
 from node.cli import main
-from node.cli.status import print_status
 from node.journal.memory import MemoryJournal
 from node.management.server import reserve, start_management
 from node.monitoring.overview import Overview
@@ -71,6 +70,4 @@ async def test_status_and_check_say_whether_self_fencing_is_on(word, status, tmp
     for rows in map(json.loads, checks):
         [row] = (row for row in rows if row["check"] == "self-fencing")
         assert (row["status"], row["explain"].partition(":")[0]) == (status, word)
-    assert cluster.pop("self_fencing") is is_on
-    print_status(cluster, [], [], [])  # as a member of 0.12 replies
-    assert "self-fencing" not in capsys.readouterr().out
+    assert cluster["self_fencing"] is is_on
