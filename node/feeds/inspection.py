@@ -34,7 +34,7 @@ def served_feeds(runtime: Runtime, path: str) -> list[Row]:
 async def stored_feeds(journal: Journal, head: Head, limit: int = 100) -> list[Row]:
     """Return the durable feeds in a stream, without claiming it. Raises `JournalError`."""
     rows = []
-    for name in await feed_names(journal.values, head, limit) if journal.revision > 1 else ():
+    for name in await feed_names(journal.values, head, limit):
         found = await StoredFeed(name).load(journal.values, head)
         rows.append(_row(name, found.position, found.roster, is_durable=True))
     return rows

@@ -43,10 +43,6 @@ class JournalReadOnlyError(JournalError):
     """A write was attempted on a journal that was opened read-only."""
 
 
-class JournalUnsupportedError(JournalError):
-    """A custom journal lacks an operation that a feature needs."""
-
-
 class JournalDamagedError(JournalError):
     """Stored data is missing or does not match its checksum.
 
@@ -110,14 +106,6 @@ def went_back_error(type_name: str, after: int, valid: int) -> JournalWentBackEr
         f"{valid}, by a restore or a failover, or the position is from another journal; undo what "
         f"was read after {valid} and continue from there, or rebuild from position 0",
         valid,
-    )
-
-
-def unsupported_error(location: str, what: str, revision: int = 2) -> JournalUnsupportedError:
-    """Build the error for a feature that needs this revision of the contract."""
-    return JournalUnsupportedError(
-        f"the journal {location} does not support {what}, which needs revision {revision} of the "
-        "contract: use SQLite or PostgreSQL, or implement that revision (docs/custom-stores.md)"
     )
 
 

@@ -97,7 +97,7 @@ class Deletion:
     def erase_receipts(self, stream: int, erased_at: int = -INT_MAX) -> Steps[None]:
         """Delete the receipts that keep an erased stream from being claimed.
 
-        Releases up to 0.4 claim it all the same. Then only `erased_at` tells which ones are old.
+        In a file of release 0.4 or earlier it may have newer ones, which `erased_at` tells apart.
         """
         return self._delete("receipts", sql.ERASED_RECEIPTS, stream, erased_at)
 

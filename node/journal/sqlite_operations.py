@@ -55,8 +55,6 @@ ROW_BYTES = 32
 class SqliteOperations(Journal):
     """The contract in SQL. A subclass decides where and when each transaction runs."""
 
-    revision = 3
-
     def __init__(self, database: Database) -> None:
         self._db = database
         self._kinds: dict[int, Kind] = {}

@@ -256,7 +256,7 @@ RELEASED = f"""SELECT s.type, position, length(data) AS size, position <= {_HORI
 FLOORS = f"SELECT type, max(position) FROM ({RELEASED}) WHERE is_free GROUP BY type"
 TRIM = f"""DELETE FROM tenure_journal_events WHERE position IN (
     SELECT position FROM ({RELEASED}) WHERE is_free)"""
-# An invalid event in the place of a type's last deleted one. It also stops readers of release 0.2.
+# An invalid event in the place of a type's last deleted one.
 SET_FLOOR = """INSERT OR REPLACE INTO tenure_journal_events SELECT ?, ?, -?, 0, 0, 0, x''
     WHERE NOT EXISTS (SELECT 1 FROM tenure_journal_events
         WHERE stream = -? AND seq = 0 AND +position > ?)"""

@@ -5,17 +5,13 @@ from __future__ import annotations
 import re
 import secrets
 
-from node.journal.errors import JournalFormatError, JournalUnavailableError
+from node.journal.errors import JournalFormatError
 from node.journal.store import FORMAT
 
 COPYING = 0
 """The format of a copy's target until it is complete. Every release refuses it."""
 
 _COPY_PREFIX = re.compile(r"^[0-9a-f]{16}\.")
-
-
-class NotUpgradedError(JournalUnavailableError):
-    """The tables are those of an earlier release, and this connection may not add to them."""
 
 
 def format_error(location: str, found: int) -> JournalFormatError:

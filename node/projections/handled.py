@@ -9,7 +9,7 @@ journal's format:
 
 They follow the stored position, so a missing record can repeat a state and never hides one. An
 entry that is still in the journal before that position has been handled, which fills any gap that
-a crash or release 0.5 has left.
+a crash has left, or that the records of release 0.5 have.
 """
 
 from __future__ import annotations

@@ -3,12 +3,12 @@
 import asyncio
 import sys
 
-from node.journal import conformance
+from node.journal import conformance, store
 from node.journal.urls import journal_from_url
 
 if __name__ == "__main__":
     journal = journal_from_url(sys.argv[1])
-    names = vars(conformance) | {"journal": journal}
+    names = vars(store) | vars(conformance) | {"journal": journal}
     with asyncio.Runner() as runner:
         for line in sys.stdin:
             try:

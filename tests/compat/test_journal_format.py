@@ -15,6 +15,7 @@ import pytest
 
 from node import ActorFailedError, ActorSystem
 from node.cli import entry as cli
+from node.journal import postgresql_tables
 from tests.compat import journal_app as app
 from tests.compat.journal_app import EVENTS, KEYED, Archive, Inspect, Note, Noted, Rang
 from tests.compat.record_journal import SCHEMA, restore
@@ -25,6 +26,7 @@ FOLDERS = [
     "v0.13", "v0.12", "v0.11", "v0.10", "v0.9", "v0.8", "v0.7", "v0.6", "v0.5", "v0.4", "v0.3",
     "v0.2", "journal-1",
 ]  # fmt: skip
+DUMP = "postgresql.sql"
 
 
 class Stored(NamedTuple):
@@ -57,7 +59,7 @@ def stored(request, folder, tmp_path):
     def execute(sql):
         return running.ask(f"\\connect app\nSET search_path = {SCHEMA};\n{sql}")
 
-    yield Stored(restore(running, SCHEMA, folder / "postgresql.sql"), execute)
+    yield Stored(restore(running, SCHEMA, folder / DUMP), execute)
 
 
 @pytest.mark.parametrize(("actor", "replayed"), [(Archive, 1), (Replayed, 4)])
@@ -102,7 +104,9 @@ async def test_an_erased_stream_is_empty_and_keeps_its_sequence_number(stored):
         assert await erased.ask(Inspect(), 60) == ([], 1, [])
 
 
-def test_the_command_prints_every_field_type(stored, capsys):
+def test_the_command_prints_every_field_type(stored, folder, capsys):
+    if stored.url.startswith("postgresql:") and "open4" not in (folder / DUMP).read_text():
+        stored.execute(f"SET ROLE app; {postgresql_tables.SCHEMA.script(SCHEMA)}")
     flags = ["--journal", stored.url, "--cluster-name", app.CLUSTER]
     assert cli.main(["journal", "read", "archive", *flags]) == 0
     first, *rest = map(json.loads, capsys.readouterr().out.splitlines())

@@ -80,7 +80,7 @@ async def test_the_first_list_upgrades_a_journal_of_0_13(connect, sql, install):
 
 
 async def test_role_that_may_not_upgrade_works_and_lists_after_the_owners_script(
-    connect, server, schema, sql, install, caplog
+    connect, server, schema, sql, install
 ):
     install("0.13")
     journal = connect(add_member(sql, server, schema))
@@ -88,7 +88,6 @@ async def test_role_that_may_not_upgrade_works_and_lists_after_the_owners_script
     with pytest.raises(errors.JournalUnavailableError, match="run the setup script as their owner"):
         await answers(journal)
     await end_a_job(journal)
-    assert "cannot upgrade" not in caplog.text
     sql(f"SET ROLE app; {SCHEMA.script(schema)}")
     assert await answers(journal) == [b"outcome"]
 

@@ -4,7 +4,7 @@ import subprocess
 
 import pytest
 
-from node.journal.conformance_full import FullJournalContract
+from node.journal.conformance import JournalContract
 from node.journal.urls import journal_from_url
 from tests.node.journal.test_conformance import DAMAGE
 from tests.support.servers.postgresql import find_programs
@@ -12,7 +12,7 @@ from tests.support.servers.postgresql import find_programs
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 
 
-class TestDirect(FullJournalContract):
+class TestDirect(JournalContract):
     @pytest.fixture(autouse=True)
     def _database(self, url, sql):
         self.url, self.sql = url, sql

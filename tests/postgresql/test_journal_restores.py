@@ -3,8 +3,7 @@
 import pytest
 
 from node.journal import errors
-from node.journal.conformance import claim, read_all, write
-from node.journal.conformance_full import TYPE
+from node.journal.conformance import TYPE, claim, read_all, write
 from tests.postgresql.requests import eventually
 
 pytestmark = pytest.mark.postgresql

@@ -9,15 +9,17 @@ from node.journal.conformance import (
     DONE,
     NAME,
     RECEIPT,
+    TYPE,
     claim,
     claim_all,
     commit,
+    compact,
     names,
     read_all,
     replay,
+    values,
     write,
 )
-from node.journal.conformance_full import TYPE, compact, values
 from node.persistence.reader import erase_stream
 from tests.node.journal.support import (
     check_expiry_of_holds,

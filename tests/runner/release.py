@@ -34,7 +34,6 @@ INAPPLICABLE = (
     "this pydantic passes no data to a default factory",
     # The store lacks an optional feature of its contract.
     "this journal's tests do not implement",
-    "the journal has revision 2",
     "the store cannot be shared between processes",
     "restart_server is not implemented",
     "delete_record is not implemented",

@@ -21,7 +21,7 @@ from node.feeds.host.reporting import Waiting, executor_of
 from node.feeds.host.service import FeedHost, host_of
 from node.feeds.host.stored import ReadValues, stored_feed
 from node.feeds.protocol import Attach, Attached, Recount
-from node.journal.errors import JournalDamagedError, JournalUnsupportedError
+from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Name
 from node.persistence.errors import RecoveryError
 from node.singletons.declaration import SingletonType
@@ -54,7 +54,7 @@ class FeedHook:
                 client = cast("Persistence", self._runtime.persistence()).client
                 try:
                     await _publisher(cell, name)._recover(client, head, read)
-                except (JournalDamagedError, JournalUnsupportedError) as error:
+                except JournalDamagedError as error:
                     raise RecoveryError(head.name, None, f"its feed {name}: {error}") from None
             # Not every erasure leaves a mark, so any stream without events counts as erased.
             elif host and head.seq == head.erased and (hosted := host.feeds.get((cell.path, name))):

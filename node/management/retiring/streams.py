@@ -43,7 +43,7 @@ async def has_data(journal: Journal, head: Head) -> bool:
     if await journal.receipt_keys([head], 1) != [[]]:
         return True
     ranges = [Range(head, start, end, 1) for start, end in _ERASABLE_VALUES]
-    return journal.revision >= 2 and any(await journal.values(ranges))
+    return any(await journal.values(ranges))
 
 
 async def erase(journal: Journal, names: Sequence[Name]) -> None:
@@ -65,7 +65,7 @@ async def erase(journal: Journal, names: Sequence[Name]) -> None:
 async def _claim_and_cut(journal: Journal, names: Sequence[Name]) -> list[Head]:
     """Return the streams that are ready for their erasure. Busy and unusual ones are left out."""
     heads = [head for head in await journal.claim(names) if head and head.seq]
-    if not heads or journal.revision < 2:
+    if not heads:
         return []
     cuts = [Commit(h.id, h.epoch, h.version, h.seq, values=cut_values(h)) for h in heads]
     return [

@@ -22,8 +22,6 @@ async def stored_map(
     journal: Journal, head: Head, actor: type | None, rows_max: int, *, is_private: bool
 ) -> StreamReply:
     """Return the `map` or a `problem`, if there is one. Keys are the application's data too."""
-    if journal.revision < 2:
-        return {}
     end = Scan(head, start=SUMMARY)
     scan = Scan(head)
     limit = min(rows_max, ENTRIES_MAX) if is_private else 0

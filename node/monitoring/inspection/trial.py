@@ -85,9 +85,8 @@ async def job_values(
     parts: list[tuple[str, Range, Callable[[type, bytes], str]]] = []
     if any(key.startswith(QUEUE_PREFIX) for key in rows):
         parts.append(("queued job", Range(head, *queues.VALUES), _read_queued))
-    if journal.revision >= 2:
-        started = (key for key in rows if key.startswith(jobs.JobEntry.PREFIX))
-        parts += [("step", step_log.range_of(head, key), _read_step) for key in started]
+    started = (key for key in rows if key.startswith(jobs.JobEntry.PREFIX))
+    parts += [("step", step_log.range_of(head, key), _read_step) for key in started]
     for what, rest, read in parts:
         while page := (await journal.values([rest]))[0]:
             if isinstance(page, JournalDamagedError):

@@ -22,11 +22,10 @@ class EmptyStreams:
 
     def add(self, head: Head) -> None:
         """Remove a stream soon, unless it has a commit or another claim by then."""
-        if self._client.journal.revision > 1:
-            self._heads.append(head)
-            if self._done is None:
-                self._done = asyncio.Event()
-                self._client.start(self._run)
+        self._heads.append(head)
+        if self._done is None:
+            self._done = asyncio.Event()
+            self._client.start(self._run)
 
     async def finish(self) -> None:
         """Wait briefly for the remaining streams, unless the journal is failing."""

@@ -3,8 +3,8 @@
 Each release parks the forms that were added after it, so that it runs no job without its steps:
 
 - `[name, request]`
-- `[name, "steps", request]` from the job's first step on. Release 0.4 parks it.
-- `[name, "waits", waits, request]` from its first wait on. Release 0.5 parks it.
+- `[name, "steps", request]` from the job's first step on.
+- `[name, "waits", waits, request]` from its first wait on.
 """
 
 from __future__ import annotations

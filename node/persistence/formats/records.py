@@ -7,12 +7,12 @@ All data is msgpack, with values packed as on the wire (`node.serialization`):
 - The state of a `DurableActor` is an event too; see `node.persistence.formats.state_forms`.
 - A reminder is `[packed fields, interval in seconds or nil]`, with a kind like an event. One of
   `at` or `cron` has a third item, `[Unix time, zone, cron expression or nil, UTC offset]`.
-  Release 0.3 neither writes nor reads the offset.
+  A row of release 0.3 has no offset.
 - A snapshot is the packed state. Its shape is `[state_version, shape of the state]`.
 - A receipt's answer is `[0, shape, packed value]`, `[1, shape, packed fields, wire name]` for a
   message in an untyped reply, or `[2, error type, error text]`, which a `DomainError` extends
-  with the rest of its serialized form. The fingerprint of the command, if any, is where release 0.2
-  ignores it: in the note of the shape, or in a last item `{"fingerprint": bytes}` of an error.
+  with the rest of its serialized form. The fingerprint of the command, if any, is in the note of
+  the shape, or in a last item `{"fingerprint": bytes}` of an error.
 
 The shapes of stored work and of answers have the stamps of `class_versions.py`.
 """

@@ -1,8 +1,8 @@
 """Mark a stored state that repeats the one before it in another form.
 
 The mark counts the rewrites since the entity's last change, so it identifies that change without a
-kind for each sequence number. It is an enum in the shape that no type refers to, which release 0.5
-ignores. That is part of the journal's format.
+kind for each sequence number. It is an enum in the shape that no type refers to. That is part
+of the journal's format.
 """
 
 from __future__ import annotations

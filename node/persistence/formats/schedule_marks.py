@@ -1,8 +1,7 @@
 """Mark a repeating reminder with the code that has set it.
 
 The mark is an enum in the row's shape that no type refers to, so it costs no request and changes
-with the row. That is part of the journal's format. Release 0.7 ignores the mark, and drops it when
-it encodes the reminder again.
+with the row. That is part of the journal's format.
 """
 
 from __future__ import annotations

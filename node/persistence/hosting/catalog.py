@@ -1,7 +1,7 @@
 """Small records about a cluster's use of its journal, kept in the journal itself.
 
 Each record is a stream of the empty type name, which no actor can have, and its last event is its
-value. So records need nothing beyond the `Journal` contract, and release 0.2 ignores them.
+value. So records need nothing beyond the `Journal` contract.
 """
 
 from __future__ import annotations
@@ -45,8 +45,7 @@ class Catalog:
     ) -> Record:
         """Atomically replace a record with `change(record)` if that differs, and return it.
 
-        `supersedes` deletes the earlier values. It needs a journal of revision 2, and a record
-        that release 0.7 does not read, because that takes a deleted value for an empty one.
+        `supersedes` deletes the earlier values.
         """
         for attempt in range(ATTEMPTS):
             record = await self.read(key)  # a claim would fence other writers needlessly

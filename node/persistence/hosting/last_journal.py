@@ -1,7 +1,7 @@
 """Remember outside the journal which one a cluster uses, so that a restart on another is refused.
 
 Running members compare their journals' ids. Once all have stopped, only the state directory and
-the lease store are left to tell. Release 0.4 ignores both records.
+the lease store are left to tell.
 """
 
 from __future__ import annotations

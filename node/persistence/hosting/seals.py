@@ -6,8 +6,7 @@ such host. A *seal* is a random token in the catalog, which a walk stores with i
 1. A member shows its duties in its record. A seal is placed only while all hosts show its duty.
 2. Before a member hosts a type, it removes the seals of the duties that it lacks.
 
-Releases up to 0.7 follow the second rule too. A seal has the form of a sample whose value has
-disappeared (`event_samples.py`), and they remove those when they start.
+A seal is stored in the form of a sample whose value has disappeared (`event_samples.py`).
 """
 
 from __future__ import annotations

@@ -35,7 +35,7 @@ class UnusedStreams:
     async def sweep(self) -> None:
         """Go on for as long as that removes streams, so that a flood of ids cannot outrun it."""
         for type_name, polled in list(self._types.items()):
-            if self._journal.revision >= 3 and polled.shards is not None and polled.shards():
+            if polled.shards is not None and polled.shards():
                 # The requests of actors report an outage, and the next sweep goes on.
                 with contextlib.suppress(Exception):
                     await self._sweep_type(type_name, polled)

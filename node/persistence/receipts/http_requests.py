@@ -1,8 +1,8 @@
 """Recognise a repeat of an HTTP request, although defaults or dependencies change its message.
 
-The request id of its call is `_MARK`, a hash of the HTTP request, and random bytes. Every release
+The request id of its call is `_MARK`, a hash of the HTTP request, and random bytes. A member
 forwards that id, and stores it with a begun command. The receipt has the mark and the hash as its
-digest, as part of the journal's format. Release 0.6 reads no digest beside a fingerprint.
+digest, as part of the journal's format.
 """
 
 from __future__ import annotations

@@ -95,7 +95,7 @@ class KnownKeys:
         if self.filter is not None or self._loading is not None:
             return
         self._lookups += count
-        if self._lookups >= self._load_at and self._client.journal.revision >= 2:
+        if self._lookups >= self._load_at:
             self._load_at = self._lookups + min(3 * self._lookups, KEYS_MAX)
             self._made_at = self._client.runtime.looked_at
             keys = self._loading = KeyFilter()

@@ -30,7 +30,7 @@ class Snapshots:
         """Serialize a state. Raises `MessageError` if it would not be restored as it is."""
         data = records.encode_state(self._schema, state)
         snapshot = Snapshot(seq, self.shape, data)
-        # No subclasses: after a rollback, release 0.3 would restore a hook's as a plain collection.
+        # A state with a subclass of a collection gets no snapshot, and is replayed instead.
         check_restorable(state, restore=lambda: self.restore(snapshot))
         restored = self.restore(snapshot)
         if not is_equal(restored, state) and records.encode_state(self._schema, restored) != data:

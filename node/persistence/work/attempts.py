@@ -4,8 +4,8 @@ The record is written before an attempt begins, and again when it ends and its r
 names a member that is gone therefore means that the member was lost during the attempt. A record
 counts only while its row exists.
 
-It is a receipt, and part of the journal's format. Its answer is `_COUNTS`, which is all that
-release 0.3 reads and writes. Its digest is empty, or else the msgpack array of `encode_record`.
+It is a receipt, and part of the journal's format. Its answer is `_COUNTS`. Its digest is the
+msgpack array of `encode_record`, or else empty, as in every record of release 0.3.
 """
 
 from __future__ import annotations
@@ -60,10 +60,10 @@ def encode_record(key: bytes, status: Status, uid: int) -> Receipt:
     if not (status.has_history or has_details):
         return Receipt(b"", _COUNTS.pack(uid, 0, 0, 0))
     used = status.attempt - 1
-    lost = min(status.lost, used)  # release 0.3 takes the sum for the attempts that are used
+    lost = min(status.lost, used)  # the counts add up to the attempts that are used
     error = status.error.encode(errors="replace")[:ERROR_BYTES_MAX].decode(errors="ignore")
     details = [int(status.phase), status.used, status.failures, status.lost, error, status.since]
-    details += [status.is_postponed, int(status.committed), b""]  # release 0.4 reads a digest here
+    details += [status.is_postponed, int(status.committed), b""]  # the last item is unused
     details.append(key if status.has_history and len(key) <= NAMED_KEY_BYTES_MAX else b"")
     details += [status.net_change, status.commits, status.run_id, status.interruptions]
     details.append(status.is_idle)

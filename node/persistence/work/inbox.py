@@ -52,7 +52,7 @@ class Inbox:
 
     def prepare(self, post: Post, mailbox: Iterable[object]) -> bool:
         """Return whether a post's mark is known. If not, look it up and resume the actor later."""
-        if post.queue in self.marks or not _has_queue_id(post) or self._client.journal.revision < 2:
+        if post.queue in self.marks or not _has_queue_id(post):
             return True
         if self._lookup is not None:
             return False
@@ -104,7 +104,6 @@ class Inbox:
         """Return the `Arrival` of a new post. Answer a repeated or bad post, and return None."""
         mark = self.marks.get(post.queue, b"")
         try:
-            self._client.journal.require("an outbox")
             if isinstance(mark, JournalError):
                 raise self.marks.pop(post.queue)  # type: ignore[misc]
             if _is_repeat(post, mark):

@@ -36,7 +36,7 @@ def review_schedules(work: PendingWork) -> None:
         if setter is Setter.FORMER_START:
             work.note_orphan()
             _warn(work, entry.label)
-    # Each start claims the marker again, because a crash or release 0.7 may have lost it.
+    # Each start claims the marker again, because a crash may have lost it.
     mark = functools.partial(work.persistence.mark_failing, work.name)
     if changed:
         work.write(changed, mark if work.has_orphans else None)

@@ -1,8 +1,7 @@
 """The stored form of jobs, outbox entries and their outcomes. It is part of the journal's format.
 
 A row's kind is that of its message. Its data is a msgpack array: a few items that depend on
-the kind of row, and then the packed message as bytes. Release 0.2 refuses to recover a stream with
-such a row, so it never delivers one as a reminder. An outcome is stored like a receipt's answer.
+the kind of row, and then the packed message as bytes. An outcome is stored like a receipt's answer.
 """
 
 from __future__ import annotations

@@ -17,14 +17,17 @@ from node.journal.conformance import (
     KIND,
     NAME,
     RECEIPT,
+    TYPE,
     claim,
     claim_all,
     commit,
+    compact,
     names,
     read_all,
+    release,
+    values,
     write,
 )
-from node.journal.conformance_full import TYPE, compact, release, values
 from node.journal.copying import copier
 from node.journal.copying.postgresql import PostgresRows
 from node.journal.copying.sqlite import SqliteRows

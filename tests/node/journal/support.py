@@ -16,15 +16,16 @@ from node.journal.conformance import (
     FENCED,
     NAME,
     RECEIPT,
+    TYPE,
     advanced,
     claim,
     claim_all,
     commit,
+    compact,
     names,
     replay,
     write,
 )
-from node.journal.conformance_full import TYPE, compact
 from node.journal.errors import JournalFullError
 from node.journal.store import Hold, Receipt, Snapshot
 from tests.docs.pages import block

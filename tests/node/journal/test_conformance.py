@@ -3,9 +3,12 @@
 import contextlib
 import sqlite3
 
-from node.journal.conformance_full import FullJournalContract
+import pytest
+
+from node.journal.conformance import JournalContract
 from node.journal.memory import MemoryJournal
 from node.journal.sqlite import SqliteJournal
+from node.journal.store import Journal
 
 DAMAGE = {
     "event": "UPDATE tenure_journal_events SET data = {0} WHERE stream = {1} AND seq = {2}",
@@ -16,7 +19,23 @@ DAMAGE = {
 }
 
 
-class TestMemoryJournal(FullJournalContract):
+@pytest.mark.parametrize(
+    "lacking",
+    [
+        *("values", "receipt_keys", "set_reader", "readers", "read_remaining", "backlog"),
+        *("discard", "prune", "compact"),
+    ],
+)
+def test_a_journal_that_lacks_a_method_cannot_be_constructed(lacking):
+    public = [name for name in vars(Journal) if not name.startswith("_")]
+    methods = {name: getattr(MemoryJournal, name) for name in public}
+    type("Whole", (Journal,), methods)()
+    del methods[lacking]
+    with pytest.raises(TypeError, match=lacking):
+        type("Partial", (Journal,), methods)()
+
+
+class TestMemoryJournal(JournalContract):
     shared = None
 
     async def connect(self, *, read_only=False):
@@ -35,7 +54,7 @@ class TestMemoryJournal(FullJournalContract):
         return restore
 
 
-class TestSqliteJournal(FullJournalContract):
+class TestSqliteJournal(JournalContract):
     rounds = 5
 
     async def connect(self, *, read_only=False):

@@ -6,8 +6,17 @@ import pytest
 
 from lease import sqlite_file
 from node.journal import errors, sqlite_database, sqlite_deleting
-from node.journal.conformance import DONE, NAME, RECEIPT, claim, claim_all, commit, names, write
-from node.journal.conformance_full import release
+from node.journal.conformance import (
+    DONE,
+    NAME,
+    RECEIPT,
+    claim,
+    claim_all,
+    commit,
+    names,
+    release,
+    write,
+)
 from node.journal.sqlite_database import FileDatabase
 from node.journal.store import Hold, Receipt
 from tests.node.journal.support import (

@@ -10,8 +10,17 @@ import pytest
 import pytest_asyncio
 
 from node.journal import errors, sqlite_deleting
-from node.journal.conformance import DONE, NAME, claim, read_all, replay, write
-from node.journal.conformance_full import TYPE, compact, values
+from node.journal.conformance import (
+    DONE,
+    NAME,
+    TYPE,
+    claim,
+    compact,
+    read_all,
+    replay,
+    values,
+    write,
+)
 from node.journal.sqlite import SqliteJournal
 from node.journal.store import Span
 from tests import compat

@@ -17,7 +17,6 @@ from node import (
     query,
 )
 from node.entity_stores.store import MemoryEntityStore
-from node.journal.memory import MemoryJournal
 from node.testkit import World
 from tests.node.feeds.rooms import Listener
 from tests.node.persistence.accounts import Account, Deposit, Run, account, ask, restart
@@ -388,18 +387,12 @@ class Misplaced(Entity[int], name="own-erasure.misplaced", shard_count=1):
     def read(self) -> None:
         self.erase()
 
-    @command
-    def write(self) -> None:
-        self.erase()
 
-
-@pytest.mark.parametrize(("method", "text"), [("read", "query cannot"), ("write", "revision 3")])
-def test_it_is_refused_in_a_query_and_by_an_earlier_journal(method, text, monkeypatch):
-    monkeypatch.setattr(MemoryJournal, "revision", 2)
+def test_it_is_refused_in_a_query():
     with World(1, "a", setup=Misplaced).until_all_up() as world:
-        call = getattr(world.system().entities(Misplaced)["x"], method)
-        with pytest.raises(ActorFailedError, match=text):
-            world.run(call())
+        entity = world.system().entities(Misplaced)["x"]
+        with pytest.raises(ActorFailedError, match="query cannot"):
+            world.run(entity.read())
 
 
 @pytest.mark.parametrize(

@@ -43,7 +43,7 @@ class Summary(NamedTuple):
     claimed: int
     entries: int
     size: int
-    log: int = 0  # this and `changes` are a `change_log.Place`, which release 0.4 does not write
+    log: int = 0  # this and `changes` are a `change_log.Place`; a summary of 0.4 has none
     changes: int = 0
 
 

@@ -5,8 +5,8 @@ A class is `[module, qualified name, shape]`. A node of the tree is an atom,
 
 A record can also be `[index, nil, a node for each field, {other attribute: node}]`, which keeps
 what it holds even if its class declares something else: generic classes need that, and the models
-that an SDK builds without validation. Release 0.5 ignores the attributes. The shape of such a class
-may have only untyped fields, and a note with a checksum of each field's annotation.
+that an SDK builds without validation. The shape of such a class may have only untyped fields, and
+a note with a checksum of each field's annotation.
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 The first of these forms that fits is used:
 
-- Plain data and messages are stored like an untyped reply, which release 0.3 reads too.
+- Plain data and messages are stored like an untyped reply.
 - `[3, shape, packed]` is a value of the annotated type, and evolves like a reply.
 - `[4, classes, tree]` names its own classes (`result_trees`), for a function without an annotation,
   such as a lambda, and for a value of which the other forms would lose something.

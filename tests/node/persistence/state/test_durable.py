@@ -323,12 +323,6 @@ def test_a_world_reports_a_persistent_actor_that_changes_its_state_outside_apply
     assert ask(world, ref, GetState()) == Ledger()
 
 
-def test_a_journal_that_cannot_delete_old_states_is_refused(world, monkeypatch):
-    monkeypatch.setattr(type(world.journal), "revision", 1)
-    with pytest.raises(ActorFailedError, match="does not support a DurableActor"):
-        ask(world, wallet(world), Balance())
-
-
 @dataclass
 class Line:
     count: int

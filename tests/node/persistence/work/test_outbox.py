@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from node import Actor, ActorFailedError, MessageError, PersistError, Resume, on
+from node import Actor, MessageError, PersistError, Resume, on
 from node.journal.store import Name
 from node.persistence.work import inbox, outbox
 from tests.node.persistence.accounts import Run, start
@@ -237,6 +237,3 @@ def test_wrong_uses_are_refused_and_a_full_queue_leaves_the_others_open(world, m
     assert do(world, a, misuse) == (2, 3)
     world.run_for(s=1.0)
     assert (texts(world, b), texts(world, c)) == (["1", "2"], ["4"])
-    monkeypatch.setattr(type(world.journal), "revision", 1)
-    with pytest.raises(ActorFailedError, match="outbox"):
-        send(world, a, b, "5")
