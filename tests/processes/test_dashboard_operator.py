@@ -125,10 +125,11 @@ class Operator(Shop):
             )
         return self.page.evaluate("getSelection().toString()")
 
-    def paste(self, line):
-        """Run a line in a shell that has only the members' configuration file."""
+    def paste(self, line, **variables):
+        """Run a line in a shell that has only `variables`, or the members' configuration file."""
         path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
-        environment = clean_environment() | {"PATH": path, "TENURE_CONFIG": str(self.config)}
+        variables = variables or {"TENURE_CONFIG": str(self.config)}
+        environment = clean_environment() | {"PATH": path} | variables
         done = subprocess.run(
             ["bash", "-c", line],
             cwd=self.directory,
@@ -216,6 +217,16 @@ def test_pasted_commands_retry_failed_and_parked_jobs_with_any_id(operator):
     operator.shows("#page section", "Finished jobs", "send done")
 
 
+def test_the_page_names_the_variables_with_which_a_command_finds_the_cluster(operator):
+    operator.open(inspect="invoice/acme")
+    address = operator.http["c"]
+    operator.shows(
+        "#page p", "TENURE_CONFIG", f"TENURE_HTTP to {address}", "TENURE_HTTP_TOKEN_FILE"
+    )
+    listed = operator.paste("tenure work list", TENURE_HTTP=address, TENURE_HTTP_TOKEN_FILE="token")
+    assert "invoice/acme" in listed
+
+
 def test_the_commands_in_the_footer_show_the_text_of_an_exception(operator):
     operator.open()
     inspect, listing = operator.page.texts("#footer code")
@@ -267,6 +278,13 @@ def test_finished_jobs_are_listed_in_pages_for_an_entity_and_a_type(operator):
     operator.sees("type-finished", ("#page tr", "invoice/globex", "done"), ("#page", reach))
     operator.follow("#page a", "Earlier")
     operator.sees("type-finished-earlier", ("#page tr", "invoice/acme", "send", "failed", MARKUP))
+
+
+def test_an_entitys_page_has_no_finished_job_of_the_previous_page(operator):
+    operator.open(inspect="invoice/globex")
+    operator.shows("#page tr", "nightly", "done")
+    operator.page.evaluate("location.hash = 'inspect=invoice/acme'")
+    assert "nightly" not in operator.shows("#page", "invoice/acme", "Finished jobs")
 
 
 def test_panels_follow_a_paused_host_and_many_failures_and_show_their_age(operator):

@@ -45,25 +45,23 @@ function why(row) {
   return [row.error && element("div", "", code(row.error), failures, next), awaits(row)];
 }
 
-function nextStep(row) {
-  if (!needsRetry(row)) return null;
-  return row.item ? retryCommand([row.name, row.item]) : link({ inspect: row.name }, "Show the command that retries it");
-}
+const nextStep = (row) => row.item && needsRetry(row) && retryCommand([row.name, row.item]);
 
 function howToRetry({ items, restricted }) {
   if (!items.some(needsRetry)) return null;
   if (restricted) return empty(withCode(`\`tenure work retry\` needs a token: ${restricted}.`));
-  return empty(withCode("Fix the cause, and then run the item's command where `tenure work list` reaches this cluster."));
+  return empty(withCode("Fix the cause, and then run the item's command. In its shell, set `TENURE_CONFIG` to the members' configuration file, " +
+    `or \`TENURE_HTTP\` to \`${location.host}\` and \`TENURE_HTTP_TOKEN_FILE\` to the token's file.`));
 }
 
 function workTable(found, { hasActors = true } = {}) {
-  const { items, restricted } = found;
+  const { items } = found;
   const columns = [
     hasActors && ["Actor", "wrap", (row) => actor(row.path, row.member)],
     ["Work", "wrap", (row) => [what(row), row.item && !needsRetry(row) && element("div", "", muted("item "), code(row.item))]],
     ["Status", "keep", (row) => [statusOf(row.status), row.status !== "orphaned" && muted(` for ${age(row.for_s)}`)]],
     ["Member", "", (row) => (row.member ? member(row.member) : muted("not running"))],
-    ["Details", "wrap full", (row) => [why(row), !restricted && nextStep(row)]],
+    ["Details", "wrap full", (row) => [why(row), nextStep(row)]],
   ];
   return [gaps(found), howToRetry(found), items.length > 0 && scrolling(table(columns.filter(Boolean), items))];
 }

@@ -256,6 +256,25 @@ def test_pages_have_each_job_once_and_pass_over_erased_ones(site, monkeypatch):
         assert found == expected
 
 
+def test_a_failed_job_has_one_status_and_only_the_token_shows_its_item(site):
+    site.call("ann", "begin", "k", "private")
+    site.world.run_for(s=300)
+    (row,) = site.items()
+    assert f"k: {row['status']}," in site.run("inspect", "ended-bill/ann")
+    assert site.get("/dashboard/state")[1]["work_list"]["items"][0]["item"] == row["item"]
+    with site.without_token():
+        routes = ("/dashboard/state", "/work", "/work?after=0.", "/work/ended?type=ended-bill")
+        public = json.dumps([site.get(route) for route in routes])
+    assert "ValueError" in public
+    assert not re.search(f"private|{row['item']}", public)
+
+
+def test_a_search_for_a_job_that_has_run_names_the_list_of_ended_jobs(site):
+    site.call("ann", "begin", "k", "send")
+    assert "--status ended" in site.run("work", "list", "ended-bill/ann")
+    assert "--status ended" in site.run("work", "list", "ended-bill", "--status", "done", code=2)
+
+
 def test_mistakes_and_outages_are_refused_with_their_cause(start):
     site = start("a gate")
     for words, code, text in (
@@ -293,4 +312,4 @@ def test_dashboards_list_catches_up_in_seconds_after_a_search_has_timed_out(star
         found = summary()
     assert (found["incomplete"], found["age_s"] < 7) == ([], True)
     has_item = {row["kind"]: row["item"] is not None for row in found["items"]}
-    assert has_item == {"job": True, "reminder": False}
+    assert has_item == {"job": True, "reminder": True}
