@@ -70,6 +70,14 @@ async def test_a_page_reads_no_more_rows_than_it_returns(connect, url, schema, s
     assert 40 < int(counts[0].partition("|")[0]) < 300, counts
 
 
+async def test_the_same_job_of_another_cluster_or_type_is_not_wanted(connect):
+    journal = connect()
+    await end_a_job(journal)
+    scans = SCAN, SCAN._replace(cluster="other"), SCAN._replace(type_name="other")
+    wanted = [any(row.is_wanted for row in await journal._job_outcomes(each)) for each in scans]
+    assert wanted == [True, False, False]
+
+
 async def test_the_first_list_upgrades_a_journal_of_0_13(connect, sql, install):
     install("0.13")
     journal = connect()
