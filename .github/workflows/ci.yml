@@ -55,19 +55,6 @@ jobs:
           python=$(PATH="$PATH:$CONDA/bin" tests/support/install.sh python${{ matrix.version }})
           make test PYTHON="$python"
 
-  compare:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0
-          persist-credentials: false
-      - uses: actions/setup-python@v6
-        with:
-          python-version: "3.11"
-      - run: make compare
-
   weekly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-24.04

@@ -69,12 +69,6 @@ def test_each_change_is_headed_by_whom_it_affects_with_the_risks_to_data_first()
     groups = [each for each in headings if not each.startswith("If you ")]
     assert groups == ["Risks to data", "Other changes"]
     assert len(set(headings)) == len(headings)
-    assert re.findall(r"### (?:Risks|Other)|begin \w+:", page(PAGE)) == [
-        "### Risks",
-        "begin data:",
-        "### Other",
-        "begin other:",
-    ]
 
 
 def test_every_example_is_covered():

@@ -11,7 +11,7 @@ PYTHONS := $(addprefix python-,$(VERSIONS))
 POSTGRESQLS := postgresql-14 postgresql-18
 
 # On a fresh clone, the first two also show that they need no more than their own dependencies.
-PARTS := demo test check docs test-core test-core-processes compare slow-style $(SIMULATIONS) \
+PARTS := demo test check docs test-core test-core-processes slow-style $(SIMULATIONS) \
 	$(REAL_TIME) $(ALONE) etcd kubernetes deployment stock-loop test-lowest $(PYTHONS) \
 	$(POSTGRESQLS) containers dist
 

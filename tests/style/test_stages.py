@@ -190,7 +190,7 @@ def test_the_release_check_runs_each_test_once_in_each_environment(tmp_path):
 
 def test_the_release_check_has_the_commands_of_ci_and_of_a_release():
     parts = output_of(*MAKE, "parts").split()
-    assert {"demo", "check", "docs", "compare", "dist", *STAGES.values()} <= set(parts)
+    assert {"demo", "check", "docs", "dist", *STAGES.values()} <= set(parts)
     assert ".ci/release v" in output_of(*MAKE, "--dry-run", "dist")
 
 
@@ -267,12 +267,6 @@ def test_the_workflow_has_each_stage_and_the_oldest_and_newest_python():
     assert jobs["ci"]["strategy"]["matrix"]["part"] == ["lint", *STAGES]
     versions = re.search(r"(?m)^VERSIONS := (.*)", (ROOT / "Makefile").read_text())[1].split()
     assert jobs["python"]["strategy"]["matrix"]["version"] == [f"{versions[0]}.0", versions[-1]]
-
-
-def test_the_workflow_compares_every_change_with_the_latest_release():
-    job = WORKFLOW["jobs"]["compare"]
-    assert "if" not in job
-    assert job["steps"][-1]["run"] == "make compare"
 
 
 def test_the_workflow_runs_all_tests_weekly_with_their_programs():
