@@ -39,12 +39,10 @@ from node.serialization.copies import as_received, unchanged_types
 from node.serialization.fields import (
     ANY_NAME,
     DEPTH_MAX,
-    LARGE_BYTES_MIN,
     Convert,
     Extension,
     Field,
     FieldKind,
-    Large,
 )
 from node.serialization.models import holds_enum_values, is_model, model_annotations
 from node.serialization.numpy_kinds import numpy_kind
@@ -55,19 +53,6 @@ from node.serialization.signatures import own_annotations
 from node.serialization.typed_dicts import is_typed_dict, typed_dict_kind, unqualified
 from node.serialization.unions import union_kind
 from node.serialization.value_schemas import ValueSchema
-
-__all__ = [
-    "CHECKS",
-    "DEPTH_MAX",
-    "LARGE_BYTES_MIN",
-    "Extension",
-    "Large",
-    "Schema",
-    "ValueSchema",
-    "answer_schema",
-    "schema_of",
-    "value_schema",
-]
 
 T = TypeVar("T")
 

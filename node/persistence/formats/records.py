@@ -30,13 +30,15 @@ from node.journal.store import Event, Kind
 from node.persistence.formats import migrating_reader
 from node.persistence.formats.class_versions import stamped
 from node.persistence.formats.state_forms import CHANGED, Changed, changed_reader
+from node.serialization.codegen import Schema
 from node.serialization.domain_errors import DomainError, decode_error, encode_error
 from node.serialization.messages import message_class
 from node.serialization.registry import wire_name
-from node.serialization.schema import ANSWERS, Schema, ValueSchema, schema_of
+from node.serialization.schema import ANSWERS, schema_of
 from node.serialization.shape_format import SHAPE_BYTES_MAX
 from node.serialization.shape_notes import split_note, with_note
 from node.serialization.shapes import SHAPES, describe_stored, strict_shape
+from node.serialization.value_schemas import ValueSchema
 
 _VALUE, _MESSAGE, _FAILURE = range(3)
 _pack = msgpack.Packer().pack  # it calls no Python code, so threads can share it

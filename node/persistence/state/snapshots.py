@@ -14,7 +14,8 @@ from node.persistence.state import retention
 from node.persistence.state.event_sourced import EventSourced
 from node.serialization.numpy_scalars import is_equal
 from node.serialization.restorable import check_restorable
-from node.serialization.schema import ValueSchema, value_schema
+from node.serialization.schema import value_schema
+from node.serialization.value_schemas import ValueSchema
 
 SNAPSHOT_BYTES_MAX = 8 << 20
 

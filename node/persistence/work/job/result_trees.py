@@ -28,14 +28,15 @@ from node.persistence.formats.state_forms import Changed
 from node.persistence.work.job.stored_classes import find_class
 from node.serialization.class_fields import fields_of, is_record
 from node.serialization.codegen import Schema, generate
-from node.serialization.fields import ABSENT, any_kind
+from node.serialization.fields import ABSENT, DEPTH_MAX, any_kind
 from node.serialization.losses import other_attributes, set_other_attribute
 from node.serialization.models import FIELDS_SET, is_model
-from node.serialization.schema import DEPTH_MAX, ValueSchema, schema_of, value_schema
+from node.serialization.schema import schema_of, value_schema
 from node.serialization.shape_format import SCALAR_WIRES, ShapeCache
 from node.serialization.shape_notes import split_note, with_note
 from node.serialization.shape_reader import ShapeReader
 from node.serialization.shapes import SHAPES, Shape
+from node.serialization.value_schemas import ValueSchema
 
 ATOMS = frozenset({type(None), bool, int, float, str, bytes})
 UNFIT = (MessageError, TypeError, ValueError, OverflowError, RecursionError, AttributeError)

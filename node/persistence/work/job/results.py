@@ -37,12 +37,13 @@ from node.persistence.work.job.result_trees import (
     class_named,
     schema_if_any,
 )
+from node.serialization.fields import DEPTH_MAX
 from node.serialization.losses import losses
 from node.serialization.models import is_model
 from node.serialization.registry import wire_name
-from node.serialization.schema import DEPTH_MAX, ValueSchema
 from node.serialization.shapes import SHAPES
 from node.serialization.signatures import own_annotations
+from node.serialization.value_schemas import ValueSchema
 
 logger = logging.getLogger(__name__)
 
