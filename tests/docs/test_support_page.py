@@ -7,7 +7,7 @@ import tomllib
 from packaging.requirements import Requirement
 
 from node.journal.sqlite_database import VERSION_MIN
-from tests.compat.release import COMMITS
+from tests.compat.release import COMMITS, LATEST
 from tests.docs.pages import page, section
 from tests.style.sources import ROOT, WHEEL_PACKAGES, files
 
@@ -22,9 +22,9 @@ def test_each_command_installs_what_its_extra_does():
     assert {name: shlex.split(words) for name, words in rows} == {e: extras[e] for e in public}
 
 
-def test_the_listed_commits_are_the_pinned_ones():
+def test_the_listed_commit_is_that_of_the_latest_release():
     rows = re.findall(r"(?m)^\| ([\d.]+) \| `(\w+)` \|$", section(PAGE, "Installing a release"))
-    assert rows == list(reversed(COMMITS.items()))
+    assert rows == [(LATEST, COMMITS[LATEST])]
 
 
 def test_the_import_names_are_those_of_the_wheel():
