@@ -71,6 +71,6 @@ jobs:
         run: >-
           sudo --set-home env "PATH=$PATH:$CONDA/bin" PYTHON=python3 tests/support/install.sh
           postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini
-          systemd-analyze redis chromium nginx promtool node openapi-typescript uwsgi agents
+          systemd-analyze redis-server chromium nginx promtool node openapi-typescript uwsgi agents
       - name: Run make test-all
         run: sudo --set-home env "PATH=$PATH:$CONDA/bin" make test-all --keep-going REQUIRE_ALL=1

@@ -20,7 +20,7 @@ NOT_IN_CI := slow and not ($(CORE) and not (alone or nginx or typescript or uwsg
 BESIDE_OTHERS := $(NOT_IN_CI) and not alone
 SERVERS := $(WITH_SERVERS) --agents --etcd --kubernetes
 PROGRAMS := postgresql pgbouncer pgpool etcd kube-apiserver helm docker-compose iproute2 tini \
-	systemd-analyze redis chromium nginx promtool node openapi-typescript uwsgi agents
+	systemd-analyze redis-server chromium nginx promtool node openapi-typescript uwsgi agents
 shard = --shard=$(lastword $(subst -, ,$@))/$(words $(1))
 
 .PHONY: parts programs $(PARTS)
