@@ -25,7 +25,7 @@ def pause(coroutine: object, loop: asyncio.AbstractEventLoop) -> list[Restart]:
     stack = interpreter.stack_of(coroutine)
     wait = interpreter.timed_wait(stack)
     restarts = [] if wait is None else [_pause_wait(*wait, loop)]
-    for manager in interpreter.entered(interpreter.may_have_blocks(stack)):
+    for manager in interpreter.entered(stack):
         kind = type(manager)
         if kind is asyncio.Timeout:
             restarts.append(_pause_timeout(manager, loop))

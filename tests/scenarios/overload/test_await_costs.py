@@ -3,7 +3,6 @@
 import asyncio
 import contextlib
 import functools
-import gc
 import random
 
 import pytest
@@ -106,15 +105,26 @@ async def test_every_timeout_on_a_drawn_stack_is_paused_and_restarted():
             assert all(each.when() is not None for each in timeouts)
 
 
-async def test_the_search_skips_the_variables_of_calls_without_a_with_block(monkeypatch):
-    read, get_referents = [], gc.get_referents
+async def with_bound_exit(inner, timeouts):
+    timeout = asyncio.timeout(60)
+    leave = timeout.__aexit__
+    timeouts.append(await timeout.__aenter__())
+    try:
+        await inner()
+    finally:
+        await leave(None, None, None)
 
-    def noting(*calls):
-        read.extend(calls)
-        return get_referents(*calls)
 
-    async with suspended([*[plain] * 30, timed]) as (coroutine, _):
-        monkeypatch.setattr(gc, "get_referents", noting)
+async def in_closing_exit_stack(inner, timeouts):
+    async with contextlib.AsyncExitStack() as outer:
+        stack = await outer.enter_async_context(contextlib.AsyncExitStack())
+        timeouts.append(await stack.enter_async_context(asyncio.timeout(60)))
+        stack.push_async_callback(inner)
+
+
+@pytest.mark.parametrize("layer", [with_bound_exit, in_closing_exit_stack])
+async def test_a_timeout_is_paused_in_code_without_a_with_block(layer):
+    async with suspended([layer]) as (coroutine, (timeout,)):
         (restart,) = task_timeouts.pause(coroutine, asyncio.get_running_loop())
+        assert timeout.when() is None
         restart()
-    assert [each.__name__ for each in read if asyncio.iscoroutine(each)] == ["timed"]
