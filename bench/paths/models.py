@@ -123,7 +123,7 @@ def _union(define: Define) -> Callable[[int], Any]:
 
 _aliased = functools.partial(_flat, alias_generator=to_camel, populate_by_name=True)
 SHAPES = (
-    Shape("flat", "3 fields", _flat, call_guard=CALL_TARGET, route_guard=3.5),
+    Shape("flat", "3 fields", _flat, call_guard=CALL_TARGET, route_guard=ROUTE_TARGET),
     Shape("few", "3 fields", _flat, 20, 20, call_guard=CALL_TARGET, route_guard=ROUTE_TARGET),
     Shape("many", "3 fields", _flat, 5000, 2000, route_guard=7.0),
     Shape("nested", "5 objects in each", _nested, 200, 100),
