@@ -53,6 +53,17 @@ def test_each_key_of_a_model_is_used_or_refused(given, error):
             read([given])
 
 
+class OpenItem(Item, extra="allow"):
+    __pydantic_extra__: dict[str, Decimal | dict[str, int]]
+
+
+def test_extra_values_are_checked_but_not_as_fields():
+    read = TypeAdapter(json_type(OpenItem, "body")).validate_python
+    assert read({"main": {}, "spare": {"colour": 1}}).model_extra == {"spare": {"colour": 1}}
+    with pytest.raises(ValidationError, match="range of a float"):
+        read({"price": "1e400"})
+
+
 def drawn_json(rng, depth):
     shape = rng.choice([dict, list, dict, list, int]) if depth else int
     if shape is int:
