@@ -128,7 +128,7 @@ async def ratios(system: ActorSystem) -> AsyncIterator[Ratio]:
         ("await_in_jobs", "10 calls deep in a timeout", 100, "in_one_timeout", 10, 8.5),
         ("await_in_jobs_untimed", "10 calls deep", 100, "without_timeout", 10, 7),
         ("await_in_jobs_shallow", "1 call deep in a timeout", 100, "in_one_timeout", 0, 10),
-        ("await_in_jobs_deep", "40 calls deep in a timeout", 300, "in_one_timeout", 40, 6),
+        ("await_in_jobs_deep", "40 calls deep in a timeout", 300, "in_one_timeout", 40, 7),
         ("await_in_jobs_timed", "each in its own timeout", 20, "in_own_timeouts", 5, 4),
         ("await_in_tasks_of_jobs", "4 tasks each in a timeout", 50, "in_tasks", 5, 10),
     ):
