@@ -235,17 +235,17 @@ def test_quick_runs_end_to_end(
 def test_a_section_is_replaced_alone(tmp_path: Path) -> None:
     guarded = Metric("s1_first_s", "s", target=5.0, is_guard=True)
     slow, fast = (guarded.row([value], 1) for value in (9.0, 2.0))
-    real = Metric("r1_all_s", "s", "N=10 | kernel", 0.25).row([0.2], 1)
-    write_section(tmp_path, "R1", "bench R1", [real], notes=["a note"])
+    other = Metric("s2_all_s", "s", "N=10 | kernel", 0.25).row([0.2], 1)
+    write_section(tmp_path, "S2", "bench S2", [other], notes=["a note"])
     path = write_section(tmp_path, "S1", "bench S1", [slow], plot="<svg/>\n")
     assert "**missed**" in path.read_text()
     write_section(tmp_path, "S1", "bench S1 --seeds 2", [fast])
     page = path.read_text()
     assert "**missed**" not in page
-    simulated, processes = f"## {TITLES['S1']}\n", f"## {TITLES['R1']}\n"
-    assert page.count(simulated) == page.count(processes) == 1
-    assert page.index(simulated) < page.index(processes)
-    assert page.count("`r1_all_s`") == 1
+    first, second = f"## {TITLES['S1']}\n", f"## {TITLES['S2']}\n"
+    assert page.count(first) == page.count(second) == 1
+    assert page.index(first) < page.index(second)
+    assert page.count("`s2_all_s`") == 1
     assert "a note" in page
     assert "bench S1 --seeds 2" in page
     write_section(tmp_path, "S1", "bench S1 --seeds 2", [fast])

@@ -20,12 +20,13 @@ from bench.harness.ports import free_ports
 from bench.harness.processes import ROOT, clean_environment
 from node import ActorSystem
 from node.client.settings import ClientSettings
+from node.web.problems import response_to
 from tests.docs.pages import block, load, markers, section, type_check
 
 CLIENT, TUTORIAL = "docs/client.md", "docs/fastapi.md"
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552", "8000")
 FILES = {"carts.py": "carts", "web.py": "web", "cluster.toml": "settings"}
-ADDITIONS = ("reviews", "tenants", "own-key", "webhook")
+ADDITIONS = ("status", "reviews", "tenants", "own-key", "webhook")
 STEPS = ("start", "fill", "kill", "stop")
 
 
@@ -35,6 +36,10 @@ def test_every_block_and_setting_is_covered():
     assert markers(TUTORIAL, "sh") == [*STEPS]
     listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
     assert listed == [each.name for each in dataclasses.fields(ClientSettings)]
+
+
+def test_the_error_has_its_declared_status():
+    assert response_to(load(TUTORIAL, "status").NoSuchItemError("tea")).status_code == 404
 
 
 @pytest.fixture(scope="module")
