@@ -21,7 +21,7 @@ ROWS = {
         "One entity's migration": f"{MAPS}.contents:START_BYTES_MAX",
         "Reminders": f"{WORK}.reminders:REMINDERS_MAX",
         "An idempotency key": "node.persistence.receipts.keys:KEY_MAX",
-        "A reminder's key": f"{WORK}.reminders:KEY_MAX",
+        "A reminder's key": f"{WORK}.pending:KEY_MAX",
         "A reminder's key, or the id": "node.persistence.service:ID_MAX",
         "A snapshot": "node.persistence.state.snapshots:SNAPSHOT_BYTES_MAX",
     },
