@@ -1,4 +1,4 @@
-"""Ten rules that keep the PostgreSQL journal correct, each raced against a real server.
+"""Rules that keep the PostgreSQL journal correct, each raced against a real server.
 
 A trigger pauses one client inside its transaction, so each interleaving is certain to occur.
 """
@@ -15,6 +15,7 @@ from node.journal.conformance import (
     DONE,
     FENCED,
     NAME,
+    TYPE,
     advanced,
     check,
     claim,
@@ -298,3 +299,13 @@ async def test_10_paused_reader_delays_no_writer(journal, slow, paused):
         await write(journal, head, b"b")
         await write(journal, await claim(journal, names(2)[1]), b"c")
     assert [entry.data for entry in task.result()] == [b"a", b"b", b"c"]
+
+
+@pytest.mark.core
+async def test_a_page_is_not_empty_because_a_state_is_replaced_during_the_read(
+    journal, slow, paused
+):
+    head = await write(journal, await claim(journal), b"old")
+    async with paused(slow.read(*TYPE), "AFTER UPDATE", "types") as reading:
+        await write(journal, head, b"new", superseded=1)
+    assert [entry.data for entry in (await reading).entries] == [b"new"]

@@ -258,11 +258,16 @@ def check_relays(cluster, journal, relay_type, sink_type):
     counts = {relay: len(numbers) for relay, numbers in replies.items()}
     assert all(sorted(each) == list(range(1, len(each) + 1)) for each in replies.values())
 
+    async def read_all(system, type_name):
+        entries, position = [], 0
+        while (page := await system.journal.read(type_name, position)).entries:
+            entries += page.entries
+            position = page.position
+        return entries
+
     async def is_finished():
         async with ActorSystem(journal=journal) as system:
-            relays, sinks = [
-                (await system.journal.read(each)).entries for each in (relay_type, sink_type)
-            ]
+            relays, sinks = [await read_all(system, each) for each in (relay_type, sink_type)]
         states = {each.entity_id: each.event.state for each in relays}
         assert {relay: state.started for relay, state in states.items()} == counts
         is_idle = not any(state.jobs or state.reminders for state in states.values())
