@@ -4,7 +4,6 @@ import asyncio
 import random
 import sqlite3
 from contextlib import closing
-from unittest.mock import AsyncMock
 
 import asyncpg
 import pytest
@@ -15,6 +14,7 @@ from node.cli.journal_copy import copy
 from node.journal import errors
 from node.journal.conformance import NAME, RECEIPT, claim, read_all, values, write
 from node.journal.copying.tables import STORED
+from node.journal.postgresql_tables import SCHEMA
 from node.journal.store import Span
 from tests.compat import record_journal
 from tests.compat.record import FOLDERS
@@ -143,13 +143,12 @@ async def test_event_without_a_position_is_not_dropped_silently(url, file, sql):
         await copy(url, file)
 
 
-async def test_tables_of_0_2_are_copied(server, schema, url, file, monkeypatch):
+async def test_tables_of_0_2_are_copied_after_the_setup_script(server, schema, url, file):
     dump = (FOLDERS["0.2"] / "postgresql.sql").read_text()
     server.ask("\\connect app\n" + dump.replace(record_journal.SCHEMA, schema))
     with pytest.raises(errors.JournalFormatError, match="setup script"):
         await copy(url, file)
-    # Only the search for earlier copies needs the upgrade. The rows can be read without it.
-    monkeypatch.setattr("node.cli.journal_copy.successors_of", AsyncMock(return_value={}))
+    server.ask("\\connect app\n" + SCHEMA.script(schema))
     await copy(url, file)
     async with opened(url) as old, opened(file) as new:
         heads = [head for head in await old.streams() if head.name.type_name]
