@@ -82,4 +82,4 @@ class MoveAsk:
 
     type_name: str
     to: NodeId
-    drain_s: float = 0.0  # the longest wait for the instance's jobs; release 0.8 ignores it
+    drain_s: float = 0.0  # the longest wait for the instance's jobs

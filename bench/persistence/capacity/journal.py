@@ -46,20 +46,14 @@ def order_id(number: int) -> str:
 
 
 class GrownJournal:
-    """A database for the orders 0 to `size - 1`. Leases have another, so they are not counted."""
+    """A database for the orders 0 to `size - 1`."""
 
     def __init__(self, server: Postgresql, name: str, size: int, type_name: str) -> None:
         self.name = name
         self.size = size
-        self.url = f"{server.url().removesuffix('app')}{name}?sslmode=disable"
-        self.lease_url = self.url.replace("?", "_leases?")
         self._server = server
         self._type_name = type_name
         self._type = type_id(CLUSTER, type_name)
-
-    def create(self) -> None:
-        for database in (self.name, f"{self.name}_leases"):
-            self._server.ask(f"CREATE DATABASE {database} OWNER app")
 
     def reserve_positions(self) -> None:
         """Leave room for the copies before the first order, so that the table has read them."""

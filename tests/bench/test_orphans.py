@@ -10,22 +10,22 @@ from pathlib import Path
 
 import pytest
 
-from bench.harness.facts import FACTS
 from tests.support.waiting import block_until
 
 MEMBER = """
-import asyncio
-from bench.harness.facts import Facts
+import asyncio, os, pathlib, sys
+from bench.harness.facts import exit_with_parent
 
 async def main() -> None:
-    Facts("a").write("ready")
+    exit_with_parent(asyncio.get_running_loop(), os.getppid())
+    pathlib.Path(sys.argv[1]).touch()
     await asyncio.Event().wait()
 
 asyncio.run(main())
 """
 BENCH = """
 import subprocess, sys
-print(subprocess.Popen([sys.executable, "-c", sys.argv[1]]).pid, flush=True)
+print(subprocess.Popen([sys.executable, "-c", *sys.argv[1:]]).pid, flush=True)
 sys.stdin.read()
 """
 
@@ -33,10 +33,9 @@ sys.stdin.read()
 @pytest.mark.linux("reads /proc")
 @pytest.mark.slow
 def test_member_exits_after_its_benchmark_is_killed(tmp_path: Path) -> None:
-    file = tmp_path / "facts"
+    file = tmp_path / "ready"
     with subprocess.Popen(
-        [sys.executable, "-c", BENCH, MEMBER],
-        env={**os.environ, FACTS: str(file)},
+        [sys.executable, "-c", BENCH, MEMBER, str(file)],
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         text=True,
@@ -44,7 +43,7 @@ def test_member_exits_after_its_benchmark_is_killed(tmp_path: Path) -> None:
         assert bench.stdout is not None
         member = int(bench.stdout.readline())
         try:
-            block_until(lambda: file.exists() and "ready" in file.read_text())
+            block_until(file.exists)
             bench.send_signal(signal.SIGKILL)
             bench.wait()
             block_until(lambda: not runs(member))
