@@ -134,6 +134,16 @@ def test_a_member_of_either_release_repairs_by_call(tmp_path, capsys):
         members.wait_all_up([old, new])
         members.wait("it is ready", lambda: get(new, "/health/ready"), PATIENCE_S)
         assert "6 would be repaired, 1 unchanged" in repair(old, add_up, "--dry-run")
+        words = ["state", "repair", "parcel", add_up, "--dry-run", *period, *flags]
+        old_command = subprocess.run(
+            [sys.executable, "-m", "node", *words, "--http", new.http],
+            env=os.environ | variables,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            timeout=PATIENCE_S,
+        )
+        assert "6 would be repaired, 1 unchanged" in old_command.stdout
         assert "6 repaired, 1 unchanged" in repair(new, add_up)
         assert "1 unchanged, 6 repaired before" in repair(old)
         assert {call(old, name, "show") for name in "pqrstu"} == {(4, 7)}
