@@ -44,6 +44,7 @@ def wait_for_warning(members, member, words):
     members.wait(words, lambda: words in str(state_of(member)["warnings"]), WAIT_S)
 
 
+@pytest.mark.core
 async def test_call_waits_for_a_host_that_knows_its_argument(members):
     old = start(members, "old", "old")
     async with (
