@@ -97,13 +97,13 @@ async def outcome(call):
         return error.type_name
 
 
-def system_of(journal, seed):
+def system_of(journal, seed, port=0):
     joining = {"seeds": [seed]} if seed else {"found": True}
-    return ActorSystem(port=0, journal=journal, protection="none", **joining)
+    return ActorSystem(port=port, journal=journal, protection="none", **joining)
 
 
-async def member(journal, seed=""):
-    async with system_of(journal, seed) as system:
+async def member(journal, seed="", port="0"):
+    async with system_of(journal, seed, int(port)) as system:
         await system.host(Purse)["ready"].amount.options(timeout_s=PATIENCE_S)()
         await system.cluster.up()
         report(system.cluster.self_id.address)
@@ -127,14 +127,14 @@ async def till(journal, seed):
             return
 
 
-async def load(seed):
+async def load(*seeds):
     """Report each time that every purse has got 20 more replies, all in the right unit."""
 
     async def add_twenty(purse, count):
         for euros in range(count + 1, count + 21):
             assert await purse.add_euro.options(timeout_s=PATIENCE_S)() == Money(100 * euros)
 
-    async with Client(seeds=[seed], connect_timeout_s=PATIENCE_S) as client:
+    async with Client(seeds=seeds, connect_timeout_s=PATIENCE_S) as client:
         purses = [client.entities(Purse)[str(number)] for number in range(4)]
         stop, count = asyncio.ensure_future(asyncio.to_thread(sys.stdin.read)), 0
         while not stop.done():

@@ -9,6 +9,7 @@ import sys
 
 import pytest
 
+from bench.harness.ports import free_port
 from tests.compat import release
 from tests.compat.journals import journal
 
@@ -59,9 +60,11 @@ def test_callers_that_are_deployed_first_go_on_and_late_ones_are_refused(start, 
     assert start("old", "calls", seed, "early").stop() == [[1] * 5]
     members[1].read()
 
-    load = start("new", "load", seed)
+    # The old members may both be gone before either has told the client about the new one.
+    port = str(free_port())
+    load = start("new", "load", seed, f"127.0.0.1:{port}")
     load.read()
-    seed = start("new", "member", journal, seed).read()
+    seed = start("new", "member", journal, seed, port).read()
     for member in members:
         member.stop()
     # It repeats the key of a reply that was stored in euros.
