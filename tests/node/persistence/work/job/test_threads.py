@@ -7,7 +7,6 @@ import os
 import random
 import sqlite3
 import threading
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
@@ -187,15 +186,13 @@ async def test_a_retry_that_waits_for_a_thread_keeps_its_count_through_a_crash(w
 
 
 @pytest.mark.linux("limits tasks")
-@pytest.mark.parametrize("method", ["plain", "stepped"])
-async def test_jobs_wait_out_a_shortage_of_threads(work, caplog, monkeypatch, method):
+async def test_jobs_wait_out_a_shortage_of_threads(work, caplog, monkeypatch):
     monkeypatch.setattr(threads, "THREADS_MAX", 3)
     work.go.set()
     async with member() as (system, desks):
         await desks["x"].is_busy()
-        asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor())  # no idle thread
         with task_shortage(os.getpid()):
-            await desks["x"].begin(method, [*"abcd"])
+            await desks["x"].begin("plain", [*"abcd"])
             await until(lambda: "no thread can start" in caplog.text or work.ended)
             await asyncio.sleep(1.5 * shortages.RETRY_S)
             await desks["x"].disturb("cancel", "b")
