@@ -1,4 +1,4 @@
-"""The README's service, whose replicas share one scheduler. docs/embedding.md explains it."""
+"""The README's service, whose replicas share one scheduler. docs/client.md explains it."""
 
 import os
 from collections.abc import AsyncIterator

@@ -21,7 +21,7 @@ x-settings: &settings
   TENURE_DATA_PORT: "25521"
   TENURE_HTTP: 0.0.0.0:8550
   TENURE_HTTP_TOKEN_FILE: /var/lib/tenure/http.token
-  # Through this shared volume, the others release the leases of a killed member (docs/crash-guard.md).
+  # Through this shared volume, the others release the leases of a killed member (docs/faster-failover.md).
   # A subprocess or process pool can then run beside the successor. Use `Workers` for such work, or
   # keep the member or its supervisor the main process of its container, as the image does.
   TENURE_CRASH_GUARD_DIR: /var/lib/tenure-guard

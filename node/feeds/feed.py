@@ -33,7 +33,7 @@ class Feed(Declaration[T]):
         async with room.subscribe(Room.lines) as lines:
             assert await anext(lines) == (1, "hello")  # or: async for offset, line in lines
 
-    The attribute's name identifies the feed, also in the journal. docs/feeds-reference.md has the
+    The attribute's name identifies the feed, also in the journal. docs/feeds.md has the
     exact rules.
 
     Args:

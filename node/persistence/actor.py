@@ -81,7 +81,7 @@ class StoredActor(Actor, Generic[S]):
     reply and outbox messages still leave. Raises `PersistError` outside a command's handler."""
     stand_in: ClassVar[bool] = False
     """Let another member answer calls and do stored work while the host is silent. Two instances
-    may then run at once, but only one can commit or reply. docs/stand-ins.md has the limits."""
+    may then run at once, but only one can commit or reply. See docs/faster-failover.md."""
     _tenure_is_persistent = True
     _tenure_jobs: ClassVar[dict[type, Declared]] = {}
 
@@ -134,9 +134,9 @@ class DurableActor(StoredActor[S]):
     state returns to its last committed value.
 
     Start it as a singleton or sharded type, or spawn it with `persistence_id=`. The initial state
-    is `S()`, unless the constructor sets `self.state`. docs/state-reference.md has the exact rules.
+    is `S()`, unless the constructor sets `self.state`. docs/state.md has the exact rules.
     The class statement takes `upgrades=`, the migrations of docs/stored-data.md, and `history=`,
-    the `timedelta` for which earlier states are kept (docs/history.md).
+    the `timedelta` for which earlier states are kept (docs/stored-data.md).
     """
 
     _tenure_map: ClassVar[object] = None

@@ -21,7 +21,7 @@ The design, by example
    apart from the values, so that they need not repeat it.
 5. A reader that has the same shape unpacks by position. This is the hot path, which avoids calls.
 6. Any other reader parses the shape into `WrittenType`s, and walks them beside its own kinds. It
-   matches fields by name, and applies the rules of docs/message-types.md. Stored data is read
+   matches fields by name, and applies the rules of docs/methods.md. Stored data is read
    *strictly*: an unknown field is dropped only if it has its default or was declared as removed.
 7. Either reader then builds the *record*: a dataclass, a named tuple or a pydantic model.
 

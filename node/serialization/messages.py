@@ -82,7 +82,7 @@ def message(
     `read_only` makes it a query, whose handler changes nothing. `ask` resends it after a failover,
     and withdraws it if the caller is cancelled. A persistent actor answers it even while an async
     handler is suspended. With `from_memory` too, it answers from its last confirmed commit without
-    waiting for the journal. docs/state-reference.md says when that can be stale.
+    waiting for the journal. docs/state.md says when that can be stale.
 
     Raises `MessageError` if the name is invalid or belongs to another class. If the same class
     is defined again, received messages have the new one.

@@ -2,7 +2,7 @@
 
 An object is packed as a positional list of its fields, which `node.remote.codec` or
 `node.transport.wire` turns into bytes. This works for `@message` classes, control messages (plain
-frozen dataclasses), named tuples and pydantic models. docs/message-types.md lists the field types.
+frozen dataclasses), named tuples and pydantic models. docs/methods.md lists the field types.
 
 `unpack` reads by position: a missing trailing field takes its default and an extra one is ignored.
 Control messages evolve that way. `shapes` matches the fields of user messages by name.

@@ -10,7 +10,7 @@ nothing about connections or storage:
 
 `shape_format` defines the encoding and `shape_reader` converts values. The compiler needs both, so
 they take `schema_of` as an argument, and this module binds it.
-docs/message-types.md states the evolution rules that `Shape.read` implements.
+docs/methods.md states the evolution rules that `Shape.read` implements.
 """
 
 from __future__ import annotations

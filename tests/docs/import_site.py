@@ -15,7 +15,7 @@ from tests.docs.pages import block
 from tests.docs.terminal import paste
 from tests.support.servers.postgresql import PASSWORD, Postgresql
 
-PAGE = "docs/import-export.md"
+PAGE = "docs/stored-data.md"
 _SECRETS = r"cluster\.key|http\.token|db\.password"
 
 

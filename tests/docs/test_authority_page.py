@@ -1,4 +1,4 @@
-"""The examples of docs/authority.md pass a token on, and gate only the actor's own tasks."""
+"""The examples of docs/blocking-code.md pass a token on, and gate only the actor's own tasks."""
 
 import asyncio
 import threading
@@ -8,7 +8,7 @@ from node.testkit import World
 from tests.docs.pages import load
 from tests.support.waiting import PATIENCE_S, until
 
-PAGE = "docs/authority.md"
+PAGE = "docs/blocking-code.md"
 SETTINGS = Settings(protection="downing+lease", lease="sqlite:leases.db")
 
 

@@ -1,4 +1,4 @@
-"""The examples in docs/backpressure.md run. `tests/scenarios/overload/` tests the refusals."""
+"""The examples in docs/sharding.md run. `tests/scenarios/overload/` tests the refusals."""
 
 import sys
 
@@ -8,14 +8,14 @@ from tests.docs.pages import load
 
 def test_a_call_that_is_admitted_returns_200(monkeypatch):
     monkeypatch.setitem(sys.modules, "app", load("docs/getting-started.md", "app"))
-    example = load("docs/backpressure.md", "fail-fast")
+    example = load("docs/sharding.md", "fail-fast")
     with World(1, "a", setup=[example.Counter]) as world:
         client = world.until_all_up().client("web")
         assert world.run(example.visit(client, "home"), node="web") == (200, "1 visits")
 
 
 def test_the_producer_waits_for_the_printer_and_loses_no_line(capsys):
-    example = load("docs/backpressure.md", "send")
+    example = load("docs/sharding.md", "send")
     with World(1) as world:
         world.run(example.print_report(world.system()), within_s=20)
         printed = capsys.readouterr().out.splitlines()

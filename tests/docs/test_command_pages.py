@@ -66,8 +66,8 @@ def test_the_commands_work_on_the_tutorials_member(tmp_path):
             assert "page" in change
             assert '"state":1' in state
             assert '"members"' in formats
-            assert run(block("docs/metrics.md", "scrape")) == "tenure_ready 1.0\n"
+            assert run(block("docs/http-api.md", "scrape")) == "tenure_ready 1.0\n"
             metrics = run("curl -fsS 127.0.0.1:8550/metrics")
-            assert re.search(r"tenure_\w+\{", blocks("docs/metrics.md", "promql")[0])[0] in metrics
+            assert re.search(r"tenure_\w+\{", blocks("docs/http-api.md", "promql")[0])[0] in metrics
         finally:
             member.kill()

@@ -1,4 +1,4 @@
-"""The example in docs/crash-guard.md fails over with a sibling, with the sidecar, and unguarded."""
+"""The crash guard's example fails over with a sibling, with the sidecar, and unguarded."""
 
 import re
 
@@ -8,7 +8,7 @@ from tests.docs.pages import block, markers
 from tests.docs.terminal import on_free_ports, paste
 from tests.support.guard_directory import local_tmp_path as local_tmp_path
 
-PAGE = "docs/crash-guard.md"
+PAGE = "docs/faster-failover.md"
 RELEASED = "released the lease of an exited process"
 # A failover that waited for this lease would outlast the example's timeout.
 LONG_TTL = "export TENURE_LEASE_TTL_S=600\n"

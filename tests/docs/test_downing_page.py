@@ -17,7 +17,7 @@ PRESETS = ["local", "lan", "wan", "fast"]
 
 
 def test_strategy_table_lists_every_strategy_in_valid_syntax() -> None:
-    table = section("docs/downing-reference.md", "Which side survives")
+    table = section("docs/downing.md", "Which side survives")
     shown = re.findall(r"^\| `([^`]+)`", table, re.MULTILINE)
     assert [text.partition(":")[0] for text in shown] == list(STRATEGIES)
     for text in shown:
@@ -29,7 +29,7 @@ def test_timing_table_matches_the_presets(preset: str) -> None:
     timings = Settings(preset=preset).downing_settings()
     column = PRESETS.index(preset)
     row = r"(?m)^\| `--([a-z-]+)` \|" + r" (\S+) s \|" * len(PRESETS)
-    rows = re.findall(row, section("docs/bootstrap.md", "Presets"))
+    rows = re.findall(row, section("docs/production.md", "Presets"))
     assert {flag: values[column] for flag, *values in rows} == {
         "contact-s": f"{timings.contact_s:g}",
         "down-after-s": f"{timings.down_after_s:g}",

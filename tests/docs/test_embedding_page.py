@@ -1,4 +1,4 @@
-"""The service in docs/embedding.md fails over, and ends when its member is downed."""
+"""The service in docs/client.md fails over, and ends when its member is downed."""
 
 import os
 import re
@@ -19,7 +19,7 @@ from tests.docs.pages import block, load, markers
 from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
 from tests.scenarios.days.test_scheduler import RESTART_S, Service
 
-PAGE = "docs/embedding.md"
+PAGE = "docs/client.md"
 
 
 @pytest.mark.slow

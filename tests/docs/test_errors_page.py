@@ -1,4 +1,4 @@
-"""docs/errors.md explains every public error, and its examples behave as it says."""
+"""docs/api.md explains every public error, and its examples behave as it says."""
 
 import inspect
 import re
@@ -12,7 +12,7 @@ from node.testkit import World
 from node.web import problems
 from tests.docs.pages import blocks, load, page, section, type_check
 
-PAGE = "docs/errors.md"
+PAGE = "docs/api.md"
 BASES = {"TenureError", "JournalError", "LeaseError"}
 
 
@@ -88,4 +88,6 @@ def test_a_reused_key_arrives_as_a_failure(app, capsys, expect_warning):
 
 @pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
-    type_check(tmp_path, "\n".join(blocks(PAGE, "python")), *blocks("docs/limits.md", "python"))
+    type_check(
+        tmp_path, "\n".join(blocks(PAGE, "python")), *blocks("docs/configuration.md", "python")
+    )

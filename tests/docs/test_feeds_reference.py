@@ -1,4 +1,4 @@
-"""The examples of docs/feeds-reference.md run."""
+"""The examples of docs/feeds.md run."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from node import ActorSystem, BlockingClient, FeedGapError
 from node.testkit import World
 from tests.docs.pages import block, load, markers, type_check
 
-PAGE = "docs/feeds-reference.md"
+PAGE = "docs/feeds.md"
 EXAMPLES = ["chat", "poll", "resuming", "blocking", "closing", "pointer", "topic", "skipping"]
 FORKING = """
 import os, sys

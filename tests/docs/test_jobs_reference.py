@@ -1,4 +1,4 @@
-"""The examples of docs/jobs-reference.md run."""
+"""The examples of docs/jobs.md run."""
 
 import asyncio
 import re
@@ -11,7 +11,7 @@ from node.testkit import World
 from tests.docs.pages import load, markers, page
 from tests.support.waiting import PATIENCE_S
 
-PAGE = "docs/jobs-reference.md"
+PAGE = "docs/jobs.md"
 EXAMPLES = "export attempts blocking resume result queue other-cluster"
 
 

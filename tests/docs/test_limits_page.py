@@ -1,4 +1,4 @@
-"""The values in docs/limits.md are those of the code."""
+"""The values in docs/configuration.md are those of the code."""
 
 import pkgutil
 import re
@@ -9,7 +9,7 @@ from node import Settings
 from node.testkit import World
 from tests.docs.pages import load, page, section
 
-PAGE = "docs/limits.md"
+PAGE = "docs/configuration.md"
 UNITS = {"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "days": 86_400}
 COMMIT = "node.persistence.commits.transaction:COMMIT_BYTES_MAX"
 MAPS = "node.persistence.state.maps"

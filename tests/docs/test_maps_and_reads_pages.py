@@ -6,7 +6,7 @@ from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.testkit import World
 from tests.docs.pages import load, markers, section
 
-MAPS, READS = "docs/maps.md", "docs/state-reference.md"
+MAPS, READS = "docs/state.md", "docs/state.md"
 
 
 def test_every_example_is_covered():

@@ -1,4 +1,4 @@
-"""The examples in docs/message-types.md run, and it and docs/messaging.md name public errors."""
+"""The examples in docs/methods.md run, and it and docs/actors.md name public errors."""
 
 import asyncio
 import re
@@ -12,8 +12,8 @@ from node.serialization.shapes import Shape, describe
 from node.testkit import World
 from tests.docs.pages import blocks, load, page, type_check
 
-PAGE = "docs/messaging.md"
-TYPES = "docs/message-types.md"
+PAGE = "docs/actors.md"
+TYPES = "docs/methods.md"
 
 
 def test_a_send_checks_nested_fields_and_a_model_validates_when_it_is_created():

@@ -1,4 +1,4 @@
-"""The examples of docs/messaging.md run."""
+"""The examples of docs/actors.md run."""
 
 import asyncio
 
@@ -8,7 +8,7 @@ from node import ActorSystem
 from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, type_check
 
-PAGE = "docs/messaging.md"
+PAGE = "docs/actors.md"
 ONE_PROGRAM = ("account", "sending", "refusal", "cluster", "thread")
 
 

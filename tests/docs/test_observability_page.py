@@ -1,4 +1,4 @@
-"""docs/metrics.md lists every metric and history event that a member can produce."""
+"""docs/http-api.md lists every metric and history event that a member can produce."""
 
 import fnmatch
 import re
@@ -12,7 +12,7 @@ from tests.api.intended import REMOVED_METRICS
 from tests.docs.pages import page
 from tests.style.sources import ROOT
 
-PAGE = page("docs/metrics.md")
+PAGE = page("docs/http-api.md")
 CONTINUED = {"Counters": "Protocol counters"}
 PACKAGES = ("node", "gossip", "downing", "singleton", "sharding", "lease")
 FILES = [path for name in PACKAGES for path in (ROOT / name).rglob("*.py")]

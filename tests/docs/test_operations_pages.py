@@ -51,7 +51,7 @@ def test_the_settings_file_is_valid(tmp_path: Path, monkeypatch) -> None:
 
 
 def test_the_times_to_stop_follow_the_defaults_and_their_rules() -> None:
-    rows = re.findall(r"\| (\d+) \| (\d+) \|", section("docs/operations.md", "Allow time to stop"))
+    rows = re.findall(r"\| (\d+) \| (\d+) \|", section("docs/production.md", "Allow time to stop"))
     defaults, larger = ([int(cell) for cell in column] for column in zip(*rows, strict=True))
     drain_s = inspect.signature(job).parameters["drain_s"].default
     shutdown_s = Settings().shutdown_timeout_s

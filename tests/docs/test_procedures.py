@@ -88,8 +88,8 @@ def test_a_block_stops_when_its_first_command_fails(tmp_path, name, marker, fail
     ("command", "file"),
     [
         (quoted("docs/production.md", r"\(umask"), "http.token"),
-        (quoted("docs/operations.md", r"\$ \(umask").removeprefix("$"), "http.token"),
-        (block("docs/operations.md", "systemd").splitlines()[2], "tenure.env"),
+        (quoted("docs/production.md", r"\$ \(umask").removeprefix("$"), "http.token"),
+        (block("docs/production.md", "systemd").splitlines()[2], "tenure.env"),
         (block("docs/security.md", "rotate-prepare"), "new.secret"),
     ],
     ids=["token", "systemd token", "systemd settings", "rotation"],
@@ -114,7 +114,7 @@ def test_a_repair_that_fails_keeps_the_edited_state(tmp_path):
 
 @pytest.mark.parametrize("is_listed", [True, False])
 def test_only_an_unlisted_attribute_causes_a_warning(is_listed, expect_warning):
-    app = load("docs/debugging.md", "transient")
+    app = load("docs/monitoring.md", "transient")
     if not is_listed:
         del app.Door.__transient__
         expect_warning("last_visitor")
@@ -153,7 +153,7 @@ def test_a_rename_in_the_handler_loses_no_run_and_adds_none(tmp_path, is_queried
     with World(1, "a") as world:
         world.until_all_up()
         world.run(deploy("old.py", block("docs/state.md", "schedule"))["car"].begin())
-        rentals = deploy("new.py", block("docs/schedules.md", "rename-schedule"))
+        rentals = deploy("new.py", block("docs/state.md", "rename-schedule"))
         world.run(rentals["van"].begin())
         if is_queried:
             assert world.run(rentals["car"].active()) == ["fee"]

@@ -18,8 +18,8 @@ from tests.support.marks import slow_after_first
 from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S, until
 
-PAGE = "docs/recipes.md"
-ROOMS = ("docs/feeds-reference.md", "chat")
+PAGE = "docs/jobs.md"
+ROOMS = ("docs/feeds.md", "chat")
 
 
 def upset(world, setup):

@@ -30,9 +30,9 @@ DOCUMENTS = sorted(
 )
 PYTHON_BLOCKS = {
     "README.md": ["leader", "actor", "service"],
-    "docs/comparison.md": ["grain"],
+    "docs/guarantees.md": ["grain"],
     "docs/getting-started.md": ["app", "client"],
-    "docs/observability.md": ["registry", "sentry", "events", "tracing"],
+    "docs/monitoring.md": ["registry", "sentry", "events", "tracing"],
 }
 
 
@@ -91,7 +91,7 @@ def test_documented_routes_are_those_served() -> None:
 
 
 def test_released_gauges_and_history_events_are_documented() -> None:
-    text = page("docs/metrics.md")
+    text = page("docs/http-api.md")
     documented = set(re.findall(r"`(\w+)`", "".join(first_cells(text))))
     metrics = promised.released()["metrics"]
     gauges = {
@@ -168,13 +168,13 @@ def test_every_python_block_has_a_test() -> None:
 
 @pytest.mark.slow
 def test_the_event_example_prints_what_is_shown() -> None:
-    path = "docs/observability.md"
+    path = "docs/monitoring.md"
     assert output_of(block(path, "events"), warns="dead letter") == block(path, "events-output")
 
 
 @pytest.mark.slow
 def test_the_registry_and_tracing_examples_print_what_is_shown() -> None:
-    path = "docs/observability.md"
+    path = "docs/monitoring.md"
     assert output_of(block(path, "registry")) == "1.0\n"
     assert output_of(block(path, "tracing")) == block(path, "tracing-output")
 
@@ -182,7 +182,7 @@ def test_the_registry_and_tracing_examples_print_what_is_shown() -> None:
 def test_the_embedding_example_configures_the_process() -> None:
     report = "import gc, logging; print(logging.root.level, gc.get_freeze_count() > 0)"
     assert (
-        output_of(blocks("docs/embedding.md", "python")[-1] + "prepare_process()\n" + report)
+        output_of(blocks("docs/client.md", "python")[-1] + "prepare_process()\n" + report)
         == "20 True\n"
     )
 
@@ -197,7 +197,7 @@ def test_the_readme_counts_votes_across_a_restart() -> None:
 
 
 def test_the_example_for_other_frameworks_adds_points() -> None:
-    app = load("docs/comparison.md", "grain")
+    app = load("docs/guarantees.md", "grain")
     with World(seed=1, nodes="a", setup=app) as world:
         client = world.until_all_up().client("web")
         assert [world.run(app.play(client), node="web") for _ in range(2)] == [3, 6]

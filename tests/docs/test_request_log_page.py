@@ -23,7 +23,7 @@ __all__ = ["patient_members"]
 
 pytestmark = pytest.mark.slow
 
-PAGE, TUTORIAL = "docs/request-log.md", "docs/fastapi.md"
+PAGE, TUTORIAL = "docs/fastapi.md", "docs/fastapi.md"
 BANK_IS_DOWN = Path("outage")
 PURSE = "a b?é"
 ROUTES = f"""

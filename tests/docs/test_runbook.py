@@ -38,7 +38,7 @@ def test_the_table_of_critical_alerts_matches_the_rules() -> None:
         return set(re.findall(r"tenure_\w+", text))
 
     (group,) = yaml.safe_load(page("examples/prometheus/alerts.yml"))["groups"]
-    rows = re.findall(r"(?m)^\| `(Tenure\w+)` \| (.+) \| (\w+) \|$", page("docs/observability.md"))
+    rows = re.findall(r"(?m)^\| `(Tenure\w+)` \| (.+) \| (\w+) \|$", page("docs/monitoring.md"))
     assert [(name, metrics(condition), duration) for name, condition, duration in rows] == [
         (rule["alert"], metrics(rule["expr"]), rule.get("for", "0m"))
         for rule in group["rules"]
@@ -49,4 +49,4 @@ def test_the_table_of_critical_alerts_matches_the_rules() -> None:
 def test_named_metrics_are_documented() -> None:
     named = set(re.findall(r"tenure_\w+", page(RUNBOOK)))
     assert named
-    assert named - set(re.findall(r"tenure_\w+", page("docs/metrics.md"))) == set()
+    assert named - set(re.findall(r"tenure_\w+", page("docs/http-api.md"))) == set()

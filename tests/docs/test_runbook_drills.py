@@ -25,7 +25,7 @@ from tests.support.waiting import PATIENCE_S, block_until
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
 BACKUPS = "docs/journal-stores.md"
-HISTORY = "docs/history.md"
+HISTORY = "docs/stored-data.md"
 RUNBOOK = "docs/runbook.md"
 BUSY = [f"busy{number}" for number in range(4)]
 ORDERS = {str(number): 100 + number for number in range(10)}

@@ -1,10 +1,10 @@
-"""The examples of docs/running-again.md run."""
+"""The examples of docs/retries.md run."""
 
 from node import Entity, Run, command, job
 from node.testkit import World
 from tests.docs.pages import load, markers
 
-PAGE = "docs/running-again.md"
+PAGE = "docs/retries.md"
 
 
 def test_every_example_is_covered():

@@ -1,4 +1,4 @@
-"""The examples of docs/schedules.md run. `test_procedures.py` deploys the renamed schedule."""
+"""The examples of docs/state.md run. `test_procedures.py` deploys the renamed schedule."""
 
 from datetime import UTC, datetime
 
@@ -8,7 +8,7 @@ from node import query
 from node.testkit import World
 from tests.docs.pages import blocks, load, markers, type_check
 
-PAGE = "docs/schedules.md"
+PAGE = "docs/state.md"
 
 
 @pytest.fixture(scope="module")

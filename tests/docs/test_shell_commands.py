@@ -15,7 +15,7 @@ from tests.docs.pages import block, markers
 from tests.docs.terminal import paste
 from tests.support.waiting import PATIENCE_S, block_until
 
-GETTING_STARTED, OPERATIONS = "docs/getting-started.md", "docs/operations.md"
+GETTING_STARTED, OPERATIONS = "docs/getting-started.md", "docs/production.md"
 PORTS = ("25520", "25521", "25522", "8550", "8551", "8552")
 FILES = {"app.py": "app", "cluster.toml": "settings", "visit.py": "client"}
 STEPS = ("start", "visit", "grow", "kill", "restart", "stop")

@@ -1,4 +1,4 @@
-"""The examples of docs/singletons.md run on a simulated cluster, and its options exist."""
+"""The examples of docs/leader.md run on a simulated cluster, and its options exist."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from node import Actor, Ask, Settings, Singleton, message, on
 from node.testkit import World
 from tests.docs.pages import load, markers, section
 
-PAGE = "docs/singletons.md"
+PAGE = "docs/leader.md"
 
 
 @message("singletons-page.next")

@@ -1,4 +1,4 @@
-"""The examples of docs/state-reference.md run, and its members are those of the code."""
+"""The examples of docs/state.md run, and its members are those of the code."""
 
 import re
 from dataclasses import dataclass
@@ -10,12 +10,12 @@ from node.persistence.actor import StoredActor
 from node.testkit import World
 from tests.docs.pages import blocks, load, markers, section, type_check
 
-PAGE = "docs/state-reference.md"
+PAGE = "docs/state.md"
 
 
 def test_every_public_member_is_listed():
     actor = section(PAGE, "Reference")
-    timers = section("docs/state.md", "Reminders") + section("docs/schedules.md", "Cron schedules")
+    timers = section("docs/state.md", "Reminders") + section("docs/state.md", "Cron schedules")
     for cls, listed in (
         (StoredActor, re.findall(r"`(\w+)(?:\(\))?`", actor)),
         (Reminders, re.findall(r"(?m)(?:^\| `|`self\.reminders\.)(\w+)", timers)),

@@ -75,7 +75,7 @@ def test_the_commands_migrate_and_repair_a_large_state(project, monkeypatch):
         assert "1 migrated" in shown("migrate tenant")
         state = {"cents": 5, "note": "é" * 450_000}
         export = json.loads(shown("state get tenant/acme"))
-        example = json.loads(block("docs/state-reference.md", "export"))
+        example = json.loads(block("docs/state.md", "export"))
         assert example.keys() <= export.keys()
         (project / "acme.json").write_text(json.dumps(export | {"state": state}))
         shown("state set tenant/acme acme.json")

@@ -121,5 +121,5 @@ def test_a_dismissed_refusal_does_not_return_with_a_late_call(world, stream, bro
 
 @pytest.mark.parametrize("marker", ["stream-stock", "stream-deliver"])
 def test_the_recipe_quotes_the_example(marker):
-    quoted = block("docs/recipes.md", marker)
+    quoted = block("docs/jobs.md", marker)
     assert any(textwrap.indent(quoted, by) in page("examples/stream.py") for by in ("", "    "))

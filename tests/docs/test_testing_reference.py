@@ -1,4 +1,4 @@
-"""The examples in docs/testing-reference.md run, are well typed and report what is described."""
+"""The examples in docs/testing.md run, are well typed and report what is described."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from node import Why
 from node.testkit import World, WorldError
 from tests.docs.pages import blocks, load, type_check
 
-PAGE = "docs/testing-reference.md"
+PAGE = "docs/testing.md"
 BLOCKS = blocks(PAGE, "python")
 
 

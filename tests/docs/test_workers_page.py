@@ -1,4 +1,4 @@
-"""The examples of docs/workers.md, with real workers."""
+"""The examples of docs/blocking-code.md, with real workers."""
 
 import asyncio
 import importlib
@@ -15,7 +15,7 @@ from tests.node.workers import functions
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("workers need Linux")]
 
-PAGE = "docs/workers.md"
+PAGE = "docs/blocking-code.md"
 MISTAKES = """
 async def mistakes() -> str:
     await WORKERS.run(count_primes, "ten")  # type: ignore[arg-type]

@@ -110,7 +110,7 @@ async def test_a_large_table_is_not_locked_and_gets_the_documented_indexes(
     assert sql(INDEXES) == ["0"]
     with pytest.raises(errors.JournalUnavailableError, match="indexes-of-ended-jobs"):
         await answers(journal)
-    sql(block("docs/jobs-reference.md", "indexes"))
+    sql(block("docs/jobs.md", "indexes"))
     assert await answers(journal) == [b"outcome"]
     definitions = f"""SELECT replace(indexdef, schemaname, '') FROM pg_indexes
         WHERE schemaname = '{schema}' AND indexname LIKE '%outcomes%' ORDER BY 1"""

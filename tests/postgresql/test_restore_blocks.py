@@ -155,7 +155,7 @@ def test_the_audit_finds_differences_that_leave_the_total_right(psql):
     for schema, rows in {"tenure_replaced": "('b', 0), ('c', 5)", "tenure": "('b', 5)"}.items():
         table = f"CREATE TABLE {schema}.wallets (id, state) AS VALUES ('a', 1), {rows}"
         psql(f"CREATE SCHEMA {schema}; {table}")
-    assert psql(block("docs/request-log.md", "audit")).split() == ["b|0|5", "c|5|"]
+    assert psql(block("docs/fastapi.md", "audit")).split() == ["b|0|5", "c|5|"]
 
 
 def test_the_archive_accepts_a_file_again_only_with_equal_contents(server, tmp_path):

@@ -174,7 +174,7 @@ def test_embedded_member_reports_disabled_loggers_once(run, before):
 @pytest.mark.parametrize("is_embedded", [core(False), True])
 def test_sentry_gets_one_event_for_each_failed_job(run, is_embedded):
     existing = "init(before_send=lambda event, _: event | {'scrubbed': True}, "
-    recipe = block("docs/observability.md", "sentry").replace("init(", existing)
+    recipe = block("docs/monitoring.md", "sentry").replace("init(", existing)
     source = LOCAL_TRANSPORT + recipe + FAILING_JOBS
     done = run(source + ("asyncio.run(embedded())" if is_embedded else ""), is_embedded=is_embedded)
     events = [json.loads(line) for line in done.stdout.splitlines()]

@@ -31,7 +31,7 @@ def test_a_taken_signal_gets_a_warning_and_stays_taken(tmp_path, loop, app):
         assert "system.leave()" in member.log()
         assert member.running
         assert not member.seen("leaving")
-    text = section("docs/operations.md", "Libraries that handle SIGTERM")
+    text = section("docs/production.md", "Libraries that handle SIGTERM")
     assert WARNING in text
     assert f"{TAKEN_AFTER_S:g} s" in text
 

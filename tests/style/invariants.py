@@ -1,10 +1,10 @@
-"""Read docs/internals/invariants.md."""
+"""Read tests/INVARIANTS.md."""
 
 import re
 
 from tests.style.sources import ROOT
 
-PAGE = (ROOT / "docs" / "internals" / "invariants.md").read_text()
+PAGE = (ROOT / "tests" / "INVARIANTS.md").read_text()
 
 
 def rows() -> dict[int, str]:

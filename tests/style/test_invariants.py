@@ -1,4 +1,4 @@
-"""docs/internals/invariants.md names tests that exist."""
+"""tests/INVARIANTS.md names tests that exist."""
 
 from tests.style.invariants import named_in, rows
 from tests.style.sources import ROOT, functions

@@ -51,7 +51,7 @@ def test_the_health_check_and_the_commands_compile_nothing(built_image) -> None:
 
 
 def test_the_documented_commands_start_a_cluster(project, checkout) -> None:
-    run("sh", "-ec", block("docs/operations.md", "compose"), cwd=checkout)
+    run("sh", "-ec", block("docs/production.md", "compose"), cwd=checkout)
     for port in PORTS.values():
         with urllib.request.urlopen(f"http://127.0.0.1:{port}/cluster", timeout=60) as response:
             assert len(json.load(response)["members"]) == 3

@@ -1,4 +1,4 @@
-"""The steps of docs/debugging.md, on the bank example with planted bugs."""
+"""The steps of docs/monitoring.md, on the bank example with planted bugs."""
 
 import contextlib
 import json

@@ -121,7 +121,7 @@ def test_the_runbook_moves_dormant_entities_to_the_new_schedule(operator):
     release("billing")
     call(operator, "1")
     assert "would cancel 3 items" in operator.run(*CANCEL, "--dry-run")
-    for line in block("docs/schedules.md", "cancel-schedule").strip().splitlines():
+    for line in block("docs/state.md", "cancel-schedule").strip().splitlines():
         text = operator.run(*shlex.split(line.replace("wallet", "orphan-wallet"))[1:])
     assert "3 done" in text
     assert (runs_in_an_hour(operator), listed(operator)) == ({"billing": 3}, [])

@@ -97,7 +97,7 @@ def test_right_and_wrong_calls_of_a_rolling_deploy_are_recomputed_once(depot):
 
 
 def test_only_the_last_call_that_overwrites_a_value_counts(depot, tmp_path):
-    (tmp_path / "undo.py").write_text(block("docs/history.md", "overwrite"))
+    (tmp_path / "undo.py").write_text(block("docs/stored-data.md", "overwrite"))
     since = depot.now()
     for name, cents in (("ann", 5), ("ann", 50), ("bob", 5), ("cy", 5)):
         depot.call(name, "price", cents)

@@ -45,7 +45,7 @@ def run_pytest(directory, *arguments):
 
 def test_fixtures_work_and_the_printed_seed_repeats_a_failure(tmp_path):
     (tmp_path / "shop.py").write_text(ACTORS)
-    example = block("docs/testing-reference.md", "fixtures").replace("nodes=3", "nodes=3, seed=1")
+    example = block("docs/testing.md", "fixtures").replace("nodes=3", "nodes=3, seed=1")
     (tmp_path / "test_shop.py").write_text(example + TESTS)
     plugins = ("-p", "pytest_asyncio.plugin", "-p", "anyio.pytest_plugin")
     output = run_pytest(tmp_path, *plugins, "-p", "xdist.plugin", "-n", "1")

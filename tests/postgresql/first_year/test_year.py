@@ -45,9 +45,9 @@ pytestmark = [
 ]
 
 COPIES = "docs/database-copies.md"
-HISTORY = "docs/history.md"
-REQUESTS = "docs/request-log.md"
-SCHEDULES = "docs/schedules.md"
+HISTORY = "docs/stored-data.md"
+REQUESTS = "docs/fastapi.md"
+SCHEDULES = "docs/state.md"
 DRILL_HOST = "127.0.0.4"
 NEW_PASSWORD = "an0ther $ecret"
 OFFER_S = PATIENCE_S

@@ -8,7 +8,7 @@ from tests.docs.pages import block
 from tests.postgresql.first_year.books import SHOPS, poll
 from tests.support.waiting import PATIENCE_S
 
-PAGE = "docs/import-export.md"
+PAGE = "docs/stored-data.md"
 COUNT = 30
 
 

@@ -225,7 +225,7 @@ CASES = {
 
 
 def table():
-    lines = section("docs/authority.md", "Threads").splitlines()
+    lines = section("docs/blocking-code.md", "Threads").splitlines()
     rows = [line[2:-2].split(" | ") for line in lines if line.startswith("|")]
     return {event: cells for event, *cells in rows[2:]}
 

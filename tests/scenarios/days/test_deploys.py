@@ -20,7 +20,7 @@ def first_table(page, title):
     return [line.strip("| ").split(" | ") for line in table.splitlines()[2:]]
 
 
-RECIPE = first_table("docs/operations.md", "Allow time to stop")
+RECIPE = first_table("docs/production.md", "Allow time to stop")
 DRAIN_S, SHUTDOWN_TIMEOUT_S, GRACE_PERIOD_S = (int(row[2]) for row in RECIPE[:3])
 PROMISED = first_table("docs/protection-levels.md", "Deploys with shorter steps")
 

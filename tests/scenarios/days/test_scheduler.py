@@ -92,7 +92,7 @@ EVENTS = {
 
 def documented():
     """The table's cells, by row and column."""
-    lines = section("docs/embedding.md", "Choosing the settings").splitlines()
+    lines = section("docs/client.md", "Choosing the settings").splitlines()
     head, _, *rows = (line.strip("| ").split(" | ") for line in lines if line.startswith("|"))
     return {name: dict(zip(head[1:], cells, strict=True)) for name, *cells in rows}
 

@@ -39,7 +39,7 @@ class DurableMap(Generic[K, V]):
         assert await diary.latest() == [(1, "rain")]
 
     Assign a value again after changing it. A class has at most one map, which is a `MapEntries` on
-    an instance. docs/maps.md has the guarantees and limits.
+    an instance. docs/state.md has the guarantees and limits.
     """
 
     _name = ""

@@ -11,7 +11,7 @@ from tests.support.waiting import until
 
 async def test_only_the_token_tells_a_thread_that_its_lease_was_acquired_again():
     lease = Lease(MemoryStore(), LeaseSettings(name="report", owner="me", ttl_s=600))
-    advice = quoted("docs/authority.md", r"lease\.check_alive\(\) and")
+    advice = quoted("docs/blocking-code.md", r"lease\.check_alive\(\) and")
     assert await lease.acquire()
     names = {"lease": lease, "token": lease.token}
     assert await asyncio.to_thread(eval, advice, names)
