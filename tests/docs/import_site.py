@@ -1,4 +1,4 @@
-"""Real members with the files of the page on import and export, for its test and its benchmark."""
+"""Real members with the example that imports a table, for its test and its benchmark."""
 
 from __future__ import annotations
 
@@ -11,11 +11,13 @@ from unittest import mock
 from bench.harness.ports import free_port
 from bench.harness.processes import Member, Members
 from node.transport.cluster_key import generate_file
-from tests.docs.pages import block
+from tests.docs.pages import block, page
 from tests.docs.terminal import paste
 from tests.support.servers.postgresql import PASSWORD, Postgresql
 
 PAGE = "docs/stored-data.md"
+APP = page("examples/wallets.py")
+SCRIPT = page("examples/import_wallets.py").replace("from examples.wallets ", "from app ")
 _SECRETS = r"cluster\.key|http\.token|db\.password"
 
 
@@ -39,7 +41,7 @@ class ImportSite:
         for name, secret in (("http.token", secrets.token_hex(32)), ("db.password", PASSWORD)):
             (self.directory / name).touch(0o600)
             (self.directory / name).write_text(secret)
-        (self.directory / "import_wallets.py").write_text(block(PAGE, "import"))
+        (self.directory / "import_wallets.py").write_text(SCRIPT)
 
     def sql(self, text: str) -> list[str]:
         return self._server.ask(f"\\connect {self._database}\nSET ROLE app;{text};")
