@@ -1,6 +1,6 @@
 """What this version changes, on purpose, in the latest release's record.
 
-Each entry needs a step in `docs/upgrading.md`. The tests fail for any other difference, and for an
+Each entry needs a step in `CHANGELOG.md`. The tests fail for any other difference, and for an
 entry that is not one.
 """
 

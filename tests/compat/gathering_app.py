@@ -15,7 +15,7 @@ KINDS = ("short", "block", "rewritten", "stored", "failure", "timeout")
 
 
 def parallel(run):
-    """The form of docs/upgrading.md that runs on both releases."""
+    """The form of CHANGELOG.md that runs on both releases."""
     return getattr(run, "parallel", contextlib.nullcontext)()
 
 

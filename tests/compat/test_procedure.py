@@ -1,4 +1,4 @@
-"""The steps of `docs/upgrading.md` lose nothing, with real processes on PostgreSQL under load."""
+"""The steps of `CHANGELOG.md` lose nothing, with real processes on PostgreSQL under load."""
 
 import asyncio
 import re

@@ -79,7 +79,7 @@ def rows_that_apply(values):
 
 def steps():
     """The setting that each row of the manual's table adds."""
-    table = section("docs/upgrading.md", "From 0.13 to 0.14")
+    table = section("CHANGELOG.md", "4. Add the settings that keep your cluster as it is")
     examples = {"DIR": "state", "N": 2}
     return [
         {flag.replace("-", "_"): examples.get(value, value)}

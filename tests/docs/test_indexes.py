@@ -1,4 +1,4 @@
-"""Each index lists the pages of its directory once, by the titles that the sidebar shows."""
+"""Each index lists its pages once, by the titles of the sidebar, and the manual stays short."""
 
 from __future__ import annotations
 
@@ -35,3 +35,8 @@ def test_the_index_of_the_examples_lists_each_entry_once() -> None:
     listed = re.findall(r"(?m)^\| \[[^\]]+\]\(([^)]+)\)", page("examples/README.md"))
     present = {path.name for path in (ROOT / "examples").glob("[!._]*")} - {"README.md"}
     assert sorted(listed) == sorted(present)
+
+
+def test_the_manual_stays_within_its_budget() -> None:
+    """Without a bound it grows back. To add a subject, find one that readers do not need."""
+    assert sum(len(path.read_text().split()) for path in ROOT.glob("docs/**/*.md")) <= 100_000

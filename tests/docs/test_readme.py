@@ -4,12 +4,10 @@ import os
 import re
 import signal
 from itertools import groupby
-from textwrap import indent
 
 import pytest
 
 from bench.harness.ports import ports_in_a_row
-from lease.cli import TTL_S
 from node.simulation.failover import FAULTS
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page
@@ -19,14 +17,6 @@ from tests.support.waiting import PATIENCE_S, block_until
 PAGE = "README.md"
 # On a busy machine, the simulation could reach its default time limit before the first round ends.
 PATIENT = 'tenure() { command tenure "$@" --timeout-s 150; }\n'
-# It ends by itself if a failed test leaves it behind.
-SCRIPT = """
-import os, time
-for _ in range(2400):
-    with open("acts", "a") as acts:
-        acts.write(f"{os.getpid()}\\n")
-    time.sleep(0.05)
-"""
 
 pytestmark = [pytest.mark.core, pytest.mark.linux("the kernel must prove a crash")]
 
@@ -45,22 +35,9 @@ def has_joined(directory):
     return sum(each.count('"member_up"') >= 3 for each in histories) == 3
 
 
-def acts(directory):
-    path = directory / "acts"
-    return path.read_text().split() if path.exists() else []
-
-
-def kill_and_await_a_successor(pid, directory):
-    """The first process that ran `SCRIPT` must not act once the second has."""
-    (first,) = set(acts(directory))
-    os.kill(pid, signal.SIGKILL)
-    block_until(lambda: sum(each != first for each in acts(directory)) >= 10, "a successor acts")
-    assert len([each for each, _ in groupby(acts(directory))]) == 2
-
-
 def test_every_use_is_covered():
     """The unmarked block and `install` install packages, which these tests already have."""
-    assert markers(PAGE, "sh") == ["first", "", "program", "install", "launch", "embed", "measure"]
+    assert markers(PAGE, "sh") == ["first", "", "install", "launch", "embed", "measure"]
 
 
 def test_the_first_command_has_no_flag_for_safety():
@@ -69,7 +46,7 @@ def test_the_first_command_has_no_flag_for_safety():
 
 
 def test_the_page_is_short():
-    assert len(page(PAGE).split()) <= 1900
+    assert len(page(PAGE).split()) <= 1200
 
 
 def test_no_command_has_a_comment():
@@ -132,29 +109,6 @@ def test_a_leader_that_blocks_polls_in_one_process_at_a_time(tmp_path):
     assert len(set(turns())) == len(turns())
     assert "time.sleep(0.1)" in output()
     assert re.search(r"member exited .*starts_again=True cause=.*self-fencing", output())
-
-
-@pytest.mark.slow
-def test_a_blocking_function_moves_to_the_next_leaders_worker(tmp_path):
-    definition, call = re.findall(r"`([^`]*WORKERS[^`]*)`", page(PAGE))
-    program = block(PAGE, "leader").replace("await asyncio.sleep(1)", call)
-    header = f"from node import Workers\n{definition}\ndef function():{indent(SCRIPT, '    ')}"
-    (tmp_path / "poller.py").write_text(header + program)
-    with in_foreground(f"{first_command()} --history history", tmp_path):
-        block_until(lambda: has_joined(tmp_path) and acts(tmp_path), "a worker of three members")
-        leader = re.search(r"polling in process (\d+)", (tmp_path / "terminal.log").read_text())
-        kill_and_await_a_successor(int(leader[1]), tmp_path)
-
-
-@pytest.mark.slow
-def test_a_standby_runs_the_script_after_a_kill_of_acquire(tmp_path):
-    (tmp_path / "script.py").write_text(SCRIPT)
-    assert f"in {TTL_S:g} s or so" in page(PAGE)
-    command = block(PAGE, "program").replace(" -- ", " --ttl-s 6 -- ")
-    with in_foreground(command, tmp_path) as holder:
-        block_until(lambda: acts(tmp_path), "the first script")
-        with in_foreground(command, tmp_path):
-            kill_and_await_a_successor(holder.pid, tmp_path)
 
 
 @pytest.mark.slow

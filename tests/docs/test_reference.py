@@ -30,7 +30,6 @@ DOCUMENTS = sorted(
 )
 PYTHON_BLOCKS = {
     "README.md": ["leader", "actor", "service"],
-    "docs/guarantees.md": ["grain"],
     "docs/getting-started.md": ["app", "client"],
     "docs/monitoring.md": ["registry", "sentry", "events", "tracing"],
 }
@@ -194,13 +193,6 @@ def test_the_readme_counts_votes_across_a_restart() -> None:
         world.crash("web")
         world.restart("a")
         assert world.run(app.vote(world.until_all_up().client("next")), node="next") == 2
-
-
-def test_the_example_for_other_frameworks_adds_points() -> None:
-    app = load("docs/guarantees.md", "grain")
-    with World(seed=1, nodes="a", setup=app) as world:
-        client = world.until_all_up().client("web")
-        assert [world.run(app.play(client), node="web") for _ in range(2)] == [3, 6]
 
 
 def test_the_tutorial_counts_a_repeated_request_once() -> None:

@@ -1,4 +1,4 @@
-"""Guides describe no past release, and the upgrade page has true versions."""
+"""Guides describe no past release, and the page of formats has true versions."""
 
 import re
 
@@ -10,11 +10,10 @@ from node.discovery import record, state_file
 from node.journal import store
 from node.transport import wire
 from tests.compat.release import COMMITS
-from tests.docs.pages import markers, page, section
+from tests.docs.pages import page, section
 from tests.style.sources import ROOT
 
-PAGE = "docs/upgrading.md"
-HISTORICAL = ("upgrading.md", "support.md", "benchmarks.md", "decisions")
+HISTORICAL = ("upgrading.md", "support.md", "formats.md")
 # The number of a release, unless it is part of an address, a value in code or a quantity.
 NUMBER = "|".join(map(re.escape, COMMITS))
 MENTION = re.compile(
@@ -41,15 +40,14 @@ def test_no_other_page_mentions_a_past_release():
     assert [
         f"{path}: {found[0]}"
         for path in pages
-        if path.parts[0] not in HISTORICAL
+        if path.name not in HISTORICAL
         for found in MENTION.finditer((docs / path).read_text())
     ] == []
 
 
-def test_the_last_column_has_the_current_versions():
-    table = section(PAGE, "Protocol and format versions")
-    shown = dict(re.findall(r"(?m)^\| ([^|]+) \|.*\| ([\d.]+(?: to \d+)?)[^|]*\|$", table))
-    assert VERSION.startswith(shown.pop("Protocol or format") + ".")
+def test_the_table_of_formats_has_the_current_versions():
+    table = section("docs/internals/formats.md", "Protocol and format versions")
+    shown = dict(re.findall(r"(?m)^\| ([^|]+) \| (\d+(?: to \d+)?) \|$", table))
     assert shown.pop("Data lane") == f"{wire.DATA_VERSION_MIN} to {wire.DATA_VERSION_MAX}"
     current = {
         "Control lane": wire.WIRE_VERSION,
@@ -64,12 +62,10 @@ def test_the_last_column_has_the_current_versions():
     assert {name: int(shown[name]) for name in current} == current
 
 
-def test_each_change_is_headed_by_whom_it_affects_with_the_risks_to_data_first():
-    headings = re.findall(r"(?m)^###+ (.+)", page(PAGE))
-    groups = [each for each in headings if not each.startswith("If you ")]
-    assert groups == ["Risks to data", "Other changes"]
-    assert len(set(headings)) == len(headings)
-
-
-def test_every_example_is_covered():
-    assert markers(PAGE, "python") == []
+def test_the_changelog_begins_with_the_safety_fixes_and_has_one_ordered_checklist():
+    headings = re.findall(r"(?m)^###? (.+)", page("CHANGELOG.md"))
+    assert headings[0].startswith(f"{VERSION.removesuffix('.dev0')} (")
+    assert headings[1] == "Safety fixes"
+    numbers = [int(each.partition(".")[0]) for each in headings[1:] if each[0].isdecimal()]
+    assert numbers == list(range(1, len(numbers) + 1))
+    assert headings[-1] == "Rolling back"
