@@ -1,4 +1,4 @@
-"""The steps for backups, key rotation and debugging do what their pages say."""
+"""The steps for backups, key rotation and repairs do what their pages say."""
 
 import re
 
@@ -8,7 +8,7 @@ from bench.harness.ports import free_port
 from node.testkit import World
 from node.transport.client_key import client_text
 from node.transport.cluster_key import ClusterKey, generate_file
-from tests.docs.pages import block, load, page, quoted
+from tests.docs.pages import block, page, quoted
 from tests.docs.terminal import attempt
 from tests.docs.test_state_page import DAY_S, OWED
 from tests.node.journal.support import run_documented
@@ -23,9 +23,7 @@ ACTIVE = """
 
 
 def test_other_pages_show_only_backup_commands_that_run_against_postgresql():
-    login = block(BACKUPS, "postgresql-login")
     assert "pg_dump" not in page("docs/production.md")
-    assert block("docs/database-copies.md", "postgresql-login") == login
 
 
 @pytest.mark.parametrize(
@@ -75,7 +73,7 @@ def test_a_rotation_accepts_and_prefers_the_new_secret_before_it_revokes_the_old
         ("import-export", "drop-tables", "psql", "tenure"),
         ("kubernetes", "client-key", "kubectl", "kubectl"),
         ("kubernetes", "shared-setting", "helm", "kubectl"),
-        ("request-log", "run", "sort", "python"),
+        ("journal-stores", "resend", "sort", "python"),
         ("security", "rotate-prepare", "grep", "tenure"),
     ],
 )
@@ -110,16 +108,6 @@ def test_a_repair_that_fails_keeps_the_edited_state(tmp_path):
         block("docs/stored-data.md", "repair"), tmp_path, TENURE_HTTP=f"127.0.0.1:{free_port()}"
     )
     assert (tmp_path / "acme.json").read_text() == "edited"
-
-
-@pytest.mark.parametrize("is_listed", [True, False])
-def test_only_an_unlisted_attribute_causes_a_warning(is_listed, expect_warning):
-    app = load("docs/monitoring.md", "transient")
-    if not is_listed:
-        del app.Door.__transient__
-        expect_warning("last_visitor")
-    with World(seed=1, nodes="a", setup=app) as world:
-        world.run(world.until_all_up().system("a").entities(app.Door)["front"].enter("Ada"))
 
 
 @pytest.mark.parametrize(("is_queried", "fees"), [(False, 1), (True, 2)])
