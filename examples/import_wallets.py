@@ -7,7 +7,7 @@ It stops at the first error, and can be run again.
 
 import asyncio
 
-import asyncpg
+import asyncpg  # type: ignore[import-untyped]
 
 from examples.wallets import Wallet
 from node import Client

@@ -18,6 +18,10 @@ from tests.support.servers.postgresql import PASSWORD, Postgresql
 PAGE = "docs/stored-data.md"
 APP = page("examples/wallets.py")
 SCRIPT = page("examples/import_wallets.py").replace("from examples.wallets ", "from app ")
+EXPORTED = (
+    '{"id": "w1", "map": {"opening": 100}, "error": null, '
+    '"state": {"cents": 100, "owner": "Ada"}}\n'
+)
 _SECRETS = r"cluster\.key|http\.token|db\.password"
 
 

@@ -1,4 +1,4 @@
-"""The parts of the page that need no server. `tests/postgresql/test_import_export.py` has more."""
+"""Import, export and retire without a server. `tests/postgresql/test_import_export.py` has more."""
 
 import json
 import subprocess
@@ -8,11 +8,13 @@ import pytest
 
 from node import DomainError
 from node.testkit import World
-from tests.docs.import_site import PAGE
+from tests.docs.import_site import APP, EXPORTED, PAGE
 from tests.docs.pages import block
 from tests.support.work_commands import Operator
 
-APP = block(PAGE, "app")
+EXPORT = """SELECT json_object('id', id, 'state', json(state), 'error', error, 'map',
+    json((SELECT json_group_object(key, json(value)) FROM wallets_map m WHERE m.id = w.id)))
+FROM wallets w ORDER BY id"""
 MIGRATED = """
 from dataclasses import dataclass
 
@@ -60,13 +62,13 @@ def deploy(world, tmp_path):
 
 def exported(world):
     world.run(world.system().cluster.projections.get("table.wallets").caught_up())
-    return [json.loads(line) for (line,) in world.database().execute(block(PAGE, "export-sqlite"))]
+    return [json.loads(line) for (line,) in world.database().execute(EXPORT)]
 
 
 def test_a_row_changes_nothing_when_it_comes_again_weeks_later(world, deploy):
     wallet = deploy(APP)["w1"]
     assert world.run(wallet.adopt("Ada", 100))
-    assert exported(world) == [json.loads(block(PAGE, "exported"))]
+    assert exported(world) == [json.loads(EXPORTED)]
     world.run(wallet.promise_bonus())
     world.skip(timedelta(days=31))
     assert not world.run(wallet.adopt("Ada", 100))

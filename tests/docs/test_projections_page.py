@@ -10,7 +10,7 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, page, type_check
 
 PAGE = "docs/projections.md"
-MARKERS = ("balances", "index", "maps", "status", "world")
+MARKERS = ("balances", "world", "maps")
 
 
 @pytest.fixture(scope="module")
@@ -55,23 +55,6 @@ def caught_up(world, name):
     world.run(world.system().cluster.projections.get(name).caught_up())
 
 
-def test_the_index_follows_an_erasure_and_the_status_is_current(program):
-    def setup(system):
-        program.setup(system)
-        program.start_index(system)
-
-    with World(1, "a", setup=setup) as world:
-        system = world.until_all_up().system()
-        world.run(system.entities(program.Account)["ann"].deposit(100))
-        caught_up(world, "index")
-        assert program.INDEX == {"ann": 100}
-        world.run(system.journal.erase("account", "ann"))
-        caught_up(world, "index")
-        assert program.INDEX == {}
-        caught_up(world, "balances")
-        assert world.run(program.is_current(system))
-
-
 def test_a_map_is_copied(program):
     class Pad(Entity[None], name="docs-pad"):
         notes = DurableMap[int, str]()
@@ -110,10 +93,27 @@ def test_the_unique_index_refuses_the_second_tenant(expect_warning):
 
     with World(1, "a", setup=lambda system: system.host(Tenant, table="tenants")) as world:
         caught_up(world.until_all_up(), "table.tenants")
-        world.database().execute(block(PAGE, "unique"))
+        world.database().execute(
+            "CREATE UNIQUE INDEX one_tenant_per_domain ON tenants ((state ->> 'domain'))"
+        )
         for name in ("first", "second"):
             world.run(world.system().entities(Tenant)[name].choose("example.com"))
             world.run_for(s=3)
-        ((name, error),) = world.database().execute(block(PAGE, "errors"))
+        ((name, error),) = world.database().execute(
+            "SELECT id, error FROM tenants WHERE error IS NOT NULL"
+        )
     assert name == "second"
     assert "one_tenant_per_domain" in error
+
+
+@pytest.mark.skipif(sqlite3.sqlite_version_info < (3, 38), reason="the query uses ->>")
+def test_the_query_finds_the_large_balances(program):
+    def setup(system):
+        system.host(program.Account, table="accounts")
+
+    with World(1, "a", setup=setup) as world:
+        accounts = world.until_all_up().system().entities(program.Account)
+        for name, cents in ("ann", 1000), ("bob", 20):
+            world.run(accounts[name].deposit(cents))
+        caught_up(world, "table.accounts")
+        assert world.database().execute(block(PAGE, "query")).fetchall() == [("ann",)]

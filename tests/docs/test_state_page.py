@@ -1,14 +1,19 @@
-"""The traps in docs/state.md are real, and its remedies work. `test_path.py` runs the auction."""
+"""The examples of docs/state.md run, its traps are real, and its remedies work.
 
-import sys
+`test_procedures.py` deploys the renamed schedule.
+"""
 
-import httpx
+import re
+from datetime import UTC, datetime
+
 import pytest
-from fastapi import FastAPI
 
-from node import ActorFailedError, ActorSystem
+from examples.monthly import Membership
+from node import ActorFailedError, Reminders
+from node.persistence.actor import StoredActor
+from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.testkit import World
-from tests.docs.pages import block, load, markers, type_check
+from tests.docs.pages import block, load, markers, page, section, type_check
 
 PAGE = "docs/state.md"
 DAY_S = 86_400
@@ -39,8 +44,8 @@ def world():
 
 
 def test_every_example_is_covered():
-    expected = ["auction", "constraints", "new-fields", "keys", "schedule", "router"]
-    assert markers(PAGE, "python") == expected
+    expected = "auction schedule rename-schedule keys constraints new-fields board exists"
+    assert markers(PAGE, "python") == expected.split()
 
 
 def test_an_assignment_is_checked_only_with_the_option(world, deploy, expect_warning):
@@ -92,20 +97,73 @@ def test_only_the_same_key_gives_three_fees_in_three_days(world, deploy, call, f
     assert world.run(car.owed()) == 100 * fees
 
 
-async def test_the_router_takes_a_bid(monkeypatch):
-    auctions = load(PAGE, "auction")
-    monkeypatch.setitem(sys.modules, "auctions", auctions)
-    async with ActorSystem(port=0, found=True, journal="memory:") as system:
-        system.host(auctions.Auction)
-        app = FastAPI()
-        load(PAGE, "router").add_auctions(app, system)
-        transport = httpx.ASGITransport(app)
-        async with httpx.AsyncClient(transport=transport, base_url="http://app") as http:
-            await http.post("/auction/vase/bid", json={"bidder": "ann", "cents": 5})
-            assert (await http.get("/auction/vase/lot")).json()["bidder"] == "ann"
+def test_each_bid_extends_the_auction_and_a_repeated_form_is_accepted():
+    app = load(PAGE, "auction", "keys")
+    with World(1, "a", setup=app) as world:
+        client = world.until_all_up().client("web")
+        for _ in range(2):
+            world.run(app.submit(client, "form-1"), node="web")
+        replies = []
+        for wait_s, cents in ((1, 500), (590, 600), (590, 700), (610, 800)):
+            world.skip(s=wait_s)
+            replies.append(world.run(app.offer(client, "bob", cents), node="web"))
+    assert replies == ["too low", "accepted", "accepted", "sold"]
+
+
+def test_a_membership_of_the_31st_renews_in_every_month(capsys):
+    start = datetime(2027, 1, 31, tzinfo=UTC)
+    with World(1, "a", setup=Membership, wall_time=start) as world:
+        membership = world.until_all_up().system().entities(Membership)["ann"]
+        world.run(membership.join("Europe/Berlin"))
+        for due in ("2027-02-28T08:59+01:00", "2027-03-31T08:59+02:00"):
+            world.skip(datetime.fromisoformat(due) - world.wall_time)
+            assert capsys.readouterr().out == ""
+            world.skip(120)
+            assert capsys.readouterr().out == f"charging ann/{due[:7]}\n"
+
+
+def test_the_board_keeps_its_lines_and_likes():
+    async def use():
+        for text in "abc":
+            await board.say(text)
+        await board.like(2)
+        return await board.latest(2)
+
+    app = load(PAGE, "board")
+    with World(1, "a b", setup=app.Board) as world:
+        board = world.until_all_up().client().entities(app.Board)["news"]
+        assert world.run(use(), node="client") == [(3, app.Line("c")), (2, app.Line("b", 1))]
+        with pytest.raises(AttributeError, match="lines"):
+            _ = board.lines
+
+
+def test_a_coupon_exists_until_it_is_redeemed_or_withdrawn():
+    async def use(system):
+        coupons = system.entities(coupon)
+        await coupons["winter"].issue(500)
+        await coupons["spring"].issue(300)
+        assert [await coupons["winter"].redeem() for _ in range(2)] == [500, 0]
+        assert [each async for each in coupons.ids()] == ["spring"]
+        assert await system.journal.erase("coupon", "spring")
+        assert await coupons["spring"].redeem() == 0
+
+    coupon = load(PAGE, "auction", "exists").Coupon
+    with World(1, "a", setup=coupon) as world:
+        world.run(use(world.until_all_up().system()))
+
+
+def test_the_period_of_reads_from_memory_is_that_of_the_code():
+    assert f"period of {CHECK_EVERY_S:g} s" in section(PAGE, "Reads from memory")
+
+
+def test_every_public_member_is_listed():
+    listed = set(re.findall(r"`(?:self\.(?:reminders\.)?)?(\w+)", page(PAGE)))
+    for cls in (StoredActor, Reminders):
+        assert {name for name in vars(cls) if name[0] != "_"} <= listed
 
 
 @pytest.mark.slow
 def test_the_examples_are_typed(tmp_path):
-    (tmp_path / "auctions.py").write_text(block(PAGE, "auction"))
-    type_check(tmp_path, *(block(PAGE, name) for name in ("constraints", "schedule", "router")))
+    auction = "\n\n".join(block(PAGE, name) for name in ("auction", "keys", "exists"))
+    others = ("schedule", "rename-schedule", "constraints", "board")
+    type_check(tmp_path, auction, *(block(PAGE, name) for name in others))

@@ -1,4 +1,4 @@
-"""The page on import and export works as written, from its first step to its last."""
+"""The manual's import, export and retirement work as written, from the first step to the last."""
 
 import json
 import time
@@ -6,7 +6,7 @@ import time
 import pytest
 
 from bench.harness.processes import Members
-from tests.docs.import_site import PAGE, ImportSite
+from tests.docs.import_site import APP, EXPORTED, PAGE, ImportSite
 from tests.docs.pages import block, quoted
 from tests.support.waiting import block_until
 
@@ -30,7 +30,7 @@ def test_rows_are_imported_exported_and_erased(server, tmp_path):
     with Members(tmp_path) as group:
         site = ImportSite(group, server, ROWS)
         site.sql(f"UPDATE old_wallets SET owner = '{AWKWARD}' WHERE id = 'w4'")
-        site.deploy(block(PAGE, "app"), 1)
+        site.deploy(APP, 1)
         import_twice(site)
         export(site)
         import_integer_ids_after_an_error(site)
@@ -62,13 +62,12 @@ def export(site):
     block_until(is_current, "the table is current")
     site.follow("export-json")
     lines = (site.directory / "wallets.jsonl").read_text().splitlines(keepends=True)
-    assert lines[0] == block(PAGE, "exported")
+    assert lines[0] == EXPORTED
     found = {each["id"]: each for each in map(json.loads, lines)}
     assert found.keys() == {f"w{number}" for number in range(1, ROWS + 1)} - {"w3"}
     assert found["w2"]["map"] == {"opening": 200, "tip": 7}
     assert found["w2"]["state"]["cents"] == 207
     assert found["w4"]["state"]["owner"] == AWKWARD
-    site.follow("export-sql")
 
 
 def import_integer_ids_after_an_error(site):
@@ -94,8 +93,6 @@ def retire(site):
         )
     assert "DELETE 1\n" in site.follow("drop-tables")
     assert not site.sql("TABLE tenure.tenure_projections_marks")
-    again = "".join(block(PAGE, each) for each in ("drop-tables", "export-json", "export-sql"))
+    again = "".join(block(PAGE, each) for each in ("drop-tables", "export-json"))
     assert quoted(PAGE, "has no reader") in site.run(f"set +e; exec 2>&1\n{again}true")
-    assert (site.directory / "wallets.jsonl").read_text().startswith(block(PAGE, "exported"))
-    site.run("psql -v ON_ERROR_STOP=1 -f wallets.sql")
-    assert site.sql("SELECT sum(value::int) FROM tenure.wallets_map") == ["46207"]
+    assert (site.directory / "wallets.jsonl").read_text().startswith(EXPORTED)

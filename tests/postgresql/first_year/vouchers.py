@@ -1,21 +1,21 @@
-"""The shops' vouchers, which are the type `wallet` of the page on import and export."""
+"""The shops' vouchers, which are the type `wallet` of `examples/wallets.py`."""
 
 import json
 import time
 from pathlib import Path
 
+from tests.docs.import_site import APP, PAGE, SCRIPT
 from tests.docs.pages import block
 from tests.postgresql.first_year.books import SHOPS, poll
 from tests.support.waiting import PATIENCE_S
 
-PAGE = "docs/stored-data.md"
 COUNT = 30
 
 
 def install():
-    """The year has its own `app.py`, so the page's becomes `vouchers_app.py`."""
-    Path("vouchers_app.py").write_text(block(PAGE, "app"))
-    script = block(PAGE, "import").replace("from app import", "from vouchers_app import")
+    """The year has its own `app.py`, so the example's becomes `vouchers_app.py`."""
+    Path("vouchers_app.py").write_text(APP)
+    script = SCRIPT.replace("from app import", "from vouchers_app import")
     Path("import_wallets.py").write_text(script)
 
 

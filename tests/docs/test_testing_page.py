@@ -1,45 +1,52 @@
 """The examples in docs/testing.md run, are well typed and report what is described."""
 
-from __future__ import annotations
-
 import asyncio
 import re
+import sys
 import threading
-from collections.abc import Callable
-from pathlib import Path
+import uuid
 
 import pytest
 
-from node import Why
+from node import Run, Why, job
 from node.testkit import World, WorldError
-from tests.docs.pages import blocks, load, type_check
+from tests.docs.pages import block, blocks, load, type_check
 
 PAGE = "docs/testing.md"
-BLOCKS = blocks(PAGE, "python")
-
-
-@pytest.fixture(scope="module")
-def examples():
-    return load(PAGE)
-
-
-TESTS = re.findall(r"^def (test_\w+)\(", "\n".join(BLOCKS), re.MULTILINE)
+PROGRAM = "\n\n".join(blocks(PAGE, "python"))
+# The files that a reader has saved from other pages.
+SAVED = {"auctions": ("docs/state.md", "auction"), "orders": ("docs/jobs.md", "order")}
 WARNINGS = {
-    "test_a_singleton_returns_after_a_store_outage": "a lease store is unavailable",
-    "test_a_till_fails_without_its_bank": "dead letter",
-    "test_a_call_waits_for_the_journal": "journal",
+    "test_an_auction_closes_despite_crashes": "unreachable",
+    "test_one_member_writes_at_a_time": "unreachable",
 }
 
 
-@pytest.mark.parametrize("name", TESTS)
-def test_examples_pass(examples, name: str, expect_warning) -> None:
-    expect_warning(WARNINGS.get(name, ""))
-    test: Callable[[], None] = getattr(examples, name)
-    test()
+@pytest.fixture
+def examples(monkeypatch):
+    for name, source in SAVED.items():
+        monkeypatch.setitem(sys.modules, name, load(*source))
+    return load(PAGE)
 
 
 def test_every_block_has_a_test() -> None:
-    assert [block.count("def test_") for block in BLOCKS] == [1] * 6
+    assert [each.count("def test_") for each in blocks(PAGE, "python")] == [1] * 4
+
+
+@pytest.mark.parametrize("name", re.findall(r"(?m)^def (test_\w+)", PROGRAM))
+def test_the_shown_tests_pass(examples, name: str, expect_warning) -> None:
+    expect_warning(WARNINGS.get(name, ""))
+    getattr(examples, name)()
+
+
+def test_the_shown_test_finds_a_random_key(examples) -> None:
+    async def collect(self, run: Run, cents: int) -> None:
+        await self.charge(cents, str(uuid.uuid4()))
+
+    examples.Order = type("Order", (examples.Order,), {"collect": job(collect)})
+    with pytest.raises(AssertionError) as failure:
+        examples.test_a_card_is_charged_once()
+    assert len(failure.traceback[-1].locals["charges"]) > 1
 
 
 def test_a_failed_expectation_has_the_failures_and_dead_letters(examples, expect_warning) -> None:
@@ -65,11 +72,6 @@ def test_a_failed_expectation_has_the_failures_and_dead_letters(examples, expect
     assert (letter.message, letter.why) == (examples.Charge("7"), Why.STOPPED)
 
 
-@pytest.mark.slow
-def test_the_blocks_are_well_typed(tmp_path: Path) -> None:
-    type_check(tmp_path, "\n".join(BLOCKS))
-
-
 def test_threads_are_refused_only_through_the_loop() -> None:
 
     async def by_the_loop() -> None:
@@ -86,3 +88,10 @@ def test_threads_are_refused_only_through_the_loop() -> None:
             world.run(by_the_loop())
         world.run(past_the_loop())
     assert ran == [True]
+
+
+@pytest.mark.slow
+def test_the_examples_are_well_typed(tmp_path) -> None:
+    for name, source in SAVED.items():
+        (tmp_path / f"{name}.py").write_text(block(*source))
+    type_check(tmp_path, PROGRAM)
