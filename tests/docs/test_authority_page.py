@@ -5,7 +5,7 @@ import threading
 
 from node import ActorSystem, Settings
 from node.testkit import World
-from tests.docs.pages import load
+from tests.docs.pages import load, markers
 from tests.support.waiting import PATIENCE_S, until
 
 PAGE = "docs/blocking-code.md"
@@ -31,6 +31,11 @@ class Device:
         for _ in range(1000):
             self.polls += 1
             await asyncio.sleep(0.1)
+
+
+def test_every_example_is_covered():
+    of_workers = ["primes", "client", "steps", "errors", "memory"]  # see `test_workers_page.py`
+    assert markers(PAGE, "python") == [*of_workers, "valve", "tasks", "threads", "detached-thread"]
 
 
 def test_the_next_host_opens_the_valve_with_a_higher_token():
@@ -63,13 +68,13 @@ def test_only_the_detached_task_runs_on_an_isolated_member(expect_warning):
         assert own.polls == 0 < shared.polls
 
 
-async def test_thread_of_the_pump_passes_its_token_and_ends_with_the_instance(tmp_path):
+async def test_thread_of_the_pump_passes_its_token_and_is_joined_by_the_stop(tmp_path):
     device = Device()
     stores = {"lease": f"sqlite://{tmp_path}/leases.db", "journal": f"sqlite://{tmp_path}/j.db"}
-    async with ActorSystem(port=0, found=True, protection="downing+lease", **stores) as system:
+    async with ActorSystem(port=0, found=True, shutdown_timeout_s=60, **stores) as system:
         system.host(load(PAGE, "threads").Pump, device)
         await until(lambda: device.tokens)
-    await until(lambda: not device.thread.is_alive())
+    assert not device.thread.is_alive()
     assert device.tokens[0] >= 1
 
 

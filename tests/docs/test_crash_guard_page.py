@@ -27,7 +27,8 @@ def fail_over(script, directory):
 
 
 def test_every_example_is_covered():
-    assert markers(PAGE, r"\w+") == ["app", "settings", "run", "sidecar"]
+    """`tests/scenarios/persistence/test_stand_ins.py` runs the last one."""
+    assert markers(PAGE, r"\w+") == ["app", "settings", "run", "sidecar", "lost-machine"]
 
 
 @pytest.mark.slow

@@ -10,16 +10,16 @@ import pytest
 from downing.strategies import STRATEGIES, parse
 from node.settings.model import Settings
 from node.simulation.sabotage import SABOTAGES
-from tests.docs.pages import blocks, page, section
+from tests.docs.pages import blocks, section
 
 PAGE = "docs/downing.md"
 PRESETS = ["local", "lan", "wan", "fast"]
 
 
-def test_strategy_table_lists_every_strategy_in_valid_syntax() -> None:
-    table = section("docs/downing.md", "Which side survives")
-    shown = re.findall(r"^\| `([^`]+)`", table, re.MULTILINE)
-    assert [text.partition(":")[0] for text in shown] == list(STRATEGIES)
+def test_the_tables_list_every_strategy_in_valid_syntax() -> None:
+    tables = section(PAGE, "Choosing a strategy") + section(PAGE, "Other strategies")
+    shown = re.findall(r"(?m)^\| `(\w[^`]+)`", tables)
+    assert sorted(text.partition(":")[0] for text in shown) == sorted(STRATEGIES)
     for text in shown:
         assert parse(text.replace("HOST:PORT", "10.0.0.1:25520")) is not None
 
@@ -29,7 +29,7 @@ def test_timing_table_matches_the_presets(preset: str) -> None:
     timings = Settings(preset=preset).downing_settings()
     column = PRESETS.index(preset)
     row = r"(?m)^\| `--([a-z-]+)` \|" + r" (\S+) s \|" * len(PRESETS)
-    rows = re.findall(row, section("docs/production.md", "Presets"))
+    rows = re.findall(row, section("docs/configuration.md", "Presets"))
     assert {flag: values[column] for flag, *values in rows} == {
         "contact-s": f"{timings.contact_s:g}",
         "down-after-s": f"{timings.down_after_s:g}",
@@ -42,11 +42,7 @@ def test_simulation_page_lists_every_injected_fault() -> None:
     assert set(re.findall(r"`([^`]+)`", first_column)) == set(SABOTAGES)
 
 
-def test_the_guide_names_every_strategy() -> None:
-    assert [name for name in STRATEGIES if f"`{name}`" not in page(PAGE)] == []
-
-
-@pytest.mark.parametrize("name", ["downing", "protection-levels", "bootstrap", "downing-reference"])
+@pytest.mark.parametrize("name", ["downing", "protection-levels"])
 def test_the_settings_that_are_shown_can_be_added_to_the_recommended_ones(name: str) -> None:
     recommended = tomllib.loads(blocks(PAGE, "toml")[0])
     shown = blocks(f"docs/{name}.md", "toml")

@@ -30,17 +30,15 @@ def test_first_example_is_a_complete_program(tmp_path: Path) -> None:
     assert [line.split(" under ")[0] for line in pages] == ["page 0", "page 1", "page 2"]
 
 
-def test_fence_and_backend_examples_run(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+def test_every_example_is_covered_and_the_backend_example_runs(
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    assert markers(LEASES, "python") == ["first-lease", "fence", "block"]
+    assert markers(LEASES, "python") == ["first-lease", "block"]
     assert markers(STORES, "python") == [
         *("store", "store-contract", "backend-contract"),
         "conformance",  # run by tests/node/journal/test_sqlite.py
         "faults",
     ]
-    load(LEASES, "fence")
-    assert "token 7 of 'printer' is refused" in capsys.readouterr().out
     monkeypatch.setitem(sys.modules, "lease_backend", lease_backend)
     examples = load(STORES, "backend-contract")
     assert examples.TestTableLock.test_concurrent_acquires_have_one_winner

@@ -1,4 +1,4 @@
-"""The unit, the manifest and the warnings of docs/programs.md.
+"""The warnings of docs/programs.md, and its unit and manifest in examples/beat.
 
 `tests/postgresql/test_celery_beat.py` runs the page's command and settings.
 """
@@ -21,6 +21,7 @@ from tests.support.servers.apiserver import ApiServer
 from tests.support.waiting import PATIENCE_S, block_until
 
 ACQUIRE = "python -m lease acquire sqlite:leases.db job --wait-s inf --"
+UNIT, MANIFEST = page("examples/beat/beat.service"), page("examples/beat/beat.yaml")
 BIN = "/opt/proj/.venv/bin/"
 # It saves its work at SIGTERM, and ends by itself if a failed test leaves it behind.
 PROGRAM = """
@@ -40,20 +41,19 @@ signal.pause()
 
 
 def test_every_block_is_covered():
-    found = [markers(PAGE, language) for language in ("sh", "python", "ini", "yaml")]
-    assert found == [["replica"], ["settings"], ["unit"], ["manifest"]]
+    assert markers(PAGE, r"\w+") == ["replica", "settings"]
     assert f"{TTL_S:g} s unless you set `--ttl-s`" in page(PAGE)
 
 
 def test_the_unit_runs_the_tested_command():
-    unit = dict(re.findall(r"(?m)^(\w+)=(.*)", block(PAGE, "unit").replace("\\\n", " ")))
+    unit = dict(re.findall(r"(?m)^(\w+)=(.*)", UNIT.replace("\\\n", " ")))
     assert words_of(unit["ExecStart"].replace(BIN, "")) == words_of(block(PAGE, "replica"))
     assert unit["RequiresMountsFor"] == os.path.dirname(SCHEDULE)
     assert unit["SuccessExitStatus"] == f"{INTERRUPTED} {128 + signal.SIGTERM}"
 
 
 def test_the_deployment_runs_the_tested_command_on_the_shared_volume():
-    claim, deployment = yaml.safe_load_all(block(PAGE, "manifest"))
+    claim, deployment = yaml.safe_load_all(MANIFEST)
     pod = deployment["spec"]["template"]["spec"]
     (container,), (volume,) = pod["containers"], pod["volumes"]
     assert container["command"] + container["args"] == words_of(block(PAGE, "replica"))
@@ -65,7 +65,7 @@ def test_the_deployment_runs_the_tested_command_on_the_shared_volume():
 @pytest.mark.deployment
 def test_the_unit_passes_systemd_analyze(tmp_path):
     unit = tmp_path / "beat.service"  # the program in ExecStart must exist
-    unit.write_text(block(PAGE, "unit").replace(f"{BIN}python", sys.executable))
+    unit.write_text(UNIT.replace(f"{BIN}python", sys.executable))
     done = subprocess.run(["systemd-analyze", "verify", unit], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     assert unit.name not in done.stderr  # an unknown directive is only a warning
@@ -80,7 +80,7 @@ def test_the_api_server_accepts_the_manifest(tmp_path):
     }
     with ApiServer(tmp_path) as api:
         api.create_namespace("proj")
-        for each in yaml.safe_load_all(block(PAGE, "manifest")):
+        for each in yaml.safe_load_all(MANIFEST):
             status, reply = api.call("POST", f"{places[each['kind']]}?fieldValidation=Strict", each)
             assert status == 201, reply
 

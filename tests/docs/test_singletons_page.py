@@ -1,4 +1,4 @@
-"""The examples of docs/leader.md run on a simulated cluster, and its options exist."""
+"""The singletons of docs/leader.md behave as described, and their options exist."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 
 from node import Actor, Ask, Settings, Singleton, message, on
 from node.testkit import World
-from tests.docs.pages import load, markers, section
+from tests.docs.pages import load, section
 
 PAGE = "docs/leader.md"
 
@@ -32,11 +32,7 @@ class Stateless(Singleton[None], name="singletons-page.stateless"):
 
 @pytest.fixture(scope="module")
 def page():
-    return load(PAGE)
-
-
-def test_every_example_is_covered():
-    assert markers(PAGE, "python") == ["counter", "leased", "tally"]
+    return load(PAGE, "counter")
 
 
 def test_all_members_reach_the_same_counter(page):
@@ -46,8 +42,16 @@ def test_all_members_reach_the_same_counter(page):
         assert [world.run(ask(world.system(n)), node=n) for n in "aba"] == [1, 2, 3]
 
 
-def test_tally_keeps_its_total_when_its_host_leaves(page):
-    class Tally(page.Tally):
+def test_tally_keeps_its_total_when_its_host_leaves():
+    class Tally(Actor):
+        total = 0
+
+        def serialize_for_hand_over(self):
+            return str(self.total).encode()
+
+        def restore_from_hand_over(self, state):
+            self.total = int(state)
+
         @on(Next)
         def next(self, msg):
             self.total += 1
@@ -67,9 +71,9 @@ def test_tally_keeps_its_total_when_its_host_leaves(page):
         assert world.run(refs[1].ask(Next()), node="b") == 2
 
 
-def test_leased_counter_holds_the_documented_record(page):
+def test_the_counter_holds_the_documented_lease_by_default(page):
     settings = Settings(lease="sqlite:leases.db")
-    with World(1, "a b", settings=settings, setup=page.setup_with_lease) as world:
+    with World(1, "a b", settings=settings, setup=page.setup) as world:
         world.until_all_up()
         world.run_for(s=1)
         rival = world.system("b").lease("tenure/singleton/invoices")
@@ -88,7 +92,6 @@ def test_only_a_plain_actor_fails_over_without_a_shared_journal(is_plain, expect
         else:
             system.host(Stateless, starts)
 
-    assert "needs a [journal](journal-stores.md) that all members share" in section(PAGE, "Example")
     expect_warning("unreachable" if is_plain else "the cluster uses the journal")
     starts = []
     settings = Settings(
@@ -104,12 +107,12 @@ def test_only_a_plain_actor_fails_over_without_a_shared_journal(is_plain, expect
         assert len(starts) == (2 if is_plain else 1)
 
 
-def test_option_table_lists_the_arguments_of_start():
-    table = section(PAGE, "Starting a plain actor")
+def test_the_page_lists_the_arguments_of_start():
+    listed = section(PAGE, "Starting a plain actor")
     with World(1, "a b") as world:
         world.until_all_up()
         arguments = inspect.signature(world.system("a").cluster.singleton.start).parameters
-    own = re.findall(r"(?m)^\| `(\w+)`", table)
+    own = re.findall(r"(?m)^- `(\w+)`", listed)
     assert own == list(arguments)[: len(own)]
     shared = section("docs/methods.md", "Where options go")
     assert [name for name in arguments if name not in own and f"`{name}`" not in shared] == []

@@ -2,16 +2,21 @@
 
 import asyncio
 import importlib
+import os
 import re
+import signal
 import sys
+from itertools import groupby
 
 import pytest
 
-from bench.harness.ports import free_port
+from bench.harness.ports import free_port, ports_in_a_row
 from bench.harness.processes import ProcessGroup
 from node import ActorSystem, WorkerError, Workers
 from tests.docs.pages import block, output_of, type_check
+from tests.docs.terminal import in_foreground
 from tests.node.workers import functions
+from tests.support.waiting import block_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("workers need Linux")]
 
@@ -20,6 +25,26 @@ MISTAKES = """
 async def mistakes() -> str:
     await WORKERS.run(count_primes, "ten")  # type: ignore[arg-type]
     return await WORKERS.run(count_primes, 10)  # type: ignore[arg-type]
+"""
+# Its function ends by itself if a failed test leaves it behind.
+LEADER = """
+import os, time
+from node import Actor, Workers
+
+WORKERS = Workers(1)
+
+def act(member):
+    for _ in range(2400):
+        with open("acts", "a") as acts:
+            print(member, file=acts)
+        time.sleep(0.05)
+
+class Leader(Actor):
+    def pre_start(self):
+        self.context.create_task(WORKERS.run(act, os.getpid()), supervised=True)
+
+def setup(system):
+    system.cluster.singleton.start(type_name="leader", actor=Leader)
 """
 
 
@@ -45,6 +70,26 @@ async def test_a_worker_logs_its_key_and_token(tmp_path, monkeypatch, capfd):
         await newspaper.begin("monday")
         assert await newspaper.publish.result("monday") == 12
     assert re.search(r"typesetting monday with key \S+ and token \d", capfd.readouterr().err)
+
+
+@pytest.mark.core
+def test_a_blocking_function_moves_to_the_next_leaders_worker(tmp_path):
+    def has_joined():
+        histories = [path.read_text() for path in tmp_path.glob("history.?")]
+        return sum(each.count('"member_up"') >= 3 for each in histories) == 3
+
+    def acts():
+        return (tmp_path / "acts").read_text().split()
+
+    (tmp_path / "leader.py").write_text(LEADER)
+    (tmp_path / "acts").touch()
+    command = "tenure --app leader --processes 3 --store sqlite:leases.db --history history"
+    with in_foreground(f"{command} --port {ports_in_a_row(3)[0]}", tmp_path):
+        block_until(lambda: has_joined() and acts(), "a worker of three members")
+        (first,) = set(acts())
+        os.kill(int(first), signal.SIGKILL)
+        block_until(lambda: sum(each != first for each in acts()) >= 10, "a successor acts")
+        assert len(list(groupby(acts()))) == 2
 
 
 @pytest.fixture

@@ -22,7 +22,8 @@ def first_table(page, title):
 
 RECIPE = first_table("docs/production.md", "Allow time to stop")
 DRAIN_S, SHUTDOWN_TIMEOUT_S, GRACE_PERIOD_S = (int(row[2]) for row in RECIPE[:3])
-PROMISED = first_table("docs/protection-levels.md", "Deploys with shorter steps")
+DEPLOYS = ["Rolling update", "Surge: each replacement starts first", "Scale-down to one member"]
+WAIT_MAX_S = 1
 
 
 def renderer(base, **declared):
@@ -87,9 +88,8 @@ class Studio(Fleet):
 
 @pytest.mark.slow
 @pytest.mark.core
-@pytest.mark.parametrize("row", PROMISED, ids=lambda row: row[0])
-def test_a_deploy_repeats_no_step(row, how_many):
-    event, wait_s, repeats, attempts = row[0], *map(int, row[1:])
+@pytest.mark.parametrize("event", DEPLOYS)
+def test_a_deploy_repeats_no_step(event, how_many):
     for seed in range(1, 1 + how_many(short=1, long=5)):
         with Studio(seed) as studio:
             client = studio.connect()
@@ -101,6 +101,6 @@ def test_a_deploy_repeats_no_step(row, how_many):
             studio.poll(orders.done, 2 * JOB_EVERY_S)
             studio.poll(lambda: len(studio.outcomes) == len(studio.waits_s), 600)
             assert (orders.exception(), set(studio.outcomes.values())) == (None, {"done"})
-            assert studio.calls.total() - 3 * len(studio.outcomes) == repeats
-            assert (studio.used_attempts, studio.exits) == (attempts, [])
-            assert max(studio.waits_s) <= wait_s
+            assert studio.calls.total() == 3 * len(studio.outcomes)
+            assert (studio.used_attempts, studio.exits) == (0, [])
+            assert max(studio.waits_s) <= WAIT_MAX_S

@@ -226,7 +226,7 @@ def test_every_ask_is_answered_within_a_second_until_the_successor_runs(kind, le
 
 
 def test_the_guide_prints_what_it_says(capsys):
-    load("docs/faster-failover.md")
+    load("docs/faster-failover.md", "lost-machine")
     assert capsys.readouterr().out == "5\n12\n"
 
 
