@@ -3,8 +3,7 @@
 import asyncio
 import re
 import sys
-import uuid
-from contextlib import aclosing, nullcontext
+from contextlib import nullcontext
 
 import pytest
 
@@ -26,7 +25,6 @@ NAMES = (
 PATH = [f"docs/{name}.md" for name in NAMES]
 # The files that a reader saves, each with its page and blocks.
 FILES = {
-    "auctions": ("docs/state.md", "auction", "keys"),
     "orders": (
         "docs/jobs.md",
         "order",
@@ -40,14 +38,6 @@ FILES = {
         "limit",
         "rate",
     ),
-    "boards": ("docs/feeds.md", "board", "next"),
-    "web": ("docs/feeds.md", "web"),
-    "test_app": ("docs/testing.md", "auction", "board", "order", "partition", "midway"),
-}
-WARNINGS = {
-    "test_an_auction_closes_despite_crashes": "unreachable",
-    "test_one_member_writes_at_a_time": "unreachable",
-    "test_a_job_survives_a_partition": "unreachable",
 }
 
 
@@ -71,44 +61,8 @@ def test_the_index_and_each_page_lead_along_the_path():
 
 def test_every_example_is_covered():
     saved = [(path, marker) for path, *names in FILES.values() for marker in names]
-    shown = [(path, marker) for path in PATH[1:-2] for marker in markers(path, "python")]
-    # `test_state_page.py` covers the other examples of its page.
-    assert [each for each in shown if each in saved or each[0] != "docs/state.md"] == saved
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", re.findall(r"(?m)^def (test_\w+)", page("docs/testing.md")))
-def test_the_shown_tests_pass(save, name, expect_warning):
-    expect_warning(WARNINGS.get(name, ""))
-    for module in ("auctions", "orders", "boards"):
-        save(module)
-    getattr(save("test_app"), name)()
-
-
-def test_the_shown_test_finds_a_random_key(save):
-    async def collect(self, run: node.Run, cents: int) -> None:
-        await self.charge(cents, str(uuid.uuid4()))
-
-    for module in ("auctions", "boards"):
-        save(module)
-    orders = save("orders")
-    orders.Order = type("Order", (orders.Order,), {"collect": node.job(collect)})
-    with pytest.raises(AssertionError) as failure:
-        save("test_app").test_a_card_is_charged_once()
-    assert len(failure.traceback[-1].locals["charges"]) > 1
-
-
-def test_each_bid_extends_the_auction_and_a_repeated_form_is_accepted(save):
-    app = save("auctions")
-    with World(1, "a", setup=app) as world:
-        client = world.until_all_up().client("web")
-        for _ in range(2):
-            world.run(app.submit(client, "form-1"), node="web")
-        replies = []
-        for wait_s, cents in ((1, 500), (590, 600), (590, 700), (610, 800)):
-            world.skip(s=wait_s)
-            replies.append(world.run(app.offer(client, "bob", cents), node="web"))
-    assert replies == ["too low", "accepted", "accepted", "sold"]
+    pages = ("docs/how-it-works.md", "docs/jobs.md")  # the others have their own test files
+    assert [(path, marker) for path in pages for marker in markers(path, "python")] == saved
 
 
 def test_each_customer_has_a_rate_without_a_burst(save):
@@ -216,20 +170,6 @@ def test_only_a_condition_that_reads_through_self_survives_a_rollback(
             world.run(petition.collect.result("signatures", timeout_s=5))
 
 
-def test_the_next_point_is_not_an_earlier_one(save):
-    async def play(board):
-        await board.score("red")
-        waiting = asyncio.create_task(app.next_point(board))
-        await asyncio.sleep(1)
-        await board.score("blue")
-        return await waiting
-
-    app = save("boards")
-    with World(1, "a", setup=app) as world:
-        board = world.until_all_up().system("a").entities(app.Board)["final"]
-        assert world.run(play(board)) == {"blue": 1}
-
-
 def test_an_order_is_paid_after_a_restart(save):
     app = save("orders")
     with World(1, "a", setup=app) as world:
@@ -313,43 +253,6 @@ def test_an_order_is_charged_once_however_often_it_is_paid(save):
             world.run(order.pay(cents))
             world.run_for(s=pause_s)
         assert (world.run(order.status()), charges) == ("paid", [500])
-
-
-def test_a_viewer_that_falls_behind_reloads_the_board(save):
-    async def fall_behind(board):
-        async with aclosing(app.watch(board)) as views:
-            assert await anext(views) == {}
-            await asyncio.gather(*(board.score("red") for _ in range(1001)))
-            return await anext(views)
-
-    app = save("boards")
-    with World(1, "a", setup=app) as world:
-        board = world.until_all_up().system("a").entities(app.Board)["final"]
-        assert world.run(fall_behind(board)) == {"red": 1001}
-
-
-@pytest.mark.dev_extra
-def test_a_websocket_gets_the_scores_until_it_closes(save):
-    async def browse():
-        incoming = asyncio.Queue()
-        outgoing = asyncio.Queue()
-        scope = {"type": "websocket", "path": "/boards/final", "headers": [], "query_string": b""}
-        async with web.lifespan(web.app):
-            incoming.put_nowait({"type": "websocket.connect"})
-            serving = asyncio.create_task(web.app(scope, incoming.get, outgoing.put))
-            assert (await outgoing.get())["type"] == "websocket.accept"
-            assert (await outgoing.get())["text"] == "{}"
-            await web.score("final", "red")
-            assert (await outgoing.get())["text"] == '{"red":1}'
-            incoming.put_nowait({"type": "websocket.disconnect", "code": 1001})
-            await serving
-
-    with World(1, "a", setup=save("boards")) as world:
-        world.until_all_up().add_process("web")
-        web = save("web")
-        web.client = node.Client(seeds=world.addresses)
-        web.boards = web.client.entities(web.Board)
-        world.run(browse(), node="web")
 
 
 @pytest.mark.slow
