@@ -5,37 +5,34 @@ from __future__ import annotations
 import asyncio
 import dataclasses
 import hmac
-import os
 import re
-import signal
 import subprocess
 import sys
-from contextlib import suppress
-from pathlib import Path
 
 import httpx
 import pytest
 
-from bench.harness.ports import free_ports
+from bench.harness.ports import ports_in_a_row
 from bench.harness.processes import ROOT, clean_environment
 from node import ActorSystem
 from node.client.settings import ClientSettings
 from node.web.problems import response_to
 from tests.docs.pages import block, load, markers, section, type_check
+from tests.docs.terminal import ACCEPT_SIGTERM, paste
 
 CLIENT, TUTORIAL = "docs/client.md", "docs/fastapi.md"
-PORTS = ("25520", "25521", "25522", "8550", "8551", "8552", "8000")
-FILES = {"carts.py": "carts", "web.py": "web", "cluster.toml": "settings"}
+FILES = {"carts.py": "carts", "web.py": "web"}
 ADDITIONS = ("status", "reviews", "tenants", "own-key", "webhook")
-STEPS = ("start", "fill", "kill", "stop")
 
 
 def test_every_block_and_setting_is_covered():
-    assert markers(CLIENT, "python") == ["async", "blocking"]
-    assert markers(TUTORIAL, "python") == ["web", "carts", "test", *ADDITIONS]
-    assert markers(TUTORIAL, "sh") == [*STEPS]
-    listed = re.findall(r"(?m)^\| `(\w+)` \| [^|]+ \| [^|]+ \|$", section(CLIENT, "Reference"))
-    assert listed == [each.name for each in dataclasses.fields(ClientSettings)]
+    """`test_embedding_page.py` runs the later blocks, and `test_request_log.py` the log."""
+    assert markers(CLIENT, "python")[:2] == ["async", "blocking"]
+    assert markers(TUTORIAL, "python") == ["carts", "web", *ADDITIONS, "test", "log"]
+    assert markers(TUTORIAL, "sh") == ["run"]
+    items = "".join(re.findall(r"(?m)^- .+", section(CLIENT, "Reference")))
+    listed = re.findall(r"`([a-z_]+)`", items.replace("`open`", ""))
+    assert sorted(listed) == sorted(each.name for each in dataclasses.fields(ClientSettings))
 
 
 def test_the_error_has_its_declared_status():
@@ -72,45 +69,22 @@ async def test_the_blocking_client_counts_its_visits(seed):
         await asyncio.to_thread(example["client"].close)
 
 
-@pytest.mark.linux("the kernel must prove a crash")
 @pytest.mark.slow
 def test_the_tutorial_prints_what_it_shows(tmp_path):
     """Only the ports differ from the page."""
-    ports = dict(zip(PORTS, map(str, free_ports(len(PORTS))), strict=True))
-
-    def text(marker):
-        return re.sub("|".join(PORTS), lambda port: ports[port[0]], block(TUTORIAL, marker))
-
     for name, marker in FILES.items():
-        (tmp_path / name).write_text(text(marker))
-    script = "".join(f"{{\n{text(step)}}} >{step}.txt 2>>errors.log\n" for step in STEPS)
-    environment = clean_environment() | {"PYTHONPATH": str(ROOT), "no_proxy": "127.0.0.1"}
-    environment["PATH"] = f"{Path(sys.executable).parent}{os.pathsep}{environment['PATH']}"
-    environment["UVICORN_TIMEOUT_WORKER_HEALTHCHECK"] = "120"  # for a busy machine
-    shell = subprocess.Popen(
-        ["bash", "-ec", script],
-        cwd=tmp_path,
-        env=environment,
-        stdin=subprocess.DEVNULL,
-        start_new_session=True,
-    )
-    try:
-        shell.wait(timeout=250)
-    finally:
-        with suppress(ProcessLookupError):
-            os.killpg(shell.pid, signal.SIGKILL)  # what a failed script left running
-        shell.wait()
-    logs = {path.name: path.read_text()[-2000:] for path in tmp_path.glob("*.log")}
-    assert shell.returncode == 0, logs
-    for step in ("fill", "kill"):
-        assert (tmp_path / f"{step}.txt").read_text() == text(f"{step}-output"), logs
+        (tmp_path / name).write_text(block(TUTORIAL, marker))
+    first, *_, web = map(str, ports_in_a_row(7))
+    ports = {"25520": first, "8000": web}
+    script = re.sub("|".join(ports), lambda port: ports[port[0]], block(TUTORIAL, "run"))
+    assert paste(ACCEPT_SIGTERM + script, tmp_path) == block(TUTORIAL, "run-output")
 
 
 @pytest.mark.slow
 def test_the_routes_are_tested_without_a_cluster(tmp_path):
     for name, marker in (FILES | {"test_web.py": "test"}).items():
         (tmp_path / name).write_text(block(TUTORIAL, marker))
-    environment = clean_environment() | {"PYTHONPATH": str(ROOT)}
+    environment = clean_environment() | {"PYTHONPATH": str(ROOT), "TENURE_SEEDS": "127.0.0.1:1"}
     command = [sys.executable, "-m", "pytest"]
     done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, timeout=250)
     assert b"1 passed" in done.stdout, done.stdout.decode()

@@ -1,6 +1,7 @@
 """docs/django.md and its example. Django's settings are global, so it runs in other processes."""
 
 import asyncio
+import importlib
 import shlex
 import signal
 import socket
@@ -13,10 +14,11 @@ from bench.harness.ports import free_port, ports_in_a_row
 from bench.harness.processes import clean_environment
 from node import Settings, embed
 from tests.docs.django_site import EXAMPLE, Site
-from tests.docs.pages import block, blocks, load, markers
+from tests.docs.pages import block, blocks, markers
 from tests.support.servers.postgresql import Postgresql
 
 PAGE = "docs/django.md"
+EXCERPTS = ("settings.py", "actors.py")  # The page omits some paragraphs of these files.
 FORECAST = """
 from billing.actors import Forecast
 from proj.cluster import client
@@ -29,6 +31,9 @@ import time
 
 import pytest
 
+from billing import tasks
+from billing.actors import Statement
+from billing.audit import Audit
 from billing.models import Order
 from node import ActorFailedError, JobNotFoundError
 from proj import member
@@ -121,16 +126,16 @@ def edit(path, old, new):
 
 def test_the_code_is_that_of_the_example():
     marked = list(zip(markers(PAGE, "python"), blocks(PAGE, "python"), strict=True))
-    assert [name for name, _ in marked if ".py" not in name] == ["helper", "chord", "sqlalchemy"]
+    assert [name for name, _ in marked if ".py" not in name] == ["helper"]
     for file, code in [each for each in marked if ".py" in each[0]]:
-        for part in code.split("\n\n" if "settings" in file else "\n\n\n"):
+        for part in code.split("\n\n" if file.endswith(EXCERPTS) else "\n\n\n"):
             assert part in (EXAMPLE / file).read_text()
 
 
 @pytest.mark.core
 @pytest.mark.dev_extra
 def test_the_tests_of_the_example_and_the_chord_pass(site):
-    (site.project / "test_chord.py").write_text(block(PAGE, "chord") + TESTS_OF_THE_CHORD)
+    (site.project / "test_chord.py").write_text(TESTS_OF_THE_CHORD)
     assert "10 passed" in site.run("-m", "pytest", "-p", "no:asyncio", "-p", "no:schemathesis")
     site.run("manage.py", "makemigrations", "--check")
 
@@ -214,7 +219,7 @@ def test_a_breakpoint_stops_a_job_of_a_single_member(site):
 @pytest.mark.dev_extra
 @pytest.mark.postgresql
 async def test_sqlalchemy_steps_do_not_fail_after_a_database_restart(monkeypatch):
-    shown = load(PAGE, "sqlalchemy")
+    shown = importlib.import_module("examples.invoicing")  # needs the extra `dev`
     with Postgresql(tcp=True) as server:
         server.ask("\\connect app\nSET ROLE app; CREATE TABLE invoices (order_id int UNIQUE)")
         monkeypatch.setenv("DATABASE_URL", server.url().replace("://", "+asyncpg://"))

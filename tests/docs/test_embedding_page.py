@@ -6,20 +6,33 @@ import signal
 import subprocess
 import sys
 import time
-import tomllib
 from contextlib import asynccontextmanager
 
 import httpx
 import pytest
 
 from bench.harness.ports import free_port
-from node import Entity, Settings, query
+from node import Entity, Settings, query, settings_from_environment
 from node.testkit import World
-from tests.docs.pages import block, load, markers
+from tests.docs.pages import block, load, markers, output_of, page, quoted
 from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
 from tests.scenarios.days.test_scheduler import RESTART_S, Service
 
 PAGE = "docs/client.md"
+FAILOVER = """
+get() {{ curl -fs --retry 60 --retry-delay 1 --retry-all-errors "127.0.0.1:$1" && echo; }}
+reported() {{ for _ in $(seq 600); do grep -q ^report $1 && return; sleep 0.1; done; false; }}
+{first} >a.log 2>&1 & a=$!
+get 8000/ready
+{second} >b.log 2>&1 & b=$!
+get 8001/ready
+get 8001/process
+reported a.log; kill -9 $a
+get 8001/process
+reported b.log; kill $b; wait $b
+grep ^report a.log b.log
+echo $a $b
+"""
 
 
 @pytest.mark.slow
@@ -65,17 +78,21 @@ def is_ready(http):
 
 
 def test_every_example_is_covered():
-    """`test_reference.py` checks the effect of the last one."""
-    assert markers(PAGE, "python") == ["service", "testing", "sources", "yields", "tuning"]
+    """`test_client_pages.py` runs the first two."""
+    assert markers(PAGE, "python")[2:] == ["service", "yields", "tuning", "testing"]
+
+
+def test_the_tuning_example_configures_the_process():
+    report = "import gc, logging; print(logging.root.level, gc.get_freeze_count() > 0)"
+    assert output_of(block(PAGE, "tuning") + "prepare_process()\n" + report) == "20 True\n"
 
 
 @pytest.mark.slow
-@pytest.mark.linux("the kernel must prove a crash")
 def test_the_reports_continue_under_a_higher_token(tmp_path):
     (tmp_path / "service.py").write_text(block(PAGE, "service"))
-    settings = block(PAGE, "settings").replace("/dev/shm", str(tmp_path))
-    (tmp_path / "cluster.toml").write_text(settings)
-    output = paste(ACCEPT_SIGTERM + on_free_ports(block(PAGE, "run")) + "echo $a $b", tmp_path)
+    start = block(PAGE, "run").strip()
+    script = FAILOVER.format(first=start, second=start.replace("8000", "8001"))
+    output = paste(ACCEPT_SIGTERM + on_free_ports(script), tmp_path)
     assert re.findall(r"(?m)^\d+$", output) == output.splitlines()[-1].split()
     reports = re.findall(r"(\w)\.log:report (\d+), token (\d+)", output)
     numbers = [int(number) for _, number, _ in reports]
@@ -83,46 +100,41 @@ def test_the_reports_continue_under_a_higher_token(tmp_path):
     assert set(numbers) == set(range(1, numbers[-1] + 1))
     tokens = {replica: int(token) for replica, _, token in reports}
     assert tokens["a"] < tokens["b"]
-    assert list(tmp_path.glob("tenure-*/")), "the replicas have created the guard's directory"
 
 
-def test_the_settings_for_several_machines_are_those_of_production():
-    parts = [block("docs/production.md", marker) for marker in ("settings", "crash-guard")]
-    production = tomllib.loads("".join(parts))
-    shown = tomllib.loads(block(PAGE, "production"))
-    assert shown.pop("run_without_store_s") == Settings().lease_ttl_s
-    assert shown.pop("cluster_name") == "reports"
-    assert shown.items() <= production.items()
-
-
-@pytest.mark.parametrize("where", [(PAGE, "settings"), ("README.md", "service")])
-def test_a_killed_sole_replica_restarts_within_two_ttls(where):
-    timings = {key: int(value) for key, value in re.findall(r"(\w+_s) ?= ?(\d+)", block(*where))}
+@pytest.mark.parametrize(
+    "advice",
+    [quoted(PAGE, "run_without_store_s ="), page("examples/service.py")],
+    ids=["page", "app"],
+)
+def test_a_killed_sole_replica_restarts_within_two_ttls(advice):
+    timings = {key: int(value) for key, value in re.findall(r"(\w+_s) ?= ?(\d+)", advice)}
+    ttl_s = timings.get("lease_ttl_s", Settings().lease_ttl_s)
     with Service(1, "a", **timings) as service:
         service.run_for(s=10)
         service.kill_all()
         service.ticks.clear()
-        service.run_until(lambda: service.ticks, within_s=RESTART_S + 2 * timings["lease_ttl_s"])
+        service.run_until(lambda: service.ticks, within_s=RESTART_S + 2 * ttl_s)
 
 
 @pytest.mark.slow
 def test_the_shown_test_touches_no_data_of_the_development_server(tmp_path):
-    files = {"service.py": "service", "cluster.toml": "settings", "test_service.py": "testing"}
+    files = {"service.py": "service", "test_service.py": "testing"}
     for name, marker in files.items():
-        (tmp_path / name).write_text(block(PAGE, marker).replace("/dev/shm", str(tmp_path)))
+        (tmp_path / name).write_text(block(PAGE, marker))
     command = [sys.executable, "-B", "-m", "pytest", "-p", "no:cacheprovider", "--basetemp=own"]
     subprocess.run(command, cwd=tmp_path, check=True, timeout=300)
     assert {path.name for path in tmp_path.iterdir()} == {*files, "own"}
 
 
 def test_only_merged_settings_read_the_file_and_the_variables(tmp_path, monkeypatch):
-    (tmp_path / "cluster.toml").write_text(block(PAGE, "settings"))
+    (tmp_path / "cluster.toml").write_text('store = "sqlite:leases.db"\nport = 0\nlease_ttl_s = 5')
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("TENURE_NAME", "other")
     monkeypatch.setenv("TENURE_LEASE_TTL_S", "7")
-    shown = load(PAGE, "sources")
-    assert (shown.merged.name, shown.merged.lease_ttl_s, shown.merged.port) == ("web", 7, 0)
-    assert shown.explicit.lease_ttl_s == 15
+    merged = settings_from_environment("cluster.toml", name="web")
+    assert (merged.name, merged.lease_ttl_s, merged.port) == ("web", 7, 0)
+    assert Settings().lease_ttl_s == 15
 
 
 class Order(Entity[None], name="embedding-order"):

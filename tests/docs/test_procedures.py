@@ -69,8 +69,8 @@ def test_a_rotation_accepts_and_prefers_the_new_secret_before_it_revokes_the_old
 @pytest.mark.parametrize(
     ("name", "marker", "failing", "later"),
     [
-        ("import-export", "erase-type", "tenure", "tenure"),
-        ("import-export", "drop-tables", "psql", "tenure"),
+        ("stored-data", "erase-type", "tenure", "tenure"),
+        ("stored-data", "drop-tables", "psql", "tenure"),
         ("kubernetes", "client-key", "kubectl", "kubectl"),
         ("kubernetes", "shared-setting", "helm", "kubectl"),
         ("journal-stores", "resend", "sort", "python"),
@@ -86,11 +86,10 @@ def test_a_block_stops_when_its_first_command_fails(tmp_path, name, marker, fail
     ("command", "file"),
     [
         (quoted("docs/production.md", r"\(umask"), "http.token"),
-        (quoted("docs/production.md", r"\$ \(umask").removeprefix("$"), "http.token"),
         (block("docs/production.md", "systemd").splitlines()[2], "tenure.env"),
         (block("docs/security.md", "rotate-prepare"), "new.secret"),
     ],
-    ids=["token", "systemd token", "systemd settings", "rotation"],
+    ids=["token", "systemd settings", "rotation"],
 )
 def test_a_repeated_step_keeps_a_file_that_members_use(tmp_path, command, file):
     (tmp_path / "examples").symlink_to(ROOT / "examples")

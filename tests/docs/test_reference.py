@@ -16,7 +16,7 @@ from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
 from tests.api import promised
 from tests.api.intended import REMOVED_METRICS
-from tests.docs.pages import block, blocks, load, markers, output_of, page, section, type_check
+from tests.docs.pages import block, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
 DOCUMENTS = sorted(
@@ -31,7 +31,7 @@ DOCUMENTS = sorted(
 PYTHON_BLOCKS = {
     "README.md": ["leader", "actor", "service"],
     "docs/getting-started.md": ["app", "client"],
-    "docs/monitoring.md": ["registry", "sentry", "events", "tracing"],
+    "docs/monitoring.md": ["registry", "transient", "sentry", "events", "tracing"],
 }
 
 
@@ -176,14 +176,6 @@ def test_the_registry_and_tracing_examples_print_what_is_shown() -> None:
     path = "docs/monitoring.md"
     assert output_of(block(path, "registry")) == "1.0\n"
     assert output_of(block(path, "tracing")) == block(path, "tracing-output")
-
-
-def test_the_embedding_example_configures_the_process() -> None:
-    report = "import gc, logging; print(logging.root.level, gc.get_freeze_count() > 0)"
-    assert (
-        output_of(blocks("docs/client.md", "python")[-1] + "prepare_process()\n" + report)
-        == "20 True\n"
-    )
 
 
 def test_the_readme_counts_votes_across_a_restart() -> None:

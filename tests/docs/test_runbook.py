@@ -6,9 +6,9 @@ import ast
 import re
 
 import pytest
-import yaml
 
-from tests.docs.pages import page
+from node.monitoring.problems import Kind
+from tests.docs.pages import page, section
 from tests.style.sources import WHEEL_PACKAGES, files, tree
 
 RUNBOOK = "docs/runbook.md"
@@ -22,8 +22,8 @@ def test_quoted_texts_are_in_the_code() -> None:
         for node in ast.walk(tree(path))
         if isinstance(node, ast.Constant) and isinstance(node.value, str)
     ]
-    first_cells = "".join(re.findall(r"(?m)^\|[^|]+", page(RUNBOOK)))
-    quoted = [text for text in first_cells.split("`")[1::2] if re.fullmatch(r"[a-z ,]+", text)]
+    symptoms = "".join(re.findall(r"(?m)^ *- (?:After )?(`[^:\n]+`)[:,]", page(RUNBOOK)))
+    quoted = [text for text in symptoms.split("`")[1::2] if re.fullmatch(r"[a-z ,']+", text)]
     assert len(quoted) > 20
     assert [text for text in quoted if not any(text in string for string in strings)] == []
 
@@ -33,17 +33,9 @@ def test_every_alert_has_a_section() -> None:
     assert sorted(re.findall(r"`(Tenure\w+)`", page(RUNBOOK))) == sorted(alerts)
 
 
-def test_the_table_of_critical_alerts_matches_the_rules() -> None:
-    def metrics(text):
-        return set(re.findall(r"tenure_\w+", text))
-
-    (group,) = yaml.safe_load(page("examples/prometheus/alerts.yml"))["groups"]
-    rows = re.findall(r"(?m)^\| `(Tenure\w+)` \| (.+) \| (\w+) \|$", page("docs/monitoring.md"))
-    assert [(name, metrics(condition), duration) for name, condition, duration in rows] == [
-        (rule["alert"], metrics(rule["expr"]), rule.get("for", "0m"))
-        for rule in group["rules"]
-        if rule["labels"]["severity"] == "critical"
-    ]
+def test_every_problem_links_to_its_section() -> None:
+    listed = re.findall(r"(?m)^- `([a-z-]+)`: .+\]\(#", section(RUNBOOK, "Problems in the status"))
+    assert sorted(listed) == sorted(Kind)
 
 
 def test_named_metrics_are_documented() -> None:

@@ -1,9 +1,14 @@
 """Continuous archiving and point-in-time recovery of a test server, with the manual's text."""
 
-from tests.docs.pages import block, quoted
+from tests.docs.pages import block, page, quoted
 from tests.support.waiting import block_until
 
 PAGE = "docs/journal-stores.md"
+RECOVER, SET_ASIDE, RENAMED, AUDIT = (
+    page(f"examples/restore/{name}")
+    for name in ("recover.sh", "set_aside.sql", "renamed_schema.sql", "audit.sql")
+)
+CHECKPOINT = quoted(PAGE, "CHECKPOINT(?=` after)")
 
 
 class Archive:
@@ -19,7 +24,7 @@ class Archive:
 
     def restart_server(self):
         self._server.restart()
-        self._server.ask(self._shown("resume-archiving"))
+        self._server.ask(CHECKPOINT)
 
     def now(self):
         return self._server.ask("SELECT now()")[0]
@@ -32,7 +37,7 @@ class Archive:
     def replace_data(self, to, setting=""):
         """Follow step 2 of "Restoring", with a stopped server."""
         (base,) = self._folder.glob("base-*")
-        script = self._shown("recover").replace("\nEND\n", f"\n{setting}\nEND\n")
+        script = self._local(RECOVER).replace("\nEND\n", f"\n{setting}\nEND\n")
         self._server.shell(script, BASE=base, RECOVER_TO=to)
 
     def recover(self, to, setting=""):
@@ -46,10 +51,13 @@ class Archive:
         server.shell(f"grep '{quoted(PAGE, 'last completed')}' $PGDATA/log")
         for setting in ("recovery_target_time", "restore_command"):
             server.ask(quoted(PAGE, f"ALTER SYSTEM RESET {setting}"))
-        server.ask(quoted(PAGE, "CHECKPOINT(?=`)"))
+        server.ask(CHECKPOINT)
 
     def file(self, name):
         return self._folder / f"wal/{name}.gz"
 
     def _shown(self, marker):
-        return block(PAGE, marker).replace("/backup/", f"{self._folder}/")
+        return self._local(block(PAGE, marker))
+
+    def _local(self, text):
+        return text.replace("/backup/", f"{self._folder}/")

@@ -15,6 +15,7 @@ from node.journal.conformance import claim, read_all, write
 from node.journal.postgresql import PostgresJournal
 from tests.docs.pages import block, page, quoted
 from tests.postgresql import exports_app
+from tests.postgresql.archive import SET_ASIDE
 from tests.postgresql.exports_app import Report, Total
 from tests.postgresql.production_site import BACKUPS, Site, child_of, shell
 from tests.support.servers.postgresql import Postgresql, find_programs
@@ -152,7 +153,7 @@ async def test_the_manuals_restore_brings_back_the_backup_and_keeps_what_it_repl
     kept = "\\connect app_replaced\nTABLE newer"
     schema = "tenure" if has_own_schema else "public"
     if has_own_schema:
-        set_aside = f"\\connect app\n{block(BACKUPS, 'postgresql-replace')}"
+        set_aside = f"\\connect app\n{SET_ASIDE}"
         kept = "\\connect app\nTABLE tenure_replaced.newer"
     with Postgresql(tcp=True) as server:
         site = Site(shell, server.url("" if has_own_schema else "schema=public"), capsys)

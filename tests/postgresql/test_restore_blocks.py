@@ -1,4 +1,4 @@
-"""The manual's blocks for backups and restores do no harm when they fail or run twice."""
+"""The manual's blocks and scripts for backups and restores do no harm when they fail or run twice."""
 
 import gzip
 import os
@@ -10,7 +10,7 @@ from node.entity_stores.postgresql import SCHEMA as ENTITIES
 from node.journal.conformance import claim, read_all, write
 from tests.docs.pages import block, quoted
 from tests.docs.terminal import attempt
-from tests.postgresql.archive import PAGE
+from tests.postgresql.archive import AUDIT, PAGE, RECOVER, RENAMED, SET_ASIDE
 from tests.postgresql.requests import acquire
 from tests.support.servers.postgresql import Postgresql, find_programs
 
@@ -63,8 +63,8 @@ async def test_each_restore_keeps_what_it_replaces_as_a_separate_journal(follow,
     for name in names:
         await events("tenure", name.encode())
         assert quoted(PAGE, 'schema "tenure" already') in follow("postgresql-restore")
-        assert psql(block(PAGE, "postgresql-replace")).split()[-1] == name
-        assert quoted(PAGE, 'schema "tenure" does') in psql(block(PAGE, "postgresql-replace"))
+        assert psql(SET_ASIDE).split()[-1] == name
+        assert 'schema "tenure" does not exist' in psql(SET_ASIDE)
         assert follow("postgresql-restore") == ""
     for name in names:
         assert await events(name, b"later") == [b"saved", name.encode(), b"later"]
@@ -73,9 +73,9 @@ async def test_each_restore_keeps_what_it_replaces_as_a_separate_journal(follow,
 
 
 @pytest.mark.parametrize("live", ["tenure", "Shop-1"])
-@pytest.mark.parametrize("marker", ["postgresql-replace", "postgresql-renamed"])
+@pytest.mark.parametrize("script", [SET_ASIDE, RENAMED], ids=["set aside", "renamed"])
 async def test_a_renamed_schema_gets_the_procedures_of_a_new_one(
-    server, open_store, psql, events, live, marker
+    server, open_store, psql, events, live, script
 ):
     async def create(schema):
         await events(schema)
@@ -91,11 +91,11 @@ async def test_a_renamed_schema_gets_the_procedures_of_a_new_one(
     expected = procedures()
     psql(f'DROP SCHEMA "{aside}" CASCADE')
     await create(live)
-    if marker == "postgresql-renamed":
+    if script == RENAMED:
         psql(f'ALTER SCHEMA "{live}" RENAME TO "{aside}"')
         assert procedures() != expected
     for _ in range(2):
-        psql(block(PAGE, marker).replace(":= 'tenure", f":= '{live}"))
+        psql(script.replace(":= 'tenure", f":= '{live}"))
         assert procedures() == expected
 
 
@@ -129,7 +129,7 @@ def test_other_users_cannot_read_a_dump(psql, tmp_path):
 def test_a_restore_that_fails_halfway_leaves_no_schema(follow, psql, tmp_path):
     psql("CREATE SCHEMA tenure; CREATE TABLE tenure.numbers AS SELECT generate_series(1, 1000)")
     follow("postgresql-backup")
-    psql(block(PAGE, "postgresql-replace"))
+    psql(SET_ASIDE)
     dump = tmp_path / "app.dump"
     dump.write_bytes(dump.read_bytes()[:-100])
     assert "end of file" in follow("postgresql-restore")
@@ -141,7 +141,7 @@ def test_a_foreign_key_points_to_the_replaced_schema_until_it_is_added_again(fol
     psql("CREATE SCHEMA tenure; CREATE TABLE tenure.orders (id text PRIMARY KEY)")
     psql(f"CREATE TABLE notes (id text); {add.format('renewed')} {add.format('forgotten')}")
     follow("postgresql-backup")
-    psql(block(PAGE, "postgresql-replace"))
+    psql(SET_ASIDE)
     assert follow("postgresql-restore") == ""
     psql(f"ALTER TABLE notes DROP CONSTRAINT renewed; {add.format('renewed')}")
     psql("INSERT INTO tenure.orders VALUES ('new')")
@@ -155,7 +155,7 @@ def test_the_audit_finds_differences_that_leave_the_total_right(psql):
     for schema, rows in {"tenure_replaced": "('b', 0), ('c', 5)", "tenure": "('b', 5)"}.items():
         table = f"CREATE TABLE {schema}.wallets (id, state) AS VALUES ('a', 1), {rows}"
         psql(f"CREATE SCHEMA {schema}; {table}")
-    assert psql(block("docs/fastapi.md", "audit")).split() == ["b|0|5", "c|5|"]
+    assert psql(AUDIT).split() == ["b|0|5", "c|5|"]
 
 
 def test_the_archive_accepts_a_file_again_only_with_equal_contents(server, tmp_path):
@@ -177,7 +177,7 @@ def recover(tmp_path):
 
     def run(before=""):
         variables = {"PGDATA": "data", "BASE": "base", "RECOVER_TO": ""}
-        output = attempt(f"{before}\n{block(PAGE, 'recover')}", tmp_path, **variables)
+        output = attempt(f"{before}\n(\n{RECOVER})", tmp_path, **variables)
         return quoted(PAGE, "ready to") in output
 
     attempt("mkdir data base; touch data/live base/backup_manifest; ln -s data link", tmp_path)

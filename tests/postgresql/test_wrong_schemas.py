@@ -16,9 +16,9 @@ from node.journal import postgresql_tables as journal_tables
 from node.journal.errors import JournalError, JournalRenamedError
 from tests.compat import record_journal
 from tests.compat.record import FOLDERS
-from tests.docs.pages import block
 from tests.node.journal.starts import ask_spawned, member, warnings
 from tests.node.persistence.accounts import Account, Balance, Deposit
+from tests.postgresql.archive import RENAMED
 from tests.postgresql.requests import acquire
 from tests.support.checklist import check_store, shows
 from tests.support.servers.postgresql import PASSWORD
@@ -34,7 +34,7 @@ def scripts(schema):
 
 
 def repair(schema):
-    return block("docs/journal-stores.md", "postgresql-renamed").replace("tenure_replaced", schema)
+    return RENAMED.replace("tenure_replaced", schema)
 
 
 async def run(*arguments):

@@ -18,8 +18,8 @@ import pytest
 
 from node import BlockingClient
 from tests.docs.pages import block, quoted
-from tests.docs.test_request_log_page import web_source
-from tests.postgresql.archive import Archive
+from tests.docs.test_request_log import install_web
+from tests.postgresql.archive import SET_ASIDE, Archive
 from tests.postgresql.first_year import payouts_app, vouchers
 from tests.postgresql.first_year.books import (
     ROUTES,
@@ -46,7 +46,6 @@ pytestmark = [
 
 COPIES = "docs/database-copies.md"
 HISTORY = "docs/stored-data.md"
-REQUESTS = "docs/fastapi.md"
 SCHEDULES = "docs/state.md"
 DRILL_HOST = "127.0.0.4"
 NEW_PASSWORD = "an0ther $ecret"
@@ -234,7 +233,7 @@ class Year:
         books = self.books
         self.site.stop(*HOSTS)
         self.pooling.close()
-        self.sql(block(BACKUPS, "postgresql-replace"))
+        self.sql(SET_ASIDE)
         self.run_with_login("postgresql-restore")
         self.pooling.enter_context(self.pooler)
         self.site.start("start-held", BACKUPS)
@@ -269,8 +268,7 @@ class Year:
         self.site.start("start-held", BACKUPS)
         assert list(books.audit()) == ["wrong balances", "extra payments"]
         assert read_all(books.client, "cents") == expected(kept, billed_nights(books.client))[0]
-        Path("resend.py").write_text(block(REQUESTS, "resend"))
-        assert self.output_of(f"SINCE={since}\n{block(REQUESTS, 'run')}") == ""
+        assert self.output_of(f"SINCE={since}\n{block(BACKUPS, 'resend')}") == ""
         self.book_the_lost_nights()
         with books.traffic():
             self.roll()
@@ -282,7 +280,7 @@ class Year:
             with contextlib.suppress(httpx.ConnectError):
                 return http.get("/docs").is_success
 
-        Path("web.py").write_text(web_source(ROUTES))
+        install_web(ROUTES)
         port = self.site.spare_port
         server = self.shell(f"exec uvicorn web:app --port {port} --no-access-log")
         options = {"cookies": {"session": "secret"}, "timeout": PATIENCE_S, "trust_env": False}

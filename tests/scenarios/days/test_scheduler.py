@@ -1,22 +1,21 @@
-"""How long each event stops a lone scheduler. The embedding page has the settings and bounds."""
+"""How long each event stops a lone scheduler. docs/client.md recommends the settings."""
 
 import asyncio
 import contextlib
 import itertools
-import re
 import tomllib
 
 import pytest
 
 from lease import Lease, LeaseLostError, LeaseSettings, LeaseUnavailableError
 from node import Singleton, command
-from tests.docs.pages import section
+from tests.docs.pages import quoted
 from tests.scenarios.days.fleet import Fleet
 
 TICK_S = 0.5
 RESTART_S = 2.0
 TICKS_MAX = 1000
-BARE = "A bare `Lease`"
+BARE = "A bare lease"
 REPLICAS = {BARE: "a b", "Two replicas": "a b", "Three or more": "a b c"}
 
 
@@ -88,20 +87,19 @@ EVENTS = {
     "All killed": Service.kill_all,
     "Database away for 5 s": lambda service: service.lose_database(s=5),
 }
-
-
-def documented():
-    """The table's cells, by row and column."""
-    lines = section("docs/client.md", "Choosing the settings").splitlines()
-    head, _, *rows = (line.strip("| ").split(" | ") for line in lines if line.startswith("|"))
-    return {name: dict(zip(head[1:], cells, strict=True)) for name, *cells in rows}
+KEYS = {
+    BARE: (),
+    "Two replicas": ("downing", "contact_s", "down_after_s"),
+    "Three or more": ("run_without_store_s",),
+}
+BOUNDS_S = {BARE: (0, 15, 17, 0), "Two replicas": (0, 15, 32, 6), "Three or more": (0, 15, 20, 6)}
 
 
 def delay_s(row, event, seed):
     """Return by how much the event delays a tick at most."""
-    settings = tomllib.loads("\n".join(re.findall("`(.+?)`", documented()[row]["Settings"])))
+    settings = tomllib.loads("\n".join(quoted("docs/client.md", f"{key} =") for key in KEYS[row]))
     if row == BARE:
-        service = BareService(seed, REPLICAS[row], lease_ttl_s=settings["ttl_s"])
+        service = BareService(seed, REPLICAS[row], lease_ttl_s=15)
     else:
         service = Service(seed, REPLICAS[row], **settings)
     with service:
@@ -116,15 +114,10 @@ def delay_s(row, event, seed):
         return max(b - a for a, b in itertools.pairwise([*service.ticks, service.now])) - TICK_S
 
 
-def test_each_cell_of_the_table_is_tested():
-    columns = {row: list(cells) for row, cells in documented().items()}
-    assert columns == {row: ["Settings", *EVENTS] for row in REPLICAS}
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("event", EVENTS)
 @pytest.mark.parametrize("row", REPLICAS)
-def test_an_event_stops_the_scheduler_for_as_long_as_the_manual_says(row, event, how_many):
+def test_an_event_stops_the_scheduler_for_a_bounded_time(row, event, how_many):
     worst_s = max(delay_s(row, event, seed) for seed in range(how_many(short=1, long=10)))
-    bound_s = int(documented()[row][event].removesuffix(" s"))
+    bound_s = dict(zip(EVENTS, BOUNDS_S[row], strict=True))[event]
     assert bound_s / 2 <= round(worst_s) <= bound_s

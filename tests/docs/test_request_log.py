@@ -1,20 +1,24 @@
-"""The log and the script of the page bring back what a restore has lost, and nothing else."""
+"""The log and the script of examples/restore bring back what a restore has lost, and nothing else."""
 
 import asyncio
 import contextlib
 import importlib
 import json
+import shutil
 import sys
 from datetime import UTC, datetime
 from pathlib import Path
+from unittest import mock
 
 import httpx
 import pytest
 
 from bench.harness.ports import free_port
+from examples.restore import request_log
+from examples.restore import resend as script
 from node import ActorSystem, DomainError, Entity, Run, Settings, command, job, query
 from node.cli import main
-from tests.docs.pages import block, load, type_check
+from tests.docs.pages import block, type_check
 from tests.docs.terminal import attempt
 from tests.support.patience import patient_members
 from tests.support.waiting import until
@@ -23,7 +27,7 @@ __all__ = ["patient_members"]
 
 pytestmark = pytest.mark.slow
 
-PAGE, TUTORIAL = "docs/fastapi.md", "docs/fastapi.md"
+PAGE, BACKUPS = "docs/fastapi.md", "docs/journal-stores.md"
 BANK_IS_DOWN = Path("outage")
 PURSE = "a b?é"
 ROUTES = f"""
@@ -59,26 +63,32 @@ class Purse(Entity[int], name="logged-purse", shard_count=1):
 
 def web_source(routes=""):
     """Return the tutorial's `web.py` with the log, and with other `routes` if they are given."""
-    tutorial = "".join(block(TUTORIAL, "web").splitlines(keepends=True)[:-1])
+    tutorial = "".join(block(PAGE, "web").splitlines(keepends=True)[:-1])
     if routes:
         tutorial = tutorial.replace("from carts import Cart\n", "")
     return tutorial + routes + block(PAGE, "log")
 
 
+def install_web(routes):
+    Path("web.py").write_text(web_source(routes))
+    for module in (request_log, script):
+        shutil.copy(module.__file__, ".")
+
+
 @pytest.fixture(autouse=True)
 def _project(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    Path("web.py").write_text(web_source(ROUTES))
+    install_web(ROUTES)
     monkeypatch.syspath_prepend(tmp_path)
     yield
-    sys.modules.pop("web", None)
+    for name in ("web", "request_log"):
+        sys.modules.pop(name, None)
 
 
 @contextlib.asynccontextmanager
 async def member(file, monkeypatch):
     port = free_port()
     monkeypatch.setenv("TENURE_SEEDS", f"127.0.0.1:{port}")
-    await asyncio.to_thread(Path("cluster.toml").touch)
     settings = Settings(port=port, found=True, state_dir=f"{file}.state", journal=f"sqlite:{file}")
     async with ActorSystem(settings) as system:
         system.host(Purse)
@@ -117,11 +127,9 @@ def logged():
     return Path("requests.jsonl").read_text().splitlines()
 
 
-async def resend(lines, since, **constants):
-    new_web()
-    script = load(PAGE, "resend")
-    vars(script).update(constants)
-    await script.resend(lines, since)
+async def resend(lines, since, tries=script.TRIES):
+    with mock.patch.object(script, "TRIES", tries):
+        await script.resend(new_web(), lines, since)
 
 
 @pytest.mark.core
@@ -161,7 +169,7 @@ async def test_the_script_reports_each_outcome_that_it_cannot_repeat(monkeypatch
     since = datetime.fromisoformat(entries[1]["at"])
     async with member("empty.db", monkeypatch) as purse:
         with pytest.raises(RuntimeError, match=r"stopped at .*'stop'"):
-            await resend(map(json.dumps, entries), since, TRIES=2)
+            await resend(map(json.dumps, entries), since, tries=2)
         assert await purse.cents() == 5
     reports = [line.partition(":")[0] for line in capsys.readouterr().out.splitlines()]
     assert reports == ["unknown outcome, not sent", "different reply 5"]
@@ -209,13 +217,13 @@ async def test_the_script_stops_if_a_refused_job_now_succeeds(monkeypatch, expec
     async with member("funded.db", monkeypatch) as purse:
         await purse.book(1)
         with pytest.raises(RuntimeError, match=r"stopped at .*'wait': True"):
-            await resend(logged(), since, TRIES=1)
+            await resend(logged(), since, tries=1)
 
 
 @pytest.mark.core
 def test_the_logs_are_merged_in_order_and_an_edited_list_is_kept(tmp_path):
     def sent():
-        return attempt(block(PAGE, "run"), tmp_path, SINCE="").split()
+        return attempt(block(BACKUPS, "resend"), tmp_path, SINCE="").split()
 
     Path("resend.py").write_text("import sys; print(sys.stdin.read())")
     Path("lost.jsonl").write_text("edited")
@@ -227,6 +235,5 @@ def test_the_logs_are_merged_in_order_and_an_edited_list_is_kept(tmp_path):
 
 
 def test_the_examples_are_typed(tmp_path):
-    Path("carts.py").write_text(block(TUTORIAL, "carts"))
-    Path("web.py").write_text(web_source())
-    type_check(tmp_path, block(PAGE, "resend"), block("docs/postgresql.md", "alembic"))
+    Path("carts.py").write_text(block(PAGE, "carts"))
+    type_check(tmp_path, web_source(), block("docs/postgresql.md", "alembic"))

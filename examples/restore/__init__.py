@@ -1,0 +1,1 @@
+"""Scripts for restoring a journal. docs/journal-stores.md has the steps."""
