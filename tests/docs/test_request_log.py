@@ -1,4 +1,4 @@
-"""The log and the script of examples/restore bring back what a restore has lost, and nothing else."""
+"""The request log and its script bring back what a restore has lost, and nothing else."""
 
 import asyncio
 import contextlib

@@ -1,4 +1,4 @@
-"""The manual's blocks and scripts for backups and restores do no harm when they fail or run twice."""
+"""The manual's commands for backups and restores do no harm when they fail or run twice."""
 
 import gzip
 import os
