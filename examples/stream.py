@@ -2,6 +2,19 @@
 
 REDIS_URL=redis://localhost tenure dev stream    # needs the package `redis`
 redis-cli XADD movements '*' product tea change 5
+tenure ask stream.stock/tea count
+
+Each entry counts once and in its product's order, through crashes and outages of any length. A
+crash repeats a batch, so each entity stores the id of its last entry with that entry's effect. For
+several streams, or Kafka's partitions, store one position for each.
+
+- A refused or malformed entry is set aside. List those with `rejected`, and remove them with
+  `dismiss`, because a full map stops the consumer. To retry one, add it to the stream again.
+- Any other failure, such as a bug in `move`, holds up the stream until its cause is gone.
+- Trim only what has been read: if `position` returns (1700, 3), run `XTRIM movements MINID 1700-3`.
+  MAXLEN can drop unread entries, which the consumer does not notice.
+- Ids must only grow. Run Redis with `appendonly yes` and `appendfsync always`, because one that
+  loses its newest entries also forgets their ids.
 """
 
 import asyncio

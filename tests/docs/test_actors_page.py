@@ -1,19 +1,14 @@
 """The examples of docs/actors.md run and type-check."""
 
-from __future__ import annotations
-
 import re
-from pathlib import Path
-from unittest import mock
 
 import pytest
 
-from node import ActorFailedError, UnhandledMessageError
+import node
 from node.testkit import World
-from tests.docs.pages import blocks, load, page, type_check
+from tests.docs.pages import block, blocks, load, markers, output_of, page, type_check
 
 PAGE = "docs/actors.md"
-BLOCKS = blocks(PAGE, "python")
 
 
 @pytest.fixture(scope="module")
@@ -21,32 +16,31 @@ def examples():
     return load(PAGE)
 
 
-def test_closed_shop_rejects_orders(examples, expect_warning) -> None:
-    expect_warning("dead letter")
+def test_every_example_is_covered():
+    assert markers(PAGE, "python") == ["shop", "cluster", "market"]
+
+
+@pytest.mark.slow
+def test_the_first_example_prints_the_stock(tmp_path):
+    assert output_of(block(PAGE, "shop"), tmp_path) == "7\n"
+
+
+def test_a_refusal_arrives_with_its_fields_and_causes_no_restart(examples):
     with World(seed=1) as world:
         shop = world.spawn(examples.Shop, 10)
-        assert world.run(shop.ask(examples.Order("tea", 3))) == 7
-        shop.tell(examples.Close())
-        with pytest.raises(UnhandledMessageError):
-            world.run(shop.ask(examples.Order("tea", 3)))
+        assert world.run(shop.ask(examples.Order(3))) == 7
+        with pytest.raises(examples.SoldOutError) as refusal:
+            world.run(shop.ask(examples.Order(8)))
+        assert refusal.value.left == 7
+        assert world.run(shop.ask(examples.Order(7))) == 0
 
 
-async def test_the_first_example_prints_the_stock(examples, capsys) -> None:
-    await examples.main()
-    assert capsys.readouterr().out == "7\n"
-
-
-def test_a_resumed_shop_remembers_its_orders(examples, expect_warning) -> None:
-    expect_warning("TypeError")
+def test_the_quoted_router_spreads_orders_over_four_shops(examples):
+    (spawn,) = re.findall(r"`(system\.spawn\(Router.*?)`", page(PAGE))
     with World(seed=1) as world:
-        shop = world[0].call(examples.open_shop, world.system())
-        assert world.run(shop.ask(examples.Order("tea", 3))) == 7
-        with (
-            mock.patch.object(examples.Shop, "__setattr__", side_effect=TypeError),
-            pytest.raises(ActorFailedError),
-        ):
-            world.run(shop.ask(examples.Order("tea", 1)))
-        assert world.run(shop.ask(examples.Order("tea", 3))) == 4
+        names = {**vars(node), "Shop": examples.Shop, "system": world.system()}
+        shops = world[0].call(eval, spawn, names)
+        assert [world.run(shops.ask(examples.Order(1))) for _ in range(5)] == [9, 9, 9, 9, 8]
 
 
 def test_the_market_closes_its_shop_after_an_hour(examples, capsys) -> None:
@@ -58,30 +52,26 @@ def test_the_market_closes_its_shop_after_an_hour(examples, capsys) -> None:
         assert capsys.readouterr().out == "the shop has stopped\n"
 
 
-def test_piped_price_arrives_as_a_message(examples) -> None:
-    with World(seed=1) as world:
-        probe = world.probe()
-        prices = world.spawn(examples.Prices, probe.ref)
-        assert world.run(prices.ask(examples.Order("tea", 1))) == 0
-        world.run_for(s=1.0)
-        assert probe.messages == [examples.Price("tea", 2.5)]
+def test_a_declared_entity_survives_the_crash_of_any_member(examples, expect_warning):
+    expect_warning("unreachable")
+    with World(1, "a b c", setup=examples.setup) as world:
+        client = world.until_all_up().client("web")
+        for count, name in enumerate("abc", 1):
+            world.crash(name)
+            for _repeat in range(2):
+                paying = examples.pay_in(client, f"order-{count}")
+                assert world.run(paying, node="web") == 100 * count
+            world.restart(name)
+            world.until_all_up()
 
 
-def test_one_routee_gets_all_orders_of_an_item(examples) -> None:
-    with World(seed=1) as world:
-        ref = world[0].call(examples.shops_by_item, world.system())
-        assert [world.run(ref.ask(examples.Order("tea", 1))) for _ in range(4)] == [9, 8, 7, 6]
-
-
-def test_named_classes_are_exported() -> None:
+def test_named_classes_are_exported():
     """Names of errors, directives and events in the text are importable from `node`."""
-    import node
-
-    words = set(re.findall(r"`([A-Z][A-Za-z]+)(?:\(|`)", page(PAGE))) - {"Shop", "None"}
-    assert words >= {"AllForOne", "LoopBlocked", "RandomChoice"}
+    words = set(re.findall(r"`([A-Z][A-Za-z]+)(?:\(|`)", page(PAGE))) - {"None"}
+    assert words >= {"AllForOne", "LoopBlocked", "RandomChoice", "WrongThreadError"}
     assert words <= set(node.__all__)
 
 
 @pytest.mark.slow
-def test_examples_type_check(tmp_path: Path) -> None:
-    type_check(tmp_path, "\n".join(BLOCKS))
+def test_examples_type_check(tmp_path):
+    type_check(tmp_path, "\n".join(blocks(PAGE, "python")))

@@ -1,13 +1,9 @@
-"""The examples of docs/sharding.md run, and the table that it links to has the options."""
-
-import inspect
-import re
+"""The examples of docs/sharding.md run. `tests/scenarios/overload/` tests the refusals."""
 
 from node import message
-from node.entities.api import Sharding
 from node.testkit import World
 from sharding.settings import shard_of
-from tests.docs.pages import load, page, section
+from tests.docs.pages import load, markers, page
 
 PAGE = "docs/sharding.md"
 
@@ -17,13 +13,16 @@ class Wake:
     pass
 
 
+def test_every_example_is_covered():
+    assert markers(PAGE, "python") == ["cart", "remembered", "fail-fast"]
+
+
 def test_all_members_reach_the_same_cart():
-    example = load(PAGE, "cart", "listing")
+    example = load(PAGE, "cart")
     shop = example.shop
     with World(1, "a b", setup=example.setup) as world:
         world.until_all_up()
         assert [world.run(shop(world.system(name)), node=name) for name in "ab"] == [1, 2]
-        assert world.run(example.all_carts(world.system())) == ["c-42"]
     assert f"shard {shard_of('c-42', 64)} of 64" in page(PAGE)
 
 
@@ -43,14 +42,8 @@ def test_daemons_and_remembered_entities_start_without_a_message(capsys):
         assert sorted(capsys.readouterr().out.splitlines()) == [*daemons, "polling pump"]
 
 
-def test_the_table_of_options_has_the_arguments_of_start():
-    cells = re.findall(r"(?m)^\| ([^|]+) \|", section("docs/methods.md", "Where options go"))
-    listed = {
-        "self",
-        "declared",
-        "type_name",
-        "actor",
-        "args",
-        *re.findall(r"`(\w+)", " ".join(cells)),
-    }
-    assert set(inspect.signature(Sharding.start).parameters) - listed == set()
+def test_a_call_that_is_admitted_returns_200():
+    example = load(PAGE, "cart", "fail-fast")
+    with World(1, "a", setup=example.setup) as world:
+        client = world.until_all_up().client("web")
+        assert world.run(example.add_book(client, "c-42"), node="web") == (200, "1 items")

@@ -5,14 +5,12 @@ tests/postgresql/test_stream_example.py has the real servers.
 
 import asyncio
 import importlib
-import textwrap
 from datetime import timedelta
 
 import pytest
 
 from node.testkit import World
 from tests.docs.movements import expected, movements, observed, position_of
-from tests.docs.pages import block, page
 
 pytestmark = [pytest.mark.core, pytest.mark.dev_extra]
 
@@ -117,9 +115,3 @@ def test_a_dismissed_refusal_does_not_return_with_a_late_call(world, stream, bro
     world.run(tea.refuse((5, 0), "again"), node="a")
     world.run_for(s=10)
     assert world.run(consumer.rejected(), node="web") == []
-
-
-@pytest.mark.parametrize("marker", ["stream-stock", "stream-deliver"])
-def test_the_recipe_quotes_the_example(marker):
-    quoted = block("docs/jobs.md", marker)
-    assert any(textwrap.indent(quoted, by) in page("examples/stream.py") for by in ("", "    "))

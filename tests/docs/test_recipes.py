@@ -1,25 +1,22 @@
-"""The recipes keep their promises through crashes, deploys and failing neighbours."""
+"""examples/recipes/ keeps its promises through crashes, deploys and failing neighbours."""
 
 import asyncio
 import json
-import sys
-import types
 from collections import Counter
 from contextlib import asynccontextmanager
 from datetime import timedelta
 
 import pytest
 
-from node import ActorSystem, DomainError, Entity, JobCancelledError, Settings, command, query
+from examples.recipes.fallback import send
+from examples.recipes.gift import Card, Gift
+from examples.recipes.tree import Part
+from node import ActorSystem, DomainError, JobCancelledError, Settings
 from node.testkit import World
-from tests.docs.pages import block, load, markers, type_check
 from tests.scenarios.persistence.waits.rig import desks
-from tests.support.marks import slow_after_first
+from tests.support.marks import slow_after_first, slow_after_first_row
 from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S, until
-
-PAGE = "docs/jobs.md"
-ROOMS = ("docs/feeds.md", "chat")
 
 
 def upset(world, setup):
@@ -31,28 +28,14 @@ def upset(world, setup):
     world.deploy(setup, rolling=True)
 
 
-class Order(Entity[int], name="recipes.order"):
-    """Unlike the guide's order, this one shows a repeated payment."""
-
-    @command
-    def pay(self, cents: int) -> None:
-        if cents < 0:
-            raise DomainError("negative")
-        self.state += cents
-
-    @query
-    def paid(self) -> int:
-        return self.state
-
-
 @pytest.mark.core
 @pytest.mark.postgresql
-async def test_the_relay_delivers_each_committed_row_once(monkeypatch, caplog, expect_warning):
+async def test_the_relay_delivers_each_committed_row_once(caplog, expect_warning):
     import asyncpg
 
+    from examples.recipes.relay import TABLE, Order, Relay
+
     expect_warning("postponing payment")
-    monkeypatch.setitem(sys.modules, "orders", types.SimpleNamespace(Order=Order))
-    relay = load(PAGE, "relay").Relay
     insert = "INSERT INTO payments_due (order_id, cents) VALUES ($1, $2)"
 
     async def drained():
@@ -66,7 +49,7 @@ async def test_the_relay_delivers_each_committed_row_once(monkeypatch, caplog, e
             pool.acquire() as slow,
             ActorSystem(Settings(port=0, found=True, journal="memory:")) as system,
         ):
-            await pool.execute(block(PAGE, "table"))
+            await pool.execute(TABLE)
             await pool.execute("CREATE TABLE pins (id uuid REFERENCES payments_due)")
             await slow.execute("BEGIN")
             await slow.execute(insert, "a", 1000)
@@ -75,7 +58,7 @@ async def test_the_relay_delivers_each_committed_row_once(monkeypatch, caplog, e
             # These references fail each DELETE, as would a crash after the call.
             await pool.execute("INSERT INTO pins SELECT id FROM payments_due")
             system.host(Order)
-            system.host(relay, pool)
+            system.host(Relay, pool)
             await until(lambda: "the database is unavailable" in caplog.text)
             await pool.execute("DELETE FROM pins")
             await drained()
@@ -89,7 +72,6 @@ async def test_the_relay_delivers_each_committed_row_once(monkeypatch, caplog, e
 @pytest.mark.parametrize("delay_s", slow_after_first([0.01, 0, 0.005, 0.02, 10]))
 def test_a_cancellation_ends_one_whole_tree(delay_s, expect_warning):
     expect_warning("unreachable")
-    part = load(PAGE, "tree").Part
     begun = set()
     finished = Counter()
 
@@ -102,10 +84,10 @@ def test_a_cancellation_ends_one_whole_tree(delay_s, expect_warning):
         return []
 
     def setup(system):
-        system.host(part, work)
+        system.host(Part, work)
 
     with World(1, "a b c", setup=setup) as world:
-        parts = world.until_all_up().client("web").entities(part)
+        parts = world.until_all_up().client("web").entities(Part)
         world.run(parts["z"].cancel(), node="web")
         for root in "zyx":
             world.run(parts[root].begin(), node="web")
@@ -129,8 +111,9 @@ def test_the_agent_pays_only_approved_refunds_and_repeats_no_call(caplog, expect
     from pydantic_ai.messages import ModelResponse, TextPart, ToolCallPart
     from pydantic_ai.models.function import FunctionModel
 
+    from examples.recipes.desk import Desk
+
     expect_warning("unreachable")
-    desk_type = load(PAGE, "agent").Desk
     requests = []
     payments = []
 
@@ -149,10 +132,10 @@ def test_the_agent_pays_only_approved_refunds_and_repeats_no_call(caplog, expect
         payments.append((cents, key))
 
     def setup(system):
-        system.host(desk_type, FunctionModel(respond), pay)
+        system.host(Desk, FunctionModel(respond), pay)
 
     with World(1, "a b c", setup=setup) as world:
-        desk = world.until_all_up().client("web").entities(desk_type)["1"]
+        desk = world.until_all_up().client("web").entities(Desk)["1"]
         key = world.run(desk.ask("refund both"), node="web")
         world.run_for(s=5)
         upset(world, setup)
@@ -181,7 +164,8 @@ def test_the_agent_answers_each_question_while_a_refund_awaits_its_refusal():
     from pydantic_ai.messages import ModelResponse, TextPart, ToolCallPart
     from pydantic_ai.models.function import FunctionModel
 
-    desk_type = load(PAGE, "agent").Desk
+    from examples.recipes.desk import Desk
+
     payments = []
 
     async def respond(messages, info):
@@ -201,12 +185,11 @@ def test_the_agent_answers_each_question_while_a_refund_awaits_its_refusal():
         assert "denied" in await desk.answer.result(refund)
         assert (await desk.refunds(), payments) == ({}, [])
 
-    with World(1, "a", setup=lambda s: s.host(desk_type, FunctionModel(respond), pay)) as world:
-        world.run(visit(world.until_all_up().client("web").entities(desk_type)["1"]), node="web")
+    with World(1, "a", setup=lambda s: s.host(Desk, FunctionModel(respond), pay)) as world:
+        world.run(visit(world.until_all_up().client("web").entities(Desk)["1"]), node="web")
 
 
 def test_a_job_that_has_given_up_on_a_permit_never_uses_it():
-    send = load(PAGE, "patience").send
     calls = []
 
     async def script(desk, run):
@@ -226,12 +209,12 @@ def test_a_job_that_has_given_up_on_a_permit_never_uses_it():
     assert calls == [("x", "primary"), ("y", "fallback"), ("z", "primary")]
 
 
-def test_a_page_that_reconnects_misses_and_repeats_nothing(monkeypatch, expect_warning):
+def test_a_page_that_reconnects_misses_and_repeats_nothing(expect_warning):
     from fastapi import WebSocket
 
+    from examples.recipes.bridge import Room, bridge
+
     expect_warning("unreachable")
-    monkeypatch.setitem(sys.modules, "rooms", load(*ROOMS))
-    recipe = load(PAGE, "bridge")
 
     @asynccontextmanager
     async def connected(user, cursor):
@@ -239,7 +222,7 @@ def test_a_page_that_reconnects_misses_and_repeats_nothing(monkeypatch, expect_w
         outgoing = asyncio.Queue()
         incoming.put_nowait({"type": "websocket.connect"})
         socket = WebSocket({"type": "websocket"}, incoming.get, outgoing.put)
-        serving = asyncio.create_task(recipe.bridge(socket, room, user, cursor))
+        serving = asyncio.create_task(bridge(socket, room, user, cursor))
         assert (await outgoing.get())["type"] == "websocket.accept"
         yield incoming, outgoing
         incoming.put_nowait({"type": "websocket.disconnect", "code": 1001})
@@ -275,10 +258,10 @@ def test_a_page_that_reconnects_misses_and_repeats_nothing(monkeypatch, expect_w
         await asyncio.gather(*(room.say("b", "more") for _ in range(500)))
         return await close_code(cursor)
 
-    with World(1, "a b c", setup=[recipe.Room]) as world:
-        room = world.until_all_up().client("web").entities(recipe.Room)["1"]
+    with World(1, "a b c", setup=[Room]) as world:
+        room = world.until_all_up().client("web").entities(Room)["1"]
         (first,) = world.run(visit("a", None, ["one"]), node="web")
-        upset(world, [recipe.Room])
+        upset(world, [Room])
         world.run(visit("b", None, ["two"]), node="web")
         lines = world.run(visit("a", first["cursor"], ["one", "three"]), node="web")
         assert [(line["user"], line["text"]) for line in lines] == [("b", "two"), ("a", "three")]
@@ -288,11 +271,37 @@ def test_a_page_that_reconnects_misses_and_repeats_nothing(monkeypatch, expect_w
         assert world.run(close_code(None), node="web") == 1013
 
 
-@pytest.mark.dev_extra
-def test_the_recipes_are_well_typed(tmp_path):
-    (tmp_path / "orders.py").write_text(block("docs/jobs.md", "order"))
-    (tmp_path / "rooms.py").write_text(block(*ROOMS))
-    header = "# mypy: disable-error-code=import-untyped\n"  # asyncpg has no types
-    # The others are excerpts of examples/stream.py, which `make check` covers.
-    programs = [name for name in markers(PAGE, "python") if not name.startswith("stream-")]
-    type_check(tmp_path, *(header + block(PAGE, name) for name in programs))
+@pytest.mark.parametrize(
+    ("steps", "outcome"),
+    slow_after_first_row(
+        [
+            ("request 2 approve 0.5 cancel", "cancelled"),
+            ("request again approve approve 1.1 again cancel 0.1", "given"),
+            ("approve request 3", "expired"),
+            ("request 3.1 approve again 0.1", "expired"),
+            ("request cancel approve 0.1", "cancelled"),
+            ("request 3", "expired"),
+            ("request cancel", "cancelled"),
+        ]
+    ),
+)
+def test_a_gift_waits_for_days_without_memory(steps, outcome):
+    with World(1, "a", setup=[Card, Gift]) as world:
+        system = world.until_all_up().system("a")
+        cards, gift = system.entities(Card), system.entities(Gift)["x"]
+        world.run(cards["ann"].add(100))
+        for step in steps.split():
+            if step[0].isdigit():
+                world.skip(s=float(step) * 86_400 - 60)
+                assert system.journal_state()["actors"] == 0
+            elif step == "again":
+                with pytest.raises(DomainError):
+                    world.run(gift.request("ann", "bob", 70))
+            else:
+                world.run(
+                    gift.request("ann", "bob", 30) if step == "request" else getattr(gift, step)()
+                )
+        world.run_for(s=10)
+        assert world.run(gift.settle.result("settle")) == outcome
+        points = [world.run(cards[name].add(0)) for name in ("ann", "bob")]
+        assert points == ([70, 30] if outcome == "given" else [100, 0])
