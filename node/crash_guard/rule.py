@@ -1,7 +1,8 @@
 """When a guard of a directory may report an exit. It may always release the leases.
 
-A report is true however late it comes, but it is no vote (decision 23). A peer that gets a late one
-may have no recent grant from the dead member, and then exits where it could have survived.
+A report is true however late it comes, but it is no vote (docs/internals/downing.md). A peer that
+gets a late one may have no recent grant from the dead member, and then exits where it could have
+survived.
 """
 
 from __future__ import annotations

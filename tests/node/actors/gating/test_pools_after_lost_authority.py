@@ -17,7 +17,7 @@ from tests.support.servers.postgresql import USER, Postgresql
 pytestmark = pytest.mark.asyncio_versions
 
 SIZE = 3
-# So many that a pool's queue never runs empty: see "psycopg" in decision 32.
+# So many that a pool's queue never runs empty: see "psycopg" in docs/internals/actors.md.
 ACTORS = 24
 WAIT_S = 20.0
 
