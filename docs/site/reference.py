@@ -1,6 +1,7 @@
 """Make a page of docstrings for each table of docs/api.md, and link the table's names to it.
 
 That page lists the names of each part of the API, and `members.toml` the members of its classes.
+The page's last section explains the errors that those parts list, so its tables get no pages.
 """
 
 from __future__ import annotations
@@ -22,6 +23,7 @@ NOT_EXPORTED = {
     "Singletons": "node.singletons.api",
 }
 SHOWN = tomllib.loads(Path(__file__).with_name("members.toml").read_text())
+ERRORS = "\n## Errors\n"
 ROW = re.compile(r"\| (?P<names>`[^|]+`) \|")
 NAME = re.compile(r"`(?:await )?(?P<name>[\w.]+)[^`]*`")
 
@@ -41,6 +43,7 @@ def read(index: str) -> tuple[str, list[Table]]:
     tables: list[Table] = []
     lines = []
     part = heading = ""
+    names, separator, errors = index.partition(ERRORS)
 
     def link(found: re.Match[str]) -> str:
         scope = tables[-1].owner or heading.strip("`") or "node"
@@ -48,7 +51,7 @@ def read(index: str) -> tuple[str, list[Table]]:
         tables[-1].paths.append(path)
         return f"[{found[0]}](#{path})"
 
-    for line in index.splitlines():
+    for line in names.splitlines():
         if line.startswith("## "):
             part = line[3:]
             heading = ""
@@ -61,7 +64,7 @@ def read(index: str) -> tuple[str, list[Table]]:
             owner = f"{NOT_EXPORTED.get(heading, 'node')}.{heading}" if header == "Member" else ""
             tables.append(Table(part, heading.strip("`") or header, owner))
         lines.append(line)
-    return "\n".join(lines) + "\n", tables
+    return "\n".join(lines) + "\n" + separator + errors, tables
 
 
 def table_pages(tables: list[Table]) -> dict[str, str]:

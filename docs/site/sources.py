@@ -1,7 +1,8 @@
 """Write the sources of the site: `python -m docs.site.sources DIRECTORY`.
 
 The pages are plain Markdown, so that they read well on a Git host. This adds what such a host
-provides, a page for each linked file and directory, as well as the navigation and the API pages.
+provides, a page for each linked file and directory, as well as the navigation, the API pages and
+the page of the counters.
 """
 
 from __future__ import annotations
@@ -12,10 +13,11 @@ import shutil
 import sys
 from pathlib import Path
 
-from docs.site import reference
+from docs.site import counters, reference
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 README, INDEX, API = Path("README.md"), Path("docs/README.md"), Path("docs/api.md")
+COUNTERS = Path("docs/site/counters.toml")
 IMAGES = {".png", ".svg"}
 # Code is matched first, so that `Feed[Item](name)` is not taken for a link.
 LINK = re.compile(r"(?ms)^ *```.*?^ *```$|`[^`\n]*`|\]\((?P<path>[^):#]+)(?P<anchor>#[^)]*)?\)")
@@ -38,6 +40,8 @@ class Sources:
                 self.files[place] = self._listing(path)
             elif path.suffix in IMAGES:
                 self.files[place] = source.read_bytes()
+            elif path == COUNTERS:
+                self.files[place] = counters.page(source.read_text())
             elif path.suffix == ".md":
                 self.files[place] = LINK.sub(lambda to: self._link(path, to), source.read_text())
             else:

@@ -17,6 +17,7 @@ from tests.docs.pages import block, blocks, markers
 
 CLI = "docs/cli.md"
 CONFIGURATION = "docs/configuration.md"
+HTTP_API = "docs/http-api.md"
 
 
 def settings_of(marker):
@@ -60,14 +61,16 @@ def test_the_commands_work_on_the_tutorials_member(tmp_path):
             with_token = "export TENURE_HTTP_TOKEN_FILE=http.token\n"
             assert "page/home" in run(with_token + block(CLI, "status"))
             assert '"home"' in run(block(CLI, "journal"))
-            entities, work, change, state, formats = map(run, blocks("docs/http-api.md", "sh"))
+            assert markers(HTTP_API, "sh") == ["routes"]
+            requests = block(HTTP_API, "routes").replace("curl ", "curl -w '\\n' ")
+            ready, entities, state, work, change = filter(None, run(requests).splitlines())
+            assert '"ready":true' in ready
             assert '"home"' in entities
             assert '"count":0' in work
             assert "page" in change
             assert '"state":1' in state
-            assert '"members"' in formats
-            assert run(block("docs/http-api.md", "scrape")) == "tenure_ready 1.0\n"
             metrics = run("curl -fsS 127.0.0.1:8550/metrics")
-            assert re.search(r"tenure_\w+\{", blocks("docs/http-api.md", "promql")[0])[0] in metrics
+            assert "\ntenure_ready 1.0\n" in metrics
+            assert re.search(r"tenure_\w+\{", blocks(HTTP_API, "promql")[0])[0] in metrics
         finally:
             member.kill()

@@ -21,12 +21,14 @@ def app():
     return load(PAGE)
 
 
-def test_each_public_error_has_a_row_with_a_cause_and_a_remedy():
+def test_each_public_error_is_explained():
     values = [getattr(package, name) for package in (node, lease) for name in package.__all__]
     classes = filter(inspect.isclass, [*values, *vars(journal_errors).values()])
     public = {cls.__name__ for cls in classes if issubclass(cls, BaseException)}
-    cells = re.findall(r"(?m)^\| (`[A-Z][^|]+) \|(?: [^|]+ \|){2,}$", page(PAGE))
-    assert set(re.findall(r"\w+", " ".join(cells))) == public - BASES
+    errors = page(PAGE).partition("\n## Errors\n")[2]
+    subjects = re.findall(r"(?m)^[|-] (`[A-Z].*?)(?: \||:) \w", errors.replace("**", ""))
+    explained = set(re.findall(r"`(\w+)`", " ".join(subjects)))
+    assert explained - {"BaseException", "CancelledError"} == public - BASES
 
 
 def test_the_outcome_of_each_call_agrees_with_its_docstring():
@@ -79,15 +81,17 @@ def test_an_order_with_an_unknown_outcome_can_be_sent_again(app):
         assert reserve("third", 30) == "only 10 left"
 
 
-def test_a_reused_key_arrives_as_a_failure(app, capsys, expect_warning):
+def test_a_reused_key_arrives_as_a_failure(app, expect_warning):
     expect_warning("idempotency key")
     with World(1, "a", setup=app) as world:
-        world.run(app.reuse_a_key(world.until_all_up().client()), node="client")
-    assert capsys.readouterr().out == "IdempotencyKeyError\n"
+        concert = world.until_all_up().client().entities(app.Concert)["friday"]
+        reserve = concert.reserve.options(key="order-7")
+        world.run(reserve(2), node="client")
+        with pytest.raises(node.ActorFailedError) as raised:
+            world.run(reserve(3), node="client")
+    assert raised.value.type_name == "IdempotencyKeyError"
 
 
 @pytest.mark.slow
 def test_the_examples_are_well_typed(tmp_path):
-    type_check(
-        tmp_path, "\n".join(blocks(PAGE, "python")), *blocks("docs/configuration.md", "python")
-    )
+    type_check(tmp_path, *blocks(PAGE, "python"))

@@ -5,16 +5,18 @@ import re
 
 import pytest
 
-from node import Settings
+from node import ActorFailedError, Entity, Settings, command
 from node.testkit import World
-from tests.docs.pages import load, page, section
+from tests.docs.pages import page, section
 
 PAGE = "docs/configuration.md"
 UNITS = {"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "days": 86_400}
 COMMIT = "node.persistence.commits.transaction:COMMIT_BYTES_MAX"
 MAPS = "node.persistence.state.maps"
 WORK = "node.persistence.work"
-# For each section: how a row begins, and the constants with which its value begins.
+QUEUE = "node.persistence.commits.queue"
+KEYS = "node.persistence.receipts.known_keys"
+# For each section: how an item begins, and the constants with which its value begins.
 ROWS = {
     "State": {
         "One message's commit": COMMIT,
@@ -24,6 +26,14 @@ ROWS = {
         "A reminder's key": f"{WORK}.pending:KEY_MAX",
         "A reminder's key, or the id": "node.persistence.service:ID_MAX",
         "A snapshot": "node.persistence.state.snapshots:SNAPSHOT_BYTES_MAX",
+    },
+    "Persistent actors of a member": {
+        "Unconfirmed": (
+            f"{QUEUE}:STREAM_CHANGES_MAX {QUEUE}:STREAM_BYTES_MAX {QUEUE}:PENDING_BYTES_MAX"
+        ),
+        "Outcomes": "node.actors.calls.outcomes:BYTES_MAX",
+        "Keys": f"{KEYS}:LOADED_MAX {KEYS}:KEYS_MAX",
+        "Concurrent": "node.persistence.service:RECOVERIES_MAX",
     },
     "Maps": {
         "Entries": f"{MAPS}.contents:ENTRIES_MAX",
@@ -114,10 +124,10 @@ ROWS = {
 }
 
 
-def numbers(table, beginning=""):
-    """The numbers in the second cell of the rows that begin so, in bytes or seconds."""
-    cells = re.findall(rf"(?m)^\| {re.escape(beginning)}[^|]*\| ([^|]+) \|", table)
-    found = re.findall(r"(\d[\d,.]*)(?: ([KMG]iB|days))?", " ".join(cells))
+def numbers(items, beginning=""):
+    """The numbers in the values of the list items that begin so, in bytes or seconds."""
+    values = re.findall(rf"(?m)^- {re.escape(beginning)}[^:\n]*: (.+)", items)
+    found = re.findall(r"(\d+(?:[,.]\d+)*)(?: ([KMG]iB|days))?", " ".join(values))
     return [float(number.replace(",", "")) * UNITS[unit] for number, unit in found]
 
 
@@ -129,29 +139,24 @@ def test_the_values_are_those_of_the_code(heading):
 
 
 def test_a_value_that_names_a_flag_is_its_default():
-    rows = re.findall(r"(?m)^(\|[^|]+\|[^|]+\(`--([a-z-]+)`\) \|)", page(PAGE))
-    assert "frame-bytes-max" in {flag for _, flag in rows}
-    for row, flag in rows:
-        assert numbers(row) == [getattr(Settings(), flag.replace("-", "_"))], row
+    items = re.findall(r"(?m)^(- .+?\(`--([a-z-]+)`\))", page(PAGE))
+    assert "frame-bytes-max" in {flag for _, flag in items}
+    for item, flag in items:
+        assert numbers(item) == [getattr(Settings(), flag.replace("-", "_"))], item
 
 
-def test_the_limits_of_a_member_are_those_of_the_code():
-    names = (
-        "node.persistence.commits.queue:STREAM_CHANGES_MAX",
-        "node.persistence.commits.queue:STREAM_BYTES_MAX",
-        "node.persistence.commits.queue:PENDING_BYTES_MAX",
-        "node.actors.calls.outcomes:BYTES_MAX",
-        "node.persistence.receipts.known_keys:LOADED_MAX",
-        "node.persistence.receipts.known_keys:KEYS_MAX",
-        "node.persistence.service:RECOVERIES_MAX",
-    )
-    table = section(PAGE, "Persistent actors of a member")
-    assert numbers(table) == [pkgutil.resolve_name(name) for name in names]
+class Notebook(Entity[str], name="notebook"):
+    @command
+    def append(self, text: str) -> int:
+        self.state += text
+        return len(self.state)
 
 
-def test_an_oversized_state_is_refused_and_the_entity_goes_on(capsys, expect_warning):
+def test_an_oversized_state_is_refused_and_the_entity_goes_on(expect_warning):
     expect_warning("PersistError")
-    app = load(PAGE)
-    with World(1, "a", setup=app) as world:
-        world.run(app.overfill(world.until_all_up().client()), node="client")
-    assert capsys.readouterr().out == "PersistError\n5\n"
+    with World(1, "a", setup=Notebook) as world:
+        notebook = world.until_all_up().client().entities(Notebook)["ann"]
+        with pytest.raises(ActorFailedError) as raised:
+            world.run(notebook.append("x" * 2_000_000), node="client")
+        assert raised.value.type_name == "PersistError"
+        assert world.run(notebook.append("hello"), node="client") == 5

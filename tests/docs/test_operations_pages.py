@@ -17,15 +17,15 @@ from node.persistence.work.job.runs import job
 from node.settings.loader import load_settings
 from node.settings.model import DEFAULT_PORT
 from node.settings.one_cluster import check_one_cluster
-from tests.docs.pages import block, blocks, section
+from tests.docs.pages import blocks, section
 
-PAGES = ("bootstrap", "operations", "security")
+PAGES = ("production", "security")
 
 
 @pytest.mark.parametrize("name", PAGES)
 def test_the_members_shown_have_valid_settings(name: str) -> None:
     shown = "".join(blocks(f"docs/{name}.md", "sh")).replace("\\\n", "")
-    commands = re.findall(r"(?m)^(?:tenure|python -m node) (--.+)$", shown)
+    commands = re.findall(r"(?m)^tenure (?!--config)(--.+)$", shown)
     assert commands
     for command in commands:
         flags = vars(member_parser().parse_args(shlex.split(command)))
@@ -43,7 +43,7 @@ def test_the_members_shown_have_valid_settings(name: str) -> None:
 def test_the_settings_file_is_valid(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     (tmp_path / "db.password").write_text("secret\n")
-    (file := tmp_path / "cluster.toml").write_text(block("docs/production.md", "settings"))
+    (file := tmp_path / "cluster.toml").write_text("".join(blocks("docs/production.md", "toml")))
     settings = load_settings({}, {}, str(file), defaults={"port": DEFAULT_PORT})
     check_one_cluster(settings)
     assert settings.leases_singletons

@@ -92,6 +92,7 @@ def test_documented_routes_are_those_served() -> None:
 def test_released_gauges_and_history_events_are_documented() -> None:
     text = page("docs/http-api.md")
     documented = set(re.findall(r"`(\w+)`", "".join(first_cells(text))))
+    documented |= set(re.findall(r"`(tenure_\w+)", text))
     metrics = promised.released()["metrics"]
     gauges = {
         name for name, metric in metrics.items() if metric["type"] != "counter"

@@ -23,9 +23,13 @@ STEPS = ("start", "visit", "grow", "kill", "restart", "stop")
 
 def test_every_command_is_covered() -> None:
     """`test_wheel.py` installs the package, and the tests below run the other blocks, except
-    those that need Docker or systemd (see `tests/deployment/`) or PostgreSQL ("pause")."""
+    those that need Docker or systemd (see `tests/deployment/`) or PostgreSQL (the first four).
+    `test_operations_pages.py` checks the settings in the blocks without a marker."""
     assert markers(GETTING_STARTED, "sh") == ["install", *STEPS]
-    assert markers(OPERATIONS, "sh") == ["pause", "supervisor", "compose", "systemd"]
+    assert [marker for marker in markers(OPERATIONS, "sh") if marker] == [
+        *("secrets", "start", "verify", "pause"),
+        *("supervisor", "compose", "systemd"),
+    ]
 
 
 def run_tutorial(directory: Path, steps: tuple[str, ...]) -> dict[str, str]:

@@ -13,7 +13,7 @@ from lease import LeaseUnavailableError, from_url, postgresql_tables
 from lease.host_clock import boot_time_s
 from node.entity_stores import postgresql as remembered_postgresql
 from node.entity_stores.urls import entity_store_of
-from tests.docs.pages import page
+from tests.docs.pages import block
 from tests.postgresql.requests import acquire, renew, until
 from tests.support.servers.postgresql import PASSWORD
 
@@ -122,7 +122,7 @@ async def test_a_role_without_create_works_once_the_tables_exist(
     assert await store.read("job") is None
     with pytest.raises(LeaseUnavailableError, match="lacks the UPDATE privilege"):
         await store.look("job")
-    grants = page("docs/postgresql.md").partition("```sql")[2].partition("```")[0]
+    grants = block("docs/postgresql.md", "lease-grant")
     sql(grants.replace("public", schema).replace("TO app", f"TO {schema}"))
     held = await renew(store, await acquire(store))
     assert await store.look("job") == held
