@@ -47,6 +47,7 @@ pytestmark = [
 COPIES = "docs/database-copies.md"
 HISTORY = "docs/stored-data.md"
 SCHEDULES = "docs/state.md"
+WEB_SETTINGS = "export TENURE_CONFIG=cluster.toml"
 DRILL_HOST = "127.0.0.4"
 NEW_PASSWORD = "an0ther $ecret"
 OFFER_S = PATIENCE_S
@@ -268,7 +269,7 @@ class Year:
         self.site.start("start-held", BACKUPS)
         assert list(books.audit()) == ["wrong balances", "extra payments"]
         assert read_all(books.client, "cents") == expected(kept, billed_nights(books.client))[0]
-        assert self.output_of(f"SINCE={since}\n{block(BACKUPS, 'resend')}") == ""
+        assert self.output_of(f"{WEB_SETTINGS}; SINCE={since}\n{block(BACKUPS, 'resend')}") == ""
         self.book_the_lost_nights()
         with books.traffic():
             self.roll()
@@ -282,7 +283,7 @@ class Year:
 
         install_web(ROUTES)
         port = self.site.spare_port
-        server = self.shell(f"exec uvicorn web:app --port {port} --no-access-log")
+        server = self.shell(f"{WEB_SETTINGS}; exec uvicorn web:app --port {port} --no-access-log")
         options = {"cookies": {"session": "secret"}, "timeout": PATIENCE_S, "trust_env": False}
         options["headers"] = {"Connection": "close"}  # uvicorn may close an idle one during a call
         with httpx.Client(base_url=f"http://127.0.0.1:{port}", **options) as http:
