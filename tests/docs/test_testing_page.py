@@ -33,6 +33,7 @@ def test_every_block_has_a_test() -> None:
     assert [each.count("def test_") for each in blocks(PAGE, "python")] == [1] * 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", re.findall(r"(?m)^def (test_\w+)", PROGRAM))
 def test_the_shown_tests_pass(examples, name: str, expect_warning) -> None:
     expect_warning(WARNINGS.get(name, ""))
