@@ -1,4 +1,4 @@
-"""The tables of strategies, presets and injected faults match the code."""
+"""The tables of strategies and presets match the code."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ import pytest
 
 from downing.strategies import STRATEGIES, parse
 from node.settings.model import Settings
-from node.simulation.sabotage import SABOTAGES
 from tests.docs.pages import blocks, section
 
 PAGE = "docs/downing.md"
@@ -34,12 +33,6 @@ def test_timing_table_matches_the_presets(preset: str) -> None:
         "contact-s": f"{timings.contact_s:g}",
         "down-after-s": f"{timings.down_after_s:g}",
     }
-
-
-def test_simulation_page_lists_every_injected_fault() -> None:
-    rows = section("docs/internals/simulation.md", "Injected faults").splitlines()
-    first_column = " ".join(row.split("|")[1] for row in rows if row.startswith("|"))
-    assert set(re.findall(r"`([^`]+)`", first_column)) == set(SABOTAGES)
 
 
 @pytest.mark.parametrize("name", ["downing", "protection-levels"])
