@@ -309,3 +309,45 @@ async def test_a_page_is_not_empty_because_a_state_is_replaced_during_the_read(
     async with paused(slow.read(*TYPE), "AFTER UPDATE", "types") as reading:
         await write(journal, head, b"new", superseded=1)
     assert [entry.data for entry in (await reading).entries] == [b"new"]
+
+
+async def position_after_opening(journal, slow, head):
+    """Each writer that opens the journal makes the next positions jump, so pass that gap."""
+    await slow.identity()
+    head = await write(journal, head, b"first")
+    return head, (await journal.read(*TYPE)).position
+
+
+@pytest.mark.core
+async def test_a_page_is_not_the_last_if_it_lacks_a_state_that_is_replaced_during_the_read(
+    journal, slow, paused
+):
+    replaced, other = await claim_all(journal, names(2))
+    other, start = await position_after_opening(journal, slow, other)
+    replaced = await write(journal, replaced, b"old")
+    await write(journal, other, b"other")
+    async with paused(slow.read(*TYPE, start), "AFTER UPDATE", "types") as reading:
+        await write(journal, replaced, b"new", superseded=1)
+    first = await reading
+    second = await slow.read(*TYPE, first.position)
+    pages = [([entry.data for entry in page.entries], page.is_last) for page in (first, second)]
+    assert pages == [([b"other"], False), ([b"new"], True)]
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("after", [0, 1])
+async def test_a_page_with_the_latest_states_is_the_last_while_commits_go_on(
+    journal, slow, paused, after
+):
+    """Otherwise a projection of a busy type would never catch up."""
+    busy, erased, later = await claim_all(journal, names(3))
+    erased, start = await position_after_opening(journal, slow, erased)
+    busy = await write(journal, busy, b"1", b"2")
+    await journal.read(*TYPE, start)
+    await write(journal, busy, b"3", superseded=2)
+    assert await journal.erase(erased) is DONE
+    async with paused(slow.read(*TYPE, start + after), "AFTER UPDATE", "types") as reading:
+        await write(journal, later, b"later")
+    page = await reading
+    assert [entry.data for entry in page.entries] == [b"3"]
+    assert (len(page.erasures), page.is_last) == (1, True)
