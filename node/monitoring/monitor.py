@@ -39,6 +39,7 @@ class Monitor:
         self.blocks: dict[tuple[str, str], Blocks] = {}  # by actors and handler, oldest first
         self.failures = Failures(runtime.clock)
         runtime.diagnostics.record_failure = self.failures.record
+        runtime.diagnostics.forget_failures = self.failures.forget
         self._runtime = runtime
         runtime.events.subscribe(DeadLetter, self._dead_letter)
         runtime.events.subscribe(LoopBlocked, self._loop_blocked)

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Generic, Protocol, TypeVar
 
-from node.journal.store import Commit, Event, Head, Hold, Outcome, Receipt, Reminder, Snapshot
+from node.journal.store import Commit, Event, Head, Hold, Kind, Outcome, Receipt, Reminder, Snapshot
 
 BATCH_STREAMS_MAX = 1024
 BATCH_BYTES_MAX = 8 << 20  # only a batch of one commit is larger
@@ -21,6 +21,7 @@ PENDING_BYTES_MAX = 64 << 20  # unconfirmed data per member
 STREAM_CHANGES_MAX = 1000  # unconfirmed messages per stream
 STREAM_BYTES_MAX = 4 << 20  # unconfirmed data per stream
 DONE = Outcome.DONE  # a global is faster to look up than an enum member
+_FILLER: Event = (Kind("tenure.filler", b""), b"")  # its own commit erases it, so none is ever read
 
 
 @dataclass(slots=True)
@@ -32,6 +33,7 @@ class Extras:
     holds: dict[bytes, Hold] = field(default_factory=dict)
     released: int = 0
     erases: bool = False  # no later change of its claim has events
+    raises_erased: bool = False  # its erasure must raise `Head.erased`, even without a new event
 
     def clear(self, start: bytes, end: bytes) -> None:
         """Delete the values with `start <= key < end`, including those that were set before."""
@@ -46,6 +48,7 @@ class Extras:
         self.holds |= later.holds
         self.released = max(self.released, later.released)
         self.erases |= later.erases
+        self.raises_erased |= later.raises_erased
 
 
 class Change(Protocol):
@@ -276,6 +279,8 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
             commit.erases = True
             commit.snapshot = None
             commit.superseded = 0
+            if extras.raises_erased and stream.seq + len(events) == head.erased:
+                events.append(_FILLER)
         else:
             commit.released = extras.released
     commit.unused_keys = unused

@@ -11,6 +11,7 @@ import pytest
 from node import (
     DomainError,
     Entity,
+    JobNotFoundError,
     PersistentEntity,
     Run,
     Settings,
@@ -94,6 +95,10 @@ class Log(PersistentEntity[int], name="ended-log", shard_count=4):
     @command
     def begin(self) -> None:
         self.persist(Note())
+        self.flush.start("flush")
+
+    @command
+    def begin_without_event(self) -> None:
         self.flush.start("flush")
 
     @command
@@ -236,6 +241,19 @@ def test_an_erasure_hides_earlier_jobs_but_not_later_ones(site, is_by_operator):
             else:
                 site.call("ann", "forget", cls=cls)
             assert site.ended(type_name) == site.ended(f"{type_name}/ann") == []
+
+
+def test_an_erasure_without_a_new_event_hides_earlier_jobs(site):
+    log = site.world.system("a").entities(Log)["ann"]
+    for begin in ("begin_without_event", "begin_without_event", "begin", "begin_without_event"):
+        site.call("ann", begin, cls=Log)
+        assert len(site.ended("ended-log")) == 1
+        assert site.world.run(log.flush.result("flush"), node="a") is None
+        site.call("ann", "forget", cls=Log)
+        assert site.ended("ended-log") == site.ended("ended-log/ann") == []
+        with pytest.raises(JobNotFoundError):
+            site.world.run(log.flush.result("flush"), node="a")
+    assert not site.world.run(site.world.journal.read("tenure", "ended-log")).entries
 
 
 def test_pages_have_each_job_once_and_pass_over_erased_ones(site, monkeypatch):

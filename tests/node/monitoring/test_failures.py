@@ -6,7 +6,18 @@ import weakref
 
 import pytest
 
-from node import Actor, ActorFailedError, Ask, PersistentActor, Resume, Settings, message, on
+from node import (
+    Actor,
+    ActorFailedError,
+    Ask,
+    Entity,
+    PersistentActor,
+    Resume,
+    Settings,
+    command,
+    message,
+    on,
+)
 from node.monitoring import failures
 from node.testkit import World
 from tests.node.monitoring.test_overview import LEASED, Viewer, Worker, by_name
@@ -43,6 +54,16 @@ class Ledger(PersistentActor[int]):
         self.state = 0
 
 
+class Person(Entity[None], name="failures-person", shard_count=4):
+    @command
+    def fail(self) -> None:
+        raise LookupError("personal data")
+
+    @command
+    def forget(self) -> None:
+        self.erase()
+
+
 def divide(world, ref, node=0):
     with pytest.raises(ActorFailedError):
         world.run(ref.ask(Divide(0), 30), node=node)
@@ -67,6 +88,20 @@ def test_failures_of_all_members_are_added_up_without_their_text():
         assert "secret" not in json.dumps(state)
         (row,) = viewer.read(after_s=61)["failures"]
         assert (row["repeats"], row["last_minute"]) == (37, 0)
+
+
+def test_an_entity_that_erases_itself_is_only_counted():
+    with World(seed=1, nodes="a", setup=[Person]) as world:
+        viewer = Viewer(world.until_all_up(), "a")
+        people = world.system("a").entities(Person)
+        for name in ("anna", "ann"):
+            with pytest.raises(ActorFailedError):
+                world.run(people[name].fail())
+        for name, left in (("ann", ["/sharding/failures-person/anna"]), ("anna", [])):
+            world.run(people[name].forget())
+            (row,) = viewer.read()["failures"]
+            assert (row["repeats"], [each["path"] for each in row["examples"]]) == (2, left)
+            assert list(world.system("a").monitor.failures.by_path) == left
 
 
 def test_traceback_has_the_cause_but_no_password_and_keeps_no_frame(caplog):
