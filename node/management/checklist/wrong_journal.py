@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import random
 
 from gossip.agreement import COPY_ADVICE
@@ -56,6 +57,23 @@ async def why_wrong(journal: Journal, settings: Settings) -> Finding | None:
     if found is not None and found.is_empty and found.elsewhere:  # it may be another application's
         return Finding("skipped", found.why_misnamed(min(found.elsewhere)))
     return await _judge_copy(settings) if may_be_copy else None
+
+
+async def awaited_ids(journal: Journal, settings: Settings) -> list[str]:
+    """Return the remembered ids for which a member with these settings refuses the journal.
+
+    Other state directories and running members may know more. Raises what the journal raises.
+    """
+    cluster, found, remembered = settings.cluster_name, None, []
+    with contextlib.suppress(JournalNotFoundError):
+        found = await survey(journal, cluster)
+    if settings.state_dir is not None:
+        remembered.append(last_journal.in_state_dir(settings.state_dir, cluster))
+    if settings.lease is not None:
+        with contextlib.suppress(Exception):  # each driver has errors of its own
+            remembered.append(await _in_lease_store(settings.lease, cluster))
+    refused = (last for last in remembered if last and _why_changed(journal, cluster, found, last))
+    return sorted({last.identity for last in refused})
 
 
 async def _judge_copy(settings: Settings) -> Finding:

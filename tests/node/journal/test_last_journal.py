@@ -198,6 +198,22 @@ async def test_a_lost_journal_is_replaced_and_later_copied(first, second, leases
     assert await visit(second, **settings) == 2
 
 
+@pytest.mark.parametrize("setting", ["lease", "state_dir"])
+async def test_adopt_refuses_an_id_other_than_the_remembered_one(
+    first, second, leases, tmp_path, monkeypatch, capsys, setting
+):
+    value = leases if setting == "lease" else str(tmp_path / "state")
+    await visit(first, **{setting: value})
+    lost, other = await identity_of(first), "0" * 32
+    monkeypatch.setenv(f"TENURE_{setting.upper()}", value)
+    assert await adopt(second, "--yes", "--replaces", other) == 2
+    assert lost in capsys.readouterr().err
+    assert not (tmp_path / "second.db").exists()
+    assert await adopt(second, "--yes", "--replaces", lost) == 0
+    # Another member's state directory may remember an earlier journal.
+    assert await adopt(second, "--yes", "--replaces", other) == 0
+
+
 async def test_the_copy_of_another_journal_is_refused(first, second, leases, tmp_path):
     its_copy = f"sqlite://{tmp_path}/copy.db"
     await visit(first, lease=leases)
