@@ -159,6 +159,7 @@ async def test_a_command_without_the_token_names_the_remedy(tenure):
 
 async def test_commands_send_the_token_of_a_flag_or_variable(tenure, token_file, monkeypatch):
     await assert_all_work(tenure, f"--token-file {token_file}")
+    assert (await tenure(f"members --token-file {token_file}"))[0] == 0
     monkeypatch.setenv("TENURE_HTTP_TOKEN_FILE", token_file)
     await assert_all_work(tenure)
 
