@@ -59,6 +59,21 @@ def test_a_leave_releases_a_bare_lease():
         world.run_until(lambda: "b" in steps, within_s=TTL_S / 3)
 
 
+def test_a_setup_that_fails_after_its_yield_releases_no_bare_lease():
+    def setup(system):
+        yield
+        if system.settings.name == "a":
+            raise RuntimeError("the report has not stopped")
+
+    with World(1, "a b c", settings=SETTINGS, setup=setup) as world:
+        steps = start_reports(world.until_all_up())
+        with pytest.raises(WorldError, match="the report has not stopped"):
+            world.leave("a")
+        world.run_for(s=TTL_S / 3)
+        assert "b" not in steps
+        world.run_until(lambda: "b" in steps, within_s=TTL_S + 5)
+
+
 class SlowStore(MemoryStore):
     async def write(self, record, *, if_version):
         await asyncio.sleep(0.5)
