@@ -46,6 +46,8 @@ def loaded(name, text):
         ('""', "quotes"),
         ("shop # prod", "comment"),
         ('"shop"\t#prod', "comment"),
+        ('"shop"#prod', "comment"),
+        ("'shop'#", "comment"),
         ("# unused", "comment"),
         ("sqlite:///shop.db # ask ops@example.com", "comment"),
         ("postgresql://app:pw@db:5432/shop # ask ops@example.com", "comment"),
@@ -62,6 +64,7 @@ def test_every_string_refuses_the_syntax_of_an_env_file(text, what):
     [
         ("roles", "web # prod"),
         ("roles", "web,worker #prod"),
+        ("roles", '"web"#prod'),
         ("seeds", "[::1]:1 # local"),
         ("downing", "keep-oldest:role=core # prod"),
         ("port", "1 # prod"),
@@ -82,6 +85,7 @@ def test_other_kinds_refuse_a_comment(name, text):
         ("journal", "sqlite:my files/#1.db"),
         ("name", "'t Hooft"),
         ("name", "#1"),
+        ("store", "postgresql://app:'pass'#1@db/shop"),
     ],
 )
 def test_a_correct_string_is_kept(name, text):
