@@ -38,7 +38,8 @@ def test_a_refusal_arrives_with_its_fields_and_causes_no_restart(examples):
 def test_the_quoted_router_spreads_orders_over_four_shops(examples):
     (spawn,) = re.findall(r"`(system\.spawn\(Router.*?)`", page(PAGE))
     with World(seed=1) as world:
-        names = {**vars(node), "Shop": examples.Shop, "system": world.system()}
+        names = {name: getattr(node, name) for name in node.__all__}
+        names |= {"Shop": examples.Shop, "system": world.system()}
         shops = world[0].call(eval, spawn, names)
         assert [world.run(shops.ask(examples.Order(1))) for _ in range(5)] == [9, 9, 9, 9, 8]
 

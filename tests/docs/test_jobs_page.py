@@ -182,7 +182,7 @@ def test_refused_points_return(example, means):
 
 
 def test_the_guides_show_every_member():
-    text = page(PAGE) + page("docs/steps.md")
+    text = page(PAGE) + page("docs/steps.md") + page("docs/actors.md")
     for owner, cls in (("jobs", Jobs), ("outbox", Outbox), ("run", Run)):
         shown = re.findall(rf"\b{owner}\.(\w+)", text)
         assert [name for name in dir(cls) if name[0] != "_" and name not in shown] == []
