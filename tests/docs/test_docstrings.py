@@ -149,7 +149,9 @@ def test_examples_pass_a_type_checker(tmp_path):
 def test_each_name_that_a_main_page_imports_has_an_example():
     text = page("README.md") + "".join(page(f"docs/{name}.md") for name in MAIN_PAGES)
     imported = ", ".join(re.findall(r"(?m)^from node import (.*)", text))
-    assert set(imported.split(", ")) - set(EXPLAINED) == {"Actor"}  # docs/leader.md explains it
+    # Message classes, and the rarer parts of feeds, have their examples in the manual.
+    elsewhere = {"Actor", "ActorRef", "Ask", "message", "Joined", "MessageError", "Reset"}
+    assert set(imported.split(", ")) - set(EXPLAINED) == elsewhere
 
 
 def test_each_example_of_an_exported_name_is_run():
