@@ -2,13 +2,13 @@
 
 import asyncio
 import json
+import runpy
 from collections import Counter
 from contextlib import asynccontextmanager
 from datetime import timedelta
 
 import pytest
 
-from examples.recipes.fallback import send
 from examples.recipes.gift import Card, Gift
 from examples.recipes.tree import Part
 from node import ActorSystem, DomainError, JobCancelledError, Settings
@@ -190,6 +190,8 @@ def test_the_agent_answers_each_question_while_a_refund_awaits_its_refusal():
 
 
 def test_a_job_that_has_given_up_on_a_permit_never_uses_it():
+    # An import would not declare the limit again after an earlier test has forgotten it.
+    send = runpy.run_module("examples.recipes.fallback")["send"]
     calls = []
 
     async def script(desk, run):
