@@ -16,6 +16,7 @@ from bench.harness.driver import Driver, Figures
 from bench.harness.session import facts, requests, resident_bytes, say, serve
 
 SPAWN_FOR_COUNT = 2000
+PLAIN = "_plain"  # the suffix of a workload whose handler does not suspend
 
 
 async def receive(peer: ModuleType, port: int) -> None:
@@ -27,10 +28,15 @@ async def receive(peer: ModuleType, port: int) -> None:
 
 async def drive(peer: ModuleType, port: int) -> None:
     async with peer.drive(port) as side:
+
+        async def perform(row: str, for_s: float) -> Figures:
+            measured = side.plain() if row.endswith(PLAIN) else side
+            return await Driver(measured).run(row.removesuffix(PLAIN), for_s)
+
         if hasattr(side, "run"):
             await serve(side.run, version=side.version)
         else:
-            await serve(Driver(side).run)
+            await serve(perform)
 
 
 async def local(peer: ModuleType) -> None:

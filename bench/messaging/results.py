@@ -8,7 +8,7 @@ from typing import Any
 
 from bench.harness.environments import PEERS
 from bench.messaging.rounds import Plan, Round
-from bench.messaging.table import CURVE, OURS, PRODUCTION, RAW
+from bench.messaging.table import CURVE, PLAIN, PROTECTED, RAW
 from bench.reporting import plots, report
 from bench.reporting.pages import Page
 from bench.reporting.report import Row, shown
@@ -19,7 +19,10 @@ PAGE = Page(
     "All implementations run the same workloads, remote ones between two processes on loopback.\n"
     "Those in Python use uvloop. They take turns within each round, and ratios are computed per\n"
     "round. Receivers check the count and order of messages; a workload that fails the check gets\n"
-    "no figure. A *guard* is a bound set from earlier results, to reveal a regression.",
+    "no figure. A *guard* is a bound set from earlier results, to reveal a regression.\n\n"
+    "The rows `protected_*` have a store, encryption and handlers that suspend. The remote\n"
+    "handlers of casty, xoscar and Erlang suspend too. tenure's other rows have level none and\n"
+    "plain handlers.",
     order=("Main metrics", "Absolute figures"),
 )
 PANELS = {
@@ -31,13 +34,13 @@ PANELS = {
     "bulk_1m_mb_per_s": "tells of 1 MiB, MB/s",
 }
 PREFIXES = {
-    OURS: "remote",
-    CURVE: "curve",
-    PRODUCTION: "production",
+    PROTECTED: "protected",
     **{name: name for name in PEERS},
+    CURVE: "curve",
+    PLAIN: "remote",
     RAW: "raw",
 }
-COLOURS = {OURS: "#1f6f5c", CURVE: "#7db8a6", PRODUCTION: "#4e9481", RAW: "#9a9a9a"}
+COLOURS = {PROTECTED: "#1f6f5c", CURVE: "#4e9481", PLAIN: "#7db8a6", RAW: "#9a9a9a"}
 
 
 def content(

@@ -28,14 +28,14 @@ from bench.harness.environments import PEERS, NotAvailableError, Peer, interpret
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, clean_environment
 from bench.messaging.raw import RAW_ROWS
-from bench.messaging.table import CURVE, FLOOR, OFF, ON, OURS, PRODUCTION, RAW
+from bench.messaging.table import CURVE, FLOOR, OFF, ON, PLAIN, PROTECTED, RAW
 
 REMOTE_ROWS = ("ask1", "ask64", "ask1024", "tell_100", "tell_1k", "tell_64k", "tell_1m")
 LOCAL_ROWS = ("local_tell", "local_ask1", "local_ask64")
 COST_ROWS = ("local_tell", "tell_100")
-PRODUCTION_ROWS = ("ask1", "ask64")
 ALL_ROWS = (*REMOTE_ROWS, *LOCAL_ROWS, "spawn", "probe", *(f"cost_{row}" for row in COST_ROWS))
-PLAIN_APP, PRODUCTION_APP = "bench.harness.messaging_app", "bench.messaging.production"
+PLAIN_APP, PROTECTED_APP = "bench.harness.messaging_app", "bench.messaging.protected"
+EXTRA_ROWS = {(PROTECTED, "ask64"): ("ask64_spread",), ("casty", "ask1"): ("ask1_plain",)}
 COST_TURNS = 4
 SCRAPE_INTERVAL_S = 1.0
 HTTP_TIMEOUT_S = 60.0
@@ -119,8 +119,8 @@ class Bench:
         with ExitStack() as stack:
             drivers = self._open_remote(one, stack)
             self._remote_rows(one, drivers, number)
-            if OURS in drivers:
-                self._probe(one, drivers[OURS])
+            if PLAIN in drivers:
+                self._probe(one, drivers[PLAIN])
         self._metrics_cost(one, number)
         self._local_rows(one, number)
         for name in self.plan.peers:
@@ -132,14 +132,14 @@ class Bench:
         """Start the sides that can stay idle while others are measured."""
         drivers: dict[str, _Pair] = {}
         rows = [row for row in REMOTE_ROWS if self.plan.takes(row)]
-        sides: list[tuple[str, Callable[[], _Pair]]] = [(OURS, partial(self._pair, stack))]
+        sides: list[tuple[str, Callable[[], _Pair]]] = [(PLAIN, partial(self._pair, stack))]
         for name in self.plan.peers:
             peer = PEERS[name]
             if "receive" in peer.parts and not peer.alone:
                 sides.append((name, partial(self._peer_pair, peer, stack)))
         sides.append((CURVE, partial(self._curve_pair, stack)))
-        if any(map(self.plan.takes, PRODUCTION_ROWS)):
-            sides.insert(1, (PRODUCTION, partial(self._production_pair, stack)))
+        if rows:
+            sides.insert(1, (PROTECTED, partial(self._protected_pair, stack)))
         for side, open_pair in sides:
             try:
                 drivers[side] = open_pair()
@@ -197,11 +197,11 @@ class Bench:
         each = [["--keys", str(home)] for home in homes]
         return _encrypted(self._pair(stack, port=port, each=each))
 
-    def _production_pair(self, stack: ExitStack) -> _Pair:
+    def _protected_pair(self, stack: ExitStack) -> _Pair:
         key = str(self._directory / "cluster.key")
         _keygen("--cluster-key", key)
-        flags = ["--cluster-key", key, "--lease", f"sqlite:///{self._directory / 'leases.db'}"]
-        return _encrypted(self._pair(stack, app=PRODUCTION_APP, protection=flags))
+        flags = ["--cluster-key", key, "--store", f"sqlite:{self._directory / 'store.db'}"]
+        return _encrypted(self._pair(stack, app=PROTECTED_APP, protection=flags))
 
     def _peer_pair(self, peer: Peer, stack: ExitStack) -> _Pair:
         """Start a peer's driver, and its receiver if that is a separate program."""
@@ -245,13 +245,13 @@ class Bench:
                 prober.reply()
                 ours.driver.send("tell_1m", for_s=for_s)
                 prober.send("probe", for_s=for_s)
-                one.take(OURS, "probe_bulk", lambda: ours.driver.reply(for_s + 60))
+                one.take(PLAIN, "probe_bulk", lambda: ours.driver.reply(for_s + 60))
                 figures = prober.reply(for_s + 60)
-                if isinstance(bulk := one.figures[OURS, "probe_bulk"], str):
+                if isinstance(bulk := one.figures[PLAIN, "probe_bulk"], str):
                     raise NotMeasuredError(f"without the load: {bulk}")
                 return {**figures, "p99_ms": figures["p99_us"] / 1000}
 
-            one.take(OURS, "probe", measure)
+            one.take(PLAIN, "probe", measure)
 
     def _metrics_cost(self, one: Round, number: int) -> None:
         """Run workloads with and without metric scraping, in short ABBA turns after a warm-up turn.
@@ -284,13 +284,13 @@ class Bench:
     def _local_rows(self, one: Round, number: int) -> None:
         if self.plan.takes("spawn"):
             with self._local_of_ours() as child:
-                one.take(OURS, "spawn", partial(self._first, child, "spawn"))
+                one.take(PLAIN, "spawn", partial(self._first, child, "spawn"))
         rows = [row for row in LOCAL_ROWS if self.plan.takes(row)]
         if not rows:
             return
         with ExitStack() as stack:
             children: dict[str, Child] = {}
-            self._open_local(one, stack, children, OURS, self._local_of_ours)
+            self._open_local(one, stack, children, PLAIN, self._local_of_ours)
             for name in self.plan.peers:
                 if "local" in PEERS[name].parts:
                     start = partial(self._peer, PEERS[name], "local")
@@ -305,8 +305,8 @@ class Bench:
                 for side in sides[turn:] + sides[:turn]:
                     if side != FLOOR:
                         one.take(side, row, partial(children[side].measure, row, for_s))
-                    elif row == "local_tell" and OURS in children:
-                        one.take(FLOOR, row, partial(children[OURS].measure, "floor", for_s))
+                    elif row == "local_tell" and PLAIN in children:
+                        one.take(FLOOR, row, partial(children[PLAIN].measure, "floor", for_s))
 
     def _local_of_ours(self) -> Child:
         return Child([sys.executable, "-m", PLAIN_APP], self._log("local"))
@@ -353,9 +353,7 @@ def _variants(side: str, row: str) -> list[str]:
     """Return the workloads that a side runs in the turn of `row`."""
     if side == RAW:
         return [name for name in (row, f"{row}_tuned") if name in RAW_ROWS]
-    if side == PRODUCTION:
-        return [name for name in (*PRODUCTION_ROWS, "ask64_spread") if name.split("_")[0] == row]
-    return [row]
+    return [row, *EXTRA_ROWS.get((side, row), ())]
 
 
 def _encrypted(pair: _Pair) -> _Pair:

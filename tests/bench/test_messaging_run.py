@@ -19,9 +19,9 @@ from bench.harness import environments
 from bench.harness.child import Child, NotMeasuredError
 from bench.harness.driver import Ledger
 from bench.harness.environments import NotAvailableError, Peer
-from bench.harness.messaging_app import Count
+from bench.harness.messaging_app import Blob, Count
 from bench.harness.ports import free_port
-from bench.messaging import command, production, results, rounds
+from bench.messaging import command, protected, results, rounds
 from bench.messaging.rounds import Bench, Plan
 from bench.messaging.table import (
     CURVE,
@@ -29,8 +29,8 @@ from bench.messaging.table import (
     MAIN_METRICS,
     OFF,
     ON,
-    OURS,
-    PRODUCTION,
+    PLAIN,
+    PROTECTED,
     RAW,
     reported,
     summarize,
@@ -55,25 +55,27 @@ def bench() -> tuple[Bench, list[rounds.Round]]:
 @pytest.mark.parametrize(
     ("side", "row", "keys"),
     [
-        (OURS, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
-        (OURS, "ask64", {"n", "per_s"}),
-        (OURS, "tell_100", {"n", "per_s", "mb_per_s"}),
-        (OURS, "tell_1m", {"n", "per_s", "mb_per_s"}),
+        (PLAIN, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
+        (PLAIN, "ask64", {"n", "per_s"}),
+        (PLAIN, "tell_100", {"n", "per_s", "mb_per_s"}),
+        (PLAIN, "tell_1m", {"n", "per_s", "mb_per_s"}),
         (RAW, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
         (RAW, "ask64_tuned", {"n", "per_s", "p50_us", "p99_us"}),
         (RAW, "tell_100", {"n", "per_s", "mb_per_s"}),
         (RAW, "tell_1m", {"n", "per_s", "mb_per_s"}),
         (CURVE, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
-        (PRODUCTION, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
-        (PRODUCTION, "ask64", {"n", "per_s"}),
-        (PRODUCTION, "ask64_spread", {"n", "per_s"}),
-        (OURS, "probe", {"n", "unanswered", "p50_us", "p99_us", "p99_ms", "max_us"}),
-        (OURS, "probe_bulk", {"n", "per_s", "mb_per_s"}),
+        (PROTECTED, "ask1", {"n", "per_s", "p50_us", "p99_us"}),
+        (PROTECTED, "ask64", {"n", "per_s"}),
+        (PROTECTED, "ask64_spread", {"n", "per_s"}),
+        (PROTECTED, "tell_100", {"n", "per_s", "mb_per_s"}),
+        (PROTECTED, "tell_1m", {"n", "per_s", "mb_per_s"}),
+        (PLAIN, "probe", {"n", "unanswered", "p50_us", "p99_us", "p99_ms", "max_us"}),
+        (PLAIN, "probe_bulk", {"n", "per_s", "mb_per_s"}),
         (ON, "tell_100", {"per_s"}),
         (OFF, "tell_100", {"per_s"}),
         (FLOOR, "local_tell", {"n", "per_s"}),
-        (OURS, "local_tell", {"n", "per_s", "mb_per_s"}),
-        (OURS, "local_ask1", {"n", "per_s", "p50_us", "p99_us"}),
+        (PLAIN, "local_tell", {"n", "per_s", "mb_per_s"}),
+        (PLAIN, "local_ask1", {"n", "per_s", "p50_us", "p99_us"}),
     ],
 )
 def test_real_processes_give_figures(
@@ -107,7 +109,7 @@ def test_json_page_and_plot_contain_the_metrics(
     assert f"]({picture.name})" in text
     assert "`remote_tell_vs_raw`" in text
     labels = {node.text for node in ElementTree.parse(picture).iter() if node.text}
-    assert {OURS, RAW} <= labels
+    assert {PROTECTED, PLAIN, RAW} <= labels
 
 
 @pytest.mark.parametrize(
@@ -165,7 +167,7 @@ def test_an_unavailable_peer_is_reported_and_the_run_continues(
     reason = one.figures["casty", "local_tell"]
     assert isinstance(reason, str)
     assert reason.startswith("not available: casty needs Python 3.99")
-    assert not isinstance(one.figures[OURS, "local_tell"], str)
+    assert not isinstance(one.figures[PLAIN, "local_tell"], str)
     assert run.facts["casty"] == {"state": reason}
 
 
@@ -204,14 +206,15 @@ def test_a_missing_program_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPa
         environments.interpreter_of(environments.PEERS["erlang"], tmp_path)
 
 
-def test_the_handler_of_the_production_path_suspends() -> None:
+@pytest.mark.parametrize(("name", "message"), [("count", Count()), ("blob", Blob(0, b""))])
+def test_the_handlers_of_the_protected_level_suspend(name: str, message: object) -> None:
     ledger = Ledger()
-    handler = production.Entity.count(SimpleNamespace(ledger=ledger), Count())
+    handler = getattr(protected.Entity, name)(SimpleNamespace(ledger=ledger), message)
     handler.send(None)
-    assert ledger.asks == 0
+    assert ledger.asks + ledger.tells == 0
     with pytest.raises(StopIteration):
         handler.send(None)
-    assert ledger.asks == 1
+    assert ledger.asks + ledger.tells == 1
 
 
 @pytest.mark.parametrize("name", environments.PEERS)

@@ -38,6 +38,13 @@ class Count(Askable[int]):
 
 
 @dataclass(frozen=True)
+class PlainCount(Askable[int]):
+    """Asks the same of a handler that does not suspend."""
+
+    unused: int = 0
+
+
+@dataclass(frozen=True)
 class Totals(Askable[str]):
     """Asks for the receiver's totals."""
 
@@ -45,23 +52,29 @@ class Totals(Askable[str]):
 
 
 @actor(initial=0, pinned=True, replicas=1)
-async def receiver(ctx: Context[int, Blob | Count | Totals]) -> None:
-    await _count(ctx)
+async def receiver(ctx: Context[int, Blob | Count | PlainCount | Totals]) -> None:
+    await _count(ctx, suspends=True)
 
 
 @actor(initial=0, replicas=1, write="one")
 async def entity(ctx: Context[int, Blob | Count | Totals]) -> None:
-    """The receiver as a keyed actor."""
-    await _count(ctx)
+    """The receiver of the local workloads, as a keyed actor."""
+    await _count(ctx, suspends=False)
 
 
-async def _count(ctx: Any) -> None:
+async def _count(ctx: Any, *, suspends: bool) -> None:
     ledger = Ledger()
     async for message in ctx.inbox:
         match message:
+            case PlainCount():
+                message.reply_to.tell(ledger.asked())
             case Blob():
+                if suspends:
+                    await asyncio.sleep(0)
                 ledger.told(message.number, message.data)
             case Count():
+                if suspends:
+                    await asyncio.sleep(0)
                 message.reply_to.tell(ledger.asked())
             case Totals():
                 message.reply_to.tell(json.dumps(ledger.totals()))
@@ -70,13 +83,17 @@ async def _count(ctx: Any) -> None:
 class CastySide:
     """A `Side` over a ref."""
 
-    def __init__(self, ref: Any) -> None:
+    def __init__(self, ref: Any, count: Callable[[], object] = Count) -> None:
         self._ref = ref
+        self._count = count
         self.tell = ref.tell
         self.message = Blob
 
+    def plain(self) -> CastySide:
+        return CastySide(self._ref, PlainCount)
+
     async def ask(self) -> int:
-        answer: int = await self._ref.ask(Count())
+        answer: int = await self._ref.ask(self._count())
         return answer
 
     async def totals(self) -> list[int]:

@@ -24,6 +24,8 @@ import ray  # noqa: E402
 
 
 class Receiver:
+    """Its handlers do not suspend, because an async actor may reorder its calls."""
+
     def __init__(self) -> None:
         self.ledger = Ledger()
 

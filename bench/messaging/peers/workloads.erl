@@ -16,16 +16,20 @@ receiver() ->
     halt().
 
 %% The state counts tells, asks, payload bytes and misplaced tells.
+%% Each handler yields to the scheduler once, as those in Python suspend once.
 init([]) -> {ok, {0, 0, 0, 0}}.
 
 handle_call(count, _From, {Tells, Asks, Bytes, Misplaced}) ->
+    erlang:yield(),
     {reply, Tells, {Tells, Asks + 1, Bytes, Misplaced}};
 handle_call(take_totals, _From, Totals) ->
     {reply, tuple_to_list(Totals), {0, 0, 0, 0}}.
 
 handle_cast({blob, Tells, Data}, {Tells, Asks, Bytes, Misplaced}) ->
+    erlang:yield(),
     {noreply, {Tells + 1, Asks, Bytes + byte_size(Data), Misplaced}};
 handle_cast({blob, _, Data}, {Tells, Asks, Bytes, Misplaced}) ->
+    erlang:yield(),
     {noreply, {Tells + 1, Asks, Bytes + byte_size(Data), Misplaced + 1}}.
 
 driver() ->

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from typing import Any
@@ -22,6 +23,25 @@ class Receiver(xoscar.Actor):
         self.ledger.told(number, data)
 
     def asked(self) -> int:
+        return self.ledger.asked()
+
+    def totals(self) -> list[int]:
+        return self.ledger.totals()
+
+
+class SuspendingReceiver(xoscar.Actor):
+    """The remote receiver. xoscar finishes one handler before it starts the next."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.ledger = Ledger()
+
+    async def told(self, number: int, data: bytes) -> None:
+        await asyncio.sleep(0)
+        self.ledger.told(number, data)
+
+    async def asked(self) -> int:
+        await asyncio.sleep(0)
         return self.ledger.asked()
 
     def totals(self) -> list[int]:
@@ -57,7 +77,7 @@ async def receive(port: int) -> AsyncIterator[None]:
     """A pool with the receiver in it."""
     pool = await xoscar.create_actor_pool(f"127.0.0.1:{port}", n_process=0)
     async with pool:
-        await xoscar.create_actor(Receiver, address=pool.external_address, uid="receiver")
+        await xoscar.create_actor(SuspendingReceiver, address=pool.external_address, uid="receiver")
         yield
 
 

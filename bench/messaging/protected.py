@@ -1,7 +1,7 @@
-"""The production path: asks to sharded entities whose handlers suspend.
+"""The side that is compared with the peers: sharded entities whose handlers suspend.
 
 `receive` and `drive` are applications for `python -m node --app`. The benchmark starts the members
-with a cluster key, downing and a lease. Only the receiver hosts entities, so every ask is remote.
+with a cluster key and a store. Only the receiver hosts entities, so every message is remote.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from itertools import cycle
 from typing import Any
 
 from bench.harness.driver import Driver, Figures, Ledger
-from bench.harness.messaging_app import ANSWER_TIMEOUT_S, AskTotals, Count, OurSide
+from bench.harness.messaging_app import ANSWER_TIMEOUT_S, AskTotals, Blob, Count, OurSide
 from bench.harness.session import report_failure, say, serve
 from node import Actor, ActorRef, ActorSystem, on
 
@@ -29,9 +29,14 @@ class Entity(Actor):
     def __init__(self, entity_id: str, ledger: Ledger) -> None:
         self.ledger = ledger
 
+    @on(Blob)
+    async def blob(self, msg: Blob) -> None:
+        await asyncio.sleep(0)  # as for I/O, but without adding its duration
+        self.ledger.told(msg.number, msg.data)
+
     @on(Count)
     async def count(self, msg: Count) -> int:
-        await asyncio.sleep(0)  # as for I/O, but without adding its duration
+        await asyncio.sleep(0)
         return self.ledger.asked()
 
     @on(AskTotals)
