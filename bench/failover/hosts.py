@@ -297,7 +297,7 @@ def tables(cells: Sequence[Cell], rows: Sequence[Row]) -> list[str]:
         gaps = [medians.get(cell.metric(what)) for what in ("singleton", "entity")]
         return " / ".join("-" if s is None else f"{s:.{1 + (s < 1)}f}" for s in gaps) + " s"
 
-    levels = list(dict.fromkeys(cell.level for cell in cells))
+    levels = [level for level in LEVELS if any(cell.level == level for cell in cells)]
     found = []
     for preset in dict.fromkeys(cell.preset for cell in cells):
         heads = [LEVELS[level].replace("+", " + ") for level in levels]

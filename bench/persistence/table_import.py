@@ -57,7 +57,7 @@ def run(arguments: argparse.Namespace) -> int:
     ):
         assert store.server is not None
         site = import_site.ImportSite(group, store.server, arguments.rows)
-        site.deploy(pages.block(import_site.PAGE, "app").replace(', table="wallets"', ""), 3)
+        site.deploy(import_site.APP.replace(', table="wallets"', ""), 3)
         found = _write(site, pages.block(import_site.PAGE, "run-import"), arguments.rows)
     flaws = [name for name in ("left_over", "wrong_cents") if found[name]]
     rows = [metric.row([found[metric.name]], 1, flaws) for metric in METRICS]
