@@ -87,9 +87,8 @@ def naive_datetime(packed: Any) -> dt.datetime | None:
     """Only pydantic's JSON has a datetime without a zone. Its extension holds the text."""
     if type(packed) is msgpack.ExtType and packed.code == scalars.DATETIME_CODE:
         with contextlib.suppress(ValueError):
-            if len(packed.data) >= len(
-                "2027-01-31T12:00:00"
-            ):  # longer than one with a fixed offset
+            # The text is longer than a packed datetime with a fixed offset.
+            if len(packed.data) >= len("2027-01-31T12:00:00"):
                 return dt.datetime.fromisoformat(packed.data.decode())
     return None
 
