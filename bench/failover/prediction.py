@@ -14,8 +14,8 @@ from singleton.lease_tracker import HEARSAY_S
 class Windows:
     """The relevant settings, with the defaults of the `lan` preset.
 
-    `detection_s` is the time until all members mark a silent one unreachable: the takeover times
-    for three members in bench/results/failover.md, less `down_after_s`.
+    `detection_s` is the time until all members mark a silent one unreachable: the takeover time
+    of three members on one machine, less `down_after_s`.
     """
 
     detection_s: tuple[float, float] = (2.0, 3.5)

@@ -54,9 +54,9 @@ def test_the_manual_shows_the_committed_results_and_they_meet_their_targets() ->
     published = json.loads((ROOT / "bench/results/one-instance.json").read_text())
     rows = [report.Row(**row) for row in published["rows"]]
     assert [row.metric for row in rows if row.error or row.met is False] == []
-    for path in ("docs/benchmarks.md", "bench/results/one-instance.md"):
-        for table in tables(rows):
-            assert f"\n\n{table}\n\n" in page(path), path
+    faults, costs = tables(rows)
+    assert f"\n\n{faults}\n\n" in page("docs/benchmarks.md")
+    assert f"\n\n{faults}\n\n{costs}\n\n" in page("bench/results/one-instance.md")
 
 
 @pytest.mark.core
