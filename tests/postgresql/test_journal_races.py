@@ -351,3 +351,30 @@ async def test_a_page_with_the_latest_states_is_the_last_while_commits_go_on(
     page = await reading
     assert [entry.data for entry in page.entries] == [b"3"]
     assert (len(page.erasures), page.is_last) == (1, True)
+
+
+@pytest.mark.core
+async def test_a_page_with_the_erasure_of_an_unread_state_is_the_last(journal, slow):
+    """Otherwise a projection would never catch up with a type whose entities are short-lived."""
+    brief, other = await claim_all(journal, names(2))
+    other, start = await position_after_opening(journal, slow, other)
+    await write(journal, await write(journal, brief, b"brief"), erases=True)
+    await write(journal, other, b"other")
+    page = await slow.read(*TYPE, start)
+    assert [entry.data for entry in page.entries] == [b"other"]
+    assert (len(page.erasures), page.is_last) == (1, True)
+
+
+@pytest.mark.core
+async def test_a_page_is_not_the_last_if_it_lacks_a_state_that_is_erased_during_the_read(
+    journal, slow, paused
+):
+    erased, other = await claim_all(journal, names(2))
+    other, start = await position_after_opening(journal, slow, other)
+    erased = await write(journal, erased, b"old")
+    await write(journal, other, b"other")
+    async with paused(slow.read(*TYPE, start), "AFTER UPDATE", "types") as reading:
+        await write(journal, erased, erases=True)
+    page = await reading
+    assert [entry.data for entry in page.entries] == [b"other"]
+    assert (len(page.erasures), page.is_last) == (0, False)
