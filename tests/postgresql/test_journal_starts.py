@@ -6,7 +6,7 @@ import pytest
 
 from bench.harness.relays import Relays
 from node.journal.conformance import DONE, NAME, claim, commit
-from tests.node.journal.starts import StartContract
+from tests.node.journal.starts import StartContract, adopt, visit
 from tests.postgresql.requests import PATIENCE_S
 
 pytestmark = pytest.mark.postgresql
@@ -52,3 +52,11 @@ async def test_a_late_reply_from_before_the_setup_is_no_deleted_journal(
         assert await journal.append([commit(await claim(journal), b"a")]) == [DONE]
     finally:
         await relays.close()
+
+
+@pytest.mark.core
+async def test_adopt_ignores_a_record_in_the_journals_own_database(url, tmp_path):
+    """Members neither read nor update it there, so it names a journal that none waits for."""
+    assert await visit(f"sqlite://{tmp_path}/earlier.db", lease=url) == 1
+    assert await visit(url, lease=url) == 1
+    assert await adopt(url, "--yes", "--lease", url, "--replaces", "0" * 32) == 0

@@ -69,7 +69,7 @@ async def awaited_ids(journal: Journal, settings: Settings) -> list[str]:
         found = await survey(journal, cluster)
     if settings.state_dir is not None:
         remembered.append(last_journal.in_state_dir(settings.state_dir, cluster))
-    if settings.lease is not None:
+    if settings.lease is not None and settings.lease_identity() != journal.location:
         with contextlib.suppress(Exception):  # each driver has errors of its own
             remembered.append(await _in_lease_store(settings.lease, cluster))
     refused = (last for last in remembered if last and _why_changed(journal, cluster, found, last))
