@@ -378,3 +378,19 @@ async def test_a_page_is_not_the_last_if_it_lacks_a_state_that_is_erased_during_
     page = await reading
     assert [entry.data for entry in page.entries] == [b"other"]
     assert (len(page.erasures), page.is_last) == (0, False)
+
+
+@pytest.mark.core
+async def test_an_erasure_does_not_stand_for_a_later_state_that_is_replaced_during_the_read(
+    journal, slow, paused
+):
+    revived, other = await claim_all(journal, names(2))
+    other, start = await position_after_opening(journal, slow, other)
+    revived = await write(journal, revived, b"erased", erases=True)
+    revived = await write(journal, revived, b"old")
+    await write(journal, other, b"other")
+    async with paused(slow.read(*TYPE, start), "AFTER UPDATE", "types") as reading:
+        await write(journal, revived, b"new", superseded=2)
+    page = await reading
+    assert [entry.data for entry in page.entries] == [b"other"]
+    assert (len(page.erasures), page.is_last) == (1, False)

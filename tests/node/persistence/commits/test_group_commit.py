@@ -82,3 +82,16 @@ def test_a_commit_that_was_given_up_is_not_reopened():
     queue.drop(stream)
     assert not queue.reopen(stream, stream.head._replace(epoch=2))
     assert stream.head.epoch == 1
+
+
+def test_a_merged_erasure_without_an_event_takes_a_number_that_the_next_commit_follows():
+    queue = CommitQueue()
+    stream = Stream(Head(Name("tenure", "account", b"1"), 1, 1, 3, 5, 5), None)
+    queue.add(stream, Change([], {b"job": None}, Extras(), None))
+    queue.add(stream, Change([], {}, Extras(erases=True, raises_erased=True), None))
+    ((_, erasing),), _ = queue.take()
+    assert (erasing.erases, erasing.seq, len(erasing.events)) == (True, 5, 1)
+    queue.add(stream, Change([], {b"delivered": None}, Extras(), None))
+    queue.resolve(stream, Outcome.DONE)
+    ((_, following),), _ = queue.take()
+    assert (following.erases, following.seq, following.events) == (False, 6, [])
