@@ -106,11 +106,11 @@ def test_tables_of_another_owner(
     assert "s3cret" not in str(rows)
 
 
-def test_an_upgrade_is_tried_and_undone(url, schema, sql, capsys):
+def test_old_tables_fail_with_the_setup_script_and_stay_unchanged(url, schema, sql, capsys):
     sql(f"SET ROLE app; {journal_tables.SCHEMA.script(schema)}")
     sql("DROP PROCEDURE tenure_journal_open4_v1")
     before = objects_in(sql, schema)
-    assert shows(check_store(capsys, url)["journal"], "ok", "upgrade the tables")
+    assert shows(check_store(capsys, url)["journal"], "failed", "run the setup script")
     assert objects_in(sql, schema) == before
 
 
