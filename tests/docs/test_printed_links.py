@@ -1,10 +1,11 @@
-"""The pages and anchors that released programs print in errors and warnings stay in place."""
+"""The pages and anchors exist that the source names, or that the latest release prints."""
 
 import re
 
 import pytest
 
 from tests.docs.pages import page
+from tests.style.sources import ROOT, WHEEL_PACKAGES, files
 
 PRINTED = [
     "custom-stores.md",
@@ -14,10 +15,16 @@ PRINTED = [
     "postgresql.md",
     "postgresql.md#long-running-snapshots",
     "postgresql.md#privileges",
+    "projections.md#foreign-keys",
 ]
+NAMED = {
+    target
+    for path in files(*WHEEL_PACKAGES, "examples")
+    for target in re.findall(r"\bdocs/([\w/-]+\.md(?:#[\w-]+)?)", (ROOT / path).read_text())
+}
 
 
-@pytest.mark.parametrize("target", PRINTED)
+@pytest.mark.parametrize("target", sorted({*PRINTED, *NAMED}))
 def test_a_printed_link_leads_somewhere(target):
     name, _, anchor = target.partition("#")
     headings = re.findall(r"(?m)^#+ (.+)$", page(f"docs/{name}"))
