@@ -86,7 +86,7 @@ async def test_reader_needs_few_requests_for_sparse_events(connect):
     await compact(journal)
     before = journal.requests
     assert len((await journal.read(*TYPE)).entries) == 10
-    assert journal.requests == before + 1
+    assert journal.requests == before + 2  # the second proves that the page is the last
 
 
 async def test_erasure_shrinks_its_steps_until_the_server_accepts_them(connect, sql, count):
