@@ -30,6 +30,9 @@ INAPPLICABLE = (
     # The test is about another version of Python or pydantic.
     "a second import harms only Python 3.11",
     "bytecodes differ by version",
+    "no lazy imports",
+    "Python 3.11 has no eager tasks",
+    "threads never inherit their context",
     "its get_type_hints drops the star of *tuple",
     "this pydantic passes no data to a default factory",
     # The store lacks an optional feature of its contract.

@@ -112,7 +112,6 @@ async def grouped(client: Any, steps: Any) -> Any:
 )
 async def test_compiled_code_follows_the_same_rule(tmp_path, monkeypatch, caplog):
     """Its calls have no frames, so the caller of `asyncio.gather` seems to be `wait_for`."""
-    pytest.importorskip("setuptools")
 
     class Client:
         is_open = True
