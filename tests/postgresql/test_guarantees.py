@@ -100,10 +100,12 @@ async def test_200_watches_share_one_poll_and_two_connections(url, schema, open_
     assert not watches[0].done()
     assert holder.requests == 4
     assert watcher.requests < 100
-    assert sql(
+    connections = (
         f"SELECT count(*) FROM pg_stat_activity WHERE application_name LIKE '{schema}_' "
         "GROUP BY application_name ORDER BY application_name"
-    ) == ["2", "2"]
+    )
+    # The watcher makes no renewal, and opens that connection in the background.
+    await until(lambda: sql(connections) == ["2", "2"])
     await watcher.close()
     with pytest.raises(LeaseUnavailableError, match="closed by this process"):
         await watches[0]
