@@ -145,6 +145,7 @@ def test_a_forgotten_step_fails_its_job_before_the_next_step(step):
         await run.step("ship", actor.log.add, "ship")
 
     assert outcome("work", body) == (forgot("work", step), [], 0)
+    gc.collect()  # the error's traceback holds the forgotten call
 
 
 def test_a_forgotten_last_step_fails_its_job():
