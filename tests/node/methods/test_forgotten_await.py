@@ -139,7 +139,9 @@ STEPS = {
 
 @pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
 @pytest.mark.parametrize("step", STEPS)
-def test_a_forgotten_step_fails_its_job_before_the_next_step(step):
+def test_a_forgotten_step_fails_its_job_before_the_next_step(step, caplog):
+    caplog.set_level("CRITICAL")  # or a captured record would keep the error beyond this test
+
     async def body(actor, run):
         STEPS[step](actor, run)
         await run.step("ship", actor.log.add, "ship")
