@@ -93,7 +93,7 @@ class Consumer(Singleton[Position], name="stream.consumer"):
             for position, fields in batch:
                 try:
                     product, change = parse(fields)
-                except (KeyError, ValueError):
+                except KeyError, ValueError:
                     await consumer.set_aside(position, f"malformed: {fields!r:.500}")
                 else:
                     by_product[product].append((position, change))

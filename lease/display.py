@@ -65,7 +65,7 @@ def format_time(wall_s: float) -> str:
     """Format Unix time as ISO 8601 in UTC."""
     try:
         instant = datetime.datetime.fromtimestamp(wall_s, datetime.UTC)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return "invalid time"  # another writer may have stored anything
     return instant.strftime("%Y-%m-%dT%H:%M:%SZ")
 

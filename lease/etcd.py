@@ -292,7 +292,7 @@ def _record(name: str, kv: Mapping[str, Any]) -> LeaseRecord:
     try:
         raw = base64.b64decode(kv.get("value", "")).decode("utf-8")
         value = json.loads(raw)
-    except (binascii.Error, ValueError, RecursionError):
+    except binascii.Error, ValueError, RecursionError:
         value = None
     if not isinstance(value, dict):
         value = {}

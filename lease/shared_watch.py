@@ -35,7 +35,7 @@ class Write(NamedTuple):
     value: dict[str, Any] | None = None
 
 
-Events = AsyncGenerator[Write | None, None]
+Events = AsyncGenerator[Write | None]
 """Yields None once the server has registered the watch, then each write."""
 
 

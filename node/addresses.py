@@ -86,7 +86,7 @@ def packed_number(host: str) -> bytes | None:
     for family in (socket.AF_INET, socket.AF_INET6):
         try:
             return socket.inet_pton(family, bare)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             continue
     return None
 
@@ -134,7 +134,7 @@ async def resolve(host: str) -> list[str]:
         return [without_brackets(host)]
     try:
         found = await look_up(without_brackets(host), None)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return []
     numbers = {str(address[0]): family for family, _, _, _, address in found}
     return sorted(numbers, key=lambda number: numbers[number] is not socket.AF_INET)

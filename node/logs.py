@@ -159,7 +159,7 @@ def _handler_for(stream: TextIO) -> logging.Handler:
     try:
         fd = stream.fileno()
         has_reader = not stat.S_ISREG(os.fstat(fd).st_mode)
-    except (AttributeError, OSError, ValueError):  # a stream in memory
+    except AttributeError, OSError, ValueError:  # a stream in memory
         has_reader = False
     return BackgroundHandler(fd) if has_reader else logging.StreamHandler(stream)
 

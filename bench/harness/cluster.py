@@ -124,7 +124,7 @@ class Life:
         parent = self.process.pid
         try:
             (child,) = Path(f"/proc/{parent}/task/{parent}/children").read_text().split()
-        except (OSError, ValueError):
+        except OSError, ValueError:
             raise NotSeenError(f"{self.member.name} has no process under its supervisor") from None
         return int(child)
 

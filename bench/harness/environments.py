@@ -143,7 +143,7 @@ def _version(python: Path) -> Version:
             check=True,
         )
         major, minor = answer.stdout.split()
-    except (OSError, ValueError, subprocess.SubprocessError):
+    except OSError, ValueError, subprocess.SubprocessError:
         return (0, 0)
     return (int(major), int(minor))
 

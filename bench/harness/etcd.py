@@ -86,7 +86,7 @@ class EtcdServer:
                 f"{self.url}/health", timeout=1.0, context=self.tls
             ) as answer:
                 return b'"true"' in answer.read()
-        except (OSError, urllib.error.URLError):
+        except OSError, urllib.error.URLError:
             return False
 
     def wait(self) -> None:

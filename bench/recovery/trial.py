@@ -123,7 +123,7 @@ class Trial:
     async def _call(self, counter: Any) -> None:
         try:
             await counter.add()
-        except (TenureError, TimeoutError):
+        except TenureError, TimeoutError:
             self._late_at_s = boottime_s()
 
     async def _recovery(self, cause: str, *, calm_s: float) -> dict[str, float]:

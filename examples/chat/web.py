@@ -95,7 +95,7 @@ async def lines(socket: WebSocket, room: str, user: str, after: str | None = Non
                 await socket.receive_text()  # raises when the page closes
     except* WebSocketDisconnect:
         pass
-    except* (FeedGapError, ValueError):  # the second if `after` is not a cursor
+    except* FeedGapError, ValueError:  # the second if `after` is not a cursor
         code = START_OVER
     except* TenureError as errors:
         log.warning("a subscription failed: %r", errors.exceptions[0])

@@ -246,7 +246,7 @@ def json_object(raw: bytes) -> dict[str, Any] | None:
     """Parse `raw`. Return None unless it is one complete JSON object."""
     try:
         found = json.loads(raw)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return found if isinstance(found, dict) else None
 
@@ -259,7 +259,7 @@ def retry_after_s(response: aiohttp.ClientResponse) -> float | None:
             seconds = float(value)
         else:
             seconds = email.utils.parsedate_to_datetime(value).timestamp() - time.time()
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return min(max(0.0, seconds), RETRY_AFTER_MAX_S)
 

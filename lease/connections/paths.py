@@ -33,6 +33,6 @@ def exists(path: os.PathLike[str]) -> bool:
     """Raises `OSError` if that is unknown, whereas `Path.exists` says False from Python 3.14 on."""
     try:
         os.stat(path)
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return False
     return True

@@ -35,12 +35,12 @@ class Owner(Protocol):
 
     driven: Driven | None  # replacing the coroutine abandons it
 
-    def wait_for_turn(self) -> Generator[Any, Any, None] | None:
+    def wait_for_turn(self) -> Generator[Any, Any] | None:
         """Return the wait for `driven` to be resumed, if it must not be now."""
 
 
 @types.coroutine
-def in_run_queue(place: Place, coroutine: Driven) -> Generator[Any, Any, None]:
+def in_run_queue(place: Place, coroutine: Driven) -> Generator[Any, Any]:
     """Await a place, while the timeouts of the coroutine stand still."""
     restart = hold_timeouts(coroutine, place.get_loop())
     try:

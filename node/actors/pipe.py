@@ -113,7 +113,7 @@ class Pipe(Signal):
             handler = f"{getattr(self._awaited, '__qualname__', '')} (pipe_to_self)"
             runtime.loop_blocked(self._cell.path, handler, took_s, 1)
 
-    def wait_for_turn(self) -> Generator[Any, Any, None] | None:
+    def wait_for_turn(self) -> Generator[Any, Any] | None:
         """See `Owner`."""
         if self.driven is None or self._is_urgent() or (place := self._place()) is None:
             return None

@@ -38,7 +38,7 @@ class Place(asyncio.Future[None]):
         """anyio does not cancel a task whose await has ended, and its streams rely on that."""
         return super().done() or not self._is_urgent()
 
-    def __await__(self) -> Generator[Any, None, None]:
+    def __await__(self) -> Generator[Any]:
         """Suspend whatever `done` says."""
         self._asyncio_future_blocking = True
         yield self

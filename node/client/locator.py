@@ -115,5 +115,5 @@ async def _resolve(host: str) -> list[str]:
     try:
         async with asyncio.timeout(LOOKUP_TIMEOUT_S):
             return await resolve(host)
-    except (TimeoutError, RuntimeError):  # an exiting interpreter starts no resolver thread
+    except TimeoutError, RuntimeError:  # an exiting interpreter starts no resolver thread
         return []

@@ -64,5 +64,5 @@ def parse_exit_report(line: bytes) -> ExitReport | None:
         member, data_port, cluster_id, peers = json.loads(line)["exit_report"]
         listed = tuple((NodeId(*peer), bytes.fromhex(key)) for *peer, key in peers)
         return ExitReport(NodeId(*member), data_port, cluster_id, listed)
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         return None

@@ -72,7 +72,7 @@ def read_claimed(descriptor: int, url: str | None) -> Contents | None:
             found["allows_report"],
             found["key"],
         )
-    except (ValueError, TypeError, KeyError, RecursionError):
+    except ValueError, TypeError, KeyError, RecursionError:
         return None  # the member was killed in the middle of a write
 
 

@@ -106,7 +106,7 @@ def decode(stored: LeaseRecord | None) -> ClusterRecord | None:
         return UNREADABLE
     try:
         return _from_json(json.loads(stored.holder), stored.write_id.endswith(_RENEWAL))
-    except (KeyError, TypeError, ValueError, OverflowError, RecursionError):
+    except KeyError, TypeError, ValueError, OverflowError, RecursionError:
         return UNREADABLE
 
 

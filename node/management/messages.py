@@ -82,7 +82,7 @@ def parse_body(
     hint = f"send {usage}"
     try:
         body = json.loads(request.body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise RequestError(400, "the body is not valid JSON", hint) from None
     fields = body if isinstance(body, dict) else {}
     for name in (required, *(name for name in optional if fields.get(name) is not None)):

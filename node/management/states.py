@@ -83,7 +83,7 @@ def _optional_time_us(text: str | None) -> int | None:
 def _time_us(text: str) -> int:
     try:
         since = parse_time(text) - datetime.fromtimestamp(0, UTC)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise RequestError(400, f"invalid time {text!r:.40}", f"pass {EXPECTED}") from None
     return since // timedelta(microseconds=1)
 

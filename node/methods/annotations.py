@@ -55,7 +55,7 @@ class Annotations:
         try:
             resolved = self._bound(self._evaluate(annotation, self._globals))
             check_value_type(resolved)
-        except (MessageError, NameError, AttributeError, SyntaxError, TypeError, ValueError):
+        except MessageError, NameError, AttributeError, SyntaxError, TypeError, ValueError:
             return otherwise
         return resolved
 

@@ -63,7 +63,7 @@ class HandledStates:
             return True
         try:
             batch = await self._source.read(self._position, PAGE_EVENTS)
-        except (JournalDamagedError, RecoveryError):  # damage behind it must not stop a projection
+        except JournalDamagedError, RecoveryError:  # damage behind it must not stop a projection
             batch = Batch([], position)
         end = position if batch.is_last else min(position, batch.position)
         self.add(self._position, Batch([each for each in batch.items if each.position <= end], end))

@@ -145,7 +145,7 @@ def _value_of(alias: Any) -> Any:
     names = getattr(sys.modules.get(alias.__module__), "__dict__", {})
     try:
         return typing.get_type_hints(holder, names, {alias.__name__: alias}, True)["value"]
-    except (NameError, TypeError):
+    except NameError, TypeError:
         return alias.__value__
 
 

@@ -189,7 +189,7 @@ def decode_error(form: list[Any]) -> TenureError:
             rebuilt = _without_constructor(cls, (text,))
             for field in _field_names(cls):
                 set_field(rebuilt, field, getattr(fields, field))
-        except (ValueError, TypeError, RecursionError, msgpack.UnpackException):
+        except ValueError, TypeError, RecursionError, msgpack.UnpackException:
             continue  # the class has changed incompatibly
         error = rebuilt
         if name == names[0]:

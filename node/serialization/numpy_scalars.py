@@ -42,7 +42,7 @@ def try_without_numpy(value: Any) -> Any:
     """Like `without_numpy`, but return a value that is too deep or incomplete as it is."""
     try:
         return without_numpy(value)
-    except (MessageError, AttributeError):
+    except MessageError, AttributeError:
         return value
 
 

@@ -47,7 +47,7 @@ def packed_from_pydantic(value: Any, written: Any, where: str, depth: int = 0) -
         return _packed(value, written, where, depth + 1)
     except MessageError:
         raise
-    except (ValueError, TypeError, KeyError, ArithmeticError):
+    except ValueError, TypeError, KeyError, ArithmeticError:
         raise MessageError(f"{where}: expected {form}, got {value!r:.80}") from None
 
 

@@ -142,9 +142,16 @@ class SentValues:
         if form == "map":
             return {key: inner(item, parts[1]) for key, item in packed.items()}
         if form == "pairs":
-            return [list(map(inner, pair, parts)) for pair in packed]
+            return [list(map(inner, pair, parts, strict=False)) for pair in packed]
         if form in ("class", "fixed"):
-            return list(map(inner, packed, self._kinds_of(kind.record) if kind.record else parts))
+            return list(
+                map(
+                    inner,
+                    packed,
+                    self._kinds_of(kind.record) if kind.record else parts,
+                    strict=False,
+                )
+            )
         items = [inner(item, parts[0]) for item in packed]
         return sorted(items, key=_dumps) if form in ("set", "frozenset") else items
 
@@ -207,7 +214,7 @@ def _is_modified(entry: tuple[Any, Any]) -> bool:
     if type(before) is dict:
         now = now.values()
         before = before.values()
-    return len(now) != len(before) or any(map(operator.is_not, now, before))
+    return len(now) != len(before) or any(map(operator.is_not, now, before, strict=False))
 
 
 def _restore(entry: tuple[Any, Any]) -> None:

@@ -31,7 +31,7 @@ def split_note(data: bytes) -> tuple[bytes, bytes | None]:
     """Reverse `with_note`. Data without a note, even if it is invalid, is returned as it is."""
     try:
         parsed = msgpack.unpackb(data)
-    except (ValueError, TypeError, RecursionError, msgpack.UnpackException):
+    except ValueError, TypeError, RecursionError, msgpack.UnpackException:
         return data, None
     match parsed:
         case [version, root, [*definitions, ["enum", "", [[bytes(note), []]]]]]:

@@ -382,7 +382,7 @@ def is_default(packed: object, written: Definition, name: str) -> bool:
     part = written.parts[written.field_names.index(name)]
     try:
         return default is not ABSENT and _content(packed, part) == _content(default, part)
-    except (MessageError, ValueError, TypeError, RecursionError):
+    except MessageError, ValueError, TypeError, RecursionError:
         return False
 
 

@@ -136,7 +136,7 @@ class Shape:
         """
         try:
             return collection_levels(self.root(), {})
-        except (MessageError, RecursionError):
+        except MessageError, RecursionError:
             return math.inf
 
     def root(self) -> WrittenType:

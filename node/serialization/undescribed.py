@@ -50,7 +50,7 @@ class UndescribedReader:
             case "list" | "tuple" | "set" | "frozenset", list():
                 return collect(kind.types[0], [inner(e, kind.parts[0]) for e in value], where)
             case "fixed", list() if len(value) == len(kind.parts):
-                return tuple(map(inner, value, kind.parts))
+                return tuple(map(inner, value, kind.parts, strict=False))
             case "map" | "pairs", dict():
                 keys = [self._key(key, kind.parts[0], where) for key in value]
                 items = [inner(item, kind.parts[1]) for item in value.values()]

@@ -50,7 +50,7 @@ def path_of_mismatch(state: object, kind: FieldKind) -> str:
 def _passes(value: object, kind: FieldKind) -> bool:
     try:
         kind.check(value, 1)
-    except (MessageError, AttributeError):
+    except MessageError, AttributeError:
         return False
     return True
 

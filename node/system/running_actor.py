@@ -13,7 +13,7 @@ def running_cell(runtime: Runtime) -> Cell | None:
     """Return None if other code is running, or if the loop has moved on during the search."""
     try:
         return _cell_of_task(runtime) or _cell_of_turn(runtime)
-    except (AttributeError, RuntimeError):  # the loop's thread has started or ended an actor
+    except AttributeError, RuntimeError:  # the loop's thread has started or ended an actor
         return None
 
 

@@ -261,7 +261,7 @@ class TwoOnlyWhileViewsDiffer:
         def look() -> None:
             nonlocal seen, agreed
             views = [node.view for node in world.running]
-            if len(views) != len(seen) or any(map(operator.is_not, views, seen)):
+            if len(views) != len(seen) or any(map(operator.is_not, views, seen, strict=False)):
                 seen = views
                 agreed = len({view_key(view) for view in views if view is not None}) <= 1
             running = log.running(subject)

@@ -137,7 +137,7 @@ def _kill_if_child(name: str) -> bool:
     try:
         os.waitid(os.P_PID, int(name), os.WEXITED | os.WNOHANG | os.WNOWAIT)
         os.kill(int(name), signal.SIGKILL)
-    except (ValueError, ChildProcessError, PermissionError):
+    except ValueError, ChildProcessError, PermissionError:
         return False
     return True
 

@@ -67,7 +67,7 @@ class Order(Entity[bool], name="compat-gathering", shard_count=1):
                 try:
                     async with asyncio.timeout(0.2 if self.kind == "timeout" else None):
                         await run.step("first", self.fail)
-                except (ConnectionError, TimeoutError):
+                except ConnectionError, TimeoutError:
                     await run.step("fallback", self.call, "fallback")
                 await run.step("last", self.last)
 

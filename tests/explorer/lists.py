@@ -65,7 +65,9 @@ def merged(entries, news):
     for entry in news:
         ours = table.get(entry.name, entry)
         numbers = {ours.up_number, entry.up_number} - {0}
-        table[entry.name] = Entry(*map(max, ours, entry))._replace(up_number=min(numbers or [0]))
+        table[entry.name] = Entry(*map(max, ours, entry, strict=False))._replace(
+            up_number=min(numbers or [0])
+        )
     return tuple(sorted(table.values()))
 
 

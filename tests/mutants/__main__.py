@@ -59,7 +59,7 @@ def _run(bugs, checkout, arguments):
     file.parent.mkdir(exist_ok=True)
     try:
         hints = json.loads(file.read_text("utf-8"))
-    except (FileNotFoundError, ValueError):
+    except FileNotFoundError, ValueError:
         hints = {}
 
     def report(bug, result):

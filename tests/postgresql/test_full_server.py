@@ -44,7 +44,7 @@ async def fill(stack, url=None, **login):
     for count in range(200):
         try:
             connection = await asyncpg.connect(url, database="app", ssl=False, **login)
-        except (asyncpg.TooManyConnectionsError, asyncpg.ProtocolViolationError):
+        except asyncpg.TooManyConnectionsError, asyncpg.ProtocolViolationError:
             return count
         stack.callback(connection.terminate)
     pytest.fail("there is no limit")

@@ -21,7 +21,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.core, pytest.mark.linux("it reads /p
 def runs(pid):
     try:
         return "State:\tZ" not in Path(f"/proc/{pid}/status").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return False
 
 

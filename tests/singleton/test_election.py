@@ -140,7 +140,7 @@ def configured(name, terms, preferred):
     [("xyy", "---", A), ("xyy", "--y", B), ("xyy", "xyy", A), ("xyy", "zy-", B), ("-xy", "yxx", C)],
 )
 def test_oldest_preference_that_a_member_meets_decides(terms, preferred, expected):
-    members = list(map(configured, "abc", terms, preferred))
+    members = list(map(configured, "abc", terms, preferred, strict=False))
     assert host(members) == expected
     assert host(members, holders=(C,)) == C
 

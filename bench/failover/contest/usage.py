@@ -48,6 +48,6 @@ def memory_mb(pids: Iterable[int], names: Sequence[str] = WITHOUT_FILES) -> floa
 def _fields(pid: int, file: str, *names: str) -> list[list[str]]:
     try:
         lines = Path(f"/proc/{pid}/{file}").read_text().splitlines()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return []
     return [line.split() for line in lines if line.startswith(names)]

@@ -101,7 +101,7 @@ class RowStore(ABC):
         """Return the number of rows that `rows` yields unless the store is damaged."""
 
     @abstractmethod
-    def rows(self, table: str) -> AsyncGenerator[list[Row], None]:
+    def rows(self, table: str) -> AsyncGenerator[list[Row]]:
         """Yield a table in chunks: events by type and position, and erasures by stream."""
 
     @abstractmethod

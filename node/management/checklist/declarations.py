@@ -39,7 +39,7 @@ def _host_calls(module: ModuleType) -> Iterator[tuple[type | None, dict[str, obj
     """
     try:
         tree = ast.parse(inspect.getsource(module))
-    except (OSError, TypeError):
+    except OSError, TypeError:
         return  # it was installed without its source
     for node in ast.walk(tree):
         match node:

@@ -82,5 +82,5 @@ def are_equal(old: Any, new: Any) -> bool:
     """Compare like `==`, except that NaN equals itself and that nothing is raised."""
     try:
         return bool(old == new or (old != old and new != new))
-    except (ValueError, ArithmeticError):  # an array, or a signalling NaN
+    except ValueError, ArithmeticError:  # an array, or a signalling NaN
         return False

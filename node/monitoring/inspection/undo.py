@@ -168,7 +168,7 @@ def _is_same(old: Any, new: Any) -> bool:
     if type(old) is not type(new):
         return False
     if isinstance(old, list | tuple):
-        return len(old) == len(new) and all(map(_is_same, old, new))
+        return len(old) == len(new) and all(map(_is_same, old, new, strict=False))
     if _parts(old) is not None:
         return not any(_changed(old, new, (_STATE,)))
     if hasattr(old, "dtype"):

@@ -131,6 +131,6 @@ def _names_another_job(text: str, row: StoredOutcome) -> bool:
         return False
     try:
         name = str(ast.literal_eval(quoted[1])).encode()
-    except (SyntaxError, ValueError):  # the application has written the text
+    except SyntaxError, ValueError:  # the application has written the text
         return True
     return not is_outcome_of(row.place.key, name)

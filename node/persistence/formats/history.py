@@ -79,7 +79,7 @@ def next_seq_of(beginning: bytes) -> int | None:
         unpacker.skip()
         unpacker.skip()
         next_seq = unpacker.unpack()
-    except (msgpack.UnpackException, ValueError):
+    except msgpack.UnpackException, ValueError:
         return None
     return next_seq if type(next_seq) is int else None
 

@@ -34,7 +34,7 @@ def split_mark(kind: Kind) -> tuple[Kind, int]:
     layout, note = split_note(kind.shape)
     try:
         parsed = msgpack.unpackb(layout)
-    except (ValueError, TypeError, RecursionError, msgpack.UnpackException):
+    except ValueError, TypeError, RecursionError, msgpack.UnpackException:
         return kind, 0  # its reader reports that
     match parsed:
         case [version, root, [*definitions, ["enum", name, [[int(count), []]]]]] if name == _NAME:

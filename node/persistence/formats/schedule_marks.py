@@ -40,7 +40,7 @@ def setter_of(kind: Kind) -> Setter:
     try:
         _, _, definitions = msgpack.unpackb(kind.shape)
         return next((each for each in Setter if _mark(each) in definitions), Setter.UNKNOWN)
-    except (ValueError, TypeError, RecursionError, msgpack.UnpackException):
+    except ValueError, TypeError, RecursionError, msgpack.UnpackException:
         return Setter.UNKNOWN  # its reader reports that
 
 

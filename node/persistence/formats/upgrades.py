@@ -158,7 +158,7 @@ def _fits(given: Any, wanted: Any) -> bool:
         return origin is not tuple or wanted is Any  # such as Self, a Literal or an alias
     is_same = origin is wanted_origin or (origin, wanted_origin) == (int, float)
     is_same = is_same or (inspect.isabstract(wanted_origin) and issubclass(origin, wanted_origin))
-    return is_same and all(map(_fits, parts, wanted_parts))
+    return is_same and all(map(_fits, parts, wanted_parts, strict=False))
 
 
 def _resolved(annotation: Any, cls: type) -> Any:

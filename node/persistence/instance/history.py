@@ -34,7 +34,7 @@ def call_of(message: object) -> Event | None:
     """Return the stored form of a message, unless only its name can be kept."""
     try:
         call = records.encode_message(message)
-    except (MessageError, RecursionError):
+    except MessageError, RecursionError:
         # A local message need not be registered, and may hold a ref.
         return None
     return call if len(call[1]) <= CALL_BYTES_MAX else None

@@ -82,9 +82,9 @@ class Examiner:
         parts = values, keys, layout = _parts(containers)
         before, keys_before, layout_before = self._parts
         # Equal keys can differ, as 1 and True do.
-        if layout != layout_before or any(map(is_not, keys, keys_before)):
+        if layout != layout_before or any(map(is_not, keys, keys_before, strict=False)):
             return False
-        changed = list(compress(count(), map(is_not, values, before)))
+        changed = list(compress(count(), map(is_not, values, before, strict=False)))
         for at in changed:
             cls = type(values[at])
             if cls is not type(before[at]) or cls not in _ATOMS:

@@ -67,7 +67,7 @@ class QueryChecks:
             not self._is_suspect
             and lengths == lengths_before
             and len(objects) == len(before)
-            and all(map(operator.is_, objects, before))
+            and all(map(operator.is_, objects, before, strict=False))
         )
 
 

@@ -78,7 +78,7 @@ def read_record(found: object) -> Record:
     if found.digest:
         try:
             return _record_from_details(msgpack.unpackb(found.digest), uid, blamed)
-        except (ValueError, TypeError, msgpack.UnpackException):
+        except ValueError, TypeError, msgpack.UnpackException:
             pass  # a later release wrote it, and the counts still hold
     phase = Phase.RUNNING if uid else Phase.BACKING_OFF if failed else Phase.WAITING
     return Record(Status(phase, failed + lost, failed, lost, blamed), uid)

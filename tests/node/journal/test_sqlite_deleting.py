@@ -99,7 +99,7 @@ async def test_a_transaction_deletes_few_rows_and_bytes(connect, monkeypatch, de
     after_each_transaction(monkeypatch, note)
     await delete(journal, await claim(journal), b"x" * size)
     assert left[-1] == 0
-    assert max(map(int.__sub__, left, left[1:])) == most
+    assert max(map(int.__sub__, left, left[1:], strict=False)) == most
 
 
 @pytest.mark.slow

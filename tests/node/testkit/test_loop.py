@@ -462,7 +462,7 @@ def test_unfinished_generator_is_closed_on_its_loop() -> None:
     one = One()
     log: list[str] = []
 
-    async def numbers() -> AsyncGenerator[int, None]:
+    async def numbers() -> AsyncGenerator[int]:
         try:
             yield 1
             yield 2

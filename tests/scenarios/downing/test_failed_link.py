@@ -37,7 +37,7 @@ def is_answered(world, name):
     """Ask the singleton from this member."""
     try:
         world.run(world.refs[name].ask(Entry(), 2.0), node=name)
-    except (TimeoutError, TenureError):
+    except TimeoutError, TenureError:
         return False
     return True
 

@@ -57,7 +57,7 @@ class RestateCluster(Contestant):
     replaces_blocked_code = False  # Its inactivity and abort timeouts are 1 and 10 minutes.
     settle_s = 30.0  # A node that returns gets its partitions back, and then their logs.
 
-    def start(self, deployment: "Deployment") -> None:
+    def start(self, deployment: Deployment) -> None:
         environment = Path(deployment.python).parents[1]
         [binary] = environment.glob("node_modules/@restatedev/*/bin/restate-server")
         service = [deployment.python, "-m", "granian", "--interface", "asginl", "--http", "2"]
@@ -83,12 +83,12 @@ class RestateCluster(Contestant):
             START_TIMEOUT_S,
         )
 
-    def is_ready(self, deployment: "Deployment") -> bool:
+    def is_ready(self, deployment: Deployment) -> bool:
         return all(
             _post(address, INGRESS_PORT, ADD, 0) for address in deployment.addresses.values()
         )
 
-    def connect(self, deployment: "Deployment") -> Callable[[], int]:
+    def connect(self, deployment: Deployment) -> Callable[[], int]:
         ingress = Ingress(deployment.addresses.values())
         ingress.call(TICK, 1)
         return lambda: int(ingress.call(ADD, 1))

@@ -57,7 +57,7 @@ def schema_of_result(function: Any) -> ValueSchema | None:
     try:
         function = inspect.unwrap(function)
         return schema_if_any(own_annotations(function)["return"], function.__module__)
-    except (AttributeError, KeyError, NameError, TypeError):
+    except AttributeError, KeyError, NameError, TypeError:
         return None
 
 

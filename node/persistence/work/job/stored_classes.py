@@ -25,7 +25,7 @@ def find_class(module: str, name: str, reader: str) -> type | None:
         found: object = _module_named(current_module(module, reader))
         for part in name.split("."):
             found = getattr(found, part) if isinstance(found, ModuleType | type) else None
-    except (Exception, SystemExit):  # noqa: BLE001 - an import or a lazy attribute runs any code
+    except Exception, SystemExit:  # noqa: BLE001 - an import or a lazy attribute runs any code
         return None
     return found if isinstance(found, type) else None
 

@@ -71,7 +71,7 @@ def test_it_agrees_with_a_fresh_examination_after_any_changes(form):
         for change in random.Random(seed).choices(CHANGES, k=4):
             try:
                 change(state)
-            except (AttributeError, LookupError):
+            except AttributeError, LookupError:
                 continue
             assert remembering.examine(state)[:2] == (form.dump(state), survey(state)[0]), seed
 
