@@ -31,7 +31,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       # The script installs servers as root. It takes etcd and Kubernetes from the runner's conda.
       - name: Run .ci/run
         run: sudo --set-home env "PATH=$PATH:$CONDA/bin" .ci/run ${{ matrix.part }}
@@ -43,7 +46,7 @@ jobs:
       fail-fast: false
       matrix:
         # The oldest and the newest supported version.
-        version: ["3.11.0", "3.15"]
+        version: ["3.15.0", "3.15"]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -66,7 +69,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - name: Install the servers and programs
         run: >-
           sudo --set-home env "PATH=$PATH:$CONDA/bin" PYTHON=python3 tests/support/install.sh

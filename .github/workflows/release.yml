@@ -19,7 +19,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - run: .ci/release "$GITHUB_REF_NAME"
       - run: make test
       - uses: actions/upload-artifact@v4

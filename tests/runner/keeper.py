@@ -37,7 +37,7 @@ def main(caller: int, command: list[str]) -> int:
             os.set_inheritable(inherited, inherited <= 2)  # a server must not hold the run's lock
     defaults = (signal.SIGINT, signal.SIGPIPE, signal.SIGXFSZ)
     child = os.posix_spawnp(
-        command[0], command, os.environ, setsid=True, setsigmask=(), setsigdef=defaults
+        command[0], command, os.environ, setpgroup=0, setsigmask=(), setsigdef=defaults
     )
     code = wait(child, LIMIT_S, {signal.SIGCHLD, signal.SIGTERM})
     if code is None:

@@ -6,13 +6,12 @@ include Makefile
 SIMULATIONS := $(addprefix simulations-,1 2 3)
 REAL_TIME := $(addprefix real-time-,1 2 3 4)
 ALONE := $(addprefix alone-,1 2)
-PYTHONS := $(addprefix python-,$(VERSIONS))
 # The oldest and the newest version in docs/support.md.
 POSTGRESQLS := postgresql-14 postgresql-18
 
 # On a fresh clone, the first two also show that they need no more than their own dependencies.
 PARTS := demo test check docs test-core test-core-processes slow-style $(SIMULATIONS) \
-	$(REAL_TIME) $(ALONE) etcd kubernetes deployment stock-loop test-lowest $(PYTHONS) \
+	$(REAL_TIME) $(ALONE) etcd kubernetes deployment stock-loop test-lowest \
 	$(POSTGRESQLS) containers dist
 
 # `test-core-processes` has no option for these programs, so it leaves out their tests.
@@ -32,7 +31,7 @@ parts:
 programs: $(STAMP)
 	for each in $(PROGRAMS); do PYTHON=$(BIN)/python $(INSTALL) $$each || true; done
 
-test-core-processes $(REAL_TIME) $(ALONE) etcd kubernetes deployment stock-loop $(PYTHONS): programs
+test-core-processes $(REAL_TIME) $(ALONE) etcd kubernetes deployment stock-loop: programs
 
 slow-style: $(STAMP)
 	$(BIN)/python -m pytest $(REPORT) -m slow tests/style
@@ -60,9 +59,6 @@ deployment:
 
 stock-loop:
 	$(STOCK_LOOP) $(PYTEST) $(REPORT) $(PARALLEL) $(WITH_SERVERS) $(STOCK_LOOP_TESTS)
-
-$(PYTHONS):
-	$(MAKE) test-python VERSION=$(@:python-%=%)
 
 $(POSTGRESQLS): programs
 	initdb=$$($(INSTALL) $(subst -,,$@)) && \

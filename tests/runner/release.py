@@ -23,18 +23,10 @@ from tests.runner import durations, keeper
 FOLDER = Path("build/release-check")
 MAKE = ("make", "--no-print-directory", "--file", "tests/runner/parts.mk")
 # These would reach the parts, and change which tests they run.
-HIDDEN = "MAKEFLAGS MAKELEVEL ONLY EVERY_PYTHON PYTEST_ADDOPTS TENURE_TEST_LOOP POSTGRESQL_BIN"
+HIDDEN = "MAKEFLAGS MAKELEVEL ONLY PYTEST_ADDOPTS TENURE_TEST_LOOP POSTGRESQL_BIN"
 ENVIRONMENT = {name: value for name, value in os.environ.items() if name not in HIDDEN.split()}
 # A test that is skipped for any other reason lacks something, and makes its part incomplete.
 INAPPLICABLE = (
-    # The test is about another version of Python or pydantic.
-    "a second import harms only Python 3.11",
-    "bytecodes differ by version",
-    "no lazy imports",
-    "Python 3.11 has no eager tasks",
-    "threads never inherit their context",
-    "its get_type_hints drops the star of *tuple",
-    "this pydantic passes no data to a default factory",
     # The store lacks an optional feature of its contract.
     "this journal's tests do not implement",
     "the store cannot be shared between processes",

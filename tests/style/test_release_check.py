@@ -1,6 +1,5 @@
 """`make release-check` with short parts: failures, skips, interruptions and changed checkouts."""
 
-import ast
 import os
 import re
 import signal
@@ -10,8 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.runner.release import INAPPLICABLE
-from tests.style import sources
 from tests.style.repository import ENVIRONMENT, commit, create, git, make, write
 from tests.support.waiting import PATIENCE_S, block_until
 
@@ -101,27 +98,13 @@ def test_a_part_whose_keeper_is_killed_fails(checkout, tmp_path):
 
 @pytest.mark.parametrize(
     ("reason", "result"),
-    [("etcd: not installed", "incomplete"), ("bytecodes differ by version", "passed")],
+    [("etcd: not installed", "incomplete"), ("back_up is not implemented", "passed")],
 )
 def test_a_skipped_test_counts_only_if_it_does_not_apply(checkout, tmp_path, reason, result):
     tests = f"import pytest\ndef test_a(): pass\ndef test_b(): pytest.skip({reason!r})"
     write(tmp_path, {"first.sh": PYTEST, "test_it.py": tests})
     assert check(checkout) == (result == "passed", ALL, [result, "passed", "passed"])
     assert (reason in last_output(checkout)) == (result == "incomplete")
-
-
-def test_a_skip_for_the_version_of_python_is_accepted():
-    """Otherwise its part is incomplete on every machine, which only a release would show."""
-    reasons = {
-        ast.literal_eval(keyword.value)
-        for path in sources.files("tests")
-        for call in ast.walk(sources.tree(path))
-        if isinstance(call, ast.Call)
-        for keyword in call.keywords
-        if keyword.arg == "reason" and "sys.version_info" in ast.unparse(call)
-    }
-    assert reasons
-    assert reasons <= set(INAPPLICABLE)
 
 
 def test_a_part_requires_its_programs_and_inherits_no_selection(checkout, tmp_path):

@@ -19,10 +19,10 @@ PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 
 @pytest.fixture
 def make(tmp_path):
-    """Run make in an empty project. With `is_old`, every Python reports the version 3.10."""
+    """Run make in an empty project. With `is_old`, every Python reports the version 3.14."""
     for name in ("Makefile", "pyproject.toml", "constraints.txt"):
         shutil.copy(ROOT / name, tmp_path)
-    (tmp_path / "sitecustomize.py").write_text("import sys\nsys.version_info = (3, 10, 0)\n")
+    (tmp_path / "sitecustomize.py").write_text("import sys\nsys.version_info = (3, 14, 0)\n")
 
     def run(target, *, is_old):
         environment = {"PATH": os.environ["PATH"], "PIP_NO_INDEX": "1"}
@@ -38,7 +38,7 @@ def make(tmp_path):
 def test_an_old_python_leaves_no_environment_behind(make, tmp_path):
     refused = make("demo", is_old=True)
     assert refused.returncode != 0
-    assert "Python 3.11 or later" in refused.stderr
+    assert "Python 3.15 or later" in refused.stderr
     assert not (tmp_path / ".venv").exists()
     assert make(".venv/bin/python", is_old=False).returncode == 0
     assert (tmp_path / ".venv/bin/python").exists()
@@ -49,7 +49,7 @@ def test_an_existing_old_environment_is_refused_but_not_deleted(make, tmp_path, 
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", tmp_path / ".venv"], check=True)
     refused = make(target, is_old=True)
     assert refused.returncode != 0
-    assert "older than 3.11" in refused.stderr
+    assert "older than 3.15" in refused.stderr
     assert "pip" not in refused.stderr
     assert (tmp_path / ".venv/bin/python").exists()
 

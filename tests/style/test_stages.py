@@ -143,7 +143,7 @@ def test_the_release_check_runs_each_test_once_in_each_environment(tmp_path):
     tiers = ("", "core", "slow", "slow core", "core extended")
     servers = {*SERVERS, "etcd postgresql", "etcd kubernetes"} - {"deployment", "containers"}
     samples = {
-        FAILOVER: [tiers, ("", "asyncio_versions"), ("", "real_loop")],
+        FAILOVER: [tiers, ("", "real_loop")],
         "tests/test_servers.py": [tiers[2:], ("", "alone"), ("", *sorted(servers))],
         "tests/node/actors/test_loop.py": [tiers, ["asyncio_versions real_loop"]],
         "tests/style/test_style.py": [("", "slow")],
@@ -165,24 +165,20 @@ def test_the_release_check_runs_each_test_once_in_each_environment(tmp_path):
 
     everything = tuple(f"--{server}" for server in SERVERS)
     quick = ("--quick", "--ignore", "tests/style")
-    by_version = ("-m", "basic or asyncio_versions")
     ((_, stock_loop),) = release_commands("test-stock-loop")
     ((_, contracts),) = release_commands("test-postgresql-contracts")
-    commands = {everything, quick, by_version, stock_loop, contracts, *(each for _, each in runs)}
+    commands = {everything, quick, stock_loop, contracts, *(each for _, each in runs)}
     found = collect_each(tmp_path, sorted(commands), "-p", "tests.conftest")
     assert [options for _, options in runs if not found[options]] == []
     ran = Counter((environment, test) for environment, options in runs for test in found[options])
     assert [each for each, count in ran.items() if count > 1] == []
 
-    versions = re.search(r"(?m)^VERSIONS := (.*)", (ROOT / "Makefile").read_text())[1].split()
     required = [
         ("pinned", everything),
         ("pinned asyncio", stock_loop),
         ("pinned postgresql14", contracts),
         ("pinned postgresql18", contracts),
         ("lowest", quick),
-        (f"python{versions[-1]}", quick),
-        *((f"python{version}", by_version) for version in versions),
     ]
     expected = {(environment, test) for environment, each in required for test in found[each]}
     assert sorted(expected - ran.keys()) == []
