@@ -86,7 +86,10 @@ class EtcdServer:
                 f"{self.url}/health", timeout=1.0, context=self.tls
             ) as answer:
                 return b'"true"' in answer.read()
-        except OSError, urllib.error.URLError:
+        except urllib.error.HTTPError as refusal:
+            refusal.close()
+            return False
+        except OSError:
             return False
 
     def wait(self) -> None:

@@ -4,6 +4,7 @@ import contextlib
 import json
 import re
 import subprocess
+import urllib.error
 import urllib.request
 from pathlib import Path
 
@@ -21,6 +22,9 @@ def get(member, path):
     try:
         with opener.open(f"http://{member.http}{path}", timeout=WAIT_S) as response:
             return response.headers, response.read()
+    except urllib.error.HTTPError as refusal:
+        refusal.close()
+        return None
     except OSError:
         return None
 

@@ -164,7 +164,8 @@ class ApiServer:
                 text = answer.read()
                 return answer.status, text if raw else json.loads(text)
         except urllib.error.HTTPError as error:
-            text = error.read()
+            with error:
+                text = error.read()
             return error.code, text if raw else json.loads(text)
 
     def create_namespace(self, name: str) -> None:
