@@ -35,7 +35,7 @@ for _ in $(seq 6000); do sleep 0.1; done
 """
 # The part's make leads its session, and the keeper is its parent.
 KILL_KEEPER = """
-read -r _ _ _ _ _ make _ </proc/$$/stat
+read -r _ _ _ _ make _ </proc/$$/stat
 read -r _ _ _ keeper _ </proc/$make/stat
 grep -q keeper.py /proc/$keeper/cmdline && kill -KILL $keeper
 exit 0
