@@ -67,6 +67,8 @@ def check_machine() -> None:
         raise UnavailableError("the engine is unpacked from Debian 12, and needs that system")
     if "memory" not in cgroups.own():
         raise UnavailableError("the tests can confine the engine only with cgroup v1")
+    if shutil.which("micromamba") is None:
+        raise UnavailableError("the image's Python comes from conda-forge, and needs micromamba")
     probe = subprocess.run([*unshare(*NAMESPACES), "true"], capture_output=True, text=True)
     if probe.returncode:
         raise UnavailableError(probe.stderr.strip())

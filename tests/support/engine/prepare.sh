@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Fill the current folder with the engine, a root file system and wheels: prepare.sh REQUIREMENT...
+# Fill the current folder with the engine, a root file system, Python and wheels: prepare.sh REQUIREMENT...
 #
-# Packages come from the sources that apt and pip are configured with. A part leaves `partial` only
-# when it is complete, and later runs keep it. Delete the folder to get newer packages.
+# Packages come from conda-forge and the sources that apt and pip are configured with. A part leaves
+# `partial` only when it is complete, and later runs keep it. Delete the folder to get newer packages.
 set -euo pipefail
 [ $$ = 1 ] || { echo 'prepare.sh needs its own namespaces: run `make test-containers`' >&2; exit 2; }
 umask 022
 
+version=3.15
 partial=$PWD/partial
 rm -rf "$partial"
 mkdir -p "$partial"/{lists,archives}/partial
@@ -31,12 +32,12 @@ unpack_engine() {
   mv "$root" engine
 }
 
-# Debian 13 has Python 3.13 and PostgreSQL 17. The Dockerfile installs tini, so its package is kept.
+# Debian 13 has PostgreSQL 17. The Dockerfile installs tini, so its package is kept.
 bootstrap_root() {
   local source
   source=$(apt indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
   TMPDIR=$partial PATH=$PWD/engine/usr/bin:$PATH mmdebstrap --quiet --mode=root --variant=apt \
-    --include=python3-venv,passwd,netbase,postgresql-17 --dpkgopt=force-unsafe-io \
+    --include=passwd,netbase,postgresql-17 --dpkgopt=force-unsafe-io \
     --dpkgopt=path-exclude={'/usr/share/doc/*','/usr/share/locale/*','*/libLLVM*','*/libz3*','*/bitcode/*'} \
     --setup-hook='mkdir "$1/etc/postgresql-common"' \
     --setup-hook='echo create_main_cluster=false >"$1/etc/postgresql-common/createcluster.conf"' \
@@ -45,9 +46,17 @@ bootstrap_root() {
   mv "$partial/root.tar" root.tar
 }
 
+# Debian 13 has only Python 3.13. Like the official image's Python, this one runs from /usr/local.
+pack_python() {
+  micromamba create --quiet --yes --prefix "$partial/python" --relocate-prefix /usr/local \
+    --override-channels -c conda-forge "python=$version"
+  tar -cf "$partial/python.tar" -C "$partial/python" .
+  mv "$partial/python.tar" "python$version.tar"
+}
+
 download_wheels() {
   "$PYTHON" -m pip download --quiet --disable-pip-version-check --dest "$partial/wheels" \
-    --python-version 3.13 --only-binary :all: --constraint "$CONSTRAINTS" "$@"
+    --python-version "$version" --only-binary :all: --constraint "$CONSTRAINTS" "$@"
   echo "$wanted" >"$partial/wheels/requirements"
   rm -rf wheels
   mv "$partial/wheels" wheels
@@ -59,5 +68,6 @@ if [ ! -e engine ] || [ ! -e root.tar ]; then
 fi
 [ -e engine ] || unpack_engine
 [ -e root.tar ] || bootstrap_root
-wanted="$* $(cksum <"$CONSTRAINTS")"
+[ -e "python$version.tar" ] || pack_python
+wanted="$version $* $(cksum <"$CONSTRAINTS")"
 grep -qsxF "$wanted" wheels/requirements || download_wheels "$@"

@@ -1,9 +1,9 @@
-# A stand-in for python:3.13-slim. Like that image, it has no bytecode for the standard library.
+# A stand-in for python:3.15-slim. Like that image, it has no bytecode for the standard library.
 # Its apt and pip install from local folders.
 FROM localhost/debian
+ADD python3.15.tar /usr/local
 COPY wheels /opt/wheels
-RUN ln -s /usr/bin/python3 /usr/local/bin/python \
-    && find /usr/lib/python3.13 -name '*.pyc' -delete \
+RUN find /usr/local/lib/python3.15 -name '*.pyc' -delete \
     && printf '[global]\nno-index = true\nfind-links = /opt/wheels\n' >/etc/pip.conf \
     && cd /opt \
     && mv tini_*.deb tini.deb \
