@@ -4,7 +4,7 @@
 #   tests/support/install.sh [--find] NAME...
 #   NAME: etcd, kube-apiserver (with kube-controller-manager), kubectl, helm, docker-compose, postgresql,
 #         redis, pgbouncer, pgpool, iproute2, tini, systemd-analyze, chromium, nginx, promtool, node, uwsgi, actionlint,
-#         openapi-typescript (with openapi-fetch and tsc), python3.11 to python3.15, python3.11.0,
+#         openapi-typescript (with openapi-fetch and tsc), python3.15, python3.15.0,
 #         redis-server (conda-forge's newer Redis, for the benchmarks),
 #         postgresql14 and postgresql18 (as root in /opt/tenure, which the user postgres can read),
 #         agents (ddtrace and OpenTelemetry, for the interpreter $PYTHON or else that of .venv)
@@ -19,9 +19,9 @@ postgresqls=$programs
 [ "$(id -u)" != 0 ] || postgresqls=/opt/tenure
 here=$(dirname "$0")
 agents_python=${PYTHON:-$here/../../.venv/bin/python}
-known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.11 python3.12 python3.13 python3.14 python3.15'
+known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.15'
 known+=' redis chromium nginx promtool node uwsgi openapi-typescript'
-known+=' kubectl actionlint python3.11.0 pgpool agents redis-server postgresql14 postgresql18'
+known+=' kubectl actionlint python3.15.0 pgpool agents redis-server postgresql14 postgresql18'
 
 fail() {
   echo "install.sh: $*" >&2
@@ -99,14 +99,19 @@ unpack_promtool() {
   rm "$folder"/*.deb
 }
 
-# uWSGI embeds one interpreter, which must be that of the tests, so no packaged build fits.
-build_uwsgi() {
-  command -v cc >/dev/null || from_debian build-essential
-  local python=${PYTHON:-python3} build=$programs/uwsgi
-  "$python" -c 'import os, sysconfig; os.stat(sysconfig.get_path("include") + "/Python.h")' 2>/dev/null ||
-    from_debian python3-dev
-  "$python" -m venv --clear "$build"
-  UWSGI_PROFILE=pyonly CFLAGS=-O0 "$build/bin/pip" install --quiet --no-cache-dir 'uwsgi>=2.0.27,<3'
+# The usual build of uWSGI links to libpython, which conda-forge's Python 3.15 lacks. pyuwsgi is the
+# same server built as an extension module. It ignores --virtualenv, so the launcher applies that.
+install_uwsgi() {
+  local folder=$programs/uwsgi
+  "${PYTHON:-python3}" -m venv --clear "$folder"
+  "$folder/bin/pip" install --quiet 'pyuwsgi>=2.0.31,<3'
+  cat >"$folder/bin/uwsgi" <<EOF
+#!$folder/bin/python
+import site, sys, pyuwsgi
+if "--virtualenv" in sys.argv:
+    site.addsitepackages(None, [sys.argv[sys.argv.index("--virtualenv") + 1]])
+sys.exit(pyuwsgi.run())
+EOF
 }
 
 # The agents stay outside the tests' environment, where pytest would load their plugins.
@@ -137,7 +142,7 @@ install() {
     helm) from_conda_forge helm kubernetes-helm ;;
     docker-compose) from_conda_forge docker-compose docker-compose ;;
     systemd-analyze) from_debian systemd ;;
-    uwsgi) build_uwsgi ;;
+    uwsgi) install_uwsgi ;;
     agents) install_agents ;;
     pgpool) from_debian pgpool2 ;;
     redis) from_debian redis-server ;;
