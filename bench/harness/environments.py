@@ -16,7 +16,7 @@ from pathlib import Path
 CACHE = Path("~/.cache/tenure-bench")
 INSTALL_TIMEOUT_S = 300.0
 ASK_TIMEOUT_S = 20.0
-UVLOOP = "uvloop>=0.21,<0.24"
+UVLOOP = "uvloop>=0.24,<0.25"
 # Runs a command in a new network namespace that has only loopback.
 ISOLATED = ("unshare", "--map-root-user", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "")
 
@@ -38,13 +38,14 @@ class Peer:
 
     `requirement` holds pip's requirements, separated by spaces; a peer without any needs no
     environment. `npm` is a package that is installed beside them. `programs` must be on the PATH.
+    `python` is the version to use if the peer has no build for that of this interpreter.
     """
 
     name: str
     requirement: str = ""
     npm: str = ""
     programs: tuple[str, ...] = ()
-    python_min: Version = (3, 11)
+    python: Version = sys.version_info[:2]
     parts: tuple[str, ...] = ("receive", "drive", "local")
     rows: tuple[str, ...] = ()
     alone: bool = False
@@ -62,9 +63,16 @@ class Peer:
 PEERS = {
     peer.name: peer
     for peer in (
-        Peer(name="casty", requirement="casty>=0.30.2,<0.31", python_min=(3, 12)),
-        Peer(name="xoscar", requirement="xoscar>=0.12.2,<0.13"),
-        Peer(name="ray", requirement="ray>=2.50,<3", parts=("drive",), alone=True, isolated=True),
+        Peer(name="casty", requirement="casty>=0.30.2,<0.31"),
+        Peer(name="xoscar", requirement="xoscar>=0.13.2,<0.14"),
+        Peer(
+            name="ray",
+            requirement="ray>=2.50,<3",
+            python=(3, 14),
+            parts=("drive",),
+            alone=True,
+            isolated=True,
+        ),
         Peer(
             name="thespian",
             requirement="thespian>=4.0.1,<5",
@@ -81,7 +89,7 @@ PEERS = {
 def interpreter_of(peer: Peer, directory: Path) -> Path:
     """Return the peer's interpreter, creating its environment under `directory` if necessary.
 
-    Raises `NotAvailableError` if no Python is new enough, the installation fails, or this machine
+    Raises `NotAvailableError` if its Python is missing, the installation fails, or this machine
     lacks a program or the namespace that the peer needs.
     """
     if missing := [name for name in peer.programs if shutil.which(name) is None]:
@@ -93,20 +101,20 @@ def interpreter_of(peer: Peer, directory: Path) -> Path:
         )
     if not peer.requirement:
         return Path(sys.executable)
-    packages = [*peer.installed, *peer.npm.split()]
+    version = ".".join(map(str, peer.python))
+    contents = [f"python{version}", *peer.installed, *peer.npm.split()]
     home = directory.expanduser() / peer.name
     python = home / "bin" / "python"
     stamp = home / "installed.json"
     home.parent.mkdir(parents=True, exist_ok=True)
     with _locked(home.with_name(f"{peer.name}.lock")):
-        if stamp.exists() and json.loads(stamp.read_text()) == packages:
+        if stamp.exists() and json.loads(stamp.read_text()) == contents:
             return python
-        base = find_python(peer.python_min)
+        base = find_python(peer.python)
         if base is None:
-            wanted = ".".join(map(str, peer.python_min))
             raise NotAvailableError(
-                f"{peer.name} needs Python {wanted} or later: install it as "
-                f"python{wanted} on the PATH or with pyenv"
+                f"{peer.name} needs Python {version}: install it as "
+                f"python{version} on the PATH or with pyenv"
             )
         _run(peer, [str(base), "-m", "venv", "--clear", str(home)])
         _run(peer, [str(python), "-m", "pip", "install", "--quiet", *peer.installed])
@@ -114,21 +122,20 @@ def interpreter_of(peer: Peer, directory: Path) -> Path:
             # Installation scripts would report the installation to the package's vendor.
             flags = ["--ignore-scripts", "--no-audit", "--no-fund", "--prefix", str(home)]
             _run(peer, ["npm", "install", *flags, peer.npm])
-        stamp.write_text(json.dumps(packages))
+        stamp.write_text(json.dumps(contents))
     return python
 
 
-def find_python(least: Version) -> Path | None:
-    """Return this interpreter if it is new enough, else the oldest match on PATH or in pyenv."""
-    if sys.version_info[:2] >= least:
+def find_python(wanted: Version) -> Path | None:
+    """Return this interpreter if it has the wanted version, else a match on PATH or in pyenv."""
+    if sys.version_info[:2] == wanted:
         return Path(sys.executable)
-    names = [f"python3.{minor}" for minor in range(least[1], least[1] + 6)]
-    on_path = [Path(found) for name in names if (found := shutil.which(name))]
+    name = f"python{wanted[0]}.{wanted[1]}"
+    on_path = [Path(found)] if (found := shutil.which(name)) else []
     pyenv = Path(os.environ.get("PYENV_ROOT", "~/.pyenv")).expanduser() / "versions"
-    versions = [path for name in names for path in sorted(pyenv.glob(f"*/bin/{name}"))]
-    for candidate in (*on_path, *versions):
+    for candidate in (*on_path, *sorted(pyenv.glob(f"*/bin/{name}"))):
         # A pyenv shim can be on PATH and still refuse to run.
-        if _version(candidate) >= least:
+        if _version(candidate) == wanted:
             return candidate
     return None
 

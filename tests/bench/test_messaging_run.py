@@ -153,7 +153,7 @@ def test_usage_error_exits_with_2(
 def test_an_unavailable_peer_is_reported_and_the_run_continues(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    missing = Peer(name="casty", requirement="casty", python_min=(3, 99))
+    missing = Peer(name="casty", requirement="casty", python=(3, 99))
     monkeypatch.setitem(environments.PEERS, "casty", missing)
     plan = Plan(
         rounds=1,
@@ -178,7 +178,7 @@ def test_a_failed_installation_reports_its_last_error_line(
     broken = tmp_path / "python3"
     broken.write_text("#!/bin/sh\necho first >&2\necho no venv in this Python >&2\nexit 1\n")
     broken.chmod(0o700)
-    monkeypatch.setattr(environments, "find_python", lambda least: broken)
+    monkeypatch.setattr(environments, "find_python", lambda wanted: broken)
     peer = environments.PEERS["casty"]
     with pytest.raises(NotAvailableError, match="casty was not installed: no venv in this Python"):
         environments.interpreter_of(peer, tmp_path)

@@ -22,11 +22,11 @@ from bench.reporting.report import Metric, draw, publish
 PAGE = Page("write-cost.md", "The cost of a write", "Counts of a method call on PostgreSQL.")
 TITLE = "64 callers on 1,024 ids"
 BUDGET = (
-    Metric("client_bytecodes", "", "per write", 1350, is_guard=True),
+    Metric("client_bytecodes", "", "per write", 1250, is_guard=True),
     Metric("member_bytecodes", "", "per write", 4800, is_guard=True),
     Metric("rows", "", "inserted, updated or deleted per write", 5.1, is_guard=True),
 )
-PYTHON = (3, 11)
+PYTHON = (3, 15)
 ROUNDS = 3
 ROWS = "SELECT sum(n_tup_ins + n_tup_upd + n_tup_del) FROM pg_stat_user_tables"
 REPORT_S = 1.1  # PostgreSQL reports a session's statistics with its first request after a second
@@ -39,7 +39,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(arguments: argparse.Namespace) -> int:
     if sys.version_info[:2] != PYTHON:
-        print("bench write-cost: bytecodes differ by version, so use Python 3.11", file=sys.stderr)
+        print("bench write-cost: bytecodes differ by version, so use Python 3.15", file=sys.stderr)
         return 2
     try:
         with tempfile.TemporaryDirectory() as folder, open_store("postgresql", Path(folder)) as db:
