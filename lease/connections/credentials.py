@@ -82,8 +82,8 @@ class TlsFiles:
     def _load(self) -> ssl.SSLContext:
         ca_file, cert_file, key_file = self._files
         context = ssl.create_default_context(cafile=None if ca_file is None else os.fspath(ca_file))
-        # Verify as kubectl and etcdctl do, on every Python version. They accept an intermediate CA
-        # as the trust anchor, and certificates without key identifiers, which Python 3.13 rejects.
+        # Verify as kubectl and etcdctl do. They accept an intermediate CA as the trust anchor, and
+        # certificates without key identifiers, which Python rejects by default.
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
         if cert_file is not None:

@@ -30,7 +30,7 @@ def expand_home(path: str) -> str:
 
 
 def exists(path: os.PathLike[str]) -> bool:
-    """Raises `OSError` if that is unknown, whereas `Path.exists` says False from Python 3.14 on."""
+    """Raises `OSError` if that is unknown, whereas `Path.exists` returns False."""
     try:
         os.stat(path)
     except FileNotFoundError, NotADirectoryError:

@@ -6,7 +6,7 @@ Nothing here has an effect at run time.
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Coroutine
-from typing import Any, Protocol, TypeAlias, TypeVar, overload
+from typing import Any, Protocol, TypeVar, overload
 
 A = TypeVar("A")
 M = TypeVar("M")
@@ -14,7 +14,7 @@ R = TypeVar("R")
 T = TypeVar("T")
 H_co = TypeVar("H_co", covariant=True)
 
-Async: TypeAlias = Coroutine[Any, Any, T]
+type Async[T] = Coroutine[Any, Any, T]
 
 
 class Marks(Protocol[M]):

@@ -3,8 +3,6 @@
 `{values}` stands for a multi-row VALUES list, whose columns SQLite names column1, column2 and so
 on. The list is padded with rows of zeros, which match no stream. `OR FAIL` saves SQLite a statement
 journal; the whole transaction is rolled back after any error.
-
-Placeholders have no numbers, because Python 3.12.0 to 3.12.3 mistake those for names and warn.
 """
 
 from __future__ import annotations

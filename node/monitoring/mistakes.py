@@ -122,7 +122,7 @@ def _class_collections(cls: type) -> dict[str, object]:
     return {
         name: value
         for base in reversed(cls.__mro__)
-        # A copy: since Python 3.14, reading the annotations adds a cache to the class.
+        # A copy, because reading the annotations adds a cache to the class.
         for name, value in list(vars(base).items())
         if isinstance(value, list | dict | set | deque)
         and not name.startswith("__")

@@ -78,7 +78,7 @@ def expanded(
     if origin is Annotated or origin is Final:
         return expand(args[0])
     if isinstance(annotation, types.GenericAlias) and annotation.__unpacked__:
-        # Python 3.15 no longer converts `*tuple[...]`, which would pass for a nested tuple.
+        # Unless it is converted, `*tuple[...]` would pass for a nested tuple.
         return typing.Unpack[types.GenericAlias(origin, args)]
     if annotation is LiteralString:
         return str

@@ -81,8 +81,7 @@ class DomainError(TenureError):
         if "__init__" in vars(cls):
             cls._shows_fields = False
         if own_annotations(cls):
-            # `dataclass` makes a missing docstring from the signature. An exception may have no
-            # signature, and early releases of Python 3.11 then raise `ValueError`.
+            # `dataclass` would make a missing docstring from the signature, which can be a base's.
             cls.__doc__ = cls.__doc__ or cls.__name__
             declared = dataclasses.dataclass(eq=False, repr=False, init=False)(cls)
             if "__init__" not in vars(cls) and _field_names(declared):

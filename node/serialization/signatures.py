@@ -1,29 +1,22 @@
 """Read signatures and annotations without failing on a name that is not defined yet.
 
-Since Python 3.14, reading an annotation evaluates it. Such a name then becomes a `ForwardRef`,
-which is resolved later, like a string under `from __future__ import annotations`.
+Reading an annotation evaluates it. Such a name then becomes a `ForwardRef`, which is resolved
+later, like a string under `from __future__ import annotations`.
 """
 
 from __future__ import annotations
 
 import inspect
-import sys
+from annotationlib import Format
 from collections.abc import Callable
 from typing import Any
-
-if sys.version_info >= (3, 14):
-    from annotationlib import Format
-
-    _OF_SIGNATURE = {"annotation_format": Format.FORWARDREF}
-    _OF_ANNOTATIONS = {"format": Format.FORWARDREF}
-else:
-    _OF_SIGNATURE: dict[str, Any] = {}
-    _OF_ANNOTATIONS: dict[str, Any] = {}
 
 
 def signature_of(function: Callable[..., Any], *, follow_wrapped: bool = True) -> inspect.Signature:
     """Like `inspect.signature`."""
-    return inspect.signature(function, follow_wrapped=follow_wrapped, **_OF_SIGNATURE)
+    return inspect.signature(
+        function, follow_wrapped=follow_wrapped, annotation_format=Format.FORWARDREF
+    )
 
 
 def evaluated_signature_of(function: Callable[..., Any]) -> inspect.Signature:
@@ -36,4 +29,4 @@ def evaluated_signature_of(function: Callable[..., Any]) -> inspect.Signature:
 
 def own_annotations(owner: Any) -> dict[str, Any]:
     """Like `inspect.get_annotations`: those of a function, or a class's own."""
-    return inspect.get_annotations(owner, **_OF_ANNOTATIONS)
+    return inspect.get_annotations(owner, format=Format.FORWARDREF)

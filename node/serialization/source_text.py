@@ -9,8 +9,8 @@ from collections.abc import Callable
 def source_text(function: Callable[..., object]) -> str | None:
     """Return None if it has none. Call it at startup, because a deploy may replace the file."""
     try:
-        # All code from `eval` and `exec` shares this file name. Python 3.13.0 returns the command
-        # of `python -c` for it, and that text does not change with the function.
+        # All code from `eval` and `exec` shares this file name. Any text that is cached under it
+        # belongs to other code, and does not change with the function.
         if inspect.getfile(inspect.unwrap(function)) == "<string>":
             return None
         return inspect.getsource(function)

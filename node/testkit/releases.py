@@ -28,7 +28,7 @@ def loaded(source: str | os.PathLike[str]) -> Iterator[ModuleType]:
     module = ModuleType(f"{path.stem}_release_{next(_numbers)}")
     module.__file__ = str(path)
     module.__package__ = package
-    # From Python 3.15, formatting a traceback warns of a module without a loader.
+    # Formatting a traceback warns of a module without a loader.
     name = f"{package}.{module.__name__}" if package else module.__name__
     module.__spec__ = ModuleSpec(name, SourceFileLoader(name, str(path)), origin=str(path))
     sys.modules[module.__name__] = module  # annotations are resolved there, also later

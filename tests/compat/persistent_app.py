@@ -22,8 +22,6 @@ SETTLE_AFTER_S = 0.5  # long enough for some reminders to be pending in each han
 
 
 class OverdrawnError(DomainError, name="compat.overdrawn"):
-    """Without a docstring, early releases cannot declare this class on Python 3.11.2."""
-
     cents: int
 
 

@@ -17,7 +17,7 @@ from node import ActorSystem, TenureError
 from tests.api.snippets import Add, Counter
 from tests.conftest import LOOPS
 
-warnings.simplefilter("ignore", DeprecationWarning)  # 3.12 warns about fork with threads
+warnings.simplefilter("ignore", DeprecationWarning)  # Python warns about fork with threads
 
 
 async def main():

@@ -1,10 +1,7 @@
 """Members under the real `opentelemetry-instrument` and `ddtrace-run`."""
 
-import sys
-
 import pytest
 
-from node.exit_codes import USAGE
 from tests.support.agents import monitored
 from tests.support.servers.postgresql import Postgresql
 from tests.support.waiting import PATIENCE_S, block_until
@@ -109,14 +106,3 @@ def test_a_commit_that_no_standby_has_confirmed_fails_through_proxies(agents):
         writer = agents.start("opentelemetry ddtrace", "-c", ACQUIRE, url, log="log")
         block_until(cancel_waits, "the end of the write", pause_min_s=0.1)
     assert "may not be replicated" in (agents.folder / "log").read_text()
-
-
-@pytest.mark.skipif(sys.version_info >= (3, 12), reason="a second import harms only Python 3.11")
-def test_a_member_with_a_second_import_of_asyncio_is_refused_with_the_remedy(agents):
-    options = ("--seed", "127.0.0.1:25520", "--port", "25520", "--app", "examples.tally")
-    variable = "DD_UNLOAD_MODULES_FROM_SITECUSTOMIZE"
-    member = agents.start("ddtrace", "-m", "node", *options, log="log", **{variable: "1"})
-    assert member.wait(300) == USAGE
-    log = (agents.folder / "log").read_text()
-    assert log.count(f"{variable}=0") == 1
-    assert "member up" not in log

@@ -147,7 +147,7 @@ SCRIPTS = {
     "no thread can start": """
         def refuse(self):
             raise RuntimeError("can't create new thread at interpreter shutdown")
-        threading.Thread.start = refuse  # as Python 3.12 does in an exit handler
+        threading.Thread.start = refuse
         late()""",
     "thread that outlives the main one": """
         threading.Thread(target=lambda: (threading.main_thread().join(), late())).start()""",

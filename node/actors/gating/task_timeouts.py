@@ -44,7 +44,7 @@ def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | N
         return None  # otherwise a task that is paused at each resumption would never time out
     try:
         timeout.reschedule(None)
-    except RuntimeError, AssertionError:  # the timeout has expired; early 3.11 releases assert
+    except RuntimeError:  # the timeout has expired
         return None
 
     def restart() -> None:
@@ -55,7 +55,7 @@ def _pause_timeout(timeout: Any, loop: asyncio.AbstractEventLoop) -> Restart | N
             setattr(timeout, _PROLONGED, True)
         try:  # noqa: SIM105 - each queued resumption would pay three calls for `suppress`
             timeout.reschedule(loop.time() + max(left_s, _DELAY_MIN_S))
-        except RuntimeError, AssertionError:  # its block has ended
+        except RuntimeError:  # its block has ended
             pass
 
     return restart

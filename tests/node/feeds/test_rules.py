@@ -72,9 +72,8 @@ def test_the_feed_of_a_durable_singleton_follows_its_moves() -> None:
 def test_wrong_declarations_and_arguments_are_refused() -> None:
     with pytest.raises(ValueError, match="keep=0"):
         Feed(keep=0)
-    with pytest.raises((TypeError, RuntimeError)) as raised:  # Python 3.11 wraps it
+    with pytest.raises(TypeError, match="durable=False"):
         type("Plain", (Actor,), {"lines": Feed()})
-    assert "durable=False" in str(raised.value.__cause__ or raised.value)
     with chat() as room:
         ref, world = room.ref(), room.world
         for wrong in ({"after": -1}, {"after": "1-x"}, {"name": ""}, {"timeout_s": 0}):

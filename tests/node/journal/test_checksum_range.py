@@ -1,4 +1,4 @@
-"""Python 3.15 deprecates a start value of `crc32` beyond 32 bits."""
+"""Python deprecates a start value of `crc32` beyond 32 bits."""
 
 import zlib
 

@@ -73,14 +73,8 @@ def module_of(monkeypatch):
     ],
 )
 def test_a_mistake_fails_the_class_statement(module_of, bases, body, text):
-    def declare():
-        try:
-            module_of(f"class A({bases}):|{body}".replace("|", "\n    "))
-        except RuntimeError as error:  # Python 3.11 wraps the error of `__set_name__`
-            raise error.__cause__ from None
-
     with pytest.raises(TypeError, match=text):
-        declare()
+        module_of(f"class A({bases}):|{body}".replace("|", "\n    "))
 
 
 def test_types_share_the_methods_of_a_base_and_use_local_classes():
@@ -126,10 +120,7 @@ def test_types_share_the_methods_of_a_base_and_use_local_classes():
         pytest.param(
             "lazy from tests.node.methods.app import Purse\n__all__ = ['Purse']",
             ["Purse"],
-            marks=[
-                pytest.mark.skipif(sys.version_info < (3, 15), reason="no lazy imports"),
-                pytest.mark.asyncio_versions,
-            ],
+            marks=pytest.mark.asyncio_versions,
         ),
         ("class A(Purse): pass\ndef setup(system): system.host(Purse)", ["Purse"]),
     ],

@@ -84,7 +84,6 @@ class Case:
 
 
 def field(annotation, value):
-    # Before 2.8, pydantic would prefer a member that needs no field.
     return Case(body=f"x: {annotation} = None", value=f"card(x={value})", invoice="due_days: int")
 
 

@@ -8,7 +8,6 @@ import functools
 import ipaddress
 import itertools
 import json
-import sys
 import types
 import typing
 from collections import Counter, OrderedDict, defaultdict, deque
@@ -242,10 +241,8 @@ def test_a_reply_type_is_found_through_a_generic_base():
 
 @pytest.mark.asyncio_versions
 def test_the_type_statement():
-    scope = {"__name__": __name__, "UserId": UserId, "Page": Page, "T": T, "Alias": TypeAliasType}
-    source = "Pages = Alias('Pages', list[Page[T]], type_params=(T,))"
-    exec("type Pages[T] = list[Page[T]]" if sys.version_info >= (3, 12) else source, scope)
-    cls = declared(value=scope["Pages"][dt.date])
+    type Pages[Item] = list[Page[Item]]
+    cls = declared(value=Pages[dt.date])
     assert schema_of(cls).unpack(packed(cls([Page([DAY])]))).value == [Page([DAY])]
 
 

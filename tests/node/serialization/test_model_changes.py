@@ -1,7 +1,6 @@
 """Models in the fields that pydantic serializes, through changes of their classes."""
 
 import msgpack
-import pydantic
 import pytest
 
 from node.errors import MessageError
@@ -114,10 +113,7 @@ def test_a_member_that_no_longer_holds_its_value_does_not_hand_it_to_another(aro
     case = Case(
         f"{around}[Invoice | Card]", f"{around}([card(x='12')])", "x: str = ''", "", invoice
     )
-    # pydantic 2.7 would read this deque's card as an invoice, so it cannot even be stored.
-    is_unstorable = around == "deque" and pydantic.VERSION.startswith("2.7.")
-    error = "changes when it is serialized" if is_unstorable else r"Card\.x|payment.* fits"
-    with pytest.raises(MessageError, match=error):
+    with pytest.raises(MessageError, match=r"Card\.x|payment.* fits"):
         changed(case.source(), "x: str = ''", "x: Decimal = 0")
 
 

@@ -168,7 +168,6 @@ def test_private_defaults_need_no_protection_of_the_sent_values():
     class Child(Counted):
         _seen: list = PrivateAttr(default_factory=list)
 
-    is_marked = hasattr(Child.model_post_init, "__wrapped__")  # pydantic 2.7 hides what it wraps
-    for cls in (Counted, Child) if is_marked else (Counted,):
+    for cls in (Counted, Child):
         schema = schema_of(cls)
         assert "settle" not in python_calls(schema.unpack, schema.pack(cls(sku="a")))

@@ -319,11 +319,6 @@ def test_decimal_keeps_digits_beyond_the_context_precision() -> None:
     assert there_and_back(Decimal, Decimal("NaN")).is_nan()
 
 
-sees_stars = pytest.mark.skipif(
-    sys.version_info[:3] == (3, 11, 0), reason="its get_type_hints drops the star of *tuple"
-)
-
-
 @pytest.mark.parametrize(
     ("annotation", "text"),
     [
@@ -335,10 +330,8 @@ sees_stars = pytest.mark.skipif(
         (dict[str, int] | dict[int, str], "are indistinguishable"),
         (set[int] | Place, "decorate Place with @message"),
         (dt.tzinfo, "tzinfo cannot be serialized"),
-        pytest.param(tuple[int, *tuple[str, ...]], "cannot be serialized", marks=sees_stars),
-        pytest.param(
-            tuple[int, *tuple[LiteralString, ...]], "cannot be serialized", marks=sees_stars
-        ),
+        (tuple[int, *tuple[str, ...]], "cannot be serialized"),
+        (tuple[int, *tuple[LiteralString, ...]], "cannot be serialized"),
     ],
 )
 def test_ambiguous_or_unsupported_type_is_rejected_when_compiled(

@@ -7,10 +7,7 @@ import pytest
 
 from node.testkit import World
 
-# From Python 3.14, annotations are lazy without that import.
-SOURCE = (
-    "from __future__ import annotations" * (sys.version_info < (3, 14))
-    + """
+SOURCE = """
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Generic, TypeVar
 from node import DomainError, Entity, command, job, message
@@ -57,7 +54,6 @@ def setup(system):
     system.host(Shop, None)
     system.cluster.projections.start(name="p", source=Shop, handler=update, store="sqlite:view.db")
 """
-)
 
 
 def test_a_module_with_lazy_annotations_is_hosted_and_its_values_keep_their_types(monkeypatch):

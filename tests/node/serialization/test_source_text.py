@@ -17,7 +17,6 @@ def test_a_function_in_a_file_has_its_text_even_if_it_is_wrapped():
 
 
 def test_a_generated_function_does_not_get_the_text_of_other_code(monkeypatch):
-    """Python 3.13.0 makes this entry for the command of `python -c`."""
     command = "import app\n"
     monkeypatch.setitem(linecache.cache, "<string>", (len(command), None, [command], "<string>"))
     generated = eval("lambda number: number")

@@ -27,7 +27,7 @@ class Size(enum.Enum):
     SMALL = "small"
 
 
-class Line(typing_extensions.TypedDict):  # pydantic needs this one before Python 3.12
+class Line(typing_extensions.TypedDict):
     item: str
     price: Decimal
     note: NotRequired[str]

@@ -149,7 +149,7 @@ class Cancelling(Leader):
     async def post_stop(self, reason):
         with contextlib.suppress(TimeoutError):
             await asyncio.wait_for(asyncio.Event().wait(), 0.01)
-        with contextlib.suppress(ExceptionGroup):  # On Python 3.11 this leaves `cancelling()` at 1.
+        with contextlib.suppress(ExceptionGroup):  # The group cancels and uncancels this task.
             async with asyncio.TaskGroup() as group:
                 group.create_task(asyncio.to_thread(int, "no number"))
         say("stopped")

@@ -1,7 +1,6 @@
 """A blocked event loop is reported while it is still blocked."""
 
 import asyncio
-import gc
 import logging
 import subprocess
 import sys
@@ -9,7 +8,7 @@ import threading
 
 import pytest
 
-from node import Actor, ActorSystem, Ask, Entity, Run, command, interpreter, job, message, on
+from node import Actor, ActorSystem, Ask, Entity, Run, command, job, message, on
 from node.system import watchdog
 from tests.support.waiting import until
 
@@ -165,17 +164,6 @@ async def test_no_actor_is_blamed_for_other_code(reports):
         await system.spawn(Plain, passed).ask(Render(), 90)
         assert call_the_sdk(reports)
     assert not hasattr(reports.records[-1], "path")
-
-
-@pytest.mark.parametrize("is_enabled", [True, False])
-def test_a_report_leaves_the_collector_as_it_was(is_enabled):
-    if not is_enabled:
-        gc.disable()
-    try:
-        interpreter.running_in(threading.get_ident(), 1)
-        assert gc.isenabled() == is_enabled
-    finally:
-        gc.enable()
 
 
 # Nearly every allocation collects, and each collection in a watchdog lets the loop's thread run.

@@ -77,7 +77,6 @@ def is_interrupted(call, at):
 @pytest.mark.parametrize("inspect", [identify, lambda descriptor, _: traffic_of(descriptor)])
 def test_a_signal_during_an_inspection_closes_no_connection(connection, inspect):
     expected = identify(*connection)
-    is_interrupted(lambda: None, 1000)  # Python 3.12 traces instructions only from the second time
     for at in range(1000):
         if not is_interrupted(lambda: inspect(*connection), at):
             break

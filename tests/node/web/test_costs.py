@@ -38,7 +38,7 @@ def test_a_decimal_is_bounded_however_it_is_written(post):
         for number in huge:
             refusal(post(method, named={"a": {"prices": [number]}}))
             refusal(post(method, cents=number))
-        assert post(method, cents="1e300").status_code in (200, 422)  # by the version of pydantic
+        assert post(method, cents="1e300").status_code == 422
         refusal(post(method, by_price={"1e999990": 1}))
 
 

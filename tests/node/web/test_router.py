@@ -120,8 +120,6 @@ class Options(pydantic.BaseModel):
 
 
 class ByInstance:
-    __globals__ = globals()  # where FastAPI 0.115 looks for the names of annotations
-
     async def __call__(self, token: Annotated[str, Query()]):
         return token
 

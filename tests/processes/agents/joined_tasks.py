@@ -61,7 +61,7 @@ async def check(*, is_eager, **settings):
         return system.counters().get("journal: work parked", 0)
 
     if is_eager:
-        asyncio.get_running_loop().set_task_factory(getattr(asyncio, "eager_task_factory", None))
+        asyncio.get_running_loop().set_task_factory(asyncio.eager_task_factory)
     names, called = [*WAYS, *(f"{each} in a block" for each in WAYS)], []
     log = logging.handlers.BufferingHandler(10_000)
     logging.getLogger("node").addHandler(log)

@@ -39,7 +39,7 @@ def profile():
 
 
 def start_eagerly():
-    asyncio.get_running_loop().set_task_factory(getattr(asyncio, "eager_task_factory", None))
+    asyncio.get_running_loop().set_task_factory(asyncio.eager_task_factory)
 
 
 LATE = {"instrument": instrument, "profile": profile, "eager": start_eagerly}

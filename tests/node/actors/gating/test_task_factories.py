@@ -38,11 +38,13 @@ def wrapping_factory(loop, coro, **options):
     return made
 
 
-FACTORIES = {"none": None, "subclass": subclass_factory, "wrapping": wrapping_factory}
+FACTORIES = {
+    "none": None,
+    "subclass": subclass_factory,
+    "wrapping": wrapping_factory,
+    "eager": asyncio.eager_task_factory,
+}
 SETUPS = [(loop, factory) for loop in LOOPS for factory in FACTORIES]
-if hasattr(asyncio, "eager_task_factory"):
-    FACTORIES["eager"] = asyncio.eager_task_factory
-    SETUPS.append(("asyncio", "eager"))  # uvloop passes it an argument that Python 3.13.0 rejects
 
 
 @pytest.fixture(params=SETUPS, ids="-".join)

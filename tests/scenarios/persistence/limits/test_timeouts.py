@@ -96,32 +96,15 @@ async def raises_through_a_step(scene, run, task):
         await run.step(f"outer {name}", lambda name=name: timeout(scene.step(run, name)))
 
 
-async def raises_the_first_after_a_step(scene, run, task, bounded=timeout):
-    steps = (bounded(scene.step(run, name)) for name in "abcde")
+async def raises_the_first_after_a_step(scene, run, task):
+    steps = (timeout(scene.step(run, name)) for name in "abcde")
     for error in filter(None, await run.gather(*map(caught, steps))):
         await run.step("note", str)
         raise error
 
 
-async def raises_one_without_a_cause(scene, run, task):
-    async def timeout_before_3_11_3(step):
-        try:
-            await timeout(step)
-        except TimeoutError as error:
-            error.__cause__, error.__suppress_context__ = None, False
-            raise
-
-    await raises_the_first_after_a_step(scene, run, task, timeout_before_3_11_3)
-
-
 @pytest.mark.parametrize(
-    "body",
-    [
-        gathers_and_raises,
-        raises_through_a_step,
-        raises_the_first_after_a_step,
-        raises_one_without_a_cause,
-    ],
+    "body", [gathers_and_raises, raises_through_a_step, raises_the_first_after_a_step]
 )
 def test_a_retry_waits_again_for_the_permits_whose_timeouts_have_failed_the_attempt(body):
     with Scene(body, running=5) as scene:

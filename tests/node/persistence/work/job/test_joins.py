@@ -25,10 +25,8 @@ async def test_exactly_the_steps_of_plain_tasks_are_refused(protection):
     await joined_tasks.check(is_eager=False, protection=protection, cluster_name="joins")
 
 
-@pytest.mark.skipif(sys.version_info < (3, 12), reason="Python 3.11 has no eager tasks")
 @pytest.mark.parametrize("protection", ["none", "downing"])
 def test_eager_tasks_follow_the_same_rule(protection):
-    """This needs the stock loop, because uvloop cannot use the eager factory of Python 3.13.0."""
     asyncio.run(joined_tasks.check(is_eager=True, protection=protection, cluster_name="joins"))
 
 
