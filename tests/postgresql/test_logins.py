@@ -86,19 +86,40 @@ async def test_certificate_must_name_the_host_of_the_url(server, url):
         await numbered.close()
 
 
-async def test_revoked_certificate_is_refused(server, url, open_store, monkeypatch, tmp_path):
-    certificate, crl = server.folder / "server.crt", tmp_path / ".postgresql/root.crl"
+@pytest.fixture
+def revoked(server, tmp_path):
+    """Give the server a revoked certificate, and return the files of its issuer and the list.
+
+    It needs an issuer, because OpenSSL 3.6 looks up no self-signed certificate in the list.
+    """
+    own, crl = server.folder / "server.crt", tmp_path / ".postgresql/root.crl"
     crl.parent.mkdir()
     (tmp_path / "index").touch()
     (tmp_path / "ca.cnf").write_text("[ca]\ndefault_ca=ca\ndatabase=index\ndefault_md=sha256\n")
-    ca = ["openssl", "ca", "-config", "ca.cnf", "-cert", certificate]
-    ca += ["-keyfile", server.folder / "server.key"]
-    for step in (["-revoke", certificate], ["-gencrl", "-crldays", "1", "-out", crl]):
-        await asyncio.to_thread(subprocess.check_call, ca + step, cwd=tmp_path, timeout=PATIENCE_S)
+    ca = "ca -config ca.cnf -cert ca.crt -keyfile ca.key"
+    for step in (
+        "req -x509 -newkey ed25519 -nodes -subj /CN=ca -keyout ca.key -out ca.crt "
+        "-addext keyUsage=keyCertSign,cRLSign",
+        f"req -key {own.with_suffix('.key')} -CA ca.crt -CAkey ca.key -subj /CN=localhost "
+        "-addext subjectAltName=DNS:localhost -addext basicConstraints=CA:FALSE -out issued.crt",
+        f"{ca} -revoke issued.crt",
+        f"{ca} -gencrl -crldays 1 -out {crl}",
+    ):
+        subprocess.check_call(["openssl", *step.split()], cwd=tmp_path, timeout=PATIENCE_S)
+    original = own.read_bytes()
+    own.write_bytes((tmp_path / "issued.crt").read_bytes())
+    server.restart()
+    yield tmp_path / "ca.crt", crl
+    own.write_bytes(original)
+    server.restart()
+
+
+async def test_revoked_certificate_is_refused(revoked, url, open_store, monkeypatch, tmp_path):
+    issuer, crl = revoked
     monkeypatch.setenv("HOME", str(tmp_path))
-    monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
+    monkeypatch.setenv("SSL_CERT_FILE", str(issuer))
     url += "&host=localhost&sslmode=verify-full&sslrootcert="
-    for roots in (certificate, f"system&sslcrl={crl}"):
+    for roots in (issuer, f"system&sslcrl={crl}"):
         with pytest.raises(LeaseUnavailableError, match="certificate revoked"):
             await open_store(f"{url}{roots}").read("job")
     # The files in the home directory belong to its own root.crt.
