@@ -40,8 +40,6 @@ _QUIET = {
     "DD_CRASHTRACKING_ENABLED": "0",
     "DD_SYMBOL_DATABASE_UPLOAD_ENABLED": "0",
     "DD_RUNTIME_METRICS_ENABLED": "0",
-    # This is the default unless gevent is installed, as it is by the dev extra.
-    "DD_UNLOAD_MODULES_FROM_SITECUSTOMIZE": "0",
     "DD_TRACE_ENABLED": "1",  # The next variable would turn off ddtrace's tracer too.
     "OTEL_TRACES_EXPORTER": "none",
     "OTEL_METRICS_EXPORTER": "none",
