@@ -26,6 +26,7 @@ from node.persistence.formats import migrating_reader
 from node.persistence.formats.class_versions import histories, stamped
 from node.persistence.formats.state_forms import Changed
 from node.persistence.work.job.stored_classes import find_class
+from node.persistence.work.job.union_spellings import spellings_of
 from node.serialization.class_fields import fields_of, is_record
 from node.serialization.codegen import Schema, generate
 from node.serialization.fields import ABSENT, DEPTH_MAX, any_kind
@@ -166,6 +167,17 @@ class TreeWriter:
 @functools.cache
 def _checksums(cls: Any) -> list[int]:
     """Return a checksum of the annotation of each field of a class."""
+    return [zlib.crc32(repr(each).encode()) for each in _annotations(cls)]
+
+
+@functools.lru_cache(maxsize=4096)
+def _is_respelled(cls: Any, index: int, checksum: int) -> bool:
+    """Return whether an earlier Python had this checksum for the annotation of a field."""
+    texts = spellings_of(_annotations(cls)[index])
+    return any(zlib.crc32(each.encode()) == checksum for each in texts)
+
+
+def _annotations(cls: Any) -> list[object]:
     if is_model(cls):
         declared = {name: info.annotation for name, info in cls.model_fields.items()}
     else:
@@ -173,7 +185,7 @@ def _checksums(cls: Any) -> list[int]:
         declared = (
             {each.name: each.type for each in dataclasses.fields(cls)} if is_dataclass else {}
         )
-    return [zlib.crc32(repr(declared.get(each.name)).encode()) for each in fields_of(cls)]
+    return [declared.get(each.name) for each in fields_of(cls)]
 
 
 def class_named(module: str, name: str, reader: str) -> type:
@@ -218,7 +230,9 @@ def _build_by_field(
     positions = _UNTYPED_READER.match_fields(written, cls)[0]
     values = [ABSENT if at is None else build(nodes[at], classes) for at in positions]
     for index, at in enumerate(positions if checksums else ()):
-        if at is not None and checksums[at] != _checksums(cls)[index] and _has_schema(record):
+        if at is None or checksums[at] == _checksums(cls)[index]:
+            continue
+        if not _is_respelled(cls, index, checksums[at]) and _has_schema(record):
             schema_of(record).fields[index][1].check(values[index], 0)
     built = _untyped_schema(cls).build(values)
     for name, node in (others or {}).items():
