@@ -1,6 +1,7 @@
-"""A step's result that Python 3.11 has stored is read as it was, although `repr` has changed."""
+"""A step's result of an earlier Python is read as it was, although `repr` has changed."""
 
 import zlib
+from collections.abc import Callable
 from typing import Annotated, Literal
 
 import pytest
@@ -8,9 +9,12 @@ from pydantic import create_model
 
 from node.errors import MessageError
 from node.persistence.work.job import result_trees, results
+from node.persistence.work.job.union_spellings import SPELLINGS_MAX, spellings_of
 
 Reason = Literal["stop"]
-# Each text is the `repr` that Python 3.11 gives for one way to write that annotation.
+type Tier = Literal["free"]
+type Page[T] = list[T]
+# Each text is the `repr` that an earlier Python gives for one way to write that annotation.
 TEXTS = [
     (Reason | None, "typing.Optional[typing.Literal['stop']]"),
     (Reason | int, "typing.Union[typing.Literal['stop'], int]"),
@@ -19,6 +23,10 @@ TEXTS = [
     (int | None, "int | None"),
     (list[int | bytes] | None, "typing.Optional[list[int | bytes]]"),
     (list[int | None] | None, "list[typing.Optional[int]] | None"),
+    (tuple[int | None, int | None], "tuple[typing.Optional[int], int | None]"),
+    (dict[int | str, int | str | None], "dict[typing.Union[int, str], int | str | None]"),
+    (list[Tier], "list[Tier]"),
+    (Page[Tier | None], "Page[typing.Optional[Tier]]"),
     (
         dict[str, Annotated[int | None, "note"]],
         "dict[str, typing.Annotated[typing.Optional[int], 'note']]",
@@ -28,12 +36,13 @@ TEXTS = [
 
 def stored_under(text, annotation, monkeypatch):
     """Store an SDK's reply, whose value is outside its annotation, with the checksum of `text`."""
-    reply = create_model("Reply", reason=(annotation, ...), __module__=__name__)
+    reply = create_model("Reply", id=(int, ...), reason=(annotation, ...), __module__=__name__)
     monkeypatch.setitem(globals(), "Reply", reply)
-    checksums = [zlib.crc32(text.encode()), *result_trees._checksums(reply)[1:]]
+    checksums = [*result_trees._checksums(reply)]
+    checksums[1] = zlib.crc32(text.encode())
     with monkeypatch.context() as patch:
         patch.setattr(result_trees, "_checksums", lambda _: checksums)
-        return results.encode_step(reply.model_construct(reason="refusal"), None)
+        return results.encode_step(reply.model_construct(id=1, reason="refusal"), None)
 
 
 @pytest.mark.parametrize(("annotation", "text"), TEXTS)
@@ -42,7 +51,27 @@ def test_an_unchanged_annotation_keeps_a_value_outside_it(annotation, text, monk
     assert results.decode(stored, None)[0].reason == "refusal"
 
 
-def test_a_changed_annotation_still_refuses_it(monkeypatch):
-    stored = stored_under("typing.Optional[str]", Reason | None, monkeypatch)
-    with pytest.raises(MessageError, match="refusal"):
+def test_its_field_may_have_moved(monkeypatch):
+    stored = stored_under("typing.Optional[int]", int | None, monkeypatch)
+    moved = create_model("Reply", reason=(int | None, ...), id=(int, ...), __module__=__name__)
+    monkeypatch.setitem(globals(), "Reply", moved)
+    assert results.decode(stored, None)[0].reason == "refusal"
+
+
+@pytest.mark.parametrize("annotation", [Reason | None, int | bytes | None, int | bytes])
+def test_a_changed_annotation_still_refuses_it(annotation, monkeypatch):
+    stored = stored_under("typing.Optional[int]", annotation, monkeypatch)
+    with pytest.raises(MessageError, match=r"Reply\.reason"):
         results.decode(stored, None)
+
+
+def test_the_parameters_of_a_callable_have_earlier_spellings():
+    text = "collections.abc.Callable[[typing.Optional[int]], str]"
+    assert text in spellings_of(Callable[[int | None], str])
+
+
+def test_the_spellings_of_nested_unions_are_bounded():
+    nested = int
+    for _ in range(4):
+        nested = int | str | list[nested] | dict[str, nested] | None
+    assert len(spellings_of(nested)) == SPELLINGS_MAX
