@@ -110,7 +110,7 @@ def run(tmp_path):
             env={**os.environ, "PYTHONPATH": str(ROOT)},
             capture_output=True,
             text=True,
-            timeout=PATIENCE_S,
+            timeout=3 * PATIENCE_S,  # Sentry imports large SDKs, perhaps without bytecode
         )
         assert done.returncode == code, done.stderr
         return done
