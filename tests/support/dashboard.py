@@ -80,7 +80,7 @@ class Shop:
     def start(self, name, *, app=f"{dashboard_app.__name__}:setup", ttl_s=6):
         lease = f"sqlite://{self.members.directory}/leases.db"
         flags = ["--cluster-name", "shop", "--protection", "downing+lease", "--lease", lease]
-        flags += ["--down-after-s", "120"]  # a paused member stays in the table
+        flags += ["--down-after-s", "120", "--no-self-fencing"]  # a paused member stays listed
         member = self.members.start(
             name,
             port=self.ports[len(self.members.members)],
