@@ -25,7 +25,7 @@ from tests.support.waiting import PATIENCE_S
 
 @pytest.fixture(params=[None, errno.ENOSYS, errno.EPERM], ids=["missing", "ENOSYS", "EPERM"])
 def no_pidfd(request, monkeypatch):
-    def refuse(_pid):
+    def refuse(_pid, _flags=0):
         raise OSError(request.param, os.strerror(request.param))
 
     if request.param is None:
