@@ -382,7 +382,7 @@ def test_an_exception_that_cannot_be_rebuilt_is_warned_of_and_blocks_nothing(nee
         assert rig.warned("StatusError", "DomainError") == 1
         rig.restart()
         assert (rig.end().outcome, len(texts), rig.world.failures) == ("done", 1, [])
-        assert services.done == (["second"] if needs == "status" else ["second", "first"])
+        assert services.done == ["second"]
 
 
 @pytest.mark.parametrize("is_inside", [False, True])
