@@ -104,11 +104,6 @@ class Status(NamedTuple):
         """Whether the error is that of a job's excused replay, which may also have parked it."""
         return self.error.removeprefix("MessageError: ").startswith(EXCUSED)
 
-    @property
-    def is_retry(self) -> bool:
-        """Whether an earlier attempt has raised without an excuse."""
-        return bool(self.used and self.failures) and not self.is_excused
-
     def is_wait_stored(self, rules: Rules) -> bool:
         """Return whether the backoff moves the row's due time, so that its entity can passivate."""
         is_long = self.is_postponed or self.wait_s >= rules.stored_from_s

@@ -27,10 +27,12 @@ from node.persistence.formats.job_rows import Waiting
 from node.persistence.work import payloads
 from node.persistence.work.job.failures import passed_on
 from node.persistence.work.job.outcomes import read_for_step
+from node.persistence.work.job.refusals import needing_class
 from node.persistence.work.job.step_log import AGAIN, WATCHED, Logged, StepLog
 from node.persistence.work.job.waits import REPLAY_S
 from node.persistence.work.job.watcher_rows import Ended, Watched, WatcherEntry
 from node.persistence.work.pending import PendingWork
+from node.serialization.domain_errors import DomainError
 from node.serialization.messages import message
 from node.serialization.registry import Ask
 
@@ -149,6 +151,8 @@ def _log_and_wake(job: JobEntry, transaction: Transaction, label: str, outcome: 
         earlier = job.log.get(AGAIN + label.encode())
         if earlier and isinstance(_error_in(outcome), JobNotFoundError):
             outcome = earlier.outcome  # an expiry must not turn a failure into a refusal
+        if isinstance(_error_in(outcome), DomainError):
+            outcome = needing_class(outcome)
         if earlier and isinstance(_error_in(outcome), ActorFailedError):  # retries need no room
             job.log.set(transaction, label, outcome, replaces=earlier.label)
         else:

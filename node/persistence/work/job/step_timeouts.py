@@ -1,7 +1,7 @@
 """Decide which stored timeouts around steps a failure drops, so that those steps run again.
 
 As with a caught failure, a timeout lasts if the job has gone on to another step, and has not raised
-that timeout. A retry that replays it and fails drops it, unless a step was stored after it.
+that timeout.
 
 A `TimeoutError` does not name its timer. Its cause is usually the cancellation of a step, which
 identifies the expiry. If it is not, as with anyio or around a task group, the error belongs to the
@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable
 
 from node.persistence.work.job.expiries import Expiry
 from node.persistence.work.job.failures import chain_of, passed_on
-from node.persistence.work.job.step_log import Rank, steps_around
+from node.persistence.work.job.step_log import steps_around
 
 
 class StepTimeouts:
@@ -73,30 +73,33 @@ class StepTimeouts:
         """Let a timeout error of unknown origin stand for the latest expiry of its task."""
         if task in self._latest:
             for each in chain_of(error):
-                if type(each) is TimeoutError and not each.args and not self._behind(each):
+                if type(each) is TimeoutError and not each.args and not self.behind(each):
                     self._errors[id(each)] = each, {self._latest[task]}
 
     def note_gathered(self, errors: list[BaseException]) -> None:
         """Let the first error stand for all, because `run.gather` raises only that."""
-        if expiries := self._behind(BaseExceptionGroup("", errors)):
+        if expiries := self.behind(BaseExceptionGroup("", errors)):
             self._errors[id(errors[0])] = errors[0], expiries
 
-    def _behind(self, error: BaseException) -> set[Expiry]:
+    def behind(self, error: BaseException) -> set[Expiry]:
+        """Return the expiries that have caused an error."""
         return {expiry for key in passed_on(error, self._errors) for expiry in self._errors[key][1]}
+
+    def has_replayed(self, error: BaseException) -> bool:
+        """Return whether an expiry from an earlier attempt has caused the current task's error."""
+        self._attribute(error, id(asyncio.current_task()))
+        return not self._replayed.isdisjoint(self.behind(error))
 
     def take_inside(self, step: str) -> set[Expiry]:
         """Return the expiries of the last run of a step's function, because it runs again."""
         return self._inside.pop(step, set())
 
-    def dropped_by_step(
-        self, step: str, error: Exception, task: int, last_stored: Rank
-    ) -> set[Expiry]:
+    def dropped_by_step(self, step: str, error: Exception, task: int) -> set[Expiry]:
         """Return the expiries that the next try of a step must not replay, after `error`."""
         if not (inside := self._inside.get(step)):
             return set()
         self._attribute(error, task)
-        open_ones = {e for e in inside if e in self._unanswered or last_stored <= e.after}
-        return open_ones | (inside & self._behind(error))
+        return inside & (self._unanswered.keys() | self.behind(error))
 
     def dropped_by_attempt(
         self, error: BaseException, task: int, *, has_caught_up: bool
@@ -107,8 +110,4 @@ class StepTimeouts:
         """
         self._attribute(error, task)
         unanswered = {e for e in self._unanswered if has_caught_up or e not in self._replayed}
-        return unanswered | self._behind(error)
-
-    def dropped_by_retry(self, last_stored: Rank) -> set[Expiry]:
-        """Return the further expiries that a failed retry drops, given its last stored step."""
-        return {each for each in self._replayed if last_stored <= each.after}
+        return unanswered | self.behind(error)

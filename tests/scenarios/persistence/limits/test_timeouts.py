@@ -46,7 +46,7 @@ def with_fallback(bounded):
 @pytest.mark.parametrize(
     "bounded", slow_after_first([timeout, wait_for, fail_after, around_a_group])
 )
-def test_a_replay_does_not_call_the_provider_that_was_given_up(bounded, is_moved, caplog):
+def test_a_replay_does_not_call_the_provider_that_was_given_up(bounded, is_moved):
     with Scene(with_fallback(bounded), running=1) as scene:
         scene.failures["x log"] = 0 if is_moved else 1
         scene.change("pause")
@@ -57,7 +57,6 @@ def test_a_replay_does_not_call_the_provider_that_was_given_up(bounded, is_moved
             scene.world.deploy(scene.setup)
         scene.finish(1)
         assert scene.names == ["x fallback", "x log", "x log"]
-        assert "cancelled a step" not in caplog.text
 
 
 def test_a_permit_that_arrives_with_the_timeout_leads_to_one_provider():
@@ -116,7 +115,7 @@ def test_a_retry_waits_again_for_the_permits_whose_timeouts_have_failed_the_atte
         assert (scene.ends, sorted(scene.names)) == ({"x": None}, list("abcde"))
 
 
-def test_a_timeout_beside_a_queued_step_is_stored(caplog):
+def test_a_timeout_beside_a_queued_step_is_stored():
     async def body(scene, run, task):
         async with asyncio.TaskGroup() as group:
             group.create_task(scene.step(run, "queued"))
@@ -133,7 +132,6 @@ def test_a_timeout_beside_a_queued_step_is_stored(caplog):
         scene.change("resume")
         scene.finish(1)
         assert Counter(scene.names) == {"slow": 1, "log": 2, "queued": 1}
-        assert "cancelled a step" not in caplog.text
 
 
 async def raises_for_unsent_items(scene, run, task):
@@ -146,11 +144,11 @@ async def raises_for_unsent_items(scene, run, task):
     ("body", "failing", "calls"),
     [
         (raises_for_unsent_items, "", ["b", "a"]),
-        (with_fallback(timeout), "x fallback", ["x fallback", "x fallback", "x primary", "x log"]),
+        (with_fallback(timeout), "x fallback", [*["x fallback"] * 3, "x log"]),
         (with_fallback(timeout), "x log", ["x fallback", "x log", "x log", "x log"]),
     ],
 )
-def test_a_timeout_lasts_once_a_later_step_is_stored_unless_it_is_raised(body, failing, calls):
+def test_a_timeout_lasts_once_another_step_has_begun_unless_it_is_raised(body, failing, calls):
     with Scene(body, running=1) as scene:
         scene.failures[failing] = 2
         scene.change("pause")

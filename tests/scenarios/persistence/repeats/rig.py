@@ -56,11 +56,11 @@ class Scripted(Wallet, name="repeats-scripted", shard_count=6):
     def cancel(self) -> None:
         self.jobs.cancel("key")
 
-    @job(attempts=None, drain_s=0, backoff_s=[1, 1, 300])
+    @job(attempts=None, drain_s=0, backoff_s=[1, 1, 300], optional=["optional *"])
     async def work(self, run: Run):
         return await self.rig.script(self, run)
 
-    @job(attempts=2, timeout_s=5)
+    @job(attempts=2, timeout_s=5, optional=["optional *"])
     async def limited(self, run: Run):
         return await self.rig.script(self, run)
 

@@ -71,7 +71,7 @@ def test_a_saga_that_cannot_read_its_refusal_waits_for_a_rollback(case, tmp_path
         world.run_for(s=1)
         releases.deploy(SAGA.format(give=give, name=name, field=field))
         if "=" not in field:
-            with pytest.raises(AskTimeoutError, match=r"parked: the stored FullError"):
+            with pytest.raises(AskTimeoutError, match=r"parked: the FullError"):
                 result()
             releases.deploy(old)
         result()
@@ -79,7 +79,7 @@ def test_a_saga_that_cannot_read_its_refusal_waits_for_a_rollback(case, tmp_path
 
 
 @pytest.mark.parametrize("is_foreign", [False, True])
-def test_a_refusal_whose_class_the_job_never_had_parks_nothing(is_foreign):
+def test_only_a_plain_refusal_needs_no_class(is_foreign):
     form = encode_error(ClosedError())
     form[2].insert(0, "changed.of-another-service")
     error = decode_error(form) if is_foreign else DomainError("plain")
@@ -89,4 +89,5 @@ def test_a_refusal_whose_class_the_job_never_had_parks_nothing(is_foreign):
 
     with cluster(script=lambda actor, run: run.step("refuse", refuse)) as rig:
         rig.begin()
-        assert type(rig.end().error) is type(error)
+        rig.world.run_for(s=5)
+        assert [type(each.error) for each in rig.ends] == ([] if is_foreign else [DomainError])

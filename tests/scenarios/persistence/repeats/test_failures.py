@@ -2,11 +2,9 @@
 
 import asyncio
 import contextlib
-import itertools
 import json
 import subprocess
 import urllib.error
-import uuid
 from collections import Counter
 from decimal import Decimal
 
@@ -167,7 +165,7 @@ async def raised_again(services, run):
     try:
         await services.step(run, "first")
     except ConnectionError:
-        await services.step(run, "alert")
+        await services.step(run, "optional alert")
         raise
 
 
@@ -175,7 +173,7 @@ async def wrapped(services, run):
     try:
         await services.step(run, "first")
     except ConnectionError as error:
-        await services.step(run, "alert")
+        await services.step(run, "optional alert")
         raise RuntimeError from error
 
 
@@ -183,7 +181,7 @@ async def replaced(services, run):
     try:
         await services.step(run, "first")
     except ConnectionError:
-        await services.step(run, "alert")
+        await services.step(run, "optional alert")
         raise RuntimeError from None
 
 
@@ -192,7 +190,7 @@ async def cleaned_up(services, run):
         async with asyncio.TaskGroup() as group:
             group.create_task(run.step("outer", services.step, run, "first"))
     finally:
-        await services.step(run, "alert")
+        await services.step(run, "optional alert")
 
 
 async def fallback_is_down(services, run):
@@ -232,8 +230,6 @@ async def first_of_several(services, run):
         wrapped,
         replaced,
         cleaned_up,
-        fallback_is_down,
-        needed_later,
         beside_a_slow_step,
         first_of_several,
     ],
@@ -254,21 +250,31 @@ def test_an_inner_step_is_tried_again_if_its_outer_step_passes_the_failure_on():
         try:
             await services.step(run, "first")
         except ConnectionError:
-            await services.step(run, "note")
+            await services.step(run, "optional note")
             raise
 
     with cluster(script=lambda _, run: run.step("pay", pay, run)) as rig:
         rig.begin("limited")
-        assert (rig.end().outcome, services.done) == ("done", ["note", "first"])
+        assert (rig.end().outcome, services.done) == ("done", ["optional note", "first"])
+
+
+@pytest.mark.parametrize("script", [fallback_is_down, needed_later])
+def test_a_caught_failure_is_final_once_another_step_has_begun(script):
+    """Covers I-961."""
+    services = Services(first=1)
+    with cluster(script=lambda actor, run: script(services, run)) as rig:
+        rig.begin("limited")
+        assert (rig.end().outcome, services.calls["first"]) == ("failed", 1)
 
 
 def test_an_attempt_drops_a_failure_for_the_next_host_too():
     services = Services(first=1)
-    with cluster(script=lambda actor, run: fallback_is_down(services, run)) as rig:
+    with cluster(script=lambda actor, run: beside_a_slow_step(services, run)) as rig:
         rig.begin()
+        rig.world.run_until(lambda: rig.world.failures)
         rig.world.run_for(s=0.2)
         rig.restart("crash")
-        assert (rig.end().outcome, services.calls["second"]) == ("done", 1)
+        assert (rig.end().outcome, len(rig.world.failures)) == ("done", 1)
 
 
 def test_a_job_that_fails_beyond_a_kept_failure_is_told_how_to_retry_that_step(caplog):
@@ -363,7 +369,7 @@ def test_an_exception_that_is_huge_or_contains_itself_is_stored_in_part():
 
 
 @pytest.mark.parametrize("needs", ["status", "response"])
-def test_an_exception_that_cannot_be_rebuilt_is_warned_of_and_blocks_nothing(needs):
+def test_a_job_that_needs_what_a_copy_lacks_is_warned_and_then_parked(needs):
     texts = set()
     services = Services(lambda _: StatusError(402, response=iter(())), first=1)
 
@@ -372,7 +378,7 @@ def test_an_exception_that_cannot_be_rebuilt_is_warned_of_and_blocks_nothing(nee
             await services.step(run, "first")
         except StatusError as error:
             texts.add(str(error))
-            getattr(error, needs)
+            bool(getattr(error, needs))
             await services.step(run, "second")
         await asyncio.sleep(3)
 
@@ -381,46 +387,6 @@ def test_an_exception_that_cannot_be_rebuilt_is_warned_of_and_blocks_nothing(nee
         rig.world.run_for(s=1)
         assert rig.warned("StatusError", "DomainError") == 1
         rig.restart()
-        assert (rig.end().outcome, len(texts), rig.world.failures) == ("done", 1, [])
-        assert services.done == ["second"]
-
-
-@pytest.mark.parametrize("is_inside", [False, True])
-def test_a_step_that_is_cancelled_for_no_stored_reason_is_warned_of(is_inside):
-    async def script(actor, run):
-        async def race():
-            async with asyncio.TaskGroup() as group:
-                slow = group.create_task(run.step("slow", asyncio.sleep, 9))
-                await asyncio.sleep(1)
-                slow.cancel()
-
-        await (run.step("first", race) if is_inside else race())
-        await run.step("second", int)
-
-    with cluster(script=script) as rig:
-        rig.begin()
-        assert (rig.end().outcome, rig.warned("cancelled a step")) == ("done", not is_inside)
-
-
-@pytest.mark.parametrize("name", ["fixed", "random", "random inner", "fixed inner"])
-def test_a_step_whose_name_varies_is_warned_of_once(name, caplog):
-    attempts = itertools.count(1)
-
-    async def script(actor, run):
-        async def charge():
-            await run.step(f"charge-{uuid.uuid4() if 'random' in name else 7}", int)
-            if name == "random inner":
-                raise ConnectionError
-
-        await run.step("read", int)
-        await (run.step("pay", charge) if "inner" in name else charge())
-        for number in range(next(attempts)):
-            await run.step(str(number), int)
-        raise ConnectionError
-
-    with cluster(script=script) as rig:
-        rig.begin("limited")
-        rig.world.run_until(lambda: len(rig.world.failures) == 4)
-        assert rig.warned("skipped a step") == ("random" in name)
-    named = [each for each in caplog.messages if "skipped a step" in each and "charge-" in each]
-    assert len(named) == ("random" in name)
+        rig.world.run_for(s=10)
+        assert [each.outcome for each in rig.ends] == (["done"] if needs == "status" else [])
+        assert (services.done, len(texts), rig.world.failures) == (["second"], 1, [])

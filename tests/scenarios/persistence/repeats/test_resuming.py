@@ -128,9 +128,17 @@ def test_one_that_has_lost_its_last_member_can_be_resumed(rig):
     assert (outcomes(), rig.entries()) == (["failed", "done"], [1])
 
 
-def test_one_that_was_refused_cannot(rig):
+def test_one_that_a_step_has_refused_after_another_is_listed_and_can_be_resumed(rig, operator):
     app.error = ClosedError
     do(rig, "start", ends=1)
+    assert [row["key"] for row in operator().items("--status", "failed")] == ["book"]
+    assert do(rig, "resume", ends=2)
+    assert (outcomes(), app.charges) == (["failed", "failed"], [1])
+
+
+def test_one_that_has_raised_its_own_refusal_cannot(rig):
+    app.error = ClosedError
+    do(rig, "start", "book", "keyed", ends=1)
     assert (do(rig, "resume"), rig.stored_steps(), stored_rows(rig)) == (False, 0, 0)
 
 

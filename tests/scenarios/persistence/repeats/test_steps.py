@@ -58,7 +58,7 @@ def test_a_saga_keeps_what_it_has_read_and_a_deploy_may_change_its_steps(fault):
 
     async def new(actor, run):
         bank = actor.context.entities(Wallet)["bank"]
-        await run.step("open", bank.add, 0)
+        await run.step("optional open", bank.add, 0)
         cents = sum(await run.step("read", actor.wallet.entries))
         await run.step("take", actor.wallet.add, -cents, note="new")
         return await run.step("give", bank.add, cents, note="new")
@@ -227,7 +227,7 @@ def test_only_a_new_step_gives_the_attempts_back(advances):
 
     async def script(actor, run):
         number = next(tries)
-        await run.step(str(number * advances), int)
+        await run.step(f"optional {number * advances}", int)
         await run.commit(actor.add.message(number))
         if number < 6:
             raise ConnectionError

@@ -60,7 +60,6 @@ def test_a_job_that_has_refunded_never_ships(form, fault):
             )
             rig.restart("crash")
         assert (done(rig), "ship" in service.calls) == ("refund", False)
-        assert not rig.warned("cancelled a step")
         if "outer" not in form.__name__ and "between" not in form.__name__:
             assert service.calls.count("reserve") == 1
 
@@ -120,7 +119,7 @@ def test_a_retry_runs_the_step_again_if_its_timeout_has_failed_the_job(form, rea
             await form(service, run, "fetch")
         except TimeoutError as error:
             if "step" in reaction:
-                await service.step(run, "report")
+                await service.step(run, "optional report")
             if reaction == "other":
                 raise ConnectionError  # noqa: B904 - without a step, any error will do
             if "from" in reaction:

@@ -47,7 +47,7 @@ class Desk(Entity[list[str]], name="waits-desk", shard_count=6):
     def lines(self) -> list[str]:
         return self.state
 
-    @job(attempts=3, drain_s=30)
+    @job(attempts=3, drain_s=30, optional=["optional *"])
     async def work(self, run: Run):
         return await self.rig.script(self, run)
 

@@ -15,7 +15,9 @@ def test_a_fan_out_in_another_order_keeps_its_concurrency():
     async def script(desk, run):
         async def fetch(item):
             async with slots:
-                await run.step(str(item), asyncio.sleep, random.Random(item).uniform(0.5, 1.5))
+                await run.step(
+                    f"optional {item}", asyncio.sleep, random.Random(item).uniform(0.5, 1.5)
+                )
 
         slots = asyncio.Semaphore(10)
         await run.gather(*map(fetch, rng.sample(range(300), 300)))
@@ -50,8 +52,8 @@ def test_a_heartbeat_delays_no_retry_from_a_cursor(pause, every_s, failing):
             for page in range(len(desk.state), 3):
                 for name in ("read", "write"):
                     works = (name, page, run.attempt) != (failing, 1, 1)
-                    await run.step(f"{name} {page}", divmod, 1, works)
-                await run.step(f"note {page}", run.commit, desk.add.message("page"))
+                    await run.step(f"optional {name} {page}", divmod, 1, works)
+                await run.step(f"optional note {page}", run.commit, desk.add.message("page"))
                 await asyncio.sleep(0.1)
         finally:
             beating.cancel()

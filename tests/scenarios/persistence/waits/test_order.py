@@ -21,7 +21,7 @@ async def nested(awaitable, depth):
     return await (asyncio.gather(nested(awaitable, depth - 1)) if depth else awaitable)
 
 
-def runs_of(part, *, within_s=0.5, between=lambda: None, warnings=0):
+def runs_of(part, *, within_s=0.5, between=lambda: None):
     """Return what `part` returns in the first run, and in two prompt replays."""
 
     async def script(desk, run):
@@ -39,7 +39,7 @@ def runs_of(part, *, within_s=0.5, between=lambda: None, warnings=0):
             rig.call(rig.of().add(text))
             rig.world.run_for(s=within_s)
             assert len(seen) == 2 + "ab".index(text)
-        assert (rig.result(), rig.warned()) == (None, warnings)
+        assert (rig.result(), rig.warned()) == (None, 0)
     return seen
 
 
@@ -151,7 +151,7 @@ def test_outcomes_within_a_millisecond_keep_their_order(how_many):
 def test_a_deploy_that_changes_the_steps_of_a_winner_keeps_it(change):
     async def part(desk, run):
         async def quick():
-            for name in ("one", "two") * (bool(deploys) == (change == "adds")):
+            for name in ("optional one", "optional two") * (bool(deploys) == (change == "adds")):
                 await run.step(name, asyncio.sleep, 0.01)
             await run.sleep("quick", 1)
 
@@ -159,12 +159,12 @@ def test_a_deploy_that_changes_the_steps_of_a_winner_keeps_it(change):
             return await winners(slow=run.sleep("slow", 2), quick=quick())
 
     deploys = []
-    seen = runs_of(part, between=lambda: deploys.append(1), warnings=int(change == "adds"))
+    seen = runs_of(part, between=lambda: deploys.append(1))
     assert seen == [["quick"]] * 3
 
 
-@pytest.mark.parametrize(("months", "warnings"), [(3, 1), (0, 0)])
-def test_a_new_step_for_past_turns_is_reported(months, warnings):
+@pytest.mark.parametrize(("months", "paid"), [(3, []), (0, [0, 1, 2, 3, 4])])
+def test_a_new_step_does_not_run_for_past_turns(months, paid):
     async def script(desk, run):
         for month in range(5):
             await run.step(f"charge {month}", int)
@@ -177,8 +177,8 @@ def test_a_new_step_for_past_turns_is_reported(months, warnings):
         rig.begin()
         rig.world.skip(s=20 * months + 10)
         has_fee = True
-        rig.result()
-        assert (fees, rig.warned("new step ahead")) == ([0, 1, 2, 3, 4], warnings)
+        rig.world.skip(s=110)
+        assert (fees, len(rig.ends)) == (paid, bool(paid))
 
 
 # Timeouts
@@ -360,7 +360,7 @@ def test_a_removed_step_expires_neither_a_timeout_nor_a_watchdog():
     async def part(desk, run):
         watchdog = asyncio.create_task(alarm(500))
         if not deploys:
-            await run.step("old", int)
+            await run.step("optional old", int)
         return await within(3, run.sleep("quick", 1)), watchdog.cancel()
 
     deploys = []
@@ -388,8 +388,8 @@ def test_a_sleep_that_had_not_ended_is_not_taken_for_a_removed_one():
     assert runs_of(part, between=lambda: deploys.append(1)) == [True] * 3
 
 
-@pytest.mark.parametrize(("pause_s", "within_s"), [(30, 1), (4, 62)])
-def test_a_signal_does_not_wait_for_all_past_sleeps_of_another_task(pause_s, within_s):
+@pytest.mark.parametrize("pause_s", [30, 4])
+def test_a_signal_does_not_wait_for_all_past_sleeps_of_another_task(pause_s):
     async def script(desk, run):
         async def remind():
             for number in range(1000):
@@ -404,7 +404,7 @@ def test_a_signal_does_not_wait_for_all_past_sleeps_of_another_task(pause_s, wit
         rig.world.skip(s=200)
         rig.restart()
         rig.call(rig.of().add("yes"))
-        rig.world.run_until(lambda: rig.ends, within_s=within_s)
+        rig.world.run_until(lambda: rig.ends, within_s=1)
         assert rig.result() == ["approval"]
 
 
