@@ -288,20 +288,20 @@ def manual(monkeypatch):
 
 
 def test_released_examples_of_method_calls_run(manual) -> None:
-    def setup(system):
-        system.host(manual.Account)
-        system.host(manual.Allowance)
-
-    with World(1, "a", setup=setup) as world:
-        client, system = world.until_all_up().client("web"), world.system("a")
-        assert world.run(manual.pay_in(client), node="web") == 5
-        world.run(system.entities(manual.Allowance)["alice"].begin(10))
-        world.skip(8 * 86_400)
-        assert world.run(system.entities(manual.Account)["alice"].balance()) == 15
-    with World(1, "a", setup=[manual.Wallet, manual.LoudTranslator]) as world:
-        entities = world.until_all_up().system("a").entities
+    with World(1, "a", setup=[manual.Account, manual.Wallet]) as world:
+        client, entities = world.until_all_up().client("web"), world.system("a").entities
+        assert world.run(manual.pay_in(client), node="web") == 10
         assert world.run(entities(manual.Wallet)["w"].pay_in(amount=3)) == 3
-        assert world.run(entities(manual.Translator)["t"].translate("hi")) == "HI"
+
+
+def test_released_examples_of_refusals_and_reminders_run(manual) -> None:
+    with World(1, "a", setup=[manual.Auction, manual.Show]) as world:
+        client, entities = world.until_all_up().client("web"), world.system("a").entities
+        assert world.run(entities(manual.Show)["s"].book(3)) == 7
+        offers = [world.run(manual.offer(client, "ann", 5), node="web") for _ in range(2)]
+        assert offers == ["accepted", "too low"]
+        world.skip(601)
+        assert world.run(manual.offer(client, "bob", 9), node="web") == "sold"
 
 
 def test_released_example_of_a_map_runs(manual) -> None:
@@ -335,28 +335,40 @@ def test_released_examples_of_steps_results_and_inner_calls_run(manual) -> None:
         world.run(entities(manual.Chat)["c"].say("hi"))
 
 
-def test_released_examples_of_waits_and_history_run(manual) -> None:
-    with World(1, "a", setup=[manual.Card, manual.Gift, manual.Parcel]) as world:
-        entities = world.until_all_up().system("a").entities
-        cards, gift = entities(manual.Card), entities(manual.Gift)["g"]
-        world.run(entities(manual.Parcel)["p"].reweigh(3))
-        world.run(cards["a"].add(30))
-        world.run(gift.request("a", "b", 10))
-        world.run(gift.approve())
-        world.run_for(s=1)
+def test_released_example_of_a_wait_runs(manual) -> None:
+    async def send_mail(to, text, key):
+        mails.append(to)
+
+    mails, manual.send_mail = [], send_mail
+    with World(1, "a", setup=manual.Customer) as world:
+        customers = world.until_all_up().system("a").entities(manual.Customer)
+        for name in ("ann", "bob"):
+            world.run(customers[name].thank(name))
         world.skip(25 * 3600)
-        assert world.run(gift.settle.result("settle")) == "given"
-        assert [world.run(cards[each].add(0)) for each in "ab"] == [20, 10]
+        world.run(customers["ann"].approve("manager"))
+        world.run(customers["ann"].reward.result("voucher"))
+        world.skip(48 * 3600)
+        world.run(customers["bob"].reward.result("voucher"))
+    assert mails == ["ann"]
 
 
 def test_released_example_of_a_limit_runs(manual) -> None:
     async def charge_card(cents, key):
         started_at.append(world.now)
 
+    class Invoice(node.Entity[None], name="released-invoice"):
+        @node.command
+        def pay(self) -> None:
+            self.collect.start("payment")
+
+        @node.job
+        async def collect(self, run: node.Run) -> None:
+            await manual.charge(run, "shop", self.context.entity_id, 5)
+
     started_at, manual.charge_card = [], charge_card
-    with World(1, "a", setup=manual.Invoice) as world:
-        invoices = world.until_all_up().system("a").entities(manual.Invoice)
+    with World(1, "a", setup=Invoice) as world:
+        invoices = world.until_all_up().system("a").entities(Invoice)
         for name in "abcdef":
-            world.run(invoices[name].pay("shop", 5))
+            world.run(invoices[name].pay())
         world.run_until(lambda: len(started_at) == 6, within_s=5)
     assert started_at[-1] - started_at[0] >= 0.4  # ten per second, to within 0.1 s

@@ -49,6 +49,7 @@ async def main(journal, now, cron, position):
     async with ActorSystem(port=0, found=True, journal=journal) as system, asyncio.timeout(100):
         system.runtime.wall_clock = stage.clock
         await system.host(Rental, stage)["car"].begin()
+        stage.now += 0.2  # so that the first stage's run is due
         while len(stage.runs) < (3 if stage.is_last else 1):
             await asyncio.sleep(0.02)
     print(json.dumps(dict(list(stage.runs.items())[:3])))  # noqa: T201

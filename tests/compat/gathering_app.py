@@ -15,7 +15,7 @@ KINDS = ("short", "block", "rewritten", "stored", "failure", "timeout")
 
 
 def parallel(run):
-    """The form of CHANGELOG.md that runs on both releases."""
+    """Release 0.13 has no `run.parallel`, and needs none."""
     return getattr(run, "parallel", contextlib.nullcontext)()
 
 

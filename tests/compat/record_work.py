@@ -1,8 +1,8 @@
 """Write a journal with unfinished work, and a read model, on both databases, for `record.py`.
 
 They are copied while the member runs, so they are what a crash leaves behind. Before that, the
-members of `billing_app`, `claims_app`, `letters_app`, `auctions_app`, `rentals_app`, `scans_app`
-and `calls_app` crash. The last run this module as a program.
+members of `billing_app`, `claims_app`, `letters_app`, `auctions_app`, `rentals_app`, `scans_app`,
+`trips_app` and `calls_app` crash. The last run this module as a program.
 """
 
 from __future__ import annotations
@@ -148,7 +148,7 @@ async def run_and_crash(journal_url, number):
 async def write(journal_url, store, copy):
     await asyncio.to_thread(record_billing.write, journal_url)
     # All limits share one entity type, so the auctions come after the letters to keep their queue.
-    for name in ("claims", "letters", "auctions", "rentals", "scans"):
+    for name in ("claims", "letters", "auctions", "rentals", "scans", "trips"):
         command = [sys.executable, "-m", f"tests.compat.record_{name}", journal_url]
         await asyncio.to_thread(subprocess.run, command, check=True, timeout=300)
     for number in range(len(CRASHES)):

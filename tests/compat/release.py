@@ -23,10 +23,11 @@ COMMITS = {
     "0.11": "733841db390083c8f2f8cd615fd4df7a231cfa71",
     "0.12": "7f7dc4ebb1a6c2d5b2074b1043b27cbc964c65b6",
     "0.13": "de6aed20aa9ceafe155132a80f2c0f299a970c52",
+    "0.14": "e79969cfeb9c75c48046b119e93ecd8998346fd6",
 }
 *_, LATEST = COMMITS
 PRODUCT = ("downing", "gossip", "lease", "node", "sharding", "singleton")
-# Members of 0.13 and earlier default to this level, so those of a mixed cluster must state it.
+# For tests that are not about protection: neither a stall nor the end of a peer downs a member.
 UNPROTECTED = "--protection=none"
 BYTECODE = ROOT / "build/release-bytecode"
 

@@ -1,4 +1,4 @@
-"""A cron run moves between this release and 0.13 while its schedule is changed."""
+"""A cron run moves between the checkout and the latest release while its schedule is changed."""
 
 import json
 import os
@@ -13,7 +13,7 @@ OLD, NEW = "0/3 * * * * *", "1/3 * * * * *"
 
 
 def check_cron(journal, directory):
-    old = release.extract(directory / "release", "0.13")
+    old = release.extract(directory / "release")
 
     def runs(source, now, cron, position="-"):
         arguments = journal, f"2030-01-01 {now}Z", cron, position
@@ -29,5 +29,5 @@ def check_cron(journal, directory):
 
 
 @pytest.mark.slow
-def test_0_13_reads_and_keeps_the_time_that_a_run_uses_up(tmp_path):
+def test_the_release_reads_and_keeps_the_time_that_a_run_uses_up(tmp_path):
     check_cron(f"sqlite:///{tmp_path}/journal.db", tmp_path)

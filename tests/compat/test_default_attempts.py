@@ -1,4 +1,4 @@
-"""A job keeps its used attempts between releases, and its host's default decides on the rest."""
+"""A job keeps its used attempts between releases."""
 
 import json
 import os
@@ -29,11 +29,11 @@ def test_used_attempts_count_after_an_upgrade_and_a_rollback(journal, tmp_path):
     def run(source, last):
         return output(source, "-m", "tests.compat.attempts_app", journal, str(last))
 
-    old = release.extract(tmp_path, "0.13")
+    old = release.extract(tmp_path)
     assert run(old, 3) == [[1, 2, 3], None]
     assert run(release.ROOT, 6) == [[3, 4, 5, 6], None]
-    attempts, error = run(old, 9)
-    assert (attempts, "ConnectionRefusedError" in error) == ([], True)
+    attempts, error = run(old, 11)
+    assert (attempts, "ConnectionRefusedError" in error) == ([6, 7, 8, 9, 10], True)
     assert run(release.ROOT, 0) == [[1], "sent"]
 
 

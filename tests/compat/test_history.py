@@ -129,7 +129,7 @@ def test_a_member_of_either_release_repairs_by_call(tmp_path, capsys):
             seeds=[old.port],
             app=parcels_app.__name__,
             http=True,
-            arguments=["--journal", journal, "--http-token-file", flags[-1], release.UNPROTECTED],
+            arguments=["--journal", journal, "--http-token-file", flags[-1]],
         )
         members.wait_all_up([old, new])
         members.wait("it is ready", lambda: get(new, "/health/ready"), PATIENCE_S)

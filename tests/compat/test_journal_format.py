@@ -23,8 +23,8 @@ from tests.compat.record_journal import SCHEMA, restore
 pytestmark = pytest.mark.core
 
 FOLDERS = [
-    "v0.13", "v0.12", "v0.11", "v0.10", "v0.9", "v0.8", "v0.7", "v0.6", "v0.5", "v0.4", "v0.3",
-    "v0.2", "journal-1",
+    "v0.14", "v0.13", "v0.12", "v0.11", "v0.10", "v0.9", "v0.8", "v0.7", "v0.6", "v0.5", "v0.4",
+    "v0.3", "v0.2", "journal-1",
 ]  # fmt: skip
 DUMP = "postgresql.sql"
 

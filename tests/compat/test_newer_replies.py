@@ -73,8 +73,7 @@ def test_callers_that_are_deployed_first_go_on_and_late_ones_are_refused(start, 
 
     assert start("old", "calls", seed, "early", "late").stop() == [[REFUSED] * 4 + [100]] * 2
     assert start("interface", "calls", seed, "late").stop() == [[100] * 5]
-    # The latest release has no such check, and goes on as it does with its own members.
-    assert start("old", "calls", seed, "late", source=latest).stop() == [[100] * 5]
+    assert start("old", "calls", seed, "late", source=latest).stop() == [[REFUSED] * 4 + [100]]
     error, (status, detail) = start("old", "web", seed).stop()
     assert re.search(f"{REFUSED}.*has taken effect.*version 3.*version 1.*upgrades=", error)
     assert (status, "has taken effect" in detail) == (500, True)

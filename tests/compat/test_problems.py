@@ -14,7 +14,7 @@ from bench.harness.processes import Members
 from node.monitoring.absences import ABSENT_S
 from tests.compat import leaders_app, release
 from tests.support.dashboard import WAIT_S, get, text_page
-from tests.support.rolling_upgrade import RECOMMENDED, Deployment, old_source, version_of
+from tests.support.rolling_upgrade import Deployment, old_source, version_of
 
 __all__ = ["old_source"]
 pytestmark = pytest.mark.slow
@@ -38,7 +38,7 @@ class Watched(Deployment):
 
     def start(self, slot, version, *roles):
         lease = f"--lease=sqlite://{self.members.directory}/leases.db"
-        self.flags = [*RECOMMENDED, lease, *DEFAULT_TIMINGS]
+        self.flags = [lease, *DEFAULT_TIMINGS]
         self.flags += [f"--role={role}" for role in (version, *roles)]
         self.is_broken |= "broken" in roles
         super().start(slot, version)

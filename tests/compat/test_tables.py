@@ -14,7 +14,7 @@ from node import ActorSystem
 from tests.compat import release, tables_app
 from tests.postgresql.conftest import schema
 from tests.scenarios.persistence.tenants import with_table
-from tests.support.rolling_upgrade import RECOMMENDED, Deployment, old_source, version_of
+from tests.support.rolling_upgrade import Deployment, old_source, version_of
 from tests.support.tables import fetch, maps, member
 from tests.support.waiting import PATIENCE_S
 
@@ -27,7 +27,8 @@ from node import ActorSystem
 from tests.scenarios.persistence.tenants import Tenant
 
 async def main():
-    async with ActorSystem(port=int(sys.argv[2]), found=True, journal=sys.argv[1]) as system:
+    journal, port = sys.argv[1], int(sys.argv[2])
+    async with ActorSystem(port=port, found=True, journal=journal, protection="none") as system:
         tenants = system.host(Tenant)
         for each in "abcdefgh":
             await tenants[each].run(sys.argv[3])
@@ -133,7 +134,7 @@ def test_tables_and_referring_rows_survive_a_rolling_upgrade_under_load(url, old
         if url.startswith("sqlite:")
         else "SELECT 1 WHERE to_regclass('shops') IS NOT NULL"
     )
-    flags = [*RECOMMENDED, f"--store={url}", f"--journal={url}", "--cluster-name=tenure"]
+    flags = [f"--store={url}", f"--journal={url}", "--cluster-name=tenure"]
     with Members(tmp_path) as members:
         cluster = Deployment(members, old_source, flags, application=tables_app, has_seeds=False)
         for slot in "abc":

@@ -1,4 +1,4 @@
-"""A job that has caught timeouts around its steps moves between this release and 0.13."""
+"""A job that has caught timeouts around its steps moves between releases."""
 
 import json
 import os
@@ -31,6 +31,6 @@ def test_a_job_that_0_13_has_left_after_its_timeouts_ends(tmp_path):
     calls_by_stage(tmp_path, "0.13", "this")
 
 
-def test_0_13_ignores_the_stored_timeouts_and_keeps_them(tmp_path):
-    _, old, new = calls_by_stage(tmp_path, "this", "0.13", "this")
-    assert ("reserve" in old, new) == (True, {"mail": 1})
+def test_the_latest_release_and_the_checkout_keep_to_each_others_timeouts(tmp_path):
+    _, old, new = calls_by_stage(tmp_path, "this", release.LATEST, "this")
+    assert old == new == {"mail": 1}

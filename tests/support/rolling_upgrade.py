@@ -32,8 +32,6 @@ TIMINGS = [
     "--lease-ttl-s=60", "--hand-over-timeout-s=60", "--stop-timeout-s=30", "--leave-timeout-s=30",
     "--shutdown-timeout-s=100",
 ]  # fmt: skip
-# 0.13 needs these flags to agree with a member of the checkout that has only a lease store.
-RECOMMENDED = ["--protection=downing+lease", "--downing=witness-majority"]
 
 # Each step restarts one member. The oldest member hosts the singleton and the coordinators, so the
 # steps hand them over from old to old, old to new, new to old and old to new code, in that order.
