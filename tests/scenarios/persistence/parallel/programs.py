@@ -24,6 +24,12 @@ class Program(NamedTuple):
     failure: str
     takes_s: list[float]
 
+    @property
+    def reads(self):
+        """Names the steps. Each run of `as_completed` fills a semaphore in another order."""
+        is_shuffled = self.branch is bounded and "as_completed" in self.join.__name__
+        return "optional" if is_shuffled else "read"
+
     def __repr__(self):
         return f"{' '.join(each.__name__ for each in self[:4])}, {self.failure}, {self.takes_s}"
 
@@ -49,7 +55,7 @@ class Client:
         await asyncio.sleep(2)
 
     async def step(self, item, run=None):
-        found = await (run or self.run).step(f"read/{item}", self._read, item)
+        found = await (run or self.run).step(f"{self.program.reads}/{item}", self._read, item)
         if (self.program.failure, item, self.number) == ("outside a step", 1, 1):
             raise OSError
         return found

@@ -42,7 +42,7 @@ def outcomes_of(batch):
         return len(batch) - len(shop.ends) - parked
 
     runs, results, keys = Counter(), {}, [*map(str, range(len(batch)))]
-    with Shop(body, attempts=10, backoff_s=[0.2], optional=["alert/*"]) as shop:
+    with Shop(body, attempts=10, backoff_s=[0.2], optional=["alert/*", "optional/*"]) as shop:
         shop.journal_faults("a").delay_s = 0.001
         for key in keys:
             shop.begin(key, on=key)

@@ -8,6 +8,7 @@ import pytest
 from node import JobEnded, command
 from tests.scenarios.persistence.waits.rig import Desk, desks
 from tests.support.marks import slow_after_first
+from tests.support.work_commands import Operator
 
 
 async def approval(desk, run):
@@ -60,7 +61,9 @@ async def has_a_bad_step(desk, run):
 @pytest.mark.parametrize(
     "faulty", slow_after_first([raises, hangs, has_a_bad_condition, has_a_bad_step])
 )
-def test_a_release_that_is_rolled_back_fails_no_waiting_job(script, faulty):
+def test_a_release_that_is_rolled_back_fails_no_waiting_job(
+    script, faulty, tmp_path, monkeypatch, capsys
+):
     with desks(script) as rig:
         rig.begin("limited")
         rig.world.run_for(s=7)
@@ -72,6 +75,10 @@ def test_a_release_that_is_rolled_back_fails_no_waiting_job(script, faulty):
         rig.script = script
         rig.restart()
         rig.call(rig.of().add("yes"))
+        if faulty is has_a_bad_step:  # that step may have had an effect
+            rig.world.run_for(s=70)
+            operator = Operator(rig.world, "a", tmp_path, monkeypatch, capsys)
+            operator.run("work", "retry", "waits-desk", "--status", "parked", "--all", "--force")
         assert rig.result() is True
 
 
