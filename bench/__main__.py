@@ -22,6 +22,7 @@ from bench.persistence import ended_jobs, table_import, timeouts
 from bench.persistence.capacity import command as capacity
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing, write_cost
+from bench.persistence.step_rate import command as step_rate
 from bench.recovery import command as recovery
 from bench.size import command as size
 from bench.workers import cost as worker_cost
@@ -46,6 +47,7 @@ BENCHMARKS = {
     "table-import": (table_import, "the manual's import of a table, and the clean-up after it"),
     "ended-jobs": (ended_jobs, "a page of ended jobs, with 10,000 and with 100,000 of them"),
     "timeouts": (timeouts, "how late 2,000 simultaneous timeouts around steps fire"),
+    "step-rate": (step_rate, "first runs and replays of steps, beside the latest release"),
     "worker-cost": (worker_cost, "CPU time per call, memory and leaks of worker processes"),
     "worker-faults": (worker_faults, "acts of worker processes beside a successor, under faults"),
     "guard-faults": (guard_faults, "acts beside a successor with the crash guard, under faults"),

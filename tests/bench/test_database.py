@@ -142,3 +142,10 @@ def test_timeouts_fire_after_their_commit(tmp_path):
     medians = medians_of(tmp_path, "timeouts")
 
     assert min(medians["one_job"], medians["many_entities"], medians["unfired"]) > 0
+
+
+@pytest.mark.slow
+def test_steps_are_compared_with_those_of_the_release(tmp_path):
+    medians = medians_of(tmp_path, "step-rate")
+
+    assert min(medians["short_jobs"], medians["long_job"], medians["long_replay"]) > 0
