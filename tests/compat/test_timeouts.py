@@ -13,13 +13,14 @@ from tests.compat.timeouts_app import ORDERS
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 
 
-def calls_by_stage(tmp_path, *versions):
+def calls_by_stage(tmp_path, *versions, **last_variables):
     calls = []
     for number, version in enumerate(versions, 1):
         source = release.ROOT if version == "this" else release.extract(tmp_path / version, version)
         arguments = f"sqlite:///{tmp_path}/journal.db", "last" if number == len(versions) else "-"
         command = [sys.executable, "-m", "tests.compat.timeouts_app", *arguments]
         environment = os.environ | release.environment(source)
+        environment |= last_variables if number == len(versions) else {}
         found = json.loads(subprocess.check_output(command, env=environment, timeout=200))
         calls.append(found["calls"])
     assert found["result"] == ["refund"] * ORDERS
@@ -27,8 +28,9 @@ def calls_by_stage(tmp_path, *versions):
     return calls
 
 
-def test_a_job_that_0_13_has_left_after_its_timeouts_ends(tmp_path):
-    calls_by_stage(tmp_path, "0.13", "this")
+def test_a_job_that_0_13_has_left_after_its_timeouts_ends_if_it_may_repeat_their_steps(tmp_path):
+    """That release has not stored the timeouts, so the job is parked without the declaration."""
+    calls_by_stage(tmp_path, "0.13", "this", OPTIONAL="reserve *")
 
 
 def test_the_latest_release_and_the_checkout_keep_to_each_others_timeouts(tmp_path):

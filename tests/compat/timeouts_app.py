@@ -1,16 +1,19 @@
 """`python -m tests.compat.timeouts_app JOURNAL STAGE` continues a job whose steps time out.
 
 It prints the job's calls. Only the stage `last` lets the job end, and also prints its result.
+The variable `OPTIONAL` declares an optional step.
 """
 
 import asyncio
 import json
+import os
 import sys
 from collections import Counter
 
 from node import ActorSystem, Entity, Run, command, job
 
 ORDERS = 20  # enough for their expiries to share a commit
+DECLARED = {"optional": [os.environ["OPTIONAL"]]} if "OPTIONAL" in os.environ else {}
 
 
 class Shop(Entity[bool], name="compat-timeouts"):
@@ -39,7 +42,7 @@ class Shop(Entity[bool], name="compat-timeouts"):
         except TimeoutError:
             return await run.step(f"refund {number}", self.call, "refund")
 
-    @job(drain_s=0)
+    @job(drain_s=0, **DECLARED)
     async def sell(self, run: Run) -> list[str]:
         deadline = asyncio.get_running_loop().time() + 2
         found = await run.gather(*(self.order(run, each, deadline) for each in range(ORDERS)))
