@@ -77,7 +77,7 @@ class DomainError(TenureError):
             cls._http_status = int(status)
         if name is not None:
             check_wire_name(name)
-        cls._wire_name = name or definitions.qualified(cls)
+        cls._wire_name = name or definitions.default_wire_name(cls)
         if "__init__" in vars(cls):
             cls._shows_fields = False
         if own_annotations(cls):
