@@ -8,6 +8,7 @@ import logging
 import random
 import subprocess
 import sys
+from unittest.mock import patch
 
 import pytest
 
@@ -117,7 +118,8 @@ class Site:
         journal = self.world.journal
         before = self.world.run(journal.streams("tenure", ""))
         code = Code({StoredType("meanings.shop", True): actor}, False, ())
-        finding = self.world.run(check_stored_data(journal, "tenure", code, 60)).stored_data
+        with patch.object(self.world["a"].loop, "in_release", None):  # it checks another release
+            finding = self.world.run(check_stored_data(journal, "tenure", code, 60)).stored_data
         assert self.world.run(journal.streams("tenure", "")) == before
         return finding
 
