@@ -369,7 +369,7 @@ def test_an_exception_that_is_huge_or_contains_itself_is_stored_in_part():
 
 
 @pytest.mark.parametrize("needs", ["status", "response"])
-def test_a_job_that_needs_what_a_copy_lacks_is_warned_and_then_parked(needs):
+def test_a_job_that_needs_what_a_copy_lacks_is_parked(needs):
     texts = set()
     services = Services(lambda _: StatusError(402, response=iter(())), first=1)
 
@@ -385,7 +385,7 @@ def test_a_job_that_needs_what_a_copy_lacks_is_warned_and_then_parked(needs):
     with cluster(script=script) as rig:
         rig.begin()
         rig.world.run_for(s=1)
-        assert rig.warned("StatusError", "DomainError") == 1
+        assert not rig.warned()
         rig.restart()
         rig.world.run_for(s=10)
         assert [each.outcome for each in rig.ends] == (["done"] if needs == "status" else [])
