@@ -98,7 +98,8 @@ def test_declared_changes_do_not_fail_and_unneeded_entries_are_named(run):
 
 def test_harmless_changes_do_not_fail(run):
     row = run(
-        before('await run.limited(SEATS).step("hang"', 'await run.step("appended", number)'),
+        # No audit hook would stop this step.
+        before('await run.limited(SEATS).step("hang"', 'await run.step("appended", os._exit, 9)'),
         # The setup replaces this default.
         (EXTEND, f"        if self.is_mailed:\n    {EXTEND}"),
         before('await run.step(f"bill', "await asyncio.sleep(7200)"),
