@@ -15,7 +15,8 @@ from typing import TYPE_CHECKING
 
 from node.actors.calls.execution import EXECUTION
 from node.persistence.work.job.executions import Attempt
-from node.persistence.work.job.step_log import StepLog, steps_around
+from node.persistence.work.job.labels import steps_around
+from node.persistence.work.job.step_log import StepLog
 from node.persistence.work.job.steps import Step
 from node.persistence.work.pending import MessageEntry, WorkItem
 

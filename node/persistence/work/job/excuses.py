@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from node.persistence.work.job.deadlines import SAME_TIME_S
 from node.persistence.work.job.executions import Attempt, Fate
-from node.persistence.work.job.step_log import steps_around
+from node.persistence.work.job.labels import steps_around
 
 if TYPE_CHECKING:
     from node.persistence.work.job.entry import JobEntry

@@ -11,7 +11,7 @@ from __future__ import annotations
 import asyncio
 from typing import TYPE_CHECKING
 
-from node.persistence.work.job.step_log import steps_around
+from node.persistence.work.job.labels import steps_around
 
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime

@@ -7,7 +7,7 @@ from fnmatch import translate
 from glob import escape
 from typing import NamedTuple
 
-from node.persistence.work.job.step_log import WITHIN, steps_around
+from node.persistence.work.job.labels import WITHIN, steps_around
 
 
 class OptionalSteps(NamedTuple):

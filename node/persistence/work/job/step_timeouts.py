@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable
 
 from node.persistence.work.job.expiries import Expiry
 from node.persistence.work.job.failures import chain_of, passed_on
-from node.persistence.work.job.step_log import steps_around
+from node.persistence.work.job.labels import steps_around
 
 
 class StepTimeouts:

@@ -23,7 +23,7 @@ from math import inf
 from typing import TYPE_CHECKING, NamedTuple, cast
 
 from node.persistence.work.job.failures import Tries, chain_of
-from node.persistence.work.job.step_log import steps_around
+from node.persistence.work.job.labels import steps_around
 
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt

@@ -32,6 +32,9 @@ class Waivers:
         if (logged := self._log.get(WAIVED)) is not None:
             self._bits = bytearray(logged.outcome)
 
+    def __bool__(self) -> bool:
+        return bool(self._bits)
+
     def __contains__(self, step: str) -> bool:
         if not self._bits or (position := self._log.position_of(step)) is None:
             return False
@@ -50,7 +53,7 @@ class Waivers:
     def reached(self, step: str) -> None:
         """Note that the job asks for a step, which later attempts must then reach too."""
         self.asked.append(step)
-        if step in self:
+        if self._bits and step in self:
             index, bit = divmod(self._log.position_of(step) or 0, 8)
             self._bits[index] &= ~(1 << bit)
             self.has_changes = True
