@@ -60,6 +60,21 @@ def test_an_outer_step_does_not_end_before_its_stored_steps():
         assert "end the step 'pay' and skip the stored 'pay → charge'" in app.finish()
 
 
+def test_an_outer_step_that_is_tried_again_keeps_to_its_stored_steps():
+    async def pay(code):
+        await code.step("invoice" if code.effects else "charge")
+        await code.step("mail", fails=1)
+
+    async def body(code):
+        with contextlib.suppress(ConnectionError):
+            await code.run.step("pay", pay, code)
+        await code.run.step("pay", pay, code)
+
+    with released(body) as app:
+        why = app.finish(s=1)
+        assert ("skip the stored 'pay → charge'" in why, app.effects) == (True, ["charge", "mail"])
+
+
 def test_a_waiting_job_is_parked_when_it_is_replayed_and_not_when_it_wakes():
     with released(OLD) as app:
         app.deploy("hold approval ship")

@@ -61,6 +61,17 @@ async def in_another_task(code, reserve):
         raise
 
 
+async def in_a_task_of_another_task(code, reserve):
+    async def undo_all():
+        await code.run.gather(code.steps("refund"))
+
+    try:
+        await reserve(code)
+    except ConnectionError, TimeoutError:
+        await code.run.gather(undo_all())
+        raise
+
+
 async def whose_failure_is_ignored(code, reserve):
     try:
         await reserve(code)
@@ -116,6 +127,7 @@ UNDOS = [
     by_finally,
     by_an_exit_stack,
     in_another_task,
+    in_a_task_of_another_task,
     whose_failure_is_ignored,
     after_a_group,
     in_a_second_branch,
