@@ -75,6 +75,12 @@ class JobTasks:
         """Like `all_wait`, but for any futures, so it examines every task."""
         return all(t.done() or self._is_waiting(t, futures, actor) for t in self._coroutines)
 
+    @property
+    def await_semaphore(self) -> bool:
+        """Whether any task waits for a semaphore."""
+        running = (each for task, each in self._coroutines.items() if not task.done())
+        return any(interpreter.blocked_on(each)[0] == "semaphore" for each in running)
+
     def all_idle(self, waits: Container[object]) -> bool:
         """Like `all_wait`, but also accept events, locks, queues and libraries' task groups."""
         tasks = self._coroutines

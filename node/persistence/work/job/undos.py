@@ -16,19 +16,23 @@ parked until its code raises a `DomainError` there, or lists the step as `option
 from __future__ import annotations
 
 import asyncio
+import itertools
 import sys
 import weakref
+from collections.abc import Iterator
 from contextvars import Context
 from math import inf
 from typing import TYPE_CHECKING, NamedTuple, cast
 
 from node.persistence.work.job.failures import Tries, chain_of
-from node.persistence.work.job.labels import steps_around
+from node.persistence.work.job.order import Begun
 
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt
     from node.persistence.work.job.idle_tasks import Task
     from node.persistence.work.job.steps import Step
+
+CONTEXTS_MAX = 20
 
 
 class Undo(NamedTuple):
@@ -36,7 +40,7 @@ class Undo(NamedTuple):
 
     label: str
     handled: BaseException
-    asked: int  # the length of `Waivers.asked` by then
+    requests: int  # `Waivers.requests` by then
     is_replayed: bool  # an earlier run has tried it
 
     @property
@@ -53,11 +57,12 @@ class Undo(NamedTuple):
 class Undos:
     """The steps that one attempt has asked for while it handled an exception."""
 
-    __slots__ = ("_inherited", "_owner", "_steps")
+    __slots__ = ("_gathered", "_inherited", "_owner", "_steps")
 
     def __init__(self, attempt: Attempt) -> None:
         self._owner = weakref.ref(attempt)  # a cycle would keep a passivated actor in memory
-        self._steps: dict[str, Undo] = {}
+        self._steps: dict[str, list[Undo]] = {}
+        self._gathered: dict[int, list[BaseException]] = {}  # by the id of the first
         self._inherited: dict[object, BaseException] = {}  # by a task that a handler has started
 
     @property
@@ -84,18 +89,30 @@ class Undos:
         if (error := self._handled()) is not None:
             attempt = self._attempt
             is_replayed = attempt.log.position_of(label) is not None
-            self._steps[label] = Undo(label, error, len(attempt.waivers.asked), is_replayed)
+            undo = Undo(label, error, attempt.waivers.requests, is_replayed)
+            self._steps.setdefault(label, []).append(undo)
+
+    def note_gathered(self, errors: list[BaseException]) -> None:
+        """Let the first error stand for all, because `run.gather` raises only that."""
+        if self._steps and len(errors) > 1:
+            self._gathered[id(errors[0])] = [
+                each for error in errors for each in self._chain(error)
+            ]
+
+    def _chain(self, error: BaseException) -> list[BaseException]:
+        """Return the exceptions that an error passes on."""
+        return [e for each in chain_of(error) for e in self._gathered.get(id(each), [each])]
 
     def clear(self) -> None:
         """Forget the exceptions, whose tracebacks refer to the attempt."""
         self._steps.clear()
         self._inherited.clear()
+        self._gathered.clear()
 
     def has_handled(self, error: BaseException) -> bool:
         """Return whether the job has asked for a step in a handler of `error`."""
-        return any(
-            each is error for undo in self._steps.values() for each in chain_of(undo.handled)
-        )
+        undos = itertools.chain.from_iterable(self._steps.values())
+        return any(each is error for undo in undos for each in _with_contexts(undo.handled))
 
     def passed_by(self, error: Exception, step: Step | None = None) -> Undo | None:
         """Return an undo that the job would go past, if it retried after `error` has ended its
@@ -104,47 +121,66 @@ class Undos:
             return None
         attempt = self._attempt
         scope = attempt.scope if step is None else step.inner
-        within = self._steps if step is None else attempt.log.outer_steps.get(step.label, ())
-        undos = filter(self._counts, filter(None, map(self._steps.get, within)))
-        retried = _Retried(attempt, error, scope.behind(error))
+        labels = self._steps if step is None else self._within(step)
+        undos = [undo for each in labels for undo in self._steps[each] if self._counts(undo)]
+        self._bind_interrupted(undos, error)
+        retried = _Retried(attempt, error, self._chain(error), scope.behind(error))
         passed = list(filter(retried.has_caused, undos))
         if passed and attempt.entry.may_leave_path:
             attempt.entry.may_leave_path = False
             for each in passed:
-                del self._steps[each.label]
+                self._steps.pop(each.label, None)
             return None
         return next(iter(passed), None)
+
+    def _within(self, step: Step) -> list[str]:
+        """Return the noted steps within a step, which are stored or have just been cancelled."""
+        stored = self._attempt.log.outer_steps.get(step.label, ())
+        return [each for each in (*stored, step.inner.cancelled) if each in self._steps]
 
     def _counts(self, undo: Undo) -> bool:
         """Return whether a step may have had an effect that a retry could go past."""
         attempt, label = self._attempt, undo.label
-        if attempt.path.optional.entry_for(label) or any(map(attempt.log.get, steps_around(label))):
+        if attempt.path.optional.entry_for(label) or attempt.log.is_within_stored(label):
             return False
-        return undo.is_replayed or label in attempt.order.begun
+        return undo.is_replayed or attempt.order.begun.get(label) is Begun.WORK
+
+    def _bind_interrupted(self, undos: list[Undo], error: Exception) -> None:
+        """Make the retry owe an undo that was cancelled, as by a timeout that ends its handler."""
+        attempt, contexts = self._attempt, set(map(id, _with_contexts(error)))
+        for undo in undos:
+            if id(undo.handled) in contexts and attempt.log.position_of(undo.label) is None:
+                attempt.failures.bind(undo.label)
 
 
 class _Retried:
-    """The failures and timeouts behind an error, which a retry would take back."""
+    """The exceptions, failures and timeouts behind an error, which a retry would lack."""
 
-    def __init__(self, attempt: Attempt, error: Exception, failures: list[Tries]) -> None:
-        self._asked = {id(each): tries.asked or 0 for tries in failures for each in tries.raised}
-        self._chain = set(map(id, chain_of(error)))
+    def __init__(
+        self, attempt: Attempt, error: Exception, chain: list[BaseException], failures: list[Tries]
+    ) -> None:
         self._timeouts = attempt.timers.around_steps
         self._expiries = self._timeouts.behind(error)
-        expired = (attempt.timers.asked[each] for each in self._expiries)
-        self._first = min([*self._asked.values(), *expired], default=inf)
+        # A step that the job has tried again by itself counts from its last failure.
+        failed = {id(each): tries.last_after for tries in failures for each in tries.raised}
+        self._since = dict.fromkeys(map(id, chain), 0) | failed
+        expired = (attempt.timers.fired_after[each] for each in self._expiries)
+        self._first = min([*failed.values(), *expired], default=inf)
 
     def has_caused(self, undo: Undo) -> bool:
         """Return whether one of them has led to an undo."""
-        handled = list(chain_of(undo.handled))
-        # A later step may raise the same instance again.
-        if any(self._asked.get(id(each), inf) <= undo.asked for each in handled):
+        handled = list(_with_contexts(undo.handled))
+        if any(self._since.get(id(each), inf) <= undo.requests for each in handled):
             return True
-        if isinstance(undo.handled, asyncio.CancelledError) and self._first <= undo.asked:
+        if isinstance(undo.handled, asyncio.CancelledError) and self._first <= undo.requests:
             return True  # one of them has cancelled its task, as in a task group
-        if not self._expiries.isdisjoint(self._timeouts.behind(undo.handled)):
-            return True
-        timeouts = (
-            each for each in handled if type(each) in (TimeoutError, asyncio.CancelledError)
-        )
-        return any(id(each) in self._chain and id(each) not in self._asked for each in timeouts)
+        return not all(self._expiries.isdisjoint(self._timeouts.behind(each)) for each in handled)
+
+
+def _with_contexts(error: BaseException) -> Iterator[BaseException]:
+    """Yield an error with its causes, and the same for those in whose handlers it was raised."""
+    context: BaseException | None = error
+    for _ in range(CONTEXTS_MAX):
+        if context is not None:
+            yield from chain_of(context)
+            context = context.__context__

@@ -19,13 +19,14 @@ from node.persistence.work.job.step_log import WAIVED, StepLog
 class Waivers:
     """The waived steps of a job, as one attempt uses and changes them."""
 
-    __slots__ = ("_bits", "_log", "asked", "has_changes")
+    __slots__ = ("_asked", "_bits", "_log", "has_changes", "requests")
 
     def __init__(self, log: StepLog) -> None:
-        self.asked: list[str] = []  # each request of the attempt for a step, in order
+        self.requests = 0  # how often the attempt has asked for a step
         self.has_changes = False
         self._log = log
         self._bits = bytearray()
+        self._asked: dict[str, int] = {}  # by step, `requests` after its latest request
 
     def load(self) -> None:
         """Read the waivers of earlier attempts."""
@@ -52,23 +53,27 @@ class Waivers:
 
     def reached(self, step: str) -> None:
         """Note that the job asks for a step, which later attempts must then reach too."""
-        self.asked.append(step)
+        self.requests += 1
+        self._asked[step] = self.requests
         if self._bits and step in self:
             index, bit = divmod(self._log.position_of(step) or 0, 8)
             self._bits[index] &= ~(1 << bit)
             self.has_changes = True
 
-    def take_back(self, step: str, asked: int) -> None:
-        """Waive what the job has `asked` for since a step's failure, because it is tried again."""
-        later = set(self.asked[asked:]) - {step}
+    def take_back(self, requests: int, outer: str, retried: str = "") -> None:
+        """Waive the steps within `outer` that the job has asked for after that many `requests`,
+        apart from the one that is `retried`. An empty `outer` stands for the job's method."""
+        log = self._log
+        steps = log.outer_steps.get(outer, ()) if outer else self._asked
+        later = {each for each in steps if self._asked.get(each, 0) > requests} - {retried}
         self.add(later)
-        for outer in later.intersection(self._log.outer_steps):
-            self.add(self._log.outer_steps[outer])
+        for each in later.intersection(log.outer_steps):
+            self.add(log.outer_steps[each])
 
-    def take_back_timeouts(self, asked: int) -> None:
+    def take_back_timeouts(self, requests: int, outer: str) -> None:
         """Like `take_back`. The value is written even if it is empty, because a dropped timeout
         without one comes from a release up to 0.14."""
-        self.take_back("", asked)
+        self.take_back(requests, outer)
         self.has_changes = True
 
     def store(self, transaction: Transaction) -> None:

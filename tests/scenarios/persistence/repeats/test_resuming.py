@@ -132,7 +132,7 @@ def test_one_that_a_step_has_refused_after_another_is_listed_and_can_be_resumed(
     app.error = ClosedError
     do(rig, "start", ends=1)
     assert [row["key"] for row in operator().items("--status", "failed")] == ["book"]
-    assert do(rig, "resume", ends=2)
+    assert do(rig, "resume", ends=1)
     assert (outcomes(), app.charges) == (["failed", "failed"], [1])
 
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import contextvars
 
 import pytest
 
@@ -255,6 +256,27 @@ def test_failed_steps_may_fill_a_semaphore_before_the_stored_ones(is_inside):
 
     with released(lambda c: c.run.step("all", uploads, c) if is_inside else uploads(c)) as app:
         assert (app.finish(), len(app.effects)) == ("done", 12)
+
+
+@pytest.mark.parametrize("taken_s", [3, 90])
+def test_a_retry_gets_past_a_semaphore_that_other_work_has_filled(taken_s):
+    semaphores = {"host": asyncio.Semaphore(2)}
+
+    async def body(code):
+        async def fetch(name, fails):
+            async with slots:
+                await code.step(name, 0.1, fails)
+
+        slots = semaphores["host"]
+        if code.run.attempt == 2 and not taken:
+            taken.append(await slots.acquire())
+            loop = asyncio.get_running_loop()
+            loop.call_later(taken_s, slots.release, context=contextvars.Context())
+        await code.run.gather(fetch("a", 1), fetch("b", 0))
+
+    taken = []
+    with released(body) as app:
+        assert (app.finish(s=2 * taken_s), app.effects) == ("done", ["a", "b", "a"])
 
 
 @pytest.mark.parametrize("failure", ["exception", "timeout"])

@@ -81,6 +81,17 @@ async def whose_failure_is_ignored(code, reserve):
         raise
 
 
+async def in_a_nested_handler(code, reserve):
+    try:
+        await reserve(code)
+    except ConnectionError, TimeoutError:
+        try:
+            int("no reference")
+        except ValueError:
+            await code.step("refund")
+        raise
+
+
 async def after_a_group(code, reserve):
     try:
         async with asyncio.TaskGroup() as tasks:
@@ -129,6 +140,7 @@ UNDOS = [
     in_another_task,
     in_a_task_of_another_task,
     whose_failure_is_ignored,
+    in_a_nested_handler,
     after_a_group,
     in_a_second_branch,
     in_an_outer_step,
@@ -192,6 +204,48 @@ def test_a_job_without_attempts_left_fails_and_is_not_resumed_past_its_undo(capl
         assert (app.finish(), app.call("resume"), app.finish()) == ("failed", True, "failed")
         assert (app.effects, len(app.ends)) == (["reserve", "refund"], 2)
     assert any("'refund'" in getattr(each, "error", "") for each in caplog.records)
+
+
+async def tries_its_refund_twice(code):
+    try:
+        await fails_once(code)
+    except ConnectionError:
+        try:
+            await code.step("refund", fails=1)
+        except ConnectionError:
+            await code.step("refund")
+        raise
+
+
+async def fails_outside_steps(code, refund_s=0):
+    try:
+        await asyncio.sleep(1)
+        divmod(1, code.run.attempt - 1)
+    except ZeroDivisionError:
+        await asyncio.wait_for(code.step("refund", refund_s), 2)
+        raise
+
+
+async def fails_outside_steps_beside_a_failure(code):
+    await code.run.gather(code.step("mail", fails=1), fails_outside_steps(code))
+
+
+async def has_a_refund_that_times_out(code):
+    await fails_outside_steps(code, 9)
+
+
+@pytest.mark.parametrize("is_inside", [False, True])
+@pytest.mark.parametrize(
+    "part",
+    [tries_its_refund_twice, fails_outside_steps_beside_a_failure, has_a_refund_that_times_out],
+)
+def test_no_second_failure_hides_an_undo(part, is_inside):
+    async def body(code):
+        await (code.run.step("all", part, code) if is_inside else part(code))
+        await code.step("ship")
+
+    with released(body) as app:
+        assert ("refund'" in app.finish(s=20), "ship" in app.effects) == (True, False)
 
 
 async def in_the_handler(code, reserve):
@@ -260,6 +314,14 @@ async def falls_back_beside_a_failure(code):
     await code.run.gather(code.step("mail", fails=1), pay())
 
 
+async def tries_again_by_itself(code):
+    try:
+        await code.step("call", fails=2)
+    except ConnectionError:
+        await code.step("refresh")
+        await code.step("call", fails=2)
+
+
 async def cleans_up_a_loser(code):
     async def loser():
         try:
@@ -281,6 +343,7 @@ async def cleans_up_a_loser(code):
         (waits_before_it_raises, "reserve reserve"),
         (fails_later_in_its_handler, "mail mail refund reserve"),
         (falls_back_beside_a_failure, "mail mail refund reserve"),
+        (tries_again_by_itself, "call call call refresh"),
         (cleans_up_a_loser, "mail mail release win"),
     ],
 )
