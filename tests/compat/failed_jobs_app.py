@@ -30,9 +30,10 @@ class Order(Entity[None], name="compat-order", shard_count=1):
             await run.step("second", self.charge, "second")
         if self.stage == "before" and "failed" in self.name:
             raise TimeoutError
-        if self.stage != "upgrade" and self.name == "waiting":
-            await run.step(self.stage, self.charges.append, f"waits in {self.stage}")
-            await asyncio.Event().wait()
+        for stage in ("before", "rollback") if self.name == "waiting" else ():
+            await run.step(stage, self.charges.append, f"waits in {stage}")
+            if stage == self.stage:
+                await asyncio.Event().wait()
         return self.stage
 
     def charge(self, provider):
