@@ -8,10 +8,17 @@ import sys
 import types
 import typing
 from collections.abc import Callable, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from node.errors import MessageError
-from node.serialization.annotations import Bindings, Deferred, bindings_by_class
+from node.serialization.annotations import (
+    Bindings,
+    Deferred,
+    arguments_of,
+    bindings_by_class,
+    substituted,
+    variables_in,
+)
 from node.serialization.schema import check_value_type
 
 
@@ -39,7 +46,7 @@ class Annotations:
         """Return the annotation for a field or the reply of a message."""
         with contextlib.suppress(NameError):
             written = self._evaluate(annotation, self._globals)
-            if not _variables_in(written):
+            if not variables_in(written):
                 return written
         return Deferred(lambda: self._sent(annotation), self._where)
 
@@ -60,31 +67,19 @@ class Annotations:
         return resolved
 
     def _bound(self, annotation: Any) -> Any:
-        if not _variables_in(annotation):
+        if not variables_in(annotation):
             return annotation
-        by_class = bindings_by_class(self._cls, self._argument)
-        return _substituted(annotation, by_class.get(self._owner, {}))
+        defaults = tuple(self._argument(each, {}, self._cls) for each in arguments_of(self._cls))
+        by_class = bindings_by_class(types.GenericAlias(self._cls, defaults), self._argument)
+        return substituted(annotation, by_class.get(self._owner, {}))
 
     def _argument(self, annotation: Any, bindings: Bindings, cls: type) -> Any:
         names = getattr(sys.modules.get(cls.__module__), "__dict__", self._globals)
         try:
-            return _substituted(self._evaluate(annotation, names), bindings)
+            return substituted(self._evaluate(annotation, names), bindings)
         except NameError:  # it may be the argument of an unrelated base
             return Any
 
     def _evaluate(self, annotation: Any, names: dict[str, Any]) -> Any:
         holder = types.SimpleNamespace(__annotations__={"value": annotation})
         return typing.get_type_hints(holder, names, self._scope, include_extras=True)["value"]
-
-
-def _variables_in(annotation: Any) -> tuple[Any, ...]:
-    if isinstance(annotation, TypeVar):
-        return (annotation,)
-    return getattr(annotation, "__parameters__", ()) if typing.get_origin(annotation) else ()
-
-
-def _substituted(annotation: Any, bindings: Bindings) -> Any:
-    arguments = tuple(bindings.get(each, each) for each in _variables_in(annotation))
-    if isinstance(annotation, TypeVar):
-        return arguments[0]
-    return annotation[arguments] if arguments else annotation
