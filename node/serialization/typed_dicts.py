@@ -31,6 +31,15 @@ def unqualified(cls: Any, key: str, annotation: Any) -> tuple[Any, bool]:
         annotation = typing.get_args(annotation)[0]
 
 
+def without_qualifiers(annotation: Any) -> Any:
+    """Return a key's type, with the notes of its `Annotated`."""
+    origin, args = typing.get_origin(annotation), typing.get_args(annotation)
+    if origin is typing.Annotated:
+        return typing.Annotated[(without_qualifiers(args[0]), *args[1:])]
+    is_qualifier = getattr(origin, "_name", None) in _QUALIFIERS
+    return without_qualifiers(args[0]) if is_qualifier else annotation
+
+
 def typed_dict_kind(
     name: str, kinds: dict[str, FieldKind], required: frozenset[str], where: str
 ) -> FieldKind:

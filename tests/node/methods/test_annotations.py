@@ -1,10 +1,18 @@
 """Type variables and constraints are honoured, or the host warns."""
 
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Annotated, TypeVar
 
 import pytest
-from pydantic import AfterValidator, BaseModel, Field, PositiveInt, StringConstraints
+from pydantic import (
+    AfterValidator,
+    BaseModel,
+    Field,
+    FutureDatetime,
+    PositiveInt,
+    StringConstraints,
+)
 
 from node import DomainError, Entity, command
 from node.methods.review import warnings_about
@@ -93,7 +101,8 @@ def test_override_keeps_a_constraint_and_its_default_is_exempt():
     [
         (Annotated[int, AfterValidator(abs)], ["of item", "return type"]),
         (Annotated[str, StringConstraints(to_lower=True)], ["of item", "return type"]),
-        (Line, ["of item", "return type"]),
+        (Annotated[datetime, FutureDatetime()], ["of item", "return type"]),
+        (Line, ["return type"]),
         (PositiveInt, ["return type"]),
         (Order, []),
         (Annotated[int, "cents", Field(description="cents")], []),
