@@ -2,7 +2,8 @@
 
 An option belongs in the class statement, in the class body, or in the call that hosts the class. A
 misplaced keyword is an error. A misplaced attribute only gets a warning and is never applied,
-because a program may use that name for its own purpose.
+because a program may use that name for its own purpose. The exception is a list of migrations,
+which `node.persistence.hosting.misplaced_upgrades` refuses.
 """
 
 from __future__ import annotations

@@ -179,11 +179,18 @@ def test_events_that_apply_does_not_name_do_not_pass(flags_for, capsys):
 
 @pytest.mark.core
 def test_an_option_in_the_body_is_a_warning_unless_the_setup_passes_it(flags_for, capsys):
-    code = OLD.replace(ORDER, f"{SAME}{ORDER}\n    upgrades = [same]\n    idle_s = 5")
+    code = OLD.replace(ORDER, f"{ORDER}\n    history = 60\n    idle_s = 5")
     code += "def setup(system): system.host(Order, idle_s=Order.idle_s)"
     row = check(capsys, *flags_for(code))["declarations"]
-    assert shows(row, "warning", "class Order(…, upgrades=…)")
+    assert shows(row, "warning", "class Order(…, history=…)")
     assert "idle_s" not in row["explain"]
+
+
+@pytest.mark.core
+def test_a_migration_in_the_body_fails(flags_for, capsys):
+    code = OLD.replace(ORDER, f"{SAME}{ORDER}\n    upgrades = [same]")
+    row = check(capsys, *flags_for(code))["declarations"]
+    assert shows(row, "failed", "class Order(…, upgrades=…)")
 
 
 @pytest.mark.core

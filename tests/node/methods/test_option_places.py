@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from node import DurableActor, Entity, PersistentEntity, Restart, Singleton, query
+from node import DurableActor, DurableMap, Entity, PersistentEntity, Restart, Singleton, query
 from node.actors.option_places import OPTIONS
 from node.entities.api import Sharding
 from node.singletons.api import Singletons
@@ -55,7 +55,15 @@ def warnings_of(setup):
         return [text for _, text in world.system("a").runtime.diagnostics.warnings]
 
 
-@misplaced_in(BODY)
+def refusal_of(setup):
+    with World(1, "a") as world, pytest.raises(TypeError) as refusal:
+        world["a"].call(setup, world.until_all_up().system("a"))
+    return str(refusal.value)
+
+
+@pytest.mark.parametrize(
+    ("base", "option", "value", "advice"), [case for case in CASES[1:] if case[3] != BODY]
+)
 def test_in_the_body_it_is_warned_of(base, option, value, advice):
     (text,) = warnings_of([wallet(base, {option: value}, name="places")])
     assert f"class attribute {option}," in text
@@ -91,8 +99,24 @@ def test_an_inherited_attribute_is_reported_however_the_class_is_started(start):
     class Derived(wallet(DurableActor, {"upgrades": [to_cents]})):
         pass
 
-    (text,) = warnings_of(lambda system: start(system, Derived))
-    assert "class Derived(…, upgrades=…)" in text
+    class Keeping(wallet(DurableActor, {"history": 60})):
+        pass
+
+    assert "class Derived(…, upgrades=…)" in refusal_of(lambda system: start(system, Derived))
+    (text,) = warnings_of(lambda system: start(system, Keeping))
+    assert "class Keeping(…, history=…)" in text
+
+
+@pytest.mark.parametrize("each", [to_cents, staticmethod(to_cents), DurableMap.upgrade(to_cents)])
+def test_a_migration_in_the_body_is_refused(each):
+    actor = wallet(Entity, {"upgrades": [None, each]}, name="places")
+    assert STATEMENT in refusal_of(lambda system: system.host(actor))
+
+
+def test_an_own_list_of_upgrades_is_only_warned_of():
+    own = [Ticket, "shield", lambda player, price: None]
+    (text,) = warnings_of([wallet(Entity, {"upgrades": own}, name="places")])
+    assert "class attribute upgrades," in text
 
 
 def test_an_attribute_that_is_passed_on_or_is_something_else_is_not_reported():
@@ -128,13 +152,14 @@ class Ticket:
     upgrades: tuple[str, ...] = ("seat",)
 
 
-def test_upgrades_in_the_body_of_a_class_of_the_state_are_warned_of():
+def test_upgrades_in_the_body_of_a_class_of_the_state_are_refused():
     class Wallet(Entity[dict[str, tuple[Balance, Ticket]]], name="places-state"):
         pass
 
     class Purse(Entity[Ticket], name="places-field"):
         pass
 
-    (text,) = warnings_of([Wallet, Purse])
+    assert not warnings_of([Purse])
+    text = refusal_of(lambda system: system.host(Wallet))
     assert "Balance.upgrades" in text
     assert STATEMENT in text
