@@ -48,7 +48,7 @@ def test_a_command_erases_everything_and_its_outbox_still_arrives(cls):
     slow_after_first(
         [
             "self.erase()",
-            "self.erase(); self.fill.inline(); self.erase()",
+            "self.erase(); self.fill.inline(); self.jobs.clear('collect'); self.erase()",
             "self.jobs.cancel('collect'); self.erase()",
             "self.reminders.once('expire', 1, self.delete.message())",
             "self.wind_up.start('end')",
@@ -264,21 +264,41 @@ def test_a_subscriber_gets_the_last_item_and_then_a_gap(ending):
 @pytest.mark.parametrize(
     ("code", "is_dropped"),
     [
-        ("self.erase(); self.collect.start('other')", True),
-        ("self.collect.enqueue('collect'); self.erase()", True),
+        ("self.collect.start('other'); self.jobs.cancel('other'); self.erase()", False),
+        ("self.collect.start('collect'); self.erase()", False),
+        ("self.jobs.clear('collect'); self.erase()", False),
         ("self.reminders.once('interest', 9, self.add.message(1)); self.erase()", True),
         ("self.erase(); self.jobs.cancel('collect'); self.report('bye')", False),
         ("self.reminders.every('end', 1, self.delete.message())", False),
         ("self.wind_up.start('end')", False),
     ],
 )
-def test_work_that_the_erasing_command_adds_is_dropped_with_a_warning(code, is_dropped, caplog):
+def test_a_reminder_that_the_erasing_command_sets_is_dropped_with_a_warning(
+    code, is_dropped, caplog
+):
     with Shop() as shop:
         shop.do(shop.ann.fill())
         shop.do(shop.ann.run(code))
         shop.run_for(s=2)
         assert shop.stored() == NOTHING
         assert ("calls self.erase(), which deletes that too" in caplog.text) == is_dropped
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "self.erase(); self.collect.start('other')",
+        "self.collect.start('other'); self.erase()",
+        "self.collect.enqueue('collect'); self.erase()",
+        "self.jobs.clear('collect'); self.collect.enqueue('collect'); self.erase()",
+    ],
+)
+def test_a_command_that_starts_a_job_and_erases_fails(code):
+    with Shop() as shop:
+        shop.do(shop.ann.fill())
+        with pytest.raises(ActorFailedError, match="erase in the handler of its JobEnded"):
+            shop.do(shop.ann.run(code))
+        assert shop.do(shop.ann.see())[:2] == (True, 5)
 
 
 @pytest.mark.parametrize("has_successor", [False, True])
