@@ -171,8 +171,53 @@ HISTORIES = {
     ),
     "to five minutes from now, after today's run": (
         {"01-01 01:00": "0 2 * * *", "01-01 10:00": "5 10 * * *", "01-01 12:00": ""},
-        "01 02:00, 01 10:05",
         "01 02:00",
+        "01 02:00",
+    ),
+    "to a later day of the month, after that month's run": (
+        {"01-25 12:00": "0 2 1 * *", "02-10 12:00": "0 2 15 * *", "03-20 00:00": ""},
+        "01 02:00, 15 02:00",
+        "01 02:00, 01 02:00",
+    ),
+    "twice, after today's run": (
+        {
+            "01-01 01:00": "0 2 * * *",
+            "01-01 02:30": "0 3 * * *",
+            "01-01 02:40": "0 4 * * *",
+            "01-02 12:00": "",
+        },
+        "01 02:00, 02 04:00",
+        "01 02:00, 02 02:00",
+    ),
+    "later, and back": (
+        {
+            "01-02 01:00": "0 2 * * *",
+            "01-02 12:00": "0 3 * * *",
+            "01-02 13:00": "0 2 * * *",
+            "01-03 12:00": "",
+        },
+        "02 02:00, 03 02:00",
+        "02 02:00, 03 02:00",
+    ),
+    "before its first run": (
+        {"01-01 10:00": "0 9 * * *", "01-01 10:30": "0 17 * * *", "01-02 00:00": ""},
+        "01 17:00",
+        "",
+    ),
+    "to a further weekday, after this week's run": (
+        {"01-06 12:00": "0 2 * * mon", "01-08 12:00": "0 2 * * mon,thu", "01-15 00:00": ""},
+        "07 02:00, 10 02:00, 14 02:00",
+        "07 02:00, 14 02:00",
+    ),
+    "to hourly, after today's run": (
+        {"01-02 01:00": "0 2 * * *", "01-02 02:30": "0 * * * *", "01-02 04:30": ""},
+        "02 02:00, 02 03:00, 02 04:00",
+        "02 02:00",
+    ),
+    "to the evening before, after today's run": (
+        {"01-02 01:00": "0 2 * * *", "01-02 12:00": "0 23 * * *", "01-03 12:00": ""},
+        "02 02:00, 02 23:00",
+        "02 02:00, 03 02:00",
     ),
 }
 
@@ -202,14 +247,7 @@ def test_a_daily_schedule_runs_once_per_day_through_random_changes(seed):
                 world.go_to(night + timedelta(minutes=minute))
                 zone = rng.choice(["UTC", BERLIN, NEW_YORK, HOWE, "Asia/Kolkata"])
                 near = night + timedelta(minutes=rng.randrange(-240, 240, 5))
-                cron = f"{near.astimezone(ZoneInfo(zone)):%M %H} * * *, {zone}"
-                is_ahead = (
-                    schedules.recurring(*timing(cron), world.wall_time.timestamp()).at
-                    < (night + timedelta(hours=12)).timestamp()
-                )
-                has_run = any(len(each) > day for each in world.charged.values())
-                if not (has_run and is_ahead):  # that would ask for a second run
-                    world.cron = cron
+                world.cron = f"{near.astimezone(ZoneInfo(zone)):%M %H} * * *, {zone}"
                 world.call_all(rng.sample(names, 2))
             world.go_to(night + timedelta(hours=12))
             assert [len(world.charged[name]) for name in names] == [day + 1] * len(names)
@@ -280,3 +318,25 @@ def test_the_time_that_a_run_uses_up_is_an_optional_fifth_field():
     ):
         assert records.encode_reminder(Task(), None, run.stored)[1] == expected
         assert schedules.stored_schedule(expected) == run
+
+
+def run_at(expression, now):
+    return schedules.recurring(expression, "UTC", time(now).timestamp())
+
+
+def test_a_late_run_also_uses_up_the_times_that_it_has_missed():
+    after = run_at("0 2 * * *", "01-01 01:00").following(time("01-03 02:30").timestamp())
+    assert run_at("0 3 * * *", "01-03 02:40").after_run_of(after).due_at == time("01-04 03:00")
+
+
+def test_a_kept_run_without_a_twin_uses_up_no_time_of_a_later_change():
+    hourly = run_at("0 * * * *", "01-01 17:30")
+    kept = run_at("0 2 * * *", "01-01 18:00").with_run_of(hourly, None)
+    after = kept.following(kept.at)
+    assert run_at("0 3 * * *", "01-01 19:00").after_run_of(after).due_at == time("01-02 03:00")
+
+
+def test_the_time_of_the_last_run_is_an_optional_sixth_field():
+    run = schedules.recurring("0 2 * * *", "UTC", 0.0).following(7200.0)
+    assert run.stored == [93600.0, "UTC", "0 2 * * *", 0.0, None, 7200.0]
+    assert schedules.stored_schedule(records.encode_reminder(Task(), None, run.stored)[1]) == run
