@@ -174,7 +174,16 @@ def test_a_changed_default_is_refused_until_the_former_one_is_declared(site, pla
 @pytest.mark.parametrize(
     "releases",
     [
-        [EUR, "", USD],  # a rollback removes the field
+        [EUR, "", EUR],  # a rollback removes the field
+        [EUR, "", TURNS_USD],
+        [
+            EUR,
+            "code: str = 'EUR'; __former_fields__ = {'unit': 'code'}",
+            "code: str = 'USD'; __former_fields__ = {'unit': 'code'}; "
+            "__former_defaults__ = {'code': 'USD'}",
+            "code: str = 'USD'; __former_fields__ = {'unit': 'code'}",
+            USD + "; __former_fields__ = {'code': 'unit'}",  # the name's old record is gone
+        ],
         [EUR, TURNS_USD, EUR],
         [EUR, TURNS_USD, USD],
         [EUR, KEEPS_EUR, EUR],
@@ -190,12 +199,14 @@ def test_declarations_and_rollbacks_start(site, releases):
     "releases",
     [
         [KEEPS_EUR, USD],
+        [EUR, "", USD],
+        [EUR, "", "", USD],
         [EUR, KEEPS_EUR, USD],
         [EUR, TURNS_USD, USD, EUR],
         [EUR, "code: str = 'USD'; __former_fields__ = {'unit': 'code'}"],
     ],
 )
-def test_a_change_is_also_refused_after_a_declaration_or_with_a_rename(site, releases):
+def test_a_change_is_also_refused_after_a_declaration_a_rollback_or_a_rename(site, releases):
     stored(site, "state", *releases[:-1])
     assert "has changed from" in site.release(releases[-1])
 
