@@ -120,6 +120,29 @@ def test_a_call_in_a_variable_fails_its_command_at_the_end():
     assert outcome("awaiting", body) == (forgot("awaiting", "Log.add"), ["second"], 0)
 
 
+async def after_a_timeout(call=None):
+    with contextlib.suppress(TimeoutError):
+        async with asyncio.timeout(1):
+            await in_turn(asyncio.Semaphore(0), call)
+    del call
+    await asyncio.sleep(0.1)
+    gc.collect()  # the timeout's traceback holds the call
+
+
+def test_a_timeout_excuses_no_call_that_was_forgotten_before_or_after_it():
+    async def before(actor):
+        actor.log.add("a")
+        await after_a_timeout()
+
+    async def after(actor):
+        await after_a_timeout()
+        _reply = actor.log.add("a")
+        await asyncio.sleep(1)
+
+    for body in before, after:
+        assert outcome("awaiting", body) == (forgot("awaiting", "Log.add"), [], 0)
+
+
 def test_a_task_excuses_no_call_that_was_forgotten_before_it():
     async def body(actor):
         actor.log.add("first")
@@ -249,6 +272,20 @@ def test_a_cancelled_task_has_not_forgotten_its_call(how):
         await actor.log.add("instead")
 
     assert outcome("awaiting", body) == ("", ["instead"], 1)
+
+
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+@pytest.mark.parametrize("kind", ["awaiting", "work"])
+@pytest.mark.parametrize("is_in_task", [False, True])
+def test_a_call_that_a_caught_timeout_skips_is_not_forgotten(kind, is_in_task):
+    async def skip(actor):
+        await after_a_timeout(actor.log.add.options(key="late")("late"))
+
+    async def body(actor, *_run):
+        await (asyncio.create_task(skip(actor)) if is_in_task else skip(actor))
+        await actor.log.add.options(key="instead")("instead")
+
+    assert outcome(kind, body) == ("", ["instead"], int(kind == "awaiting"))
 
 
 @pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
