@@ -12,7 +12,7 @@ import pytest
 
 from lease.child_process import ChildProcess
 from node.cli import supervisor
-from node.crash_guard.exit_report import STARTED_LINE
+from node.crash_guard.exit_report import FINAL_LINE, STARTED_LINE
 from node.settings.model import Settings
 from tests.processes.test_processes import supervised  # noqa: F401
 from tests.support.task_limits import family, task_shortage
@@ -21,6 +21,7 @@ from tests.support.waiting import PATIENCE_S, until
 pytestmark = [pytest.mark.linux("limits tasks"), pytest.mark.slow, pytest.mark.core]
 
 STARTS = f"echo '{STARTED_LINE.decode().strip()}' > /dev/fd/$0; "
+HAS_LEFT = STARTS + f"echo '{FINAL_LINE.decode().strip()}' > /dev/fd/$0; "
 CRASHES = STARTS + "kill -9 $$"
 LEAVES = STARTS + "exit 0"
 
@@ -63,13 +64,25 @@ def short_backoff(monkeypatch):
         ([["exit 2"], ["sleep 0.1; exit 0"]], 2),
         ([[CRASHES, "exit 0"]], 0),
         ([[CRASHES, "exit 143"]], 143),
-        *(([[CRASHES, f"{STARTS} exit {code}"]], code) for code in (3, 6, 11)),
+        *(([[CRASHES, f"{STARTS} exit {code}"]], code) for code in (3, 11, 130, 143)),
     ],
 )
 async def test_a_failed_start_is_repeated_once_any_start_has_worked(scripts, code):
     members = Scripted(*scripts)
     assert await members.run() == code
     assert not any(members.scripts)
+
+
+@pytest.mark.parametrize("code", [1, 2, 6, 13, 134, 255])
+async def test_any_failure_after_the_start_restarts_a_member(code):
+    members = Scripted([f"{STARTS} exit {code}", LEAVES])
+    assert await members.run() == 0
+    assert not any(members.scripts)
+
+
+@pytest.mark.parametrize(("end", "code"), [("exit 6", 6), ("kill -9 $$", 137)])
+async def test_a_member_that_has_left_on_request_stays_away(end, code):
+    assert await Scripted([HAS_LEFT + end]).run() == code
 
 
 async def test_no_restart_also_holds_for_a_failed_start():
@@ -154,3 +167,34 @@ def test_real_members_outlast_a_shortage_and_a_failed_setup(supervised, tmp_path
     assert re.search(r"member=1 exit_code=6 starts_again=True", log)
     assert "reporting the exit of a member" in log
     assert "Traceback" not in log.partition("cannot launch a member")[0]
+
+
+async def with_listener(_system):
+    """Lose a connection when a file asks for it, and fail in every clean-up."""
+
+    async def listen():
+        blip = Path(os.environ["DIRECTORY"], "blip")
+        await until(blip.exists)
+        await asyncio.to_thread(blip.unlink)
+        raise ConnectionResetError("the broker has restarted")
+
+    async with asyncio.TaskGroup() as tasks:
+        listener = tasks.create_task(listen())
+        yield
+        listener.cancel()
+    raise ConnectionResetError("the pool was closed already")
+
+
+def test_a_failed_setup_restarts_its_member_unless_that_was_leaving(supervised, tmp_path):  # noqa: F811
+    one = supervised(1, "--app", f"{__name__}:with_listener")
+
+    def is_up():
+        return [row["status"] for row in one.ask(0, "/cluster")["members"]] == ["up"]
+
+    one.wait("it is up", is_up)
+    (tmp_path / "blip").touch()
+    one.wait("it has failed", lambda: "exit_code=6 starts_again=True" in one.log.read_text())
+    one.wait("it is back", is_up)
+    os.kill(one.pid(0), signal.SIGTERM)
+    assert one.process.wait(PATIENCE_S) == 6
+    assert "exit_code=6 starts_again=False" in one.log.read_text()
