@@ -9,6 +9,7 @@ from __future__ import annotations
 import dataclasses
 import functools
 import typing
+from collections.abc import Sequence
 from typing import Any, ClassVar, dataclass_transform
 
 import msgpack
@@ -16,6 +17,7 @@ import msgpack
 from node.errors import ActorFailedError, MessageError, TenureError
 from node.serialization import definitions
 from node.serialization.instances import set_field
+from node.serialization.lazy_imports import import_if_pending
 from node.serialization.messages import check_wire_name
 from node.serialization.schema import schema_of
 from node.serialization.shapes import SHAPES, Shape
@@ -172,12 +174,17 @@ def encode_error(error: DomainError) -> list[Any]:
     return [cls.__name__, text, bases, SHAPES[record], data]
 
 
-def decode_error(form: list[Any]) -> TenureError:
-    """Rebuild an error without calling its constructor. `form` starts with two strings."""
+def decode_error(form: list[Any], modules: Sequence[object] = ()) -> TenureError:
+    """Rebuild an error without calling its constructor. `form` starts with two strings.
+
+    `modules` are those of its classes, which this process may have imported lazily.
+    """
     type_name, text = form[:2]
     if list(map(type, form[:5])) != _FORM:
         return ActorFailedError(type_name, text)
     names, shape, data = form[2:5]
+    if names and str(names[0]) not in _by_name:
+        import_if_pending(type_name, [*modules, *names])  # a default name begins with its module
     error = DomainError(f"{type_name}: {text}")
     for name in names:
         cls: Any = _by_name.get(name) if type(name) is str else None
