@@ -3,10 +3,13 @@
 A class is `[module, qualified name, shape]`. A node of the tree is an atom,
 `[name of a container, nodes]` or `[index of a class, packed]`.
 
-A record can also be `[index, nil, a node for each field, {other attribute: node}]`, which keeps
+A record can also be `[index, unfit, a node for each field, {other attribute: node}]`, which keeps
 what it holds even if its class declares something else: generic classes need that, and the models
-that an SDK builds without validation. The shape of such a class may have only untyped fields, and
-a note with a checksum of each field's annotation.
+that an SDK builds without validation. `unfit` lists the positions of the fields that did not fit
+their annotations. They are returned as they were stored, and all others must fit later annotations.
+
+Up to 0.14, `unfit` is nil and is not read. Those releases check each field whose annotation has
+another checksum than the note of the class's shape. That shape may have only untyped fields.
 """
 
 from __future__ import annotations
@@ -25,6 +28,7 @@ from node.errors import MessageError
 from node.persistence.formats import migrating_reader
 from node.persistence.formats.class_versions import histories, stamped
 from node.persistence.formats.state_forms import Changed
+from node.persistence.work.job.field_fit import check_fit, unfit_positions
 from node.persistence.work.job.stored_classes import find_class
 from node.persistence.work.job.union_spellings import spellings_of
 from node.serialization.class_fields import fields_of, is_record
@@ -126,16 +130,17 @@ class TreeWriter:
                     raise
         elif not self._by_field:
             raise MessageError(f"{cls.__qualname__} cannot be serialized")
-        fields = []
+        items, fields = [], []
         for name in (each.name for each in fields_of(cls)):
             try:
-                item = getattr(value, name)
+                items.append(item := getattr(value, name))
                 fields.append(self.node(sorted(item) if name == FIELDS_SET else item, depth + 1))
             except MessageError as error:
                 raise MessageError(f"{cls.__name__}.{name}: {error}") from None
         generic = getattr(cls, "__pydantic_generic_metadata__", {}).get("origin")
-        index = self._class_index(generic if generic and schema is None else cls, schema)
-        return [index, None, fields, self._attributes(value, depth)]
+        stored = generic if generic and schema is None else cls
+        index = self._class_index(stored, schema)
+        return [index, unfit_positions(stored, items), fields, self._attributes(value, depth)]
 
     def _attributes(self, record: object, depth: int) -> dict[str, object]:
         """Return the nodes of a record's attributes beyond its fields, where they can be stored."""
@@ -177,6 +182,10 @@ def _is_respelled(cls: Any, index: int, checksum: int) -> bool:
     return any(zlib.crc32(each.encode()) == checksum for each in texts)
 
 
+def _is_retyped(cls: Any, index: int, checksum: int) -> bool:
+    return checksum != _checksums(cls)[index] and not _is_respelled(cls, index, checksum)
+
+
 def _annotations(cls: Any) -> list[object]:
     if is_model(cls):
         declared = {name: info.annotation for name, info in cls.model_fields.items()}
@@ -208,7 +217,7 @@ def build(node: Any, classes: list[tuple[bytes, Any]]) -> object:
         return cls(dict(zip(items[::2], items[1::2], strict=True)) if is_dict else items)
     shape, cls = classes[tag]
     if fields:
-        return _build_by_field(shape, cls, classes, *fields)
+        return _build_by_field(shape, cls, classes, content, *fields)
     if (schema := schema_if_any(cls, cls.__module__)) is None:
         raise MessageError(f"its class {cls.__qualname__} can no longer be serialized")
     return migrating_reader.read_value(shape, content, schema)
@@ -218,6 +227,7 @@ def _build_by_field(
     shape: bytes,
     record: Any,
     classes: list[tuple[bytes, Any]],
+    unfit: list[int] | None,
     nodes: list[Any],
     others: Any = None,
 ) -> object:
@@ -229,10 +239,13 @@ def _build_by_field(
     migrating_reader.check_unmigrated(shape, written.name, record)
     positions = _UNTYPED_READER.match_fields(written, cls)[0]
     values = [ABSENT if at is None else build(nodes[at], classes) for at in positions]
-    for index, at in enumerate(positions if checksums else ()):
-        if at is None or checksums[at] == _checksums(cls)[index]:
+    for index, at in enumerate(positions):
+        if at is None:
             continue
-        if not _is_respelled(cls, index, checksums[at]) and _has_schema(record):
+        if unfit is not None:
+            if at not in unfit:
+                check_fit(cls, index, values[index])
+        elif checksums and _is_retyped(cls, index, checksums[at]) and _has_schema(record):
             schema_of(record).fields[index][1].check(values[index], 0)
     built = _untyped_schema(cls).build(values)
     for name, node in (others or {}).items():

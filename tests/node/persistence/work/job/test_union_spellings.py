@@ -35,13 +35,17 @@ TEXTS = [
 
 
 def stored_under(text, annotation, monkeypatch):
-    """Store an SDK's reply, whose value is outside its annotation, with the checksum of `text`."""
+    """Store an SDK's reply, whose value is outside its annotation, with the checksum of `text`.
+
+    Like the releases up to 0.14, this does not store which fields have fitted.
+    """
     reply = create_model("Reply", id=(int, ...), reason=(annotation, ...), __module__=__name__)
     monkeypatch.setitem(globals(), "Reply", reply)
     checksums = [*result_trees._checksums(reply)]
     checksums[1] = zlib.crc32(text.encode())
     with monkeypatch.context() as patch:
         patch.setattr(result_trees, "_checksums", lambda _: checksums)
+        patch.setattr(result_trees, "unfit_positions", lambda *_: None)
         return results.encode_step(reply.model_construct(id=1, reason="refusal"), None)
 
 
