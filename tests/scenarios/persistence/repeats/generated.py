@@ -116,7 +116,7 @@ class Program:
             return node.kind == "step"
 
         body = copy.deepcopy(self.old)
-        block, at, old = self.rng.choice([*filter(fits, places(body))])
+        block, at, old = self.rng.choice([*filter(fits, places(body))] or [(body, -1, body[-1])])
         self.changed = [old.name]
         match self.kind:
             case "add":
