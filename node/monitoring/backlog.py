@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from typing import TYPE_CHECKING, NamedTuple
+from itertools import chain, islice
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from node.monitoring.texts import PATH_MAX, error_class, short
 
@@ -41,6 +42,7 @@ class Backlog(NamedTuple):
 
     totals: tuple[TotalRow, ...] = ()
     failing: tuple[FailingRow, ...] = ()
+    stopped: tuple[FailingRow, ...] = ()  # some of those whose error names the stop of a handler
 
 
 class BacklogCounter:
@@ -73,7 +75,7 @@ class BacklogCounter:
 
 
 def _added(backlog: Backlog, books: list[PendingWork]) -> Backlog:
-    from node.persistence.work.rows import summarize
+    from node.persistence.work.rows import stopped_rows, summarize
 
     found, before = summarize(books), {row.kind: row for row in backlog.totals}
     totals = []
@@ -81,16 +83,13 @@ def _added(backlog: Backlog, books: list[PendingWork]) -> Backlog:
         _, pending, failing, oldest_s = before.get(kind, TotalRow(kind))
         pending, failing = pending + new["pending"], failing + new["failing"]
         totals.append(TotalRow(kind, pending, failing, max(oldest_s, new["oldest_s"])))
-    rows = (
-        FailingRow(
-            short(row["path"], PATH_MAX),
-            row["kind"],
-            short(row["key"], PATH_MAX),
-            row["pending"],
-            row["failures"],
-            error_class(row["error"]),
-        )
-        for row in found["failing"]
-    )
+    rows = map(_failing_row, found["failing"])
     worst = sorted([*backlog.failing, *rows], key=lambda row: -row.failures)
-    return Backlog(tuple(totals), tuple(worst[:FAILING_MAX]))
+    stopped = chain(backlog.stopped, map(_failing_row, stopped_rows(books)))
+    return Backlog(tuple(totals), tuple(worst[:FAILING_MAX]), tuple(islice(stopped, FAILING_MAX)))
+
+
+def _failing_row(row: dict[str, Any]) -> FailingRow:
+    path, key = short(row["path"], PATH_MAX), short(row["key"], PATH_MAX)
+    error = error_class(row["error"])
+    return FailingRow(path, row["kind"], key, row["pending"], row["failures"], error)

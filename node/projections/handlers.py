@@ -6,6 +6,7 @@ import inspect
 from collections.abc import Callable
 from typing import Any
 
+from node.actors.calls.execution import EXECUTION
 from node.serialization.signatures import signature_of
 
 Callback = Callable[..., object]
@@ -32,7 +33,10 @@ def check(option: str, callback: Callback, parameters: list[str]) -> None:
 
 
 async def call(callback: Callback, arguments: list[Any]) -> None:
-    """Call a plain or async function on the event loop."""
+    """Call a plain or async function on the event loop, and check its commands."""
+    execution = EXECUTION.get()
     result = callback(*arguments)
     if inspect.isawaitable(result):
         await result
+    if execution is not None:
+        execution.check_calls()

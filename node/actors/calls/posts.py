@@ -34,7 +34,8 @@ class Post:
 
     `queue` identifies the pair of sender and recipient, and `number` ascends within it. `after` is
     the number of the post that must be handled first. It is empty if the sender knows that all
-    earlier posts were handled, and has stored their refusals.
+    earlier posts were handled, and has stored their refusals. `stream` is the id of the sender's
+    stream, whose row holds the log of a handler that fails. Release 0.14 sends none.
     """
 
     queue: bytes
@@ -43,6 +44,7 @@ class Post:
     name: str
     shape: bytes
     data: bytes
+    stream: int = 0
 
 
 def read_post(post: Post, packed: object) -> object:

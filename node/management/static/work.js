@@ -35,7 +35,7 @@ function what(row) {
 
 export const statusOf = (status, text = status) => badge(text, TONES[status] ?? "warn");
 // Other work makes its next attempt by itself.
-const needsRetry = (row) => row.status === "failed" || row.status === "parked";
+const needsRetry = (row) => row.status === "failed" || row.status === "parked" || row.is_stopped;
 
 function why(row) {
   if (row.status === "orphaned") return muted(`pre_start no longer sets it; next run in ${age(row.next_in_s ?? 0)}`);
@@ -45,7 +45,11 @@ function why(row) {
   return [row.error && element("div", "", code(row.error), failures, next), awaits(row)];
 }
 
-const nextStep = (row) => row.item && needsRetry(row) && retryCommand([row.name, row.item]);
+function nextStep(row) {
+  if (!row.item || !needsRetry(row)) return null;
+  const command = (...flags) => retryCommand([row.name, row.item], flags);
+  return row.is_stopped ? [command("--skip"), muted(" or "), command("--repeat")] : command();
+}
 
 function howToRetry({ items, restricted }) {
   if (!items.some(needsRetry)) return null;
@@ -59,7 +63,7 @@ function workTable(found, { hasActors = true } = {}) {
   const columns = [
     hasActors && ["Actor", "wrap", (row) => actor(row.path, row.member)],
     ["Work", "wrap", (row) => [what(row), row.item && !needsRetry(row) && element("div", "", muted("item "), code(row.item))]],
-    ["Status", "keep", (row) => [statusOf(row.status), row.status !== "orphaned" && muted(` for ${age(row.for_s)}`)]],
+    ["Status", "keep", (row) => [statusOf(row.status, row.is_stopped ? "stopped" : row.status), row.status !== "orphaned" && muted(` for ${age(row.for_s)}`)]],
     ["Member", "", (row) => (row.member ? member(row.member) : muted("not running"))],
     ["Details", "wrap full", (row) => [why(row), nextStep(row)]],
   ];

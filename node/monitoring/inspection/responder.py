@@ -44,6 +44,7 @@ from node.monitoring.inspection.preview import preview
 from node.monitoring.inspection.state_inquiries import STATES
 from node.monitoring.inspection.states import keeper_of
 from node.monitoring.inspection.steps import stored_steps
+from node.monitoring.inspection.stopped_projections import command_projection, stopped_projections
 from node.monitoring.inspection.stored import StaleHeadError, StreamView, is_stored
 from node.monitoring.inspection.target import Target, parse_target
 from node.monitoring.inspection.troubles import Query, Search
@@ -52,10 +53,12 @@ from node.monitoring.inspection.work_candidates import Rosters
 from node.monitoring.inspection.work_ended import job_names, read_ended
 from node.monitoring.inspection.work_inquiries import (
     COMMAND,
+    DECISION,
     ENDED,
     JOBS,
     WORK,
     CommandReply,
+    DecisionReply,
     EndedPage,
     EndedRequest,
     JobsReply,
@@ -68,8 +71,10 @@ from node.monitoring.inspection.work_inquiries import (
 )
 from node.monitoring.texts import unquoted, unquoted_document
 from node.persistence.instance.executor import PersistentExecutor
+from node.persistence.instance.stops import Decision
 from node.persistence.work.commands import GONE
 from node.persistence.work.pending import WorkItem
+from node.projections.api import PREFIX as PROJECTION_PREFIX
 from node.serialization.instances import attributes
 
 if TYPE_CHECKING:
@@ -120,6 +125,7 @@ class Responder:
                 JOBS.served_by(lambda request: self._on_jobs(**request)),
                 ENDED.served_by(self._on_ended),
                 COMMAND.served_by(lambda request: self._on_command(**request)),
+                DECISION.served_by(lambda request: self._on_decision(**request)),
                 STATES.served_by(lambda request: self._on_states(**request)),
                 STREAMS.served_by(lambda request: self._on_streams(**request)),
                 HEADS.served_by(lambda request: self._on_heads(**request)),
@@ -309,6 +315,9 @@ class Responder:
             if each["here"]
         }
         scopes = rest or local
+        if not rest:
+            projections = self._sources.cluster.projections
+            search.stopped_projections = [*stopped_projections(projections, is_private=is_private)]
         if cursor is not None:
             list_name, after = cursor
             key = json.dumps([list_name, wanted._replace(limit=0), scopes])
@@ -370,8 +379,18 @@ class Responder:
         elif cell is not None or persistence is None:
             return {"outcome": GONE, "explain": "it is not a persistent actor"}
         assert persistence is not None
+        if target.type_name.startswith(PROJECTION_PREFIX):
+            projections, action = self._sources.cluster.projections, order["action"]
+            return await command_projection(
+                projections, target.type_name, action, order["item"], timeout_s
+            )
         region = self._sources.regions.by_type.get(target.type_name) if target.entity_id else None
         return await Order(persistence, region, stream).run(**order, timeout_s=timeout_s)
+
+    async def _on_decision(self, stop: str, decision: Decision) -> DecisionReply:
+        if (persistence := self._sources.persistence()) is not None:
+            persistence.decisions.add(stop, decision)
+        return {}
 
     # The journal
 

@@ -21,7 +21,7 @@ from node.actors.mailbox import Delivery
 from node.actors.supervision import describe
 from node.errors import ActorFailedError, TenureError
 from node.journal.errors import JournalError
-from node.journal.store import Head, Name, Range
+from node.journal.store import Head, Hold, Name, Range
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.commits.writer import StreamWriter
@@ -33,6 +33,7 @@ from node.serialization.messages import KEYED, message_class
 MARKS_MAX = 512  # kept in memory
 LOOKAHEAD = 256  # mailbox items whose marks are looked up together
 MARKS_RANGE = _PREFIX, _END = b"I", b"J"
+ROW_PREFIX = b"\xffO"  # of the sender's row, before the number of its post
 
 
 class Inbox:
@@ -213,6 +214,10 @@ class Arrival(StoredMessage):
     @property
     def origin(self) -> bytes:
         return b"p" + self._post.queue + self._post.number
+
+    def holder(self, stream: int) -> Hold | None:
+        post = self._post
+        return Hold(post.stream, ROW_PREFIX + post.number) if post.stream > 0 else None
 
     def open(self) -> object:
         return self.message

@@ -8,6 +8,7 @@ from node.actors.calls.ask import LocalAsk
 from node.actors.calls.digests import digest_of
 from node.actors.mailbox import Signal
 from node.errors import AuthorityLostError, TenureError, UnhandledMessageError
+from node.journal.store import Hold
 from node.persistence.commits.transaction import StoredMessage, Transaction
 from node.persistence.receipts.keys import valid_key_of
 from node.persistence.work import payloads
@@ -40,6 +41,9 @@ class Progress(StoredMessage):
     @property
     def origin(self) -> bytes:
         return b"s" + self.label if self.label and self.is_in_step else b""
+
+    def holder(self, stream: int) -> Hold:
+        return self._attempt.entry.holder(stream)
 
     async def handled(self) -> Any:
         """Enqueue the message, and return its reply."""
