@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from itertools import chain, islice
+from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from node.monitoring.texts import PATH_MAX, error_class, short
@@ -42,7 +42,6 @@ class Backlog(NamedTuple):
 
     totals: tuple[TotalRow, ...] = ()
     failing: tuple[FailingRow, ...] = ()
-    stopped: tuple[FailingRow, ...] = ()  # some of those whose error names the stop of a handler
 
 
 class BacklogCounter:
@@ -75,7 +74,7 @@ class BacklogCounter:
 
 
 def _added(backlog: Backlog, books: list[PendingWork]) -> Backlog:
-    from node.persistence.work.rows import stopped_rows, summarize
+    from node.persistence.work.rows import summarize
 
     found, before = summarize(books), {row.kind: row for row in backlog.totals}
     totals = []
@@ -85,8 +84,16 @@ def _added(backlog: Backlog, books: list[PendingWork]) -> Backlog:
         totals.append(TotalRow(kind, pending, failing, max(oldest_s, new["oldest_s"])))
     rows = map(_failing_row, found["failing"])
     worst = sorted([*backlog.failing, *rows], key=lambda row: -row.failures)
-    stopped = chain(backlog.stopped, map(_failing_row, stopped_rows(books)))
-    return Backlog(tuple(totals), tuple(worst[:FAILING_MAX]), tuple(islice(stopped, FAILING_MAX)))
+    return Backlog(tuple(totals), tuple(worst[:FAILING_MAX]))
+
+
+def stopped_work(persistence: Persistence | None) -> list[FailingRow]:
+    """Return some of the rows whose error names the stop of a handler."""
+    if persistence is None:
+        return []
+    from node.persistence.work.rows import stopped_rows
+
+    return list(map(_failing_row, islice(stopped_rows(persistence.stopped_work()), FAILING_MAX)))
 
 
 def _failing_row(row: dict[str, Any]) -> FailingRow:

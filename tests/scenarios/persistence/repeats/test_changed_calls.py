@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from node import ActorFailedError, ChangedCallError, command, current_key
+from node import ActorFailedError, ChangedCallError, command, current_key, in_retry
 from tests.scenarios.persistence.repeats.rig import ClosedError, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, send
 from tests.support.marks import slow_after_first, slow_after_first_row
@@ -34,6 +34,7 @@ class Shop:
     errors: dict = field(default_factory=dict)
     runs: int = 0
     refusals: int = 0
+    block: object = contextlib.nullcontext
 
     async def __call__(self, actor):
         plan = self.plans[min(self.runs, len(self.plans) - 1)]
@@ -41,11 +42,12 @@ class Shop:
         till = actor.context.entities(Till)["x"]
         take = till.take.options(timeout_s=1)
         try:
-            if callable(plan):
-                await plan(take, actor)
-            else:
-                for cents in plan:
-                    await take(cents)
+            with self.block():
+                if callable(plan):
+                    await plan(take, actor)
+                else:
+                    for cents in plan:
+                        await take(cents)
         except ChangedCallError:
             self.refusals += 1
             raise
@@ -90,7 +92,7 @@ def test_the_caller_of_a_keyed_command_learns_the_remedy():
         handle = rig.of(Handler).handle.options(key="k")
         with pytest.raises(ActorFailedError, match="AskTimeoutError"):
             rig.call(handle())
-        with pytest.raises(ActorFailedError, match=r"ChangedCallError: Till.take on .* argument"):
+        with pytest.raises(ActorFailedError, match=r"ChangedCallError: .*Till.take on .* argument"):
             rig.call(handle())
         assert outcome(rig, 1) == ([100], False)
 
@@ -102,13 +104,14 @@ def test_a_changed_call_is_sent_if_the_first_had_no_effect(error):
 
 
 @pytest.mark.parametrize("first", [1, 2], ids=["unchanged", "changed"])
-def test_no_call_is_refused_in_a_new_round(first):
+def test_no_call_is_refused_once_a_block_has_undone_the_earlier_ones(first):
     async def take_and_undo(take, actor):
         await take(100)
         await actor.context.entities(Till)["x"].note(100)
         raise ValueError
 
     with shop([1, 100], take_and_undo, [first, 100], delays={100: 1.5}) as rig:
+        rig.shop.block = lambda: in_retry("repeat")
         assert outcome(rig) == ([1, 100, -100, first, 100], True)
         assert rig.shop.runs == 3
 
@@ -178,15 +181,9 @@ def test_the_keys_outlast_the_host(fault):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("has_failed", [False, True], ids=["first round", "second round"])
-def test_a_refusal_outlasts_the_receipts(short_receipts, has_failed):
-    async def fail(take, _actor):
-        await take(1)
-        raise ValueError
-
-    earlier = [fail] if has_failed else []
-    with shop(*earlier, [3], [4], delays={3: 1.5}) as rig:
-        assert outcome(rig, 420) == ([1] * len(earlier) + [3], False)
+def test_a_refusal_outlasts_the_receipts(short_receipts):
+    with shop([3], [4], delays={3: 1.5}) as rig:
+        assert outcome(rig, 420) == ([3], False)
 
 
 def test_an_erasure_of_the_caller_ends_the_doubt():
@@ -235,15 +232,16 @@ def test_a_timeout_in_a_nested_handler_keeps_all_keys(depth, timeout_s, cents, h
 def test_a_nested_timeout_that_the_caller_has_undone_makes_its_calls_new():
     async def pay_or_undo(actor):
         till = actor.context.entities(Till)["y"]
-        await till.take(7)
-        try:
-            await actor.context.entities(Relay)["1"].forward(5)
-        except ActorFailedError:
-            await till.note(7)
-            raise
+        with in_retry("repeat"):
+            await till.take(7)
+            try:
+                await actor.context.entities(Relay)["1"].forward(5)
+            except ActorFailedError:
+                await till.note(7)
+                raise
 
     Till.shop = Shop([[100]], {100: 1.5}, {100: ConnectionError()})
     with cluster(Till, Relay, lambda system: system.host(Handler, pay_or_undo)) as rig:
         send(rig, "reminder")
         assert outcome(rig) == ([100], True)
-        assert rig.entries("y", Till) == [7, -7, 7]
+        assert rig.entries("y", Till) == [7, -7, 7, -7, 7]  # a timeout, and then a failure

@@ -1,10 +1,11 @@
 """Inner commands whose outcome is in doubt, and equal ones whose order is."""
 
 import asyncio
+import contextlib
 
 import pytest
 
-from node import AskTimeoutError, command, current_key
+from node import AskTimeoutError, command, current_key, in_retry
 from tests.scenarios.persistence.repeats.rig import Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import Handler, handling, send
 from tests.scenarios.persistence.repeats.test_projections import projecting
@@ -111,10 +112,14 @@ def test_a_host_lost_error_that_escapes_keeps_the_keys():
 
 
 @pytest.mark.parametrize("undoes", [True, False])
-def test_a_handler_that_has_reacted_to_a_timeout_makes_new_calls(undoes):
+def test_a_handler_that_has_reacted_to_a_timeout_makes_new_calls_only_in_a_block(undoes):
     runs = []
 
     async def body(actor):
+        with in_retry("repeat") if undoes else contextlib.nullcontext():
+            await react(actor)
+
+    async def react(actor):
         runs.append(await actor.wallet.add(1))
         try:
             await plainly(actor.context.entities(Slow)["x"].add_slowly, len(runs) == 1)
@@ -127,7 +132,9 @@ def test_a_handler_that_has_reacted_to_a_timeout_makes_new_calls(undoes):
     with cluster(Slow, lambda system: system.host(Handler, body)) as rig:
         send(rig, "reminder")
         rig.world.run_for(s=10)
-        assert rig.entries() == ([1, -1, 1] if undoes else [1, 1])
+        assert rig.entries() == ([1, -1, 1] if undoes else [1])
+        assert rig.entries(cls=Slow) == ([2, 2] if undoes else [2])
+        assert rig.entries(cls=Handler) == [0]
 
 
 def test_a_cycle_still_ends_with_a_timeout_after_an_outage():

@@ -14,6 +14,7 @@ from node import (
     Run,
     command,
     current_key,
+    in_retry,
     job,
     message,
     on,
@@ -134,15 +135,16 @@ def test_a_caller_that_repeats_its_own_key_continues_the_execution():
 
 
 @pytest.mark.parametrize("way", slow_after_first([*WAYS, "own key"]))
-def test_a_handler_that_raised_makes_new_calls_also_on_its_next_host(way):
+def test_a_retry_repeats_the_calls_of_a_block_also_on_its_next_host(way):
     runs = []
 
     async def body(actor):
         runs.append(await actor.wallet.add.options(key=current_key())(100))
-        await actor.wallet.add(1)
-        if len(runs) == 1:
-            await actor.wallet.add(-1)
-            raise ConnectionError
+        with in_retry("repeat"):
+            await actor.wallet.add(1)
+            if len(runs) == 1:
+                await actor.wallet.add(-1)
+                raise ConnectionError
 
     with handling(body) as rig:
         keyed = rig.of(Handler).handle.options(key="k")
@@ -152,7 +154,6 @@ def test_a_handler_that_raised_makes_new_calls_also_on_its_next_host(way):
         else:
             send(rig, way)
             rig.world.run_until(lambda: rig.world.failures)
-        assert rig.warned("Handler.handle", "Wallet.add", "key=") == (way != "own key")
         rig.world.run_for(s=0.1)
         rig.restart("crash")
         rig.call(keyed()) if way == "own key" else rig.world.run_for(s=20)
@@ -181,9 +182,11 @@ def test_the_key_of_a_handler_holds_for_as_long_as_it_is_retried(short_receipts)
         assert (rig.entries(), rig.entries(cls=Handler)) == ([1], [0])
 
 
-def test_a_stashed_message_gets_new_replies():
+def test_a_stashed_message_gets_new_replies_in_a_block():
     async def body(actor):
-        if await actor.wallet.add(1) < 3:
+        with in_retry("repeat"):
+            total = await actor.wallet.add(1)
+        if total < 3:
             actor.context.stash()
             actor.context.unstash_all()
 

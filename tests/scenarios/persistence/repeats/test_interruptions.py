@@ -6,7 +6,7 @@ import contextlib
 import pytest
 
 from examples.shop import actors as shop
-from node import AskTimeoutError, Entity, command
+from node import ActorFailedError, AskTimeoutError, Entity, command, in_retry
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, handling, send
 from tests.support.marks import slow_after_first
@@ -49,18 +49,27 @@ def test_only_a_safe_job_gives_the_same_result(script, seed):
 def test_only_a_safe_handler_gives_the_same_result(is_safe, way):
     async def body(actor):
         note = "" if is_safe else str(actor.context.now())
-        try:
-            await asyncio.gather(*(actor.wallet.add(1, note) for _ in range(3)))
-        finally:
-            await actor.wallet.add(2)
+        with in_retry("skip"):
+            try:
+                await asyncio.gather(*(actor.wallet.add(1, note) for _ in range(3)))
+            finally:
+                await actor.wallet.add(2)
 
     with handling(body, interrupt=True) as rig:
         faults = rig.world.journal_faults("a")
         faults.delay_s = faults.reply_delay_s = 0  # so that only the interruption takes time
-        send(rig, way)
+        if way == "call":
+            with contextlib.suppress(ActorFailedError):
+                rig.call(rig.of(Handler).handle())
+        else:
+            send(rig, way)
         rig.world.run_for(s=2)
-        assert (rig.entries(cls=Handler), rig.world.failures) == ([0], [])
-        assert (rig.entries() == [1, 1, 1, 2]) == is_safe
+        if is_safe:
+            assert (rig.entries(cls=Handler), rig.world.failures) == ([0], [])
+            assert rig.entries() == [1, 1, 1, 2]
+        else:
+            assert rig.entries(cls=Handler) == []
+            assert rig.world.failures[0].type_name == "ChangedCallError"
 
 
 def test_a_plain_handler_runs_in_two_instances_and_commits_once():

@@ -5,12 +5,13 @@ import contextlib
 
 import pytest
 
+from node import in_retry
 from tests.scenarios.persistence.repeats.rig import Scripted, Wallet, cluster
 from tests.support.marks import slow_after_first
 
 
 @contextlib.contextmanager
-def projecting(handler):
+def projecting(handler, **options):
     """Three wallets wait in the first page. The handler also gets the entity that it adds to."""
     handles = []
 
@@ -20,7 +21,7 @@ def projecting(handler):
 
         handles.append(system.cluster.projections.start(name="sums", source=Wallet, handler=handle))
 
-    with cluster() as rig:
+    with cluster(**options) as rig:
         for name in "123":
             rig.call(rig.of(Wallet, name).add(1))
         rig.classes = [start]
@@ -47,18 +48,54 @@ def test_an_entry_counts_once_in_a_page_with_other_bounds_and_again_in_a_rebuild
         assert (len(rig.entries(cls=Scripted)), rig.warned()) == (8, 0)
 
 
-def test_only_the_entry_that_raised_makes_its_call_again():
+@pytest.mark.parametrize(("action", "expected"), [(None, [1, 2, 3]), ("repeat", [1, 2, 2, 3])])
+def test_the_entry_that_raised_makes_its_call_again_only_in_a_block(action, expected):
     errors = [ConnectionError()]
 
     async def handler(page, total):
         for entry in page:
-            await total.add(int(entry.entity_id))
+            with in_retry(action) if action else contextlib.nullcontext():
+                await total.add(int(entry.entity_id))
             if entry.entity_id == "2" and errors:
                 raise errors.pop()
 
     with projecting(handler) as (rig, _):
         rig.world.run_for(s=3)
-        assert (rig.entries(cls=Scripted), rig.warned("Scripted.add", "key=")) == ([1, 2, 2, 3], 1)
+        assert (rig.entries(cls=Scripted), rig.warned()) == (expected, 0)
+
+
+def test_an_entry_cannot_change_its_call_after_a_later_one_has_raised():
+    runs = []
+
+    async def handler(page, total):
+        runs.append(page)
+        for entry in page:
+            if entry.entity_id == "2" and len(runs) == 1:
+                raise ConnectionError
+            await total.add(1, f"run {len(runs)}")
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=3)
+        assert rig.entries(cls=Scripted) == [1]
+        assert rig.world.failures[-1].type_name == "ChangedCallError"
+
+
+def test_an_entry_that_leaves_out_a_call_is_stopped():
+    runs = []
+
+    async def handler(page, total):
+        runs.append(page)
+        for _ in page:
+            with in_retry("skip"):
+                await total.add(1)
+                if len(runs) == 1:
+                    await total.add(-1)
+                    raise ConnectionError
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=3)
+        assert rig.entries(cls=Scripted) == [1, -1]
+        assert "left out" in rig.world.failures[-1].text
 
 
 def test_a_call_for_a_whole_page_is_warned_of():
