@@ -10,11 +10,11 @@ from node import BlockingClient
 from tests.compat import retries_app
 from tests.compat.retries_app import Bill, Customer
 from tests.postgresql.conftest import schema, url
-from tests.support.dashboard import WAIT_S, get
+from tests.support.dashboard import WAIT_S, text_page
 from tests.support.rolling_upgrade import TIMEOUT_S, Deployment, old_source, version_of
 
 __all__ = ["old_source", "schema", "url"]
-pytestmark = [pytest.mark.postgresql, pytest.mark.core]
+pytestmark = [pytest.mark.postgresql, pytest.mark.nodejs, pytest.mark.core]
 TOKEN = "a token that is long enough for a member"
 
 
@@ -34,17 +34,20 @@ class Billing(Deployment):
 
     def wait_for_stops(self, slot, count):
         def has_stops():
-            reply = get(self.running[slot], "/work")
-            items = json.loads(reply[1])["items"] if reply else []
-            return sum(row["is_stopped"] for row in items)
+            reply = self._request(slot, "/work")
+            return sum(row["is_stopped"] for row in reply["items"])
 
         self.wait(f"{count} items are stopped", lambda: has_stops() == count)
 
     def repeat(self, slot, name):
-        body = json.dumps({"name": name, "in_retry": "repeat", "timeout_s": WAIT_S}).encode()
-        address = f"http://{self.running[slot].http}/work/retry"
+        order = {"name": name, "in_retry": "repeat", "timeout_s": WAIT_S}
+        self._request(slot, "/work/retry", json.dumps(order).encode())
+
+    def _request(self, slot, path, body=None):
+        address = f"http://{self.running[slot].http}{path}"
         request = urllib.request.Request(address, body, {"Authorization": f"Bearer {TOKEN}"})
-        urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request).close()
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request) as reply:
+            return json.load(reply)
 
 
 def test_each_bill_is_charged_once_through_an_upgrade_and_a_rollback(old_source, url, tmp_path):
@@ -73,6 +76,10 @@ def test_each_bill_is_charged_once_through_an_upgrade_and_a_rollback(old_source,
 
             cluster.replace("a", "new")
             cluster.wait_for_stops("a", 2)
+            with text_page(members, cluster.running["a"]) as page:
+                page.panels(unlock=TOKEN)
+                page.shows("notices", "a handler is stopped")
+                page.shows("work", "--repeat")
             cluster.repeat("a", "compat-customer/refund-outbox")
             cluster.wait_for("unmailed", "new", ["refund-outbox"], 2)
             begun = order("slow")

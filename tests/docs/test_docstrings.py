@@ -29,8 +29,8 @@ IN_A_WORLD = [
     "ActorFailedError", "ActorSystem.host", "AskTimeoutError", "Client", "Context", "DomainError",
     "DurableMap", "Entity", "Feed", "FeedGapError", "IdempotencyKeyError", "JobEnded", "Jobs",
     "Limit", "Outbox", "PersistentEntity", "Proxies", "Reminders", "Run", "Settings", "Singleton",
-    "Subscription", "Undeliverable", "command", "current_key", "fail_fast", "job", "on", "query",
-    "settings_from_environment", "methods.calls.BoundMethod.inline",
+    "Subscription", "Undeliverable", "command", "current_key", "fail_fast", "in_retry", "job",
+    "on", "query", "settings_from_environment", "methods.calls.BoundMethod.inline",
     "methods.calls.BoundMethod.message", "methods.calls.BoundMethod.options",
 ]  # fmt: skip
 ROUTER = pytest.param("web.router", marks=[pytest.mark.dev_extra, pytest.mark.core])

@@ -1,5 +1,8 @@
 """The examples of docs/retries.md run."""
 
+import pytest
+
+from node import ActorFailedError
 from node.testkit import World
 from tests.docs.pages import load, markers
 
@@ -7,7 +10,7 @@ PAGE = "docs/retries.md"
 
 
 def test_every_example_is_covered():
-    assert markers(PAGE, "python") == ["top-up", "chat"]
+    assert markers(PAGE, "python") == ["top-up", "chat", "billing"]
 
 
 def test_a_restore_keeps_the_key_of_the_payment_but_not_that_of_the_mail():
@@ -34,3 +37,21 @@ def test_an_interrupted_command_charges_one_credit():
         world.run(system.entities(page.Chat)["ann"].say("why?"))
         (entry,) = world.run(system.journal.read("credits")).entries
         assert entry.event.state == 1
+
+
+@pytest.mark.parametrize(("method", "states"), [("bill", [100, 119]), ("book", [100, 0, 100])])
+def test_a_retry_skips_the_fee_and_repeats_the_refunded_charge(method, states):
+    async def call_service(_cents, _key):
+        if errors:
+            raise errors.pop()
+
+    page, errors = load(PAGE), [ConnectionError()]
+    page.call_service = call_service
+    with World(1, "a", setup=page, interrupt=True) as world:
+        system = world.until_all_up().system("a")
+        call = getattr(system.entities(page.Billing)["ann"], method).options(key="may")
+        with pytest.raises(ActorFailedError, match="ConnectionError"):
+            world.run(call())
+        world.run(call())
+        (entry,) = world.run(system.journal.read("credits")).entries[-1:]
+        assert (entry.seq, entry.event.state) == (len(states), states[-1])

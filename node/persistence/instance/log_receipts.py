@@ -81,10 +81,11 @@ class LogReceipts:
         """Return a transaction with the changes of the log, which the caller must submit."""
         executor, header = self._executor, log.header
         transaction, receipts = Transaction(executor.cell), executor.admission.ensure_receipts()
+        header.hold = self._hold or header.hold
         for page, data in log.changed_pages().items():
             receipts.add(transaction, _PAGE % page + self._place, Receipt(b"", data))
-            if self._hold is not None and (header.failures or header.round_id):
-                transaction.hold_receipt(_PAGE % page + self._place, self._hold)
+            if header.hold is not None and (header.failures or header.round_id):
+                transaction.hold_receipt(_PAGE % page + self._place, Hold(*header.hold))
         round_id = header.round_id + (_UNDONE + b"%d" % header.drops) * log.may_have_undone
         if round_id or self._answers[0]:
             receipts.add(transaction, _ROUND + self._key.encode(), Receipt(b"", round_id))

@@ -22,6 +22,7 @@ LISTED_MAX = 4
 _BEFORE_NOTE_MAX = 200  # characters, so that the id is within the part of an error that is stored
 _SKIP, _REPEAT = '`with in_retry("skip"):`', '`with in_retry("repeat"):`'
 _OPERATOR = "To end only this stop, use `tenure work retry` with --skip or --repeat"
+_CANNOT_SKIP = "Its reply is not stored, so cancel the work, or use `tenure work retry --repeat`"
 _REMEDIES = {
     Cause.UNDECIDED: (
         f"Put all its commands in {_SKIP} if none undoes another, or in {_REPEAT} if a retry "
@@ -46,10 +47,11 @@ def stop_id(header: Header) -> str:
 
 def stop_error(name: str, log: CallLog, stop: StoppedError) -> ChangedCallError:
     """Return the error for the code `name`, with both sequences of calls and the line to add."""
+    is_skippable = not (log.header.is_skipping and stop.cause is Cause.FORGOTTEN)
     return ChangedCallError(
         f"{mark_of(stop_id(log.header))} {name} cannot go on, because {stop.why}. Earlier runs: "
         f"{_listed(log.earlier)}. This run: {_listed(log.taken)}. {_REMEDIES[stop.cause]}. "
-        f"{_OPERATOR}"
+        f"{_OPERATOR if is_skippable else _CANNOT_SKIP}"
     )
 
 

@@ -90,6 +90,7 @@ def test_a_host_lost_error_that_escapes_keeps_the_keys():
 
     async def body(actor):
         runs.append(await actor.wallet.add(1))
+        await actor.wallet.add(2)  # after any other exception, this would stop the retry
         await actor.context.entities(Fatal)["x"].take.options(timeout_s=300)()
 
     class Fatal(Wallet, name="repeats-fatal", shard_count=1):
@@ -108,7 +109,7 @@ def test_a_host_lost_error_that_escapes_keeps_the_keys():
             rig.world.run_for(s=1)
             rig.world.crash(hosts[-1])
         rig.world.run_until(lambda: len(hosts) == 3, within_s=60)
-        assert (runs, rig.entries()) == ([1, 1], [1])
+        assert (runs, rig.entries()) == ([1, 1], [1, 2])
 
 
 @pytest.mark.parametrize("undoes", [True, False])

@@ -15,4 +15,6 @@ def test_a_program_is_right_or_stopped_except_at_a_stated_limit(trouble, has_blo
     column = list(TROUBLES).index(trouble)
     expected = {name: each.verdicts[has_blocks][column] for name, each in PROGRAMS.items()}
     assert len(expected) == 41
+    if way == "outbox":  # a refusal ends its message for good, so the poll never succeeds
+        expected["poll_by_refusal"] = "s"
     assert verdicts(trouble, has_blocks=has_blocks, way=way) == expected

@@ -313,6 +313,26 @@ def test_the_log_lasts_as_long_as_its_work(way):
         assert outcome(rig, 20) == ([100], True)
 
 
+def test_the_log_of_a_post_lasts_although_it_has_failed_as_a_begun_command():
+    async def body(actor):
+        if len(runs) > 1 and is_down:
+            raise ConnectionError
+        runs.append(await actor.wallet.add(100))
+        await asyncio.sleep(5 * (len(runs) == 1))
+        if is_down:
+            raise ConnectionError
+
+    runs, is_down = [], True
+    with handling(body) as rig:
+        rig.call(rig.of(Handler, "y").through("outbox"))
+        rig.world.run_for(s=1)
+        rig.restart("crash")
+        rig.world.run_until(lambda: len(runs) == 2, within_s=60)
+        expire_receipts(rig)
+        is_down = False
+        assert outcome(rig, 10) == ([100], True)
+
+
 def test_the_log_of_a_projection_lasts_until_it_has_caught_up():
     async def handler(page, total):
         for _ in page:
