@@ -40,14 +40,15 @@ def test_an_interrupted_command_charges_one_credit():
 
 
 @pytest.mark.parametrize(("method", "states"), [("bill", [100, 119]), ("book", [100, 0, 100])])
-def test_a_retry_skips_the_fee_and_repeats_the_refunded_charge(method, states):
+def test_a_retry_skips_the_fee_and_repeats_the_refunded_charge(method, states, expect_warning):
     async def call_service(_cents, _key):
         if errors:
             raise errors.pop()
 
     page, errors = load(PAGE), [ConnectionError()]
     page.call_service = call_service
-    with World(1, "a", setup=page, interrupt=True) as world:
+    expect_warning("actor failed")
+    with World(1, "a", setup=page) as world:
         system = world.until_all_up().system("a")
         call = getattr(system.entities(page.Billing)["ann"], method).options(key="may")
         with pytest.raises(ActorFailedError, match="ConnectionError"):
@@ -55,3 +56,12 @@ def test_a_retry_skips_the_fee_and_repeats_the_refunded_charge(method, states):
         world.run(call())
         (entry,) = world.run(system.journal.read("credits")).entries[-1:]
         assert (entry.seq, entry.event.state) == (len(states), states[-1])
+
+
+@pytest.mark.parametrize(("method", "total"), [("bill", 119), ("book", 100)])
+def test_the_billing_passes_when_each_handler_fails_once(method, total):
+    page = load(PAGE)
+    with World(1, "a", setup=page, interrupt=True) as world:
+        system = world.until_all_up().system("a")
+        world.run(getattr(system.entities(page.Billing)["ann"], method)())
+        assert world.run(system.journal.read("credits")).entries[-1].event.state == total

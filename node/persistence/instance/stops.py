@@ -36,6 +36,10 @@ _REMEDIES = {
         f"Put its commands in {_REPEAT} if a retry may make them again, or else make them the "
         f"steps of a job"
     ),
+    Cause.INTERRUPTED: (
+        f"That call in {_REPEAT} may have undone another before its run was interrupted. Only a "
+        f"job with steps can go on from there by itself"
+    ),
     Cause.FORGOTTEN: "Its recipient may have forgotten it, so check what has taken effect",
 }
 
