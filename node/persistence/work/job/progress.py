@@ -26,7 +26,16 @@ RECORDED_COMMITS = 4  # the digests of later ones are stored only when their att
 class Progress(StoredMessage):
     """The mailbox item of a `Run.commit`. With a `label`, its commit also logs the outcome."""
 
-    __slots__ = ("_attempt", "_before", "_is_progress", "asker", "is_in_step", "label", "message")
+    __slots__ = (
+        "_attempt",
+        "_before",
+        "_is_progress",
+        "asker",
+        "is_in_step",
+        "label",
+        "message",
+        "step_label",
+    )
 
     def __init__(self, attempt: Attempt, message: object, is_progress: bool | None) -> None:
         self._is_progress = is_progress
@@ -34,6 +43,8 @@ class Progress(StoredMessage):
         self._before: bytes | None = None  # the state, if the change has to be measured
         self.message = message
         self.label: bytes | None = None
+        # A commit that is a whole step is also logged under this, whatever its arguments.
+        self.step_label: bytes | None = None
         self.is_in_step = False
         loop = attempt.work.loop
         self.asker = LocalAsk(loop.create_future(), ANSWERS[type(message)])
@@ -41,6 +52,10 @@ class Progress(StoredMessage):
     @property
     def origin(self) -> bytes:
         return b"s" + self.label if self.label and self.is_in_step else b""
+
+    @property
+    def _labels(self) -> list[bytes]:
+        return [each for each in (self.label, self.step_label) if each is not None]
 
     def holder(self, stream: int) -> Hold:
         return self._attempt.entry.holder(stream)
@@ -67,7 +82,7 @@ class Progress(StoredMessage):
         if not self._attempt.is_current:
             self.asker.future.cancel()
             return None
-        if self.label is not None and (logged := entry.log.get(self.label)) is not None:
+        if (logged := next(filter(None, map(entry.log.get, self._labels)), None)) is not None:
             entry.work.writer.check_claim(lambda: self._reply_from_log(logged.outcome))
             return None
         return self.message
@@ -95,7 +110,9 @@ class Progress(StoredMessage):
         is_decided = has_returned and (failure is None or transaction.size > 0)
         is_refused = self.is_in_step and isinstance(failure, DomainError)
         if self.label is not None and entry.is_current and (is_decided or is_refused):
-            entry.log.add(transaction, self.label, self._encode_outcome(transaction))
+            outcome = self._encode_outcome(transaction)
+            for label in self._labels:
+                entry.log.add(transaction, label, outcome)
         if not transaction.has_reply:  # it was forwarded
             transaction.emit(lambda: self.asker.complete(None))
 

@@ -23,6 +23,13 @@ async def commits_again(actor, run):
 
 
 async def changes_arguments(actor, run):
+    async def give():
+        await run.commit(actor.add.message(100, str(actor.context.now())))
+
+    await run.step("give", give)
+
+
+async def returns_a_commit(actor, run):
     await run.step("give", lambda: run.commit(actor.add.message(100, str(actor.context.now()))))
 
 
@@ -33,15 +40,18 @@ async def with_steps(actor, run):
             group.create_task(run.step("give", run.commit, actor.add.message(cents)))
 
 
+SAFE = with_steps, returns_a_commit
+
+
 @pytest.mark.parametrize("seed", slow_after_first(range(3)))
-@pytest.mark.parametrize("script", [reads_again, commits_again, changes_arguments, with_steps])
+@pytest.mark.parametrize("script", [reads_again, commits_again, changes_arguments, *SAFE])
 def test_only_a_safe_job_gives_the_same_result(script, seed):
     for interrupt in (False, True):
         with cluster(script=script, seed=seed, interrupt=interrupt) as rig:
             rig.call(rig.of(Wallet).add(100))
             rig.begin("limited")
             assert (rig.end().outcome, rig.world.failures) == ("done", [])
-            assert (rig.entries(cls=Scripted) == [100]) == (script is with_steps or not interrupt)
+            assert (rig.entries(cls=Scripted) == [100]) == (script in SAFE or not interrupt)
 
 
 @pytest.mark.parametrize("way", ["call", *WAYS])
