@@ -15,7 +15,7 @@ ANOMALY_OF = {
     "commands-not-begun": "calls_repeated",
     "undone-calls-replayed": "orders_unfilled",
     "wake-up-lost": "orders_unfilled",
-    "steps-not-replayed": "calls_diverged",
+    "steps-not-replayed": "orders_unfilled",  # the job is parked
 }
 
 
