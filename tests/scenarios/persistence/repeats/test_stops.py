@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from node import ActorFailedError, ChangedCallError, current_key, in_retry
+from node import ActorFailedError, ChangedCallError, command, current_key, in_retry
 from node.persistence.instance import call_log
 from tests.scenarios.persistence.repeats.rig import Scripted, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, handling, send
@@ -437,23 +437,23 @@ def test_an_interrupting_world_fails_the_entry_of_a_projection(amounts):
 
 
 class Bank(Wallet, name="stops-bank", shard_count=6):
-    """Its first command takes effect after its caller has given up."""
-
-    async def pre_start(self):
-        await asyncio.sleep(1.5)
+    @command
+    async def take(self, cents: int, at: float) -> int:
+        """Its first call takes effect after its caller has given up."""
+        await asyncio.sleep(0 if self.state else 1.5)
+        return self.add.inline(cents)
 
 
 @pytest.mark.parametrize("fault", slow_after_first([None, "crash"]))
 def test_a_step_that_only_returns_a_call_counts_once(fault):
     async def script(actor, run):
-        add = actor.context.entities(Bank)["x"].add.options(timeout_s=1)
-        return await run.step("pay", lambda: add(100, str(actor.context.now())))
+        take = actor.context.entities(Bank)["x"].take.options(timeout_s=1)
+        return await run.step("pay", lambda: take(100, actor.context.now()))
 
     with cluster(Bank, script=script) as rig:
         rig.begin()
         rig.world.run_for(s=1.6)
         if fault:
             rig.restart(fault)
-            rig.entries(cls=Bank)
         assert (rig.end().result, rig.entries(cls=Bank)) == (100, [100])
         assert rig.world.failures
