@@ -314,7 +314,7 @@ def test_mistakes_are_explained_and_start_nothing(operator):
         (("list", "/user/x"), 2, "expected TYPE or TYPE/ID"),
         (("retry", "shop/x"), 2, "pass NAME ITEM"),
         (("retry", "shop/x", "key"), 2, "invalid item"),
-        (("retry", "shop/x", item, "--force"), 2, "is for cancel"),
+        (("list", "--force"), 2, "is for retry"),
         (("discard", "shop/x", item), 66, "has no such item"),
         (("discard", "shop/\udc80", item), 2, "invalid name"),
         (("discard", "shopp/x", item), 66, "did you mean 'shop'"),
