@@ -26,9 +26,9 @@ from node.management.checklist.stored_data import StoredType
 from node.persistence.service import Persistence
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.executions import Attempt
+from node.persistence.work.job.labels import WITHIN
 from node.persistence.work.job.permits import NeedsPermit
 from node.persistence.work.job.runner import start_attempt
-from node.persistence.work.job.step_log import WITHIN
 from node.persistence.work.pending import PendingWork
 from node.settings.model import Settings
 from node.singletons.declaration import SingletonType
