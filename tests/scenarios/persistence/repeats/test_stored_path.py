@@ -3,10 +3,12 @@
 import asyncio
 import contextlib
 import contextvars
+from types import SimpleNamespace
 
 import pytest
 
 from node import DomainError, job
+from node.persistence.work.job import sleeps
 from tests.scenarios.persistence.repeats.releases import released
 from tests.support.work_commands import Operator
 
@@ -391,12 +393,12 @@ def test_a_replay_lets_a_loser_reach_the_failure_that_it_had_caught():
 
 
 @pytest.mark.parametrize("fails", [0, 1])
-@pytest.mark.parametrize("sleeps", [1, 3])
-def test_a_signal_waits_for_no_sleep_that_has_led_to_a_stored_step(sleeps, fails):
+@pytest.mark.parametrize("count", [1, 3])
+def test_a_signal_waits_for_no_sleep_that_has_led_to_a_stored_step(count, fails):
     async def body(code):
         async def poll():
             for number in range(1000):
-                for _ in range(sleeps):
+                for _ in range(count):
                     await asyncio.sleep(1 + (number and len(code.effects) % 2))  # with jitter
                 with contextlib.suppress(ConnectionError):
                     await code.step(f"poll/{number}", fails=fails)
@@ -410,6 +412,22 @@ def test_a_signal_waits_for_no_sleep_that_has_led_to_a_stored_step(sleeps, fails
         app.deploy(body)
         assert (app.finish(s=3), app.effects.count("ship")) == ("done", 1)
         assert len(app.effects) == len(set(app.effects)) > 20
+
+
+def test_the_empty_marks_of_release_0_14_skip_one_sleep_each(monkeypatch):
+    async def body(code):
+        async def poll():
+            for number in range(20):
+                await asyncio.sleep(4)
+                await code.step(f"poll/{number}")
+
+        await code.run.gather(poll(), code.steps("approval ship"))
+
+    monkeypatch.setattr(sleeps, "msgpack", SimpleNamespace(packb=lambda _: b""))
+    with released(body, for_s=60) as app:
+        app.deploy(body)
+        app.finish(s=1)
+        assert "ship" in app.effects
 
 
 def test_a_replay_does_not_shorten_the_sleep_before_a_new_step():
