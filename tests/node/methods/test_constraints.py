@@ -61,6 +61,11 @@ class Box[T = PositiveInt]:
     item: T
 
 
+@dataclass
+class Bounded[T: PositiveInt]:
+    item: T
+
+
 @message("constraints.sale")
 class Sale:
     count: PositiveInt
@@ -113,6 +118,7 @@ CASES = {
     "recursive alias": (Nested[PositiveInt], [[1]], [[[0]]]),
     "type argument": (Box[Line], Box(Line(1)), Box(Line(0))),
     "type default": (Box, Box(1), Box(0)),
+    "type bound": (Bounded, Bounded(1), Bounded(0)),
     "named tuple": (Row, Row(1), Row(0)),
     "TypedDict": (list[Form], [{}, {"count": 1}], [{"count": 0}]),
     "valid neighbours": (Odd, ODD, Odd(count=-1)),
