@@ -133,6 +133,17 @@ def test_decisions_reach_the_inner_handlers_on_all_members(operate):
         assert [rig.entries(name) for name in mails] == [[100, 19]] * 6
 
 
+def test_a_decision_ends_only_its_own_stop(operate):
+    mails = {"x": Mail(), "y": Mail()}
+    with handling(lambda actor: fee_and_tax(mails[actor.context.entity_id])(actor)) as rig:
+        for name in mails:
+            rig.call(rig.of(Handler, name).through("reminder"))
+        rig.world.run_for(s=2)
+        operate(rig).run("work", "retry", "repeats-handler/x", "--repeat")
+        assert outcome(rig, 10) == ([100, 19] * 2, True)
+        assert (rig.entries("y"), rig.entries("y", Handler)) == ([100, 19], [])
+
+
 def test_skip_holds_for_the_rest_of_the_work_and_repeat_for_one_run(operate):
     mail = Mail(100)
     with handling(fee_and_tax(mail)) as rig:
@@ -263,6 +274,37 @@ def test_a_block_around_a_changed_call_spares_the_other_commands():
         assert outcome(rig, 2) == ([100], False)
         is_deployed = True
         assert (outcome(rig, 15), rig.entries("status")) == (([100], True), [1] * 3)
+
+
+def test_a_new_block_excuses_no_command_to_another_recipient():
+    async def body(actor):
+        wallets = actor.context.entities(Wallet)
+        with in_retry("repeat") if not mail.failures else contextlib.nullcontext():
+            await wallets["status"].add(1)
+        await wallets["x" if mail.failures else "y"].add(100)
+        mail.send()
+
+    mail = Mail()
+    with handling(body) as rig:
+        send(rig, "reminder")
+        assert outcome(rig, 5) == ([100], False)
+        assert "left out Wallet.add on /sharding/repeats-wallet/x" in rig.world.failures[-1].text
+
+
+def test_a_deploy_that_leaves_out_the_last_of_many_commands_stops():
+    async def body(actor):
+        for cents in amounts:
+            await actor.wallet.add(cents)
+        await asyncio.sleep(5)
+
+    amounts = list(range(2 * call_log.PAGE_SLOTS + 1))
+    with handling(body) as rig:
+        send(rig, "reminder")
+        rig.world.run_for(s=2)
+        last = amounts.pop()
+        rig.restart("crash")
+        assert outcome(rig, 20) == ([*amounts, last], False)
+        assert "left out" in rig.world.failures[-1].text
 
 
 def test_a_call_with_its_own_key_may_move_before_the_others():
