@@ -28,6 +28,10 @@ _REMEDIES = {
         f"Put all its commands in {_SKIP} if none undoes another, or in {_REPEAT} if a retry "
         f"must make them again"
     ),
+    Cause.PARTLY_DECIDED: (
+        f"Only some of its commands are in a block or have keys of their own. Put them all in "
+        f"{_SKIP} or {_REPEAT}, deploy that, and then end this stop"
+    ),
     Cause.CHANGED: (
         f"Put that call in {_REPEAT} if a retry may make it again, or else pass the changing "
         f"value to the handler as an argument"

@@ -119,6 +119,7 @@ CASES = {
     "type argument": (Box[Line], Box(Line(1)), Box(Line(0))),
     "type default": (Box, Box(1), Box(0)),
     "type bound": (Bounded, Bounded(1), Bounded(0)),
+    "skipped": (tuple[pydantic.SkipValidation[PositiveInt], PositiveInt], (-1, 1), (1, -1)),
     "named tuple": (Row, Row(1), Row(0)),
     "TypedDict": (list[Form], [{}, {"count": 1}], [{"count": 0}]),
     "valid neighbours": (Odd, ODD, Odd(count=-1)),

@@ -276,6 +276,68 @@ def test_a_block_around_a_changed_call_spares_the_other_commands():
         assert (outcome(rig, 15), rig.entries("status")) == (([100], True), [1] * 3)
 
 
+async def charge_in_a_block(actor, number):
+    with in_retry("repeat"):
+        await actor.wallet.add(100)
+
+
+async def refund_in_a_block(actor):
+    with in_retry("repeat"):
+        await actor.context.entities(Wallet)["other"].add(1)
+
+
+@pytest.mark.parametrize(
+    ("charge", "refund", "entries"),
+    [
+        (charge_in_a_block, None, [100, -100]),
+        (lambda actor, number: actor.wallet.add.options(key=f"k{number}")(100), None, [100, -100]),
+        (lambda actor, number: actor.wallet.add.options(key="k")(100), None, [100, -100]),
+        (lambda actor, number: actor.wallet.add(100), refund_in_a_block, [100]),
+    ],
+)
+def test_a_handler_that_decides_on_only_one_of_two_commands_stops(operate, charge, refund, entries):
+    async def body(actor):
+        runs.append(actor)
+        await charge(actor, len(runs))
+        try:
+            mail.send()
+        except ConnectionError:
+            await (refund(actor) if refund else actor.wallet.add(-100))
+            raise
+
+    runs, mail = [], Mail()
+    with handling(body) as rig:
+        send(rig, "reminder")
+        assert (outcome(rig, 10), len(runs) > 2) == ((entries, False), True)
+        operator = operate(rig)
+        operator.act("retry", operator.items()[0], "--repeat")
+        assert outcome(rig, 2)[1]
+
+
+def test_a_handler_that_chooses_all_its_keys_is_never_stopped():
+    async def body(actor):
+        for cents in (100, -100):
+            await actor.wallet.add.options(key=f"{cents}/{mail.failures}")(cents)
+        mail.send()
+
+    mail = Mail()
+    with handling(body) as rig:
+        send(rig, "reminder")
+        assert outcome(rig, 10) == ([100, -100] * 2, True)
+
+
+def test_catching_every_exception_does_not_hide_a_stop():
+    async def body(actor):
+        with contextlib.suppress(Exception):
+            await actor.wallet.add(100 + mail.failures)
+        mail.send()
+
+    mail = Mail()
+    with handling(body) as rig:
+        send(rig, "reminder")
+        assert outcome(rig, 10) == ([101], False)
+
+
 def test_a_new_block_excuses_no_command_to_another_recipient():
     async def body(actor):
         wallets = actor.context.entities(Wallet)
