@@ -91,17 +91,21 @@ def test_a_task_that_outlives_its_job_overtakes_no_later_job(end, jobs, is_sent)
         )
 
 
-def test_a_clean_up_before_a_retry_is_reported():
+@pytest.mark.parametrize("is_declared", [False, True])
+def test_a_clean_up_outside_steps_before_a_retry_is_reported(is_declared):
     async def script(actor, run):
         try:
             raise ConnectionError
         finally:
-            await run.step("release", actor.wallet.add, 0)
+            if is_declared:
+                await run.step("optional report", actor.wallet.add, 0)
+            else:
+                await actor.wallet.add.options(key=f"{run.key}/release")(0)
 
     with cluster(script=script) as rig:
         rig.begin("limited")
         rig.end()
-        assert rig.warned("Scripted.limited", "Wallet.add", "undo only") == 1
+        assert rig.warned("Scripted.limited", "Wallet.add", "undo only") == (not is_declared)
 
 
 @pytest.mark.parametrize("fault", slow_after_first(["raise", "leave", "crash"]))
