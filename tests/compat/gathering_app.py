@@ -12,6 +12,8 @@ import sys
 from node import ActorSystem, Entity, Run, command, job
 
 KINDS = ("short", "block", "rewritten", "stored", "failure", "timeout")
+# Release 0.13 has not stored the timeout, so the upgrade declares its step.
+OPTIONS = {"optional": ["timeout"]} if sys.argv[2:] == ["upgrade"] else {}
 
 
 def parallel(run):
@@ -46,7 +48,7 @@ class Order(Entity[bool], name="compat-gathering", shard_count=1):
         self.call("first")
         raise ConnectionError
 
-    @job
+    @job(**OPTIONS)
     async def work(self, run: Run) -> None:
         async def two_steps():
             await run.step("first", self.call, "first")
@@ -66,7 +68,7 @@ class Order(Entity[bool], name="compat-gathering", shard_count=1):
             case _:
                 try:
                     async with asyncio.timeout(0.2 if self.kind == "timeout" else None):
-                        await run.step("first", self.fail)
+                        await run.step(self.kind, self.fail)
                 except ConnectionError, TimeoutError:
                     await run.step("fallback", self.call, "fallback")
                 await run.step("last", self.last)
