@@ -134,9 +134,10 @@ class Tally:
         if not self.count:
             return "there is no unfinished job"
         kept = sum(count for group, count in self._counts.items() if group[0] is Result.KEEPS)
-        text = f"{kept} of {_jobs(self._counts.total())} with stored steps would keep to them"
+        share = f"{kept} of {_jobs(self._counts.total())}"
+        text = f"{share} with stored steps would keep to them"
         if kept < self._counts.total() and all(key[0] < Result.DEPARTS for key in self._counts):
-            text = f"No job was found to leave its stored steps, and {_jobs(kept)} reached them all"
+            text = f"No job was found to leave its stored steps, and {share} reached them all"
         return f"{text}, and {_jobs(self.stepless)} had stored none" if self.stepless else text
 
     def _unneeded(self, optional: Optional) -> list[str]:
