@@ -1,7 +1,7 @@
 """Decide which modules a release has of its own, and import those from its checkout.
 
 A checkout that the test imports too, unchanged, is shared with it, so that its fakes and patches
-stay in effect. If one module differs, the release gets all of them anew, because any other may
+stay in effect. If one module differs, the release imports them all again, because any other may
 hold a class or a function of that one.
 """
 
