@@ -67,7 +67,7 @@ class Pings:
         self._budget = PingBudget(settings)
         self._doubted = doubted  # the peers to ping even if a hub carries their grants
         self._refusing = refusing  # the peers whose ports refuse our connections
-        self._asked_for_grace: set[NodeId] = set()  # peers pinged once outside the budget
+        self._asked_directly: set[NodeId] = set()  # peers pinged once outside the budget
         self._unrelayed: set[NodeId] = set()  # the hubs to which the newest round relays no ping
 
     @property
@@ -105,7 +105,7 @@ class Pings:
             for member in view.members
             if member.status < Status.DOWN and member.id != view.self_id
         ]
-        self._asked_for_grace.intersection_update(view.by_id)
+        self._asked_directly.intersection_update(view.by_id)
         self._budget.keep_only(set(self._targets))
 
     def tick(self, now: float) -> None:
@@ -178,8 +178,7 @@ class Pings:
     @property
     def _is_lean(self) -> bool:
         """True if this round omits the requests that mostly find slow peers, not lost ones."""
-        awaits_grace = self._contact.wants_grace and not self._contact.has_grace
-        return self.is_congested and self._turn % CONGESTED_ROUNDS > 0 and not awaits_grace
+        return self.is_congested and self._turn % CONGESTED_ROUNDS > 0 and self._contact.was_granted
 
     def _exchange_with_hubs(self, now: float) -> None:
         contact, hubs = self._contact, self._hubs
@@ -205,13 +204,11 @@ class Pings:
             skipped = carried.difference(contact.refusals, doubted)
         else:
             return self._hubs.asked
-        for_grace = []
-        if contact.wants_grace:
-            # A peer whose grant arrives knows this member, so one request is usually enough.
-            for_grace = sorted(carried - contact.received_grace - self._asked_for_grace)
-            self._asked_for_grace.update(for_grace)
-            skipped &= contact.received_grace
-        asked = [*self._hubs.asked, *(node for node in for_grace if node in view.by_id), in_turn]
+        # A peer whose grant arrives knows this member, so one request is usually enough.
+        first = sorted(carried - contact.direct_grantors - self._asked_directly)
+        self._asked_directly.update(first)
+        skipped &= contact.direct_grantors
+        asked = [*self._hubs.asked, *(node for node in first if node in view.by_id), in_turn]
         # Each ping of a killed member costs a dial, and the failure detector notices its return.
         skipped.update(asked, self._unrelayed, view.unreachable.intersection(self._refusing()))
         late = [node for node in self._targets if node not in skipped]

@@ -8,7 +8,7 @@ own to the current decider, which carries them out.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Collection, Container, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from downing.messages import PromiseDown, ProposeDown
@@ -21,12 +21,6 @@ DIRECT_TRIES = 1
 """After this many direct attempts, a proposal is also relayed."""
 REPEATS_MAX = 8
 """The silent members that are asked again at once. If more are silent, they are probably slow."""
-
-
-def _quiet_needed_s(
-    settings: DowningSettings, subject: NodeId, without_grace: Container[NodeId]
-) -> float:
-    return settings.short_quiet_s if subject in without_grace else settings.quiet_needed_s
 
 
 @dataclass(slots=True)
@@ -85,11 +79,7 @@ class Round:
             self._resend_at = math.inf
 
     def promised(
-        self,
-        sender: NodeId,
-        promises: Iterable[tuple[NodeId, float]],
-        now: float,
-        without_grace: Container[NodeId] = (),
+        self, sender: NodeId, promises: Iterable[tuple[NodeId, float]], now: float
     ) -> bool:
         """Record a member's promises. Return False if it was not asked."""
         promiser = self._asked.get(sender)
@@ -97,8 +87,7 @@ class Round:
             return False
         for subject, quiet_s in promises:
             if subject in self.subjects and quiet_s >= 0.0:
-                needed_s = _quiet_needed_s(self._settings, subject, without_grace)
-                ready_at = now + max(0.0, needed_s - quiet_s)
+                ready_at = now + max(0.0, self._settings.quiet_needed_s - quiet_s)
                 promiser.ready_at.setdefault(subject, ready_at)
         return True
 
@@ -142,18 +131,13 @@ class Promises:
         self._settings = settings
 
     def promise(
-        self,
-        subjects: Iterable[NodeId],
-        given: Mapping[NodeId, float],
-        now: float,
-        without_grace: Container[NodeId] = (),
+        self, subjects: Iterable[NodeId], given: Mapping[NodeId, float], now: float
     ) -> None:
         """Promise never to grant `subjects` contact again."""
         for subject in subjects:
             if subject not in self.made and len(self.made) < self._settings.subjects_max:
                 given_at = given.get(subject, -math.inf)
-                needed_s = _quiet_needed_s(self._settings, subject, without_grace)
-                self.made[subject] = max(now, given_at + needed_s)
+                self.made[subject] = max(now, given_at + self._settings.quiet_needed_s)
         if self.made and self.remind_at == math.inf:
             self.remind_at = now + self._settings.doomed_told_s
 

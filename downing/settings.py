@@ -10,7 +10,6 @@ PRESETS: dict[str, dict[str, float]] = {
     "wan": {"down_after_s": 10.0, "contact_s": 6.0},
     "fast": {"down_after_s": 1.5, "contact_s": 1.0},
 }
-SHORT_GRACE_SHARE = 0.08  # of contact_s
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -88,13 +87,3 @@ class DowningSettings:
         if self.run_without_store_s is None:
             return 0.0
         return round((self.run_without_store_s + self.grace_s) * (1.0 + self.clock_margin), 3)
-
-    @property
-    def short_grace_s(self) -> float:
-        """The grace period of a member that has not asked for one, because it runs no coroutine."""
-        return min(self.grace_s, SHORT_GRACE_SHARE * self.contact_s)
-
-    @property
-    def short_quiet_s(self) -> float:
-        """Like `quiet_needed_s`, for a holder that has not asked for the grace period."""
-        return (self.contact_s + self.short_grace_s) * (1.0 + self.clock_margin)

@@ -29,7 +29,7 @@ from lease import Lease
 from lease.delays import Delay, seconds
 from node.actors.ref import ActorRef
 from node.errors import TenureError
-from node.exit_codes import DOWNED_BY_OPERATOR, DOWNED_BY_STRATEGY, REMOVED
+from node.exit_codes import DOWNED_BY_OPERATOR, DOWNED_BY_STRATEGY, REMOVED, SELF_FENCED
 from node.settings.model import Settings
 from node.simulation import operations
 from node.simulation.liveness import Liveness
@@ -52,7 +52,7 @@ from node.testkit.world import AGREED_WITHIN_S
 NAMES = "abcdefghijklmnopqrstuvwxyz"
 ROLE = "core"
 TICK_S = 0.25
-RESTARTED = (DOWNED_BY_STRATEGY, DOWNED_BY_OPERATOR, REMOVED)
+RESTARTED = (DOWNED_BY_STRATEGY, DOWNED_BY_OPERATOR, REMOVED, SELF_FENCED)
 # Recovery limits after the last fault. They scale with `down_after_s` above DOWN_AFTER_S.
 ACTS_WITHIN_S = 10.0  # plus one TTL under a lease
 HEALED_WITHIN_S = 30.0
@@ -79,8 +79,8 @@ GUARDED_KINDS = ("crash", "crashes", "pause")
 FORK_S = (0.0, 0.0, 0.0, 0.3, 3.0, 8.0)  # for which a fork delays the proof of a kill
 REJECTING_SEEDS = (13, 17, 18)
 """Likewise, the runs in which every cut refuses connections, like a firewall. In half of them the
-singleton runs no coroutine, which allows the earliest takeover."""
-ATTRITION_SEEDS = {10: "staggered loss", 16: "crash loop"}
+singleton runs no coroutine."""
+ATTRITION_SEEDS = {2: "block", 10: "staggered loss", 16: "crash loop"}
 """Likewise, the runs that play these scenarios, on separate hosts and under a strategy."""
 ATTRITION_SIZES = (3, 5, 7, 7, 9, 10, 12)
 LARGE_SEED = 19
@@ -319,6 +319,12 @@ class PartitionWorld(ScenarioWorld):
         s = seconds(s)
         self.liveness.touched(self._names(where), for_s=s)
         super().pause(where, s=s)
+
+    def block(self, where: Where | Iterable[Where], *, s: Delay) -> None:
+        """Block event loops. Those members then no longer count as healthy."""
+        s = seconds(s)
+        self.liveness.touched(self._names(where), for_s=s)
+        super().block(where, s=s)
 
     def _names(self, where: Where | Iterable[Where]) -> list[str]:
         return [node.name for node in self._group(where)]

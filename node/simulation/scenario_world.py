@@ -125,6 +125,12 @@ class ScenarioWorld(World, ABC):
             self.told.covered.add("pause")
             self.pause(name, s=s)
 
+    def try_block(self, name: str, s: float) -> None:
+        """Block a node's event loop if that is running."""
+        if self[name].running and self[name].opened and not self[name].paused:
+            self.told.covered.add("block")
+            self.block(name, s=s)
+
     def try_crash(self, name: str) -> None:
         """Crash a node if it is running, usually silently."""
         if self[name].running:

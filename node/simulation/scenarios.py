@@ -204,6 +204,41 @@ def _pause_and_split(world: ScenarioWorld) -> None:
     world.wait(8.0, 30.0 + pause_s)
 
 
+def _block(world: ScenarioWorld) -> None:
+    """Handlers block the host's event loop and perhaps others, beside up to two further faults."""
+    dice, host = world.dice, world.host
+    block_s = dice.choice([1.0, 4.0, 8.0, 14.0, 25.0, 40.0])
+    world.try_block(host, block_s)
+    for name in world.sample(1, len(world.core), world.core) if dice.random() < 0.4 else ():
+        world.try_block(name, block_s * dice.random())
+    for _ in range(dice.randint(0, 2)):
+        world.run_for(s=block_s * dice.random() / 2)
+        _beside_block(world, host)
+    world.wait(block_s, block_s + 15.0)
+    world.try_start(*world.core)
+
+
+def _beside_block(world: ScenarioWorld, host: str) -> None:
+    dice, others = world.dice, world.others(host)
+    if not others:
+        return
+    match dice.choice(["split", "deaf", "mute", "link", "crash", "pause", "order"]):
+        case "split":
+            world.split([host, *world.sample(0, (len(others) - 1) // 2, others)])
+        case "deaf":
+            world.cut(others, to=[host])
+        case "mute":
+            world.cut([host], to=others)
+        case "link":
+            world.cut([host], from_=[dice.choice(others)])
+        case "crash":
+            world.try_crash(dice.choice(others))
+        case "pause" if world[host].running:
+            world.pause(host, s=world.draw_pause_s())
+        case "order":
+            world.request_down(host, dice.choice(others))
+
+
 def _leader_cut(world: ScenarioWorld) -> None:
     """A partition hides a leave's progress, so the two sides count different members."""
     leader = world.leader
@@ -474,5 +509,6 @@ KINDS = tuple(_ANY_HOST)
 ONE_HOST_KINDS = ("replaced", "replaced", "group crash", "crashes in turn")
 SCENARIOS = _ANY_HOST | {
     "replaced": _replaced, "group crash": _group_crash, "crashes in turn": _crashes_in_turn,
-    "staggered loss": _staggered_loss, "crash loop": _crash_loop, **store_scenarios.SCENARIOS,
+    "staggered loss": _staggered_loss, "crash loop": _crash_loop, "block": _block,
+    **store_scenarios.SCENARIOS,
 }  # fmt: skip

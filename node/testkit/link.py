@@ -68,6 +68,7 @@ class Endpoint(Protocol):
     when_ended: dict[object, Callable[[], None]]
     accept_client: AcceptClient | None
     processor: Processor | None
+    overheard: list[tuple[Link, bytes]] | None
 
     @property
     def resumes_at(self) -> float: ...
@@ -111,4 +112,5 @@ class Link:
         self.sent_at = 0.0  # on the owner's clock
         self.unacked_since = math.inf  # when the first undelivered frame was sent
         self.dirty = False
+        self.is_closing = False  # the connection has ended, and the owner's loop is yet to hear
         self.ended = False

@@ -160,7 +160,7 @@ class SimNetwork:
     def _lose_heartbeat_links(self, links: Iterable[Link]) -> None:
         for link in list(links):
             if link.has_heartbeat and not link.ended:
-                link.owner.interrupt(link.owner.lose, link)
+                self._close(link)
 
     # -- listeners
 
@@ -210,7 +210,11 @@ class SimNetwork:
 
     def _announce_end(self, link: Link) -> None:
         after = self.delay(link.path) + LINK_LOST_AFTER_S
-        self.timeline.at(self.timeline.now + after, link.owner.interrupt, link.owner.lose, link)
+        self.timeline.at(self.timeline.now + after, self._close, link)
+
+    def _close(self, link: Link) -> None:
+        link.is_closing = True
+        link.owner.interrupt(link.owner.lose, link)
 
     # -- links
 
@@ -293,7 +297,7 @@ class SimNetwork:
 
     def _give_up(self, link: Link, unacked_since: float) -> None:
         if link.unacked_since == unacked_since and not link.ended:
-            link.owner.interrupt(link.owner.lose, link)
+            self._close(link)
 
     def _lose(self, link: Link, frame: bytes) -> None:
         self.frames_lost += 1
@@ -307,7 +311,7 @@ class SimNetwork:
         if link.lane is Lane.DATA and not link.is_broken:
             link.is_broken = True
             due = self.timeline.now + UNACKED_S
-            self.timeline.at(due, link.owner.interrupt, link.owner.lose, link)
+            self.timeline.at(due, self._close, link)
 
     def _arrive(self, link: Link, frame: bytes) -> None:
         target = link.target
@@ -320,7 +324,13 @@ class SimNetwork:
                 self._not_acknowledged(link)
             elif not link.path.is_cut:
                 self._announce_end(link)
-        elif target.processor is not None and link.lane is Lane.CONTROL:
+        else:
+            self._deliver(link, target, frame)
+
+    def _deliver(self, link: Link, target: Endpoint, frame: bytes) -> None:
+        if target.overheard is not None and link.lane is Lane.CONTROL:
+            target.overheard.append((link, frame))
+        if target.processor is not None and link.lane is Lane.CONTROL:
             target.processor.arrived(len(frame), partial(target.receive, link, frame))
         else:
             target.interrupt(target.receive, link, frame)

@@ -16,6 +16,7 @@ from node.testkit.transport import SimTransport
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
     from node.system.shutdown import Terminated
+    from node.testkit.blocks import SimBlocks
 
 _T = TypeVar("_T")
 
@@ -45,6 +46,7 @@ class SimNode:
         self.transport: SimTransport | None = None
         self.read_view: Callable[[], MembershipView | None] = lambda: None
         self.built: ActorSystem | None = None
+        self.blocks: SimBlocks | None = None
         self.opened = False
         self.ended: Terminated | None = None
 

@@ -39,7 +39,7 @@ class Caller:
         self._until = max(scope.authority.open_until, min(self._until, now))
         if self._until == math.inf:
             return NEVER
-        grace_s = min(scope.authority.grace_s, scope.runtime.gate.grace_limit_s)
+        grace_s = scope.authority.grace_s
         return Deadlines(self._until + PARKED_SHARE * grace_s, self._until + KILL_SHARE * grace_s)
 
     @contextlib.contextmanager

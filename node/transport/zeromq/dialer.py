@@ -11,12 +11,14 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 import zmq
+import zmq.backend
 
 from lease.backoff import doubled_s
 from node.addresses import endpoint
 from node.transport.zeromq.auth import ZAP_DOMAIN
 from node.transport.zeromq.limits import LinkTiming
 from node.transport.zeromq.monitor import HANDSHAKE_FAILED, SocketMonitor
+from node.transport.zeromq.sharing import SharedContext, SharedSocket
 
 if TYPE_CHECKING:
     from gossip.events import Address
@@ -61,6 +63,10 @@ class Dialer:
         self._timing = timing
         self._options = options
         self.dialled_count = 0
+        # pyzmq's `Socket.send` is a Python wrapper, which the hot path of the data lane avoids.
+        self.send: Callable[..., object] = (
+            SharedSocket.send if isinstance(context, SharedContext) else zmq.backend.Socket.send
+        )
 
     def connect(
         self,

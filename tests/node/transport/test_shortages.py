@@ -39,7 +39,7 @@ async def test_a_connection_that_took_the_last_descriptor_stays_in_use(monkeypat
         dealer.send(b"first")
         block_until(lambda: lane._socket.poll(0))  # libzmq has accepted it, unknown to the loop
         with no_free_descriptor():
-            lane._schedule()  # the poll has consumed the edge
+            lane.read_soon()  # the poll has consumed the edge
             await node.inbox.until_control(1)
             await until(lambda: lane._check_timer is None)
         dealer.send(b"second")

@@ -22,11 +22,9 @@ _alarms: weakref.WeakSet[Alarm] = weakref.WeakSet()
 
 
 class Alarm(KernelTimers):
-    """Calls `ring` on the main thread, inside whatever runs there. Raises `OSError`."""
+    """Calls `ring` inside whatever runs on the main thread. Create it there. Raises `OSError`."""
 
     def __init__(self, ring: Callable[[FrameType | None], None]) -> None:
-        if threading.current_thread() is not threading.main_thread():
-            raise OSError("only the main thread runs signal handlers")
         self.ring = ring
         super().__init__()
         try:
