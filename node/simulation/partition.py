@@ -80,7 +80,7 @@ FORK_S = (0.0, 0.0, 0.0, 0.3, 3.0, 8.0)  # for which a fork delays the proof of 
 REJECTING_SEEDS = (13, 17, 18)
 """Likewise, the runs in which every cut refuses connections, like a firewall. In half of them the
 singleton runs no coroutine."""
-ATTRITION_SEEDS = {2: "block", 10: "staggered loss", 16: "crash loop"}
+ATTRITION_SEEDS = {8: "block", 10: "staggered loss", 16: "crash loop"}
 """Likewise, the runs that play these scenarios, on separate hosts and under a strategy."""
 ATTRITION_SIZES = (3, 5, 7, 7, 9, 10, 12)
 LARGE_SEED = 19

@@ -46,7 +46,7 @@ class SimNode:
         self.transport: SimTransport | None = None
         self.read_view: Callable[[], MembershipView | None] = lambda: None
         self.built: ActorSystem | None = None
-        self.blocks: SimBlocks | None = None
+        self._blocks: SimBlocks | None = None
         self.opened = False
         self.ended: Terminated | None = None
 

@@ -245,7 +245,7 @@ class Stage:
             self._loops.append(loop)
             node.read_view = lambda: None
             node.built = None
-            node.blocks = None
+            node._blocks = None
             node.opened = False
             node.ended = None
             node.transport = None

@@ -67,7 +67,7 @@ async def work_in_tasks(
 
 
 class PlainSubject(Actor):
-    """A `Subject` without a coroutine, so its member needs no grace period."""
+    """A `Subject` without a coroutine."""
 
     def __init__(self, log: StepLog, subject: str = "subject", tick_s: Delay = 1.0) -> None:
         tick_s = seconds(tick_s)

@@ -8,7 +8,6 @@ from dataclasses import replace
 
 import pytest
 
-from downing.events import GraceWanted
 from downing.hubs import Hubs
 from downing.links import LinkReports
 from downing.messages import ContactPing, GrantsHeld, GrantsShared
@@ -204,16 +203,16 @@ def test_invalid_times_and_other_processes_are_ignored() -> None:
 
 
 @pytest.mark.slow
-def test_carried_grants_give_no_grace_period_that_their_grantors_do_not_know_of() -> None:
-    net = Net(NAMES, [(0.9, "cut", "j", "cdefghi"), (1.6, "heal", "", "")])
+def test_carried_grants_count_only_from_peers_that_have_granted_a_ping() -> None:
+    net = Net(NAMES, [(0.9, "cut", "j", "cdefghi")])
     net.run_for(0.95)
-    asker = net.peers[node_of("j")]
-    asker.take(GraceWanted())
-    for _ in range(30):
-        net.run_for(0.05)
-        knowing = sum(asker.id in p.machine._state.contact.given_grace for p in net.peers.values())
-        assert knowing >= 4 or not asker.machine._state.contact.has_grace
-    assert asker.machine._state.contact.has_grace
+    contact = net.peers[node_of("j")].machine.contact
+    net.run_for(0.3)
+    assert contact.received[C] > net.peers[node_of("j")].clock - 0.3
+    contact.direct_grantors.remove(C)
+    del contact.received[C]
+    contact._count_carried({C: 1e9})
+    assert C not in contact.received
 
 
 @pytest.mark.slow

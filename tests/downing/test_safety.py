@@ -173,15 +173,16 @@ def from_the_ack() -> AbstractContextManager[None]:
 def grants_after_a_promise() -> AbstractContextManager[None]:
     """Fault: a member keeps granting after its promise."""
 
-    def make(on_ping: Callable[..., None]) -> Callable[..., None]:
-        def forgetful(self: Peers, *args: object) -> None:
+    def make(grant_for: Callable[..., object]) -> Callable[..., object]:
+        def forgetful(self: Peers, *args: object) -> object:
             made, self._state.promises.made = self._state.promises.made, {}
-            on_ping(self, *args)
+            grant = grant_for(self, *args)
             self._state.promises.made = made
+            return grant
 
         return forgetful
 
-    return patched(Peers, "_on_ping", make)
+    return patched(Peers, "grant_for", make)
 
 
 FAULTS: dict[str, Callable[[], AbstractContextManager[None]]] = {

@@ -8,7 +8,6 @@ import pytest
 from downing.events import ArbiterGranted, AskArbiter, DownedListUpdated, UpdateDownedList
 from downing.machine import DowningMachine
 from downing.messages import ContactAck, Grant, GrantsShared
-from downing.promises import Promises
 from gossip.events import PortRefused
 from gossip.membership import Member, Status
 from tests.downing import driven
@@ -16,7 +15,7 @@ from tests.downing.cases import node_of
 from tests.downing.test_arbitration import leased
 from tests.downing.test_contact import Asking
 from tests.downing.test_hubs import NAMES, exchange, hubs_of
-from tests.downing.test_promises import SETTINGS, Asked, B, C, D, E
+from tests.downing.test_promises import B, C
 
 
 def test_a_hub_rounds_every_age_towards_the_past():
@@ -48,17 +47,6 @@ def test_a_peers_report_of_the_store_counts_from_the_ping_and_is_bounded(recorde
         assert asking.contact.answered(peer, ack, 0.2)
     assert asking.contact.recorded_until == until
     assert asking.contact.until == min(until, asking.settings.contact_s)
-
-
-def test_only_a_subject_without_the_grace_period_has_the_short_wait():
-    short_s, long_s = SETTINGS.short_quiet_s, SETTINGS.quiet_needed_s
-    promises = Promises(SETTINGS)
-    promises.promise([D, E], {D: 0.0, E: 0.0}, 0.0, without_grace={D})
-    assert promises.made == {D: short_s, E: long_s}
-    asked = Asked(D, E)
-    asked.ask(B)
-    asked.round.promised(B, [(D, 0.0), (E, 0.0)], 0.0, without_grace={D})
-    assert [asked.marked(at) for at in (short_s - 0.01, long_s - 0.01, long_s)] == [[], [D], [D, E]]
 
 
 @pytest.mark.parametrize(("refusing", "early"), [("", ""), ("d", ""), ("de", "d e")])

@@ -54,6 +54,7 @@ STATE: dict[str, Any] = {
         "explain": "unreachable: 127.0.0.1:25521",
         "doomed": ["127.0.0.1:25521"],
         "warnings": ["keep-majority: have an odd number"],
+        "slower": [{"address": "127.0.0.1:25521", "why": "self-fencing is off there"}],
         "contact": {"asked": True, "held": True, "for_s": 2.0, "explain": "held for another 2.0 s"},
     },
     "members": MEMBERS,

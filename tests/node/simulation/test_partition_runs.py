@@ -116,6 +116,8 @@ FOUND_BY = {
     "no-contact": 9,
     "no-joint": 357,
     "no-quiet": 43,
+    "block-without-grants": 8,
+    "block-without-deadline": 8,
     "refusal-is-proof": 78,
     "crash-is-a-vote": 62,
     "pause-is-an-exit": 71,

@@ -122,15 +122,6 @@ async def test_a_call_dies_while_the_loop_is_blocked(system, tmp_path, how):
     block_until_dead(pids)
 
 
-async def test_the_grace_period_counts_only_as_far_as_the_peers_know_it(system, tmp_path):
-    system.runtime.gate.grace_s = 600.0
-    pids = await begin(system, "own task", obedient, tmp_path)
-    await end_authority(system)
-    system.runtime.gate.grace_limit_s = 0.2  # only a poll notices this
-    await asyncio.sleep(0.06)
-    block_until_dead(pids)
-
-
 async def test_the_kernel_kills_when_the_keeper_is_stopped_too(system, tmp_path):
     pids = await begin(system, "own task", obedient, tmp_path)
     await end_authority(system, 1.0)

@@ -45,8 +45,6 @@ class Holder(PlainSubject):
 
 
 class Piper(PlainSubject):
-    """Has no coroutine that its class would show."""
-
     @on(Hold)
     def hold(self, _hold: Hold) -> None:
         self.context.pipe_to_self(hold(self._life))
@@ -151,7 +149,7 @@ def test_failover_does_not_depend_on_the_report():
     with Hosts(DOWNING, supervised=True) as world:
         world.cut(world.victim, to=world.others)
         world.crash(world.victim)
-        assert 2.0 < world.gaps_s()["one"] < 3.0
+        assert 4.0 < world.gaps_s()["one"] < 5.0
 
 
 @pytest.mark.parametrize("settings", [NONE, DOWNING], ids=["none", "downing"])
@@ -210,10 +208,10 @@ def test_reports_of_members_that_downed_this_one_do_not_let_it_run():
 
 
 @pytest.mark.parametrize("seed", slow_after_first(range(4)))
-def test_refused_port_shortens_downing_to_the_life_of_a_grant(seed):
+def test_refused_port_shortens_downing_to_a_grant_and_its_grace_period(seed):
     with Hosts(DOWNING, seed=seed, entities=True) as world:
         world.crash(world.victim)
-        assert max(world.gaps_s().values()) < 3.0
+        assert max(world.gaps_s().values()) < 5.0
 
 
 @pytest.mark.parametrize("fault", slow_after_first(["killed", "restarted", "lost"]))
@@ -243,7 +241,7 @@ def test_instance_behind_a_rejecting_firewall_has_stopped_before_the_takeover(di
         reject(world, direction)
         cut_at = world.now
         world.gaps_s()
-        assert world.now - cut_at < 3.3
+        assert world.now - cut_at < 5.3
 
 
 @pytest.mark.parametrize("actor", [Holder, Piper])
@@ -258,15 +256,14 @@ def test_cleanup_gets_its_grace_period_behind_a_rejecting_firewall(actor):
 
 
 @pytest.mark.parametrize("after_s", [0.0, 1.9])
-def test_first_coroutine_after_the_cut_ends_before_the_early_takeover(after_s):
-    """The others never hear that this member needs the grace period."""
+def test_a_coroutine_that_starts_after_the_cut_ends_before_the_takeover(after_s):
     with Hosts(DOWNING, actor=Piper) as world:
         reject(world, "silent outbound")
         cut_at = world.now
         world.run_for(s=after_s)
         world.send_hold()
         world.gaps_s()
-        assert world.now - cut_at < 3.3
+        assert world.now - cut_at < 5.3
         assert any(step.kind == "cleanup" for step in world.log.steps)
         world.run_for(s=3.0)
         assert world.log.overlaps() == []
