@@ -47,7 +47,7 @@ COVERED = (
     "takeover", "suspension", "heal near a decision", "minority host", "restart", "one-way",
     "relay", "pause", "leave", "join", "order", "two candidates", "move", "one host",
     "members replaced", "new address", "supervised", "rejecting firewall", "healthy majority",
-    "early pruning", "crash guard", operations.DEPLOY, operations.KILLED,
+    "early pruning", "crash guard", "block", operations.DEPLOY, operations.KILLED,
 )  # fmt: skip
 PLAYERS = {
     "singleton": run_partition,

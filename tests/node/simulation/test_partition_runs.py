@@ -133,8 +133,8 @@ FOUND_BY = {
     "early-release": 1,
     "rebuild-without-report": 12,
     "term-from-up-number": 54,
-    "last-words-count": 130,
-    "joiners-count": 56,
+    "last-words-count": 70,
+    "joiners-count": 36,
     "elect-from-memory": 21,
 }
 """A seed that detects each bug. After changing the scenarios, rerun `simulate`."""
