@@ -7,6 +7,7 @@ or a held GIL.
 from __future__ import annotations
 
 import functools
+import math
 import signal
 import struct
 import threading
@@ -18,6 +19,7 @@ from lease.host_clock import boot_time_s
 from node.singletons.exit_timer import KernelTimers
 
 _SIGEV_THREAD_ID = 4
+_OFF = 0.0
 _alarms: weakref.WeakSet[Alarm] = weakref.WeakSet()
 
 
@@ -28,7 +30,7 @@ class Alarm(KernelTimers):
         self.ring = ring
         super().__init__()
         try:
-            self._set(0, 0.0)  # this only shows that it is allowed
+            self._set(0, _OFF)  # this only shows that it is allowed
         except OSError:
             self.close()
             raise
@@ -42,8 +44,8 @@ class Alarm(KernelTimers):
         return [struct.pack("Piii", 0, signal.SIGURG, _SIGEV_THREAD_ID, threading.get_native_id())]
 
     def set(self, in_s: float) -> None:
-        """Ring after this time, instead of when it was set for."""
-        self._set(0, boot_time_s() + max(0.0, in_s))
+        """Ring after this time, instead of when it was set for. With `math.inf`, do not ring."""
+        self._set(0, _OFF if in_s == math.inf else boot_time_s() + max(0.0, in_s))
 
 
 def _ring(before: object, number: int, frame: FrameType | None) -> None:

@@ -127,7 +127,7 @@ class Fencer:
 
     def _set_alarm(self, at: float) -> None:
         """Either thread may call this."""
-        if (alarm := self._alarm) is not None and at < math.inf:
+        if (alarm := self._alarm) is not None:
             alarm.set(at - self._clock())
         self._rings_at = at
 
@@ -146,8 +146,8 @@ class Fencer:
     # The loop's thread
 
     def _gate_moved(self) -> None:
-        """An earlier deadline cannot wait for the thread, since the next code may hold the GIL."""
-        if self._blocks is not None and self._blocks.deadline < self._rings_at:
+        """A changed deadline cannot wait for the thread, since the next code may hold the GIL."""
+        if self._blocks is not None:
             self._set_alarm(self._blocks.deadline)
 
     def _ring(self, frame: FrameType | None) -> None:
