@@ -1,4 +1,4 @@
-"""The tables of strategies and presets match the code."""
+"""The strategies, presets and tolerated faults of the manual match the code."""
 
 from __future__ import annotations
 
@@ -8,8 +8,10 @@ import tomllib
 import pytest
 
 from downing.strategies import STRATEGIES, parse
+from node import Actor
 from node.settings.model import Settings
-from tests.docs.pages import blocks, section
+from node.testkit import World
+from tests.docs.pages import blocks, page, section
 
 PAGE = "docs/downing.md"
 PRESETS = ["local", "lan", "wan", "fast"]
@@ -42,3 +44,33 @@ def test_the_settings_that_are_shown_can_be_added_to_the_recommended_ones(name: 
     assert shown
     for text in shown:
         assert Settings(**recommended | tomllib.loads(text)).strategy() is not None
+
+
+@pytest.mark.parametrize("fault", ["partition", "pause"])
+def test_a_member_survives_the_stated_fault_but_no_much_longer_one(fault, expect_warning):
+    expect_warning("contact")
+    [stated_s] = re.findall(rf"a {fault} of (\d+) s", section(PAGE, "Timings"))
+
+    def setup(system):
+        system.cluster.singleton.start(type_name="idle", actor=Actor)
+
+    def survivors(seconds):
+        with World(1, "a b c", settings=Settings(lease="sqlite:l.db"), setup=setup) as world:
+            world.until_all_up().run_for(s=3)
+            if fault == "pause":
+                world.pause("a", s=seconds)
+            else:
+                world.partition("a | b c")
+            world.run_for(s=seconds)
+            world.heal_all()
+            world.run_for(s=4)
+            return len(world.running)
+
+    assert (survivors(int(stated_s)), survivors(int(stated_s) + 2)) == (3, 2)
+
+
+def test_the_limit_of_a_block_without_a_quorum_follows_from_the_timings() -> None:
+    timings = Settings().downing_settings()
+    most_s = timings.contact_s + timings.grace_s - 1  # the exit begins a second ahead
+    limit = f"| {most_s - timings.ping_interval_s:.1f} to {most_s:.1f} s |"
+    assert limit in page("docs/blocking-code.md")

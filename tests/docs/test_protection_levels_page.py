@@ -33,25 +33,43 @@ class Located(Entity[None], name="levels-page-located", shard_count=8):
         return self.member
 
 
-@pytest.mark.parametrize("lost", ["a", "c"], ids=["the coordinator's member", "another member"])
-def test_an_entity_waits_for_the_lease_only_with_its_coordinator(lost, expect_warning):
-    expect_warning("unreachable")
-    settings = Settings(
-        protection="downing+lease", downing="witness-majority", lease="sqlite:leases.db"
-    )
+def wait_s(fault, host, **settings):
+    """Return how long a call waits after `fault` has hit the entity's host, one of three."""
 
     def setup(system):
         system.host(Located, system.settings.name)
 
-    with World(1, "a b c", settings=settings, setup=setup) as world:
+    with World(
+        1, "a b c", settings=Settings(lease="sqlite:l.db", **settings), setup=setup
+    ) as world:
         world.until_all_up().run_for(s=10)
         entities = world["b"].call(world.system("b").entities, Located)
         ids = {world.run(entities[each].host(), node="b"): each for each in "01234567"}
-        world.crash(lost, silent=True)
+        fault(world, host)
         began = world.now
-        assert world.run(entities[ids[lost]].host(), node="b", within_s=30) != lost
-        waited_s = world.now - began
+        assert world.run(entities[ids[host]].host(), node="b", within_s=30) != host
+        return world.now - began
+
+
+def lose(world, host):
+    world.crash(host, silent=True)
+
+
+def pause(world, host):
+    world.pause(host, s=60)
+
+
+@pytest.mark.parametrize("host", ["a", "c"], ids=["the coordinator's member", "another member"])
+def test_an_entity_of_a_lost_machine_waits_for_contact_and_grace(host, expect_warning):
+    expect_warning("unreachable")
+    timings = Settings().downing_settings()
+    least_s = timings.contact_s + timings.grace_s - timings.ping_interval_s
+    assert least_s <= wait_s(lose, host) <= 5
+
+
+@pytest.mark.parametrize(("fault", "strategy"), [(pause, "witness-majority"), (lose, "store")])
+def test_the_slower_timing_is_detection_and_a_stable_view(fault, strategy, expect_warning):
+    expect_warning("unreachable")
     terms = Windows()
-    downed_s = [detection_s + terms.down_after_s for detection_s in terms.detection_s]
-    least_s, most_s = (terms.ttl_s * 2 / 3, terms.ttl_s) if lost == "a" else downed_s
-    assert least_s <= waited_s <= most_s + 0.5
+    most_s = max(terms.detection_s) + terms.down_after_s
+    assert terms.down_after_s < wait_s(fault, "a", downing=strategy) <= most_s

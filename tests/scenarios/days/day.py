@@ -19,6 +19,7 @@ CALLS_MAX = 1000
 
 class Cost(NamedTuple):
     wait_s: float
+    entity_wait_s: float
     failed_calls: int
     repeated_steps: int
     used_attempts: int
@@ -123,6 +124,7 @@ class Day:
     def cost(self):
         return Cost(
             wait_s=max(caller.wait_s for caller in self._callers),
+            entity_wait_s=max(caller.wait_s for caller in self._callers[1:]),
             failed_calls=sum(caller.failures for caller in self._callers),
             repeated_steps=self._fleet.outside.repeated_steps,
             used_attempts=max(self._fleet.outside.used_attempts.values()),

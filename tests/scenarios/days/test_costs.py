@@ -1,5 +1,7 @@
 """What each event costs under the production page's settings. The manual's table has the bounds."""
 
+import re
+
 import pytest
 
 from tests.docs.pages import section
@@ -9,12 +11,18 @@ from tests.scenarios.days.events import EVENTS
 from tests.scenarios.days.fleet import Fleet, production_settings
 
 STRATEGIES = ("witness-majority", "store")
+CRASHES = ("Crash loop: a container is killed three times", "Machine lost")
 
 
 def documented():
     """The bounds by event and strategy. A cell has one number, or one for each strategy."""
-    lines = section("docs/protection-levels.md", "What to expect").splitlines()
-    rows = [line.strip("| ").split(" | ") for line in lines if line.startswith("|")][2:]
+    text = section("docs/protection-levels.md", "What to expect")
+    rows = [line.strip("| ").split(" | ") for line in text.splitlines() if line.startswith("|")][2:]
+    [after_crash] = re.findall(r"entities wait at most (\S+) s", text)
+    rows = [
+        (event, wait, after_crash if event in CRASHES else wait, *cells)
+        for event, wait, *cells in rows
+    ]
     return {
         (event, strategy): Cost(*(float(cell.split("/")[place]) for cell in cells))
         for event, *cells in rows
@@ -24,6 +32,7 @@ def documented():
 
 def test_the_table_has_each_event_and_begins_with_the_recommended_strategy():
     assert list(documented()) == [(event, each) for event in EVENTS for each in STRATEGIES]
+    assert set(CRASHES) <= set(EVENTS)
     assert production_settings().downing == STRATEGIES[0]
 
 
