@@ -11,7 +11,7 @@ from downing.strategies import STRATEGIES, parse
 from node import Actor
 from node.settings.model import Settings
 from node.testkit import World
-from tests.docs.pages import blocks, page, section
+from tests.docs.pages import blocks, section
 
 PAGE = "docs/downing.md"
 PRESETS = ["local", "lan", "wan", "fast"]
@@ -46,16 +46,18 @@ def test_the_settings_that_are_shown_can_be_added_to_the_recommended_ones(name: 
         assert Settings(**recommended | tomllib.loads(text)).strategy() is not None
 
 
+def host_singleton(system):
+    system.cluster.singleton.start(type_name="idle", actor=Actor, lease=False)
+
+
 @pytest.mark.parametrize("fault", ["partition", "pause"])
 def test_a_member_survives_the_stated_fault_but_no_much_longer_one(fault, expect_warning):
     expect_warning("contact")
     [stated_s] = re.findall(rf"a {fault} of (\d+) s", section(PAGE, "Timings"))
-
-    def setup(system):
-        system.cluster.singleton.start(type_name="idle", actor=Actor)
+    settings = Settings(lease="sqlite:l.db")
 
     def survivors(seconds):
-        with World(1, "a b c", settings=Settings(lease="sqlite:l.db"), setup=setup) as world:
+        with World(1, "a b c", settings=settings, setup=host_singleton) as world:
             world.until_all_up().run_for(s=3)
             if fault == "pause":
                 world.pause("a", s=seconds)
@@ -69,8 +71,27 @@ def test_a_member_survives_the_stated_fault_but_no_much_longer_one(fault, expect
     assert (survivors(int(stated_s)), survivors(int(stated_s) + 2)) == (3, 2)
 
 
-def test_the_limit_of_a_block_without_a_quorum_follows_from_the_timings() -> None:
-    timings = Settings().downing_settings()
-    most_s = timings.contact_s + timings.grace_s - 1  # the exit begins a second ahead
-    limit = f"| {most_s - timings.ping_interval_s:.1f} to {most_s:.1f} s |"
-    assert limit in page("docs/blocking-code.md")
+@pytest.mark.parametrize(
+    ("strategy", "is_isolated", "stated", "least_s", "most_s"),
+    [
+        ("witness-majority", False, "About 16 s", 15, 17.5),
+        ("store", False, "5 s under the strategy", 4.5, 6.5),
+        ("witness-majority", True, "3.2 to 3.7 s", 3.2, 3.75),
+    ],
+)
+def test_a_block_ends_its_process_at_the_stated_limit(
+    strategy, is_isolated, stated, least_s, most_s, expect_warning
+):
+    expect_warning("unreachable")
+    assert stated in section("docs/blocking-code.md", "Limits of a block")
+    settings = Settings(lease="sqlite:l.db", downing=strategy)
+    with World(1, "a b c", settings=settings, setup=host_singleton) as world:
+        world.until_all_up().run_for(s=3)
+        if is_isolated:
+            world.partition("a | b c")
+        world.block("a", s=60)
+        began = world.now
+        world.run_until(lambda: not world["a"].running, within_s=30)
+        assert least_s <= world.now - began <= most_s
+        world.run_for(s=5)
+        assert [node.name for node in world.running] == ["b", "c"]
