@@ -32,6 +32,7 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
     """Return the shortest and longest expected gap, or None if there is no formula."""
     leased = level.startswith("lease")
     left_s = (w.ttl_s * 2 / 3, w.ttl_s)
+    timings = DowningSettings(down_after_s=w.down_after_s, contact_s=w.contact_s)
     match fault:
         case "leave":
             return 0.0, w.steps_s + 0.1
@@ -42,7 +43,6 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
         case "crash-unproven":
             # The port refuses connections, which the others may notice at once.
             # They then wait only for its last grant, which may be one ping older than the crash.
-            timings = DowningSettings(down_after_s=w.down_after_s, contact_s=w.contact_s)
             saved_s = w.down_after_s - timings.quiet_needed_s + timings.ping_interval_s
             detection_s = (0.0 if level == "none" else -saved_s, w.detection_s[1])
             return _replaced_s(level, w, detection_s, ttl_counts=level == "lease")
@@ -60,15 +60,16 @@ def unavailable_s(level: str, fault: str, w: Windows) -> tuple[float, float] | N
             return 0.0, 2 * w.steps_s  # The old instance keeps running.
         case "partition-store" if leased:
             # The host runs until contact expires, but its TTL counts from the last renewal.
-            least_s = w.detection_s[0] + w.down_after_s - w.contact_s
+            least_s = timings.grace_s
             most_s = w.detection_s[1] + w.down_after_s + w.steps_s + 0.5
             return (
                 max(least_s, left_s[0] - w.contact_s),
                 max(most_s, left_s[1] - w.contact_s + w.steps_s + 0.5),
             )
         case "partition" | "one-way":
-            # The host stops when contact expires; the successor starts after the decision.
-            least_s = w.detection_s[0] + w.down_after_s - w.contact_s
+            # The host stops when contact expires; the successor starts after its grace period, or
+            # after the whole wait if the host's machine still takes connections.
+            least_s = timings.grace_s
             most_s = w.detection_s[1] + w.down_after_s + w.steps_s + 0.5
             if leased:
                 # The host renews while it has contact, so the remaining TTL counts from then.

@@ -17,13 +17,12 @@ from node.simulation.urls import STORE_URL
 from node.simulation.workloads import SUBJECT
 from node.system.actor_system import ActorSystem
 from node.testkit.checkers import NOT_ACTING, Step, StepLog
-from node.testkit.subject import PlainSubject, Subject
+from node.testkit.subject import Subject
 from node.testkit.world import World
 
 FAULTS = {
     "leave": "Graceful leave",
     "killed": "Process killed",
-    "killed-async": "The same, async handlers",
     "lost": "Machine lost",
     "pause": "Process paused",
     "partition": "Host isolated",
@@ -85,10 +84,11 @@ def takeover_limit_s(settings: Settings) -> float:
 
 def measure(settings: Settings, members: int, fault: str, number: int) -> Window:
     """Run round `number` of a fault, which hits the singleton's host. Raises `WorldError`."""
-    actor = Subject if fault == "killed-async" else PlainSubject
 
     def setup(system: ActorSystem) -> None:
-        system.cluster.singleton.start(type_name=SUBJECT, actor=actor, args=(log, SUBJECT, TICK_S))
+        system.cluster.singleton.start(
+            type_name=SUBJECT, actor=Subject, args=(log, SUBJECT, TICK_S)
+        )
 
     with World(number, members, settings=settings, setup=setup) as world:
         log = StepLog(world)
