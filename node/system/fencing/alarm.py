@@ -38,7 +38,6 @@ class Alarm(KernelTimers):
         # By default SIGURG is ignored, so a late one cannot end a process that is shutting down.
         if getattr(before := signal.getsignal(signal.SIGURG), "func", None) is not _ring:
             signal.signal(signal.SIGURG, functools.partial(_ring, before))
-            signal.siginterrupt(signal.SIGURG, False)
 
     def _events(self) -> list[bytes]:
         return [struct.pack("Piii", 0, signal.SIGURG, _SIGEV_THREAD_ID, threading.get_native_id())]

@@ -36,7 +36,7 @@ class BlockWatch:
         self.rule = BlockDeadline(self._timings, self._clock(), can_hold=can_hold)
         self._has_unread = False
         self._is_asked = False  # `_ran` is scheduled
-        self._gate.watchers[self._gate_moved] = None
+        self._gate.watchers[self._renewer.recount] = None
 
     @property
     def until(self) -> float:
@@ -67,9 +67,6 @@ class BlockWatch:
         return self.rule.check(self.until, actor_blocks, now)
 
     def _ran(self) -> None:
+        """Only a callback shows that the loop runs: a blocking handler can step the machines."""
         self.rule.loop_ran(self._clock())
         self._is_asked = False
-
-    def _gate_moved(self) -> None:
-        self.rule.loop_ran(self._clock())
-        self._renewer.forget()

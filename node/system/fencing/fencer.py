@@ -136,8 +136,8 @@ class Fencer:
         return self._blocker is not None
 
     def _if_fenced(self, cell: Cell | None) -> Cell | None:
-        """Return the actor if only contact keeps its successor away."""
-        if cell is None or cell.gate is None:
+        """Return the actor if it is this member's, and only contact keeps its successor away."""
+        if cell is None or cell.gate is None or cell.runtime is not self._runtime:
             return None
         root = root_of(cell)
         has_timers = root.path.removeprefix(PREFIX) in self._node.singleton_leases.fences
@@ -171,8 +171,7 @@ class Fencer:
         if asyncio.current_task(self._runtime.loop) is not None:
             return None
         is_own = interpreter.package_of_callback(frame) in _OWN_PACKAGES
-        cell = None if is_own else GATED_CELL.get()
-        return cell if cell is not None and cell.runtime is self._runtime else None
+        return None if is_own else GATED_CELL.get()
 
     def _fence_thread(self, root: Cell, code: int) -> None:
         view = self._node.view()

@@ -2,7 +2,7 @@
 
 This is the only module that shares the state machines with the loop. **It uses them only under the
 driver's lock, which the loop holds for each step and for nothing else.** So the loop may resume at
-any moment, and an actor's code never holds that lock. The thread waits only briefly for it, and
+any moment, and no actor's code runs under that lock. The thread waits only briefly for it, and
 never for a peer or the store. `node.transport.zeromq.sharing` does the same for the sockets.
 """
 
@@ -57,20 +57,18 @@ class Renewer:
         least_s = suspicion_min_s(gossip.suspicion_mult, 1, gossip.probe_interval_s)
         self._machine = Renewal(node.core.downing, least_s * gossip.suspicion_max_mult)
         self._confirmed: deque[float] = deque()  # from the store, for the next poll
-        self._is_requesting = False
+        self._busy_until = -math.inf  # with a request, unless that has failed to start or to end
 
-    def forget(self) -> None:
-        """Drop the result, because the loop has judged the contact by a later state."""
-        self.until = -math.inf
+    def recount(self) -> None:
+        """Count the grants again, on the loop, because the electorates may have changed."""
+        if self.until > -math.inf:
+            with self._driver.lock:
+                self.until = self._machine.until()
 
     def poll(self) -> bool:
         """Read the replies, and send the requests that are due. True if frames are left to read."""
-        frames, read_until = [], self._clock() + READ_S
-        with contextlib.closing(self._lane.read_ahead()) as unread:
-            for each in unread:
-                frames.append(each)
-                if self._clock() > read_until:
-                    break
+        read_until = self._clock() + READ_S
+        frames = self._lane.read_ahead(lambda: self._clock() <= read_until)
         has_more = self._clock() > read_until
         if self._driver.lock.acquire(timeout=LOCK_S):  # otherwise the loop runs, and reads them
             try:
@@ -92,7 +90,7 @@ class Renewer:
             for message in () if sender is None else self._messages(sender, frame):
                 effects += machine.handle(message, self._driver.overdue_s, now)
         effects += machine.tick(view, self._lane.is_linked, now)
-        self.until = machine.until()  # under the lock, so that it cannot undo a later `forget`
+        self.until = machine.until()  # under the lock, so that it cannot undo a later `recount`
         return effects
 
     def _messages(self, sender: NodeId, frame: bytes) -> Iterator[PeerMessage]:
@@ -113,8 +111,8 @@ class Renewer:
                 case Send(via=NodeId() as via):
                     relay = Relay(effect.to, wire.encode(effect.message))
                     frames[via] = frames.get(via, head) + wire.encode(relay)
-                case ReadMembership() | RepeatRenewal() if not self._is_requesting:
-                    self._is_requesting = True
+                case ReadMembership() | RepeatRenewal() if effect.sent_at >= self._busy_until:
+                    self._busy_until = effect.sent_at + self._timings.down_after_s
                     self._start_request(effect)
         for peer, frame in frames.items():
             self._lane.send(peer, frame)
@@ -127,7 +125,7 @@ class Renewer:
             self._start(work)
         except RuntimeError:  # no thread can start
             work.close()
-            self._is_requesting = False
+            self._busy_until = -math.inf
 
     async def _request(self, request: ReadMembership | RepeatRenewal) -> None:
         assert self._settings.lease is not None
@@ -144,7 +142,7 @@ class Renewer:
         except Exception:  # noqa: BLE001, S110 - a failure only means no contact, and logs may block
             pass
         finally:
-            self._is_requesting = False
+            self._busy_until = -math.inf
 
     async def _read_membership(self, store: LeaseStore) -> float:
         name = self._settings.cluster_name + NAME_SUFFIX

@@ -7,6 +7,7 @@ gives it only a `SharedSocket`. So the event loop may block or resume between an
 - The thread keeps what it reads for the loop, which gets every frame once and in order.
 - It neither reads nor sends in the middle of one of the loop's messages.
 - It sends only after the link's Hello, and never touches a link that waits for room.
+- It waits only briefly for the lock.
 - It trusts only the connections and keys that the loop has accepted, and changes no table.
 
 A socket is closed under the lock too. A forked child has no such thread, and uses no socket.
@@ -19,7 +20,7 @@ import contextlib
 import functools
 import threading
 from collections import deque
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any, cast
 
 import zmq
@@ -34,6 +35,7 @@ if TYPE_CHECKING:
     from node.transport.zeromq.listener import Identity, Listener
 
 UNREAD_BYTES_MAX = 32 * 1024 * 1024
+_LOCK_S = 0.02
 _PART_BYTES = 256  # the memory of an empty part
 _NOBLOCK, _POLLIN, _POLLOUT = int(zmq.NOBLOCK), int(zmq.POLLIN), int(zmq.POLLOUT)
 
@@ -109,6 +111,16 @@ class SharedSocket:
 
     # The thread
 
+    @contextlib.contextmanager
+    def _briefly_locked(self) -> Iterator[None]:
+        """Raise `zmq.Again` instead of waiting, because the alarm can hold the lock's owner."""
+        if not self._lock.acquire(timeout=_LOCK_S):
+            raise zmq.Again
+        try:
+            yield
+        finally:
+            self._lock.release()
+
     @property
     def has_unread(self) -> bool:
         """Whether something waits for the loop."""
@@ -123,8 +135,7 @@ class SharedSocket:
         self, reply: Callable[[list[bytes]], list[bytes] | None] | None = None
     ) -> list[zmq.Frame] | None:
         """Return the next message, if any. It is kept for the loop, unless `reply` answers it."""
-        # A REP socket raises until its last request has been answered, and a closed one always.
-        with self._lock, contextlib.suppress(zmq.ZMQError):
+        with contextlib.suppress(zmq.ZMQError), self._briefly_locked():
             if self.is_full or self._socket.getsockopt(zmq.RCVMORE):
                 return None
             parts = self._socket.recv_multipart(_NOBLOCK, copy=False)
@@ -141,13 +152,13 @@ class SharedSocket:
 
         Asking a full socket could consume the signal for which the loop is waiting.
         """
-        with self._lock, contextlib.suppress(zmq.ZMQError):
+        with contextlib.suppress(zmq.ZMQError), self._briefly_locked():
             return self._has_sent and bool(int(self._socket.getsockopt(zmq.EVENTS)) & _POLLOUT)
         return False
 
     def send_between(self, frame: bytes) -> None:
         """Send a frame between two messages of the loop, or drop it."""
-        with self._lock, contextlib.suppress(zmq.ZMQError):
+        with contextlib.suppress(zmq.ZMQError), self._briefly_locked():
             if self._has_sent:
                 self._socket.send(frame, _NOBLOCK)
 
@@ -169,30 +180,32 @@ class SharedLane:
         self._redialled: dict[bytes, Identity] = {}  # by routing id; the loop has no Hello yet
         self._is_waking = False
 
-    def read_ahead(self) -> Generator[tuple[NodeId | None, bytes]]:
+    def read_ahead(self, has_time: Callable[[], bool]) -> list[tuple[NodeId | None, bytes]]:
         """See `SideLane.read_ahead`."""
         socket = _shared(self._listener.socket)
         if socket is None:
-            return
+            return []
         if not socket.has_unread:
             self._redialled.clear()
+        found: list[tuple[NodeId | None, bytes]] = []
         try:
             # A newcomer may wait for its admission, or among the frames that no longer fit.
-            if not self._admit_again() or socket.is_full:
-                yield None, b""
-            while (parts := socket.read_ahead()) is not None:
+            if not self._admit_again(has_time) or socket.is_full:
+                found.append((None, b""))
+            while has_time() and (parts := socket.read_ahead()) is not None:
                 if len(parts) == 2 and not parts[1].bytes.startswith((CLIENT_HELLO, CLIENT_DATA)):
-                    yield self._sender_of(*parts), parts[1].bytes
+                    found.append((self._sender_of(*parts), parts[1].bytes))
         finally:
             self._wake_loop()
+        return found
 
-    def _admit_again(self) -> bool:
+    def _admit_again(self, has_time: Callable[[], bool]) -> bool:
         """Let known peers redial, as they do after a pause. False if another process waits."""
         authenticator = self._authenticator
         if authenticator is None or (socket := _shared(authenticator.socket)) is None:
             return True
         admit = functools.partial(authenticator.admit, user_ids=self._listener.user_ids())
-        while socket.read_ahead(admit) is not None:
+        while has_time() and socket.read_ahead(admit) is not None:
             pass
         return not socket.has_unread
 

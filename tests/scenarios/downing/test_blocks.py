@@ -2,6 +2,7 @@
 
 import pytest
 
+from downing.events import ContactWanted
 from node import Settings
 from node.exit_codes import SELF_FENCED
 from node.testkit import World, WorldError
@@ -98,6 +99,24 @@ def test_a_member_that_wakes_inside_a_handler_goes_on_only_with_a_new_grant(paus
         world.run_for(s=pause_s + 10)
         assert list(world.exits().values()) == list(exits.values())
         assert len(world.instances()) == 1 + len(exits)
+
+
+@pytest.mark.parametrize("is_cut", [True, False])
+def test_a_blocking_handler_that_steps_the_machines_moves_no_deadline(is_cut):
+    """As it does when it first uses a type."""
+    with Meters() as world:
+        host = world[world.host]
+        world.block(world.host, s=10)
+        if is_cut:
+            world.cut(world.host)
+        for _ in range(12):
+            if host.running:
+                host.system.runtime.gate.extend(host.system.runtime.gate.until)
+                host.system._node.feed(ContactWanted(True))
+            world.run_for(s=0.32)
+        assert host.running is not is_cut
+        world.run_for(s=10)
+        assert host.running is not is_cut
 
 
 def test_other_code_may_block_for_any_time():

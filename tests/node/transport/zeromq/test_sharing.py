@@ -7,8 +7,9 @@ import pytest
 
 from gossip.membership import NodeId
 from node.transport.client_links import CLIENT_DATA
+from node.transport.lanes import Lane
 from node.transport.zeromq import sharing
-from tests.node.transport.zeromq.secure_stage import KeyedStage, say
+from tests.node.transport.zeromq.secure_stage import KeyedStage, say, stranger
 from tests.node.transport.zeromq.stage import HEAD, HOST, Stage, hello, on_both_loops
 from tests.support.waiting import block_until, until
 
@@ -16,9 +17,9 @@ PEER = NodeId(HOST, 9, 1)
 
 
 def read(lane, count):
-    """Block the loop until the lane has yielded this many frames."""
+    """Block the loop until the lane has read this many frames."""
     found = []
-    block_until(lambda: found.extend(lane.read_ahead()) or len(found) >= count)
+    block_until(lambda: found.extend(lane.read_ahead(lambda: True)) or len(found) >= count)
     return found
 
 
@@ -94,7 +95,7 @@ async def test_the_unread_frames_are_limited(monkeypatch):
         for _ in range(30):
             dealer.send(b"x" * 4_000)
         found = []
-        block_until(lambda: found.extend(lane.read_ahead()) or (None, b"") in found)
+        block_until(lambda: found.extend(lane.read_ahead(lambda: True)) or (None, b"") in found)
         assert len(found) == 3 + 1
         await node.inbox.until_control(31)
 
@@ -110,7 +111,7 @@ async def test_the_loop_may_run_between_any_two_calls_of_the_thread():
 
         def interfere():
             while not stop.is_set() and len(sent) < 1_000_000:
-                for _, frame in lane.read_ahead():
+                for _, frame in lane.read_ahead(lambda: True):
                     lane.send(b.id, b"echo")
                     sent.append(frame)
                 lane.is_linked(b.id)
@@ -150,3 +151,33 @@ async def test_the_thread_admits_only_a_key_that_has_a_connection(tmp_path, is_k
         say(dealer, b"again")
         assert read(lane, 1 + is_known)[-1] == ((b.id, b"again") if is_known else (None, b""))
         await a.inbox.until(lambda: (b.id, b"again") in a.inbox.control)
+
+
+async def test_an_unknown_key_does_not_keep_a_known_one_waiting(tmp_path):
+    async with KeyedStage(tmp_path) as stage:
+        a, b = await stage.pair()
+        await linked(a, b)
+        lane = a.transport.side_lane()
+        stage.dealer(a.id.port, own=stranger(), server=a.transport.public_key)
+        assert read(lane, 1) == [(None, b"")]
+        dealer, _ = stage.dealer(a.id.port, own=b.keys.pair, server=a.transport.public_key)
+        say(dealer, hello(b.id, meant_uid=a.id.uid, link_number=99))
+        say(dealer, b"again")
+        block_until(lambda: (b.id, b"again") in lane.read_ahead(lambda: True))
+        await a.inbox.until_refused(1, "unknown-key")
+
+
+async def test_the_thread_does_not_wait_for_a_loop_that_is_held_inside_a_call():
+    async with Stage() as stage:
+        a, b = await stage.node(1), await stage.node(2)
+        await linked(a, b)
+        lane, results = a.transport.side_lane(), []
+
+        def use_lane():
+            lane.send(b.id, b"dropped")
+            results.extend([lane.read_ahead(lambda: True), lane.is_linked(b.id)])
+
+        with a.transport._contexts[Lane.CONTROL]._lock:
+            threading.Thread(target=use_lane, daemon=True).start()
+            block_until(lambda: results)
+        assert results == [[], False]
