@@ -19,14 +19,6 @@ def signature_of(function: Callable[..., Any], *, follow_wrapped: bool = True) -
     )
 
 
-def evaluated_signature_of(function: Callable[..., Any]) -> inspect.Signature:
-    """Like `signature_of`, with postponed annotations evaluated if all their names exist."""
-    try:
-        return inspect.signature(function, eval_str=True)
-    except NameError:
-        return signature_of(function)
-
-
 def own_annotations(owner: Any) -> dict[str, Any]:
     """Like `inspect.get_annotations`: those of a function, or a class's own."""
     return inspect.get_annotations(owner, format=Format.FORWARDREF)
