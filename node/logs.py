@@ -10,9 +10,9 @@ import stat
 import sys
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Generator
 from traceback import TracebackException
-from typing import ClassVar, TextIO
+from typing import Any, ClassVar, TextIO
 
 from lease.connections.redaction import redact_store_urls
 from lease.terminal import printable, printable_lines, printable_traceback
@@ -20,6 +20,8 @@ from node.log_writer import BackgroundHandler
 from node.member_names import LOGGED
 
 LEVELS = ("debug", "info", "warning", "error")
+TEXT_CHARACTERS_MAX = 10_000  # of an exception's text, and of each field of tenure's own records
+TRACEBACK_CHARACTERS_MAX = 100_000
 
 _OWN_LOGGERS = ("node", "lease")
 _STANDARD_FIELDS = frozenset(vars(logging.makeLogRecord({}))) | {"message", "asctime", "taskName"}
@@ -60,7 +62,7 @@ class _Escaped(str):
     fields = ""
 
     def __str__(self) -> str:
-        return printable(str.__str__(self) + self.fields)
+        return printable(str.__str__(self)) + self.fields
 
     def __format__(self, spec: str) -> str:
         return format(str(self), spec)
@@ -87,8 +89,7 @@ class EntityFilter(logging.Filter):
     def filter(self, record: logging.LogRecord) -> bool:
         """Describe the calling code, so it must run in the thread that logs."""
         # The runtime's tasks serve all actors, whichever of them happened to start one.
-        is_own = (record.name or "").partition(".")[0] in _OWN_LOGGERS
-        values = ("", "") if is_own else EntityFilter._running()
+        values = ("", "") if _is_own(record) else EntityFilter._running()
         for key, value in zip(("entity", "method"), values, strict=True):
             vars(record).setdefault(key, _Escaped(value) if value else _Absent("-"))
         return True
@@ -122,8 +123,8 @@ def _prepare(record: logging.LogRecord) -> None:
         record.exc_text = _exception_text(record)  # the formatter's cache
     if isinstance(record.msg, _Escaped):
         return
-    text = record.getMessage()
-    if record.args and text.isprintable():
+    text = _event_text(record)
+    if record.args and text.isprintable() and text == record.getMessage():
         return  # log services group records by their template
     event = _Escaped(text)
     event.fields = _fields_text(record)
@@ -147,12 +148,49 @@ def _omits_fields(handler: logging.Handler) -> bool:
     return type(handler.formatter) is logging.Formatter
 
 
+def _is_own(record: logging.LogRecord) -> bool:
+    return (record.name or "").partition(".")[0] in _OWN_LOGGERS
+
+
+def _cut(text: str, limit: int = TEXT_CHARACTERS_MAX) -> str:
+    """Omit the middle of a long text. It is redacted first, because a cut could hide a URL."""
+    if len(text) <= limit:
+        return text
+    text = redact_store_urls(text)
+    if (omitted := len(text) - limit) <= 0:
+        return text
+    return f"{text[: limit // 2]}[{omitted} characters omitted]{text[-limit // 2 :]}"
+
+
+def _logged(value: object, record: logging.LogRecord) -> object:
+    """Return a field's value for the log. The application decides how long its own strings are."""
+    if isinstance(value, BaseException) or (isinstance(value, str) and _is_own(record)):
+        value = _cut(value if isinstance(value, str) else str(value))
+    return redact_store_urls(value) if isinstance(value, str) else value
+
+
 def _event_text(record: logging.LogRecord) -> str:
-    return str.__str__(record.msg) if isinstance(record.msg, _Escaped) else record.getMessage()
+    if isinstance(record.msg, _Escaped):
+        return str.__str__(record.msg)
+    return _cut(record.getMessage()) if _is_own(record) else record.getMessage()
 
 
 def _fields_text(record: logging.LogRecord) -> str:
-    return "".join(f" {key}={_shown(value)}" for key, value in extra_fields(record).items())
+    """Return the fields as printable text.
+
+    Escapes would change a suggested command, which is in backticks. Such a field gets an indented
+    line instead, where its quotes cannot forge another field.
+    """
+    inline, below = "", ""
+    for key, value in extra_fields(record).items():
+        text = str.__str__(value) if isinstance(value, _Escaped) else str(value)
+        shown = _shown(text)
+        commands = text.partition("`")[2].rpartition("`")[0]
+        if commands in shown:
+            inline += printable(f" {key}={shown}")
+        else:
+            below += "\n" + printable(f"  {key}: {text}")
+    return inline + below
 
 
 def _handler_for(stream: TextIO) -> logging.Handler:
@@ -217,7 +255,7 @@ def extra_fields(record: logging.LogRecord) -> dict[str, object]:
     The added field `names` lists the named members that the record mentions by address.
     """
     fields = {
-        key: redact_store_urls(value) if isinstance(value, str) else value
+        key: _logged(value, record)
         for key, value in vars(record).items()
         if key not in _STANDARD_FIELDS and not isinstance(value, _Absent)
     }
@@ -231,12 +269,12 @@ class TextFormatter(logging.Formatter):
     """Formats a record as `time LEVEL logger: event key=value …`."""
 
     def format(self, record: logging.LogRecord) -> str:
-        """Return one line, followed by the traceback if there is one."""
+        """Return one line, followed by any traceback and any field that must not be escaped."""
         line = (
             f"{wall_time(record.created)} {record.levelname:<7} {record.name}: "
-            f"{redact_store_urls(_event_text(record))}{_fields_text(record)}"
+            f"{redact_store_urls(_event_text(record))}"
         )
-        parts = [printable(line)]
+        parts = [printable(line) + _fields_text(record)]
         if record.exc_info:
             parts.append(_exception_text(record))
         if record.stack_info:
@@ -257,28 +295,38 @@ class JsonFormatter(logging.Formatter):
         }
         for key, value in extra_fields(record).items():
             line[key if key not in line else f"{key}_"] = value
-        trace = _trace(self, record)
+        trace = _trace(record)
         if trace:
             line["traceback"] = "\n".join(trace)
         return json.dumps(line, default=str)
 
 
-def _shown(value: object) -> str:
-    text = str.__str__(value) if isinstance(value, _Escaped) else str(value)
+def _shown(text: str) -> str:
     is_word = text and text.isprintable() and not any(each in text for each in ' "=')
     return text if is_word else json.dumps(text)
 
 
-def _exception_text(record: logging.LogRecord) -> str:
+class _ShortReport(TracebackException):
+    def format(self, **options: Any) -> Generator[str]:
+        """Cut the text of each exception, also in a chain or a group."""
+        yield from map(_cut, super().format(**options))
+
+
+def _report_of(record: logging.LogRecord) -> TracebackException:
     _, error, trace = record.exc_info or (None, None, None)
-    report = TracebackException(type(error), error, trace, compact=True)  # type: ignore[arg-type]
-    return redact_store_urls(printable_traceback(report))
+    return _ShortReport(type(error), error, trace, compact=True)  # type: ignore[arg-type]
 
 
-def _trace(formatter: logging.Formatter, record: logging.LogRecord) -> list[str]:
+def _exception_text(record: logging.LogRecord) -> str:
+    text = redact_store_urls(printable_traceback(_report_of(record)))
+    return _cut(text, TRACEBACK_CHARACTERS_MAX)
+
+
+def _trace(record: logging.LogRecord) -> list[str]:
     parts = []
     if record.exc_info:
-        parts.append(formatter.formatException(record.exc_info))
+        text = "".join(_report_of(record).format()).removesuffix("\n")
+        parts.append(_cut(text, TRACEBACK_CHARACTERS_MAX))
     if record.stack_info:
-        parts.append(formatter.formatStack(record.stack_info))
+        parts.append(record.stack_info)
     return [redact_store_urls(part) for part in parts]

@@ -7,11 +7,13 @@ import json
 import logging
 import os
 import select
+import shlex
 import time
 from collections.abc import Iterator
 
 import pytest
 
+from lease.shell import shell_command
 from node import Actor, ActorSystem, Ask, message, on
 from node.log_writer import PENDING_BYTES_MAX
 from node.logs import configure_logging, dropped_lines, print_error, show_fields
@@ -82,6 +84,68 @@ def test_extra_field_cannot_overwrite_the_event() -> None:
 def test_the_level_is_a_threshold() -> None:
     assert "too much" not in logged("text")
     assert "too much" in logged("text", "debug")
+
+
+@pytest.fixture(params=["text", "json", "standard"])
+def log(request):
+    """Return the form of the log, and the stream that it goes to."""
+    configure_logging(request.param, "info", stream := io.StringIO())
+    if request.param == "standard":
+        logging.getLogger().handlers[0].setFormatter(logging.Formatter())
+        show_fields()
+    return request.param, stream
+
+
+@pytest.mark.parametrize("value", ["Ann's", 'a "b" c=d', "a\\b", "é", "`a'", "a b"])
+def test_a_suggested_command_can_be_pasted(log, value):
+    """Covers I-1814."""
+    form, stream = log
+    command = shell_command("tenure inspect", value)
+    fields = {"explain": f"it is stuck:\nrun `{command}` now", "count": 1}
+    logging.getLogger("node.test").warning("stuck", extra=fields)
+    text = json.loads(stream.getvalue())["explain"] if form == "json" else stream.getvalue()
+    assert shlex.split(text[text.index("`") + 1 : text.rindex("`")]) == ["tenure", "inspect", value]
+    if form != "json":
+        first, *others = text.splitlines()
+        assert first.endswith(" count=1")
+        assert [line[:11] for line in others] == ([] if value == "a b" else ["  explain: "])
+
+
+def chained(text):
+    error = ValueError("outer")
+    error.__cause__ = KeyError(text)
+    return error
+
+
+def noted(text):
+    error = ValueError("noted")
+    error.add_note(text)
+    return error
+
+
+@pytest.mark.parametrize("filler", ["x" * 1_000, "x" * 999 + "\n"], ids=["line", "lines"])
+@pytest.mark.parametrize(
+    "error_of", [ValueError, chained, noted, lambda text: ExceptionGroup("all", [OSError(text)])]
+)
+def test_the_text_of_an_exception_is_cut(log, error_of, filler):
+    _, stream = log
+    error = error_of(text := f"first{filler * 1_000}last")
+    fields = {"error": text, "cause": ValueError(text)}
+    logging.getLogger("node.test").error("failed: %s", text, exc_info=error, extra=fields)
+    written = stream.getvalue()
+    assert len(written) < (140_000 if error_of is noted else 50_000)
+    assert written.count("first") == written.count("last") - written.count("call last") == 4
+    assert written.count("characters omitted]") == 4
+
+
+def test_a_cut_shows_no_password_and_spares_the_applications_strings():
+    configure_logging("json", "info", stream := io.StringIO())
+    for start in range(4_960, 5_000):
+        text = "x" * start + " postgresql://app:SECRET@db/shop " + "x" * 10_000
+        logging.getLogger("node.test").error("failed", exc_info=ValueError(text), extra={"a": text})
+    assert "SEC" not in stream.getvalue()
+    logging.getLogger("shop").info("order", extra={"lines": "y" * 20_000})
+    assert "y" * 20_000 in stream.getvalue()
 
 
 def test_a_reader_that_stalls_costs_counted_lines_and_never_blocks() -> None:

@@ -5,11 +5,12 @@ from datetime import UTC, datetime, time
 
 import pytest
 
-from node import Settings, message
+from node import Settings, SettingsError, message
 from node.cli import state
 from node.errors import MessageError
 from node.management import states
 from node.serialization.json_messages import message_from_json
+from node.settings.loader import load_settings
 from tests.node.serialization import test_json_edits
 
 
@@ -48,3 +49,15 @@ def test_a_time_of_day_needs_a_colon():
     assert meeting(daily="09:30").daily == time(9, 30)
     with pytest.raises(MessageError, match="daily"):
         meeting(daily="09.30")
+
+
+def test_a_hold_in_a_file_may_be_a_toml_time_with_an_offset(tmp_path):
+    def held_until(text):
+        (path := tmp_path / "cluster.toml").write_text(f"hold_timers_until = {text}")
+        return load_settings({}, {}, str(path))._held_until()
+
+    for text in ("2026-03-01T09:30:00Z", "2026-03-01 10:30:00+01:00", "2026-03-01T09:30Z"):
+        assert held_until(text) == held_until('"2026-03-01T09:30Z"') == 1772357400
+    for text in ("2026-03-01T09:30:00", "2026-03-01", "09:30:00"):
+        with pytest.raises(SettingsError, match=r"hold_timers_until.*an offset"):
+            held_until(text)

@@ -6,12 +6,14 @@ import pytest
 
 from node import BlockingClient, Client, Entity, SettingsError, query, settings_from_environment
 from node.cli.entry import main
-from node.settings.loader import CLIENT_ONLY, environment_name, load_values
+from node.settings.loader import CLIENT_ONLY, environment_name, load_settings, load_values
 from node.settings.model import setting_types
 from node.settings.spellings import CHOICES
 
 KINDS = setting_types() | CLIENT_ONLY
-STRINGS = sorted({name for name, kind in KINDS.items() if kind is str} - {*CHOICES, "downing"})
+STRINGS = sorted(
+    {name for name, kind in KINDS.items() if kind is str} - {*CHOICES, "downing", "name"}
+)
 
 
 class Tally(Entity[int], name="variables.tally"):
@@ -85,11 +87,25 @@ def test_other_kinds_refuse_a_comment(name, text):
         ("journal", "sqlite:my files/#1.db"),
         ("name", "'t Hooft"),
         ("name", "#1"),
+        ("name", "worker #1"),
+        ("name", '"Ann"'),
+        ("cluster_name", "Shop-prod_2.eu"),
+        ("cluster_name", "café"),
         ("store", "postgresql://app:'pass'#1@db/shop"),
     ],
 )
 def test_a_correct_string_is_kept(name, text):
     assert loaded(name, text) == loaded(name, f"{text}\r\n") == text
+
+
+@pytest.mark.parametrize(
+    "text", ['"shop";', '"shop', "${APP_NAME}", "$APP", "a b", "shop#1", "a/b"]
+)
+def test_only_a_flag_takes_an_unusual_cluster_name(text):
+    with pytest.raises(SettingsError, match=r"TENURE_CLUSTER_NAME has .*\._-.* --cluster-name"):
+        loaded("cluster_name", text)
+    environ = {"TENURE_CLUSTER_NAME": text}
+    assert load_settings({"cluster_name": text}, environ).cluster_name == text
 
 
 def test_a_role_in_json_may_look_like_a_comment():
