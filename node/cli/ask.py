@@ -21,6 +21,7 @@ from node.client.settings import configured
 from node.errors import ConnectError, TenureError, UnhandledMessageError, UnknownTypeError
 from node.methods import calls
 from node.serialization.domain_errors import DomainError
+from node.serialization.json_messages import check_size
 from node.settings.model import is_unicode
 from node.settings.spellings import duration_s
 
@@ -51,6 +52,7 @@ def main(argv: Sequence[str], environ: Mapping[str, str]) -> int:
     flags = {name: getattr(arguments, name) for name in names}
     try:
         fields = _fields(_text_of(arguments.fields))
+        check_size(fields)  # before it is sent, so that no member has to refuse it
         settings = configured(arguments.config, flags, environ)
         connect_s = TIMEOUT_S
         if not (settings.get("seeds") or settings.get("store")):

@@ -7,6 +7,8 @@ from collections.abc import Collection, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from node.serialization.json_limits import STATE_REMEDY, STATE_VALUES_MAX, has_more_values
+
 JSON = "application/json"
 BODY_BYTES_MAX = 4096
 BODY_TIMEOUT_S = 5.0
@@ -81,7 +83,11 @@ def parse_body(
     """
     hint = f"send {usage}"
     try:
-        body = json.loads(request.body)
+        text = request.body.decode(json.detect_encoding(request.body), "surrogatepass")
+        if has_more_values(text, STATE_VALUES_MAX):
+            what = f"the body may have at most {STATE_VALUES_MAX} values, or fewer if they are deep"
+            raise RequestError(413, what, STATE_REMEDY)
+        body = json.loads(text)
     except ValueError, RecursionError:
         raise RequestError(400, "the body is not valid JSON", hint) from None
     fields = body if isinstance(body, dict) else {}

@@ -33,6 +33,8 @@ OpenDesk = Callable[[float], "StateDesk"]  # takes the timeout of a member's par
 
 SET_PATH, REPAIR_PATH = LARGE_PATHS = "/state/set", "/state/repair"
 SET_BYTES_MAX = 8 << 20
+REPAIR_IDS_MAX = 1_000
+REPAIR_STATES_BYTES_MAX = 2 << 20  # in Base64: a batch of the command, and then a largest state
 _SET = '{"name": "TYPE/ID", "seq": 1, "version": 1, "state": …}'
 _MIGRATE = '{"type": "TYPE", "after": null, "dry_run": false}'
 _REPAIR = "what `tenure state repair` sends"
@@ -102,9 +104,19 @@ async def repair(desk: OpenDesk, request: Request) -> Json:
         raise RequestError(400, "`step` or one of its fields is invalid", f"send {_REPAIR}")
     if not 0 < len(label := body.get("repair") or "") <= LABEL_MAX or not label.isprintable():
         raise RequestError(400, "invalid label", f"pass 1 to {LABEL_MAX} printable characters")
+    _check_batch(order)
     step = _step(desk, body, order, request.remote)
     hints = {400: _HINTS[400], 409: "finish the deploy, and run the same command again"}
     return await _answer(body["type"], step, hints)
+
+
+def _check_batch(order: Json) -> None:
+    """The states are packed, so the limit on the body's values does not bound their work."""
+    changes = order.get("changes", {})
+    size = sum(len(each["state"]) for each in changes.values())
+    if len(order.get("ids", changes)) > REPAIR_IDS_MAX or size > REPAIR_STATES_BYTES_MAX:
+        what = f"a step takes {REPAIR_IDS_MAX} ids, and {REPAIR_STATES_BYTES_MAX} bytes of states"
+        raise RequestError(413, what, "send them in several requests")
 
 
 def _step(desk: OpenDesk, body: Json, order: Json, by: str) -> Awaitable[Json]:

@@ -209,6 +209,13 @@ def test_settings_reach_the_member_unchanged(render) -> None:
     }
 
 
+def test_an_unusual_cluster_name_is_also_a_flag(render) -> None:
+    spec = pod_spec(render(clusterName="$(HOME) x", crashGuard={"enabled": True}))
+    for container in (spec["containers"][0], spec["initContainers"][0]):
+        assert container["args"][-1] == "--cluster-name=$$(HOME) x"
+    assert pod_spec(render(clusterName="shop"))["containers"][0]["args"][-1] == "1"
+
+
 def test_the_documented_values_select_postgresql(render, tmp_path) -> None:
     values = yaml.safe_load(block("docs/kubernetes.md", "postgresql"))
     rendered = variables(render(**values))

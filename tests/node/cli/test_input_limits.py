@@ -22,6 +22,11 @@ def test_an_endless_config_file_is_refused(capsys):
     assert "config='/dev/zero' has more than 1048576" in capsys.readouterr().err
 
 
+def test_ask_refuses_too_many_values_before_it_connects(capsys):
+    assert main(["ask", "a", "b", f'{{"v": {[0] * 49_999}}}', "--seed", "127.0.0.1:1"]) == 1
+    assert "at most 50000 values" in capsys.readouterr().err
+
+
 def test_an_endless_input_of_ask_is_refused(monkeypatch, capsys):
     with open("/dev/zero") as endless:
         monkeypatch.setattr("sys.stdin", endless)

@@ -79,6 +79,13 @@ With --reuse-values, a release of an older chart has no crashGuard.
 {{- if and (.Values.crashGuard).enabled (not $isNamed) }}/run/tenure-guard{{ end }}
 {{- end }}
 
+{{/* A variable takes only a plain cluster name, and a flag overrides it. */}}
+{{- define "tenure.nameFlag" -}}
+{{- if not (regexMatch "^[A-Za-z0-9._-]*$" (.Values.clusterName | default "")) -}}
+, {{ include "tenure.text" (print "--cluster-name=" .Values.clusterName) }}
+{{- end }}
+{{- end }}
+
 {{/* The member's settings, as environment variables. */}}
 {{- define "tenure.settings" -}}
 {{- $managed := dict

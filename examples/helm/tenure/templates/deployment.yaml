@@ -57,7 +57,7 @@ spec:
         # A sidecar. It has no probe, because a failed one would take a healthy member out of its Service.
         - name: crash-guard
           restartPolicy: Always
-          args: [python, -m, node, crash-guard]
+          args: [python, -m, node, crash-guard{{ include "tenure.nameFlag" . }}]
           {{- include "tenure.container" . | nindent 10 }}
           {{- /* --reuse-values ignores a new chart's defaults, and autoscalers need the requests. */}}
           {{- $requests := dict "requests" (dict "cpu" "50m" "memory" "64Mi") }}
@@ -67,7 +67,7 @@ spec:
       containers:
         - name: member
           # `command` would replace the image's init.
-          args: [python, -m, node, --processes, "1"]
+          args: [python, -m, node, --processes, "1"{{ include "tenure.nameFlag" . }}]
           {{- include "tenure.container" . | nindent 10 }}
           ports:
             - { name: control, containerPort: 25520 }

@@ -1,0 +1,194 @@
+"""No message of a client or of `tenure ask` makes a member convert values without a limit."""
+
+import json
+import random
+from dataclasses import dataclass, make_dataclass
+from decimal import Decimal
+from pathlib import PurePosixPath
+from typing import Any
+from uuid import UUID
+
+import msgpack
+import pytest
+from pydantic import BaseModel
+
+from node import Entity, MessageError, UnhandledMessageError, message, query
+from node.client import value_limit
+from node.client.protocol import JsonCall
+from node.feeds import topics
+from node.serialization.json_limits import has_more_values
+from node.serialization.json_messages import message_from_json
+from node.serialization.payloads import message_parts
+from node.serialization.shapes import MESSAGE_SHAPES, Shape
+from node.testkit import World
+
+BUILT = []
+Wide = make_dataclass("Wide", [(f"f{n}", int, 0) for n in range(500)], module=__name__)
+
+
+@dataclass
+class Point:
+    x: int
+    y: int
+
+    def __post_init__(self):
+        BUILT.append(self)
+
+
+@dataclass
+class Left:
+    items: list[Left] | tuple[Left, ...]
+
+
+class Model(BaseModel):
+    x: int = 0
+
+
+@dataclass
+class Batch:
+    model: Model
+    path: PurePosixPath
+    rows: list[list[str]]
+
+
+@message("value-limits.upload")
+class Upload:
+    numbers: list[int | None] | None = None
+    amounts: list[Decimal] | None = None
+    models: list[Model] | None = None
+    paths: list[PurePosixPath] | None = None
+    batch: Batch | None = None
+    anything: Any = None
+    wide: list[Wide] | None = None
+    left: Left | None = None
+    ids: set[UUID] | None = None
+    by_id: dict[UUID, int] | None = None
+
+
+@message("value-limits.nested")
+class Mixed:
+    batch: Batch
+
+
+class Track(Entity[int], name="value-limits.track"):
+    @query
+    def count(self, points: list[Point]) -> int:
+        return len(points)
+
+    @query
+    def cells(self, rows: list[list[None]]) -> int:
+        return sum(map(len, rows))
+
+
+@pytest.fixture
+def world():
+    with World(seed=1, nodes="a", setup=[Track]) as world:
+        yield world.until_all_up()
+
+
+def test_a_member_refuses_json_before_it_converts_any(world):
+    """Covers I-1812."""
+    track = world.client("web").entities("value-limits.track")["1"]
+
+    def count(points):
+        text = json.dumps({"points": [{"x": 1, "y": 2}] * points})
+        return world.run(track.ask(JsonCall("count", text, "key"), 5), node="web")
+
+    BUILT.clear()
+    with pytest.raises(UnhandledMessageError, match=r"at most 50000 values.* Client"):
+        count(16_667)
+    assert not BUILT
+    assert count(3) == "3"
+
+
+@pytest.mark.slow
+@pytest.mark.core
+def test_the_client_and_the_member_refuse_too_many_values(world, monkeypatch):
+    """Covers I-1813."""
+    track = world.client("web").entities(Track)["1"]
+    rows = [[None] * 1_000] * 2_000
+    with pytest.raises(MessageError, match=r"at most 2000000 values.* in parts"):
+        world.run(track.cells(rows), node="web")
+    assert world.run(track.cells(rows[:250]), node="web") == 250_000
+    monkeypatch.setattr("node.client.dispatcher.check_values", lambda *_: None)
+    with pytest.raises(UnhandledMessageError, match="at most 2000000 values"):
+        world.run(track.cells(rows), node="web")
+    assert world.run(track.cells([]), node="web") == 0
+
+
+@pytest.mark.parametrize(
+    ("make", "most"),
+    [
+        (lambda n: Upload(numbers=[1] * n), 990),
+        (lambda n: Upload(anything={"a": [[None]] * n}), 494),
+        (lambda n: Upload(amounts=[Decimal(1)] * n), 99),
+        (lambda n: Upload(paths=[PurePosixPath("a")] * n), 99),
+        (lambda n: Upload(models=[Model()] * n), 46),
+        (lambda n: Mixed(Batch(Model(), PurePosixPath("a"), [["a"]] * n)), 493),
+        (lambda n: topics.publication(Upload(amounts=[Decimal(1)] * n)), 99),
+    ],
+)
+def test_a_costly_value_counts_ten_times_and_its_neighbours_once(monkeypatch, make, most):
+    monkeypatch.setattr(value_limit, "VALUES_MAX", 1_000)
+
+    def check(content):
+        tag, fields = message_parts(content)
+        shape = Shape(MESSAGE_SHAPES[type(content)])
+        for each in (fields, msgpack.unpackb(msgpack.packb(fields))):  # as sent, and as received
+            value_limit.check_values(tag, shape, each)
+
+    check(make(most))
+    with pytest.raises(MessageError, match="at most 1000 values"):
+        check(make(most + 1))
+
+
+def random_json(rng, depth=0):
+    """Return a value, and how many it consists of."""
+    if depth > 5 or rng.random() < 0.4:
+        return rng.choice([None, True, -1.5e30, 7, "", 'a", [{: \\', "\\", "é]"]), 1
+    parts = [random_json(rng, depth + 1) for _ in range(rng.randrange(4))]
+    items = [value for value, _ in parts]
+    keyed = {f'"{n}\\:[': value for n, value in enumerate(items)}
+    return rng.choice([items, keyed]), 1 + sum(count for _, count in parts)
+
+
+def test_the_values_of_a_text_are_counted_exactly():
+    rng = random.Random(1)
+    for _ in range(300):
+        value, count = random_json(rng)
+        layout = rng.choice([{}, {"indent": 1}, {"separators": (" , ", " : ")}])
+        text = f" {json.dumps(value, **layout)} "
+        assert not has_more_values(text, count)
+        assert has_more_values(text, count - 1)
+
+
+@pytest.mark.parametrize("filler", ['"', '\\"', ",", " ", "]", ":", '"a":'])
+def test_a_long_invalid_text_is_refused(filler):
+    with pytest.raises(MessageError, match=r"not valid JSON|at most"):
+        message_from_json("value-limits.upload", "[" + filler * 200_000)
+
+
+def nested(value, wrap, depth):
+    return value if depth == 0 else nested(wrap(value), wrap, depth - 1)
+
+
+COLLIDING = [str(UUID(int=n * (2**61 - 1))) for n in range(20)]
+
+
+@pytest.mark.parametrize(
+    ("fields", "text"),
+    [
+        ({"wide": [{}] * 200}, "at most 2000"),
+        ({"anything": nested([0] * 600, lambda inner: [inner], 25)}, "at most 2000"),
+        ({"left": nested(0, lambda inner: {"items": [inner]}, 10)}, "at most 2000"),
+        ({"ids": COLLIDING}, "same hash"),
+        ({"by_id": dict.fromkeys(COLLIDING, 1)}, "same hash"),
+    ],
+)
+def test_few_values_that_are_costly_to_convert_are_refused(monkeypatch, fields, text):
+    monkeypatch.setattr("node.serialization.json_limits.ASK_VALUES_MAX", 2_000)
+    with pytest.raises(MessageError, match=text):
+        message_from_json("value-limits.upload", json.dumps(fields))
+    numbers = [1, None] * 990
+    plain = message_from_json("value-limits.upload", json.dumps({"numbers": numbers}))
+    assert plain.numbers == numbers
