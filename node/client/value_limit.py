@@ -23,9 +23,12 @@ from node.serialization.models import is_model
 from node.serialization.schema import schema_of
 from node.serialization.shapes import Shape
 
-VALUES_MAX = 2_000_000
-COSTLY = 10  # what a value counts if pydantic or a parser builds it
-UNCOUNTED_BYTES_MAX = VALUES_MAX // COSTLY  # a value takes at least one byte
+VALUES_MAX = 2_500_000
+# The weights follow the time that a member needs for a value.
+_COLLECTION = 2  # or a record
+_COSTLY_COLLECTION = 8  # a model is two of these: its fields, and the names of those that are set
+_COSTLY = 15  # a value that is parsed
+UNCOUNTED_BYTES_MAX = VALUES_MAX // _COSTLY  # a value takes at least one byte
 
 _PLAIN = (type(None), int, float, str, bytes, list, tuple, dict)
 _MALFORMED = (ValueError, TypeError, RecursionError, msgpack.UnpackException)
@@ -40,9 +43,9 @@ def check_values(tag: str, shape: Shape | None, fields: list[Any]) -> None:
         left -= _count(value, costly, left)
         if left < 0:
             raise MessageError(
-                f"{tag}: a client's message may have at most {VALUES_MAX} values, and one such as "
-                f"a pydantic model, datetime or Decimal counts {COSTLY} times or more; send it "
-                f"in parts, or as bytes"
+                f"{tag}: a client's message may have at most {VALUES_MAX} values, where a "
+                f"collection or record counts twice, and a model, datetime or Decimal about "
+                f"{_COSTLY} times; send it in parts, or as bytes"
             )
 
 
@@ -100,8 +103,11 @@ def _costly_in(kinds: list[FieldKind]) -> _Costly:
 
 @functools.lru_cache(maxsize=1024)
 def _weight(cls: type, costly: _Costly) -> int:
-    is_plain = issubclass(cls, _PLAIN) and not issubclass(cls, (msgpack.ExtType, *costly))
-    return 1 if is_plain else COSTLY
+    if cls is msgpack.ExtType or not issubclass(cls, _PLAIN):
+        return _COSTLY
+    if issubclass(cls, list | tuple | dict):
+        return _COSTLY_COLLECTION if issubclass(cls, costly) else _COLLECTION
+    return _COSTLY if issubclass(cls, costly) else 1
 
 
 def _count(value: object, costly: _Costly, limit: int) -> int:

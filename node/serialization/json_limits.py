@@ -14,6 +14,7 @@ from contextvars import ContextVar
 from typing import Any
 
 from node.errors import MessageError
+from node.serialization.fields import DEPTH_MAX
 
 ASK_VALUES_MAX = 50_000
 STATE_VALUES_MAX = 200_000
@@ -49,7 +50,7 @@ def has_more_values(text: str, limit: int) -> bool:
         if closes:
             depth -= 1
         elif not is_absent:
-            limit -= 1 + depth // _LEVELS_PER_VALUE
+            limit -= 1 + min(depth, DEPTH_MAX) // _LEVELS_PER_VALUE
             depth += bool(opens)
         if limit < 0 or depth <= 0 or is_absent:  # a parser stops here too
             break

@@ -106,12 +106,12 @@ def test_a_member_refuses_json_before_it_converts_any(world):
 def test_the_client_and_the_member_refuse_too_many_values(world, monkeypatch):
     """Covers I-1813."""
     track = world.client("web").entities(Track)["1"]
-    rows = [[None] * 1_000] * 2_000
-    with pytest.raises(MessageError, match=r"at most 2000000 values.* in parts"):
+    rows = [[None] * 1_000] * 2_500
+    with pytest.raises(MessageError, match=r"at most 2500000 values.* in parts"):
         world.run(track.cells(rows), node="web")
     assert world.run(track.cells(rows[:250]), node="web") == 250_000
     monkeypatch.setattr("node.client.dispatcher.check_values", lambda *_: None)
-    with pytest.raises(UnhandledMessageError, match="at most 2000000 values"):
+    with pytest.raises(UnhandledMessageError, match="at most 2500000 values"):
         world.run(track.cells(rows), node="web")
     assert world.run(track.cells([]), node="web") == 0
 
@@ -119,16 +119,16 @@ def test_the_client_and_the_member_refuse_too_many_values(world, monkeypatch):
 @pytest.mark.parametrize(
     ("make", "most"),
     [
-        (lambda n: Upload(numbers=[1] * n), 990),
-        (lambda n: Upload(anything={"a": [[None]] * n}), 494),
-        (lambda n: Upload(amounts=[Decimal(1)] * n), 99),
-        (lambda n: Upload(paths=[PurePosixPath("a")] * n), 99),
-        (lambda n: Upload(models=[Model()] * n), 46),
-        (lambda n: Mixed(Batch(Model(), PurePosixPath("a"), [["a"]] * n)), 493),
-        (lambda n: topics.publication(Upload(amounts=[Decimal(1)] * n)), 99),
+        (lambda n: Upload(numbers=[1] * n), 989),
+        (lambda n: Upload(anything={"a": [[None]] * n}), 329),
+        (lambda n: Upload(amounts=[Decimal(1)] * n), 65),
+        (lambda n: Upload(paths=[PurePosixPath("a")] * n), 65),
+        (lambda n: Upload(models=[Model()] * n), 57),
+        (lambda n: Mixed(Batch(Model(), PurePosixPath("a"), [["a"]] * n)), 324),
+        (lambda n: topics.publication(Upload(amounts=[Decimal(1)] * n)), 65),
     ],
 )
-def test_a_costly_value_counts_ten_times_and_its_neighbours_once(monkeypatch, make, most):
+def test_a_costly_value_counts_several_times_and_its_neighbours_once(monkeypatch, make, most):
     monkeypatch.setattr(value_limit, "VALUES_MAX", 1_000)
 
     def check(content):

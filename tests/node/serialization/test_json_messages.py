@@ -90,7 +90,8 @@ def test_every_form_is_read_back():
     [
         ("[]", "expected a JSON object"),
         ("{", "not valid JSON"),
-        ("[" * 100_000, "not valid JSON"),
+        ("[" * 9_000, "not valid JSON"),
+        ("[" * 100_000, "at most 50000 values"),
         ('{"txt": ""}', "no field 'txt'"),
         ('{"text": 1}', "Everything.text: expected str"),
         ('{"data": "!"}', "Everything.data: invalid bytes"),
