@@ -124,7 +124,7 @@ def test_the_client_and_the_member_refuse_too_many_values(world, monkeypatch):
         (lambda n: Upload(amounts=[Decimal(1)] * n), 65),
         (lambda n: Upload(paths=[PurePosixPath("a")] * n), 65),
         (lambda n: Upload(models=[Model()] * n), 57),
-        (lambda n: Mixed(Batch(Model(), PurePosixPath("a"), [["a"]] * n)), 324),
+        (lambda n: Mixed(Batch(Model(), PurePosixPath("a"), [["a"]] * n)), 326),
         (lambda n: topics.publication(Upload(amounts=[Decimal(1)] * n)), 65),
     ],
 )
