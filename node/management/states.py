@@ -114,7 +114,7 @@ def _check_batch(order: Json) -> None:
     """The states are packed, so the limit on the body's values does not bound their work."""
     changes = order.get("changes", {})
     size = sum(len(each["state"]) for each in changes.values())
-    if len(order.get("ids", changes)) > REPAIR_IDS_MAX or size > REPAIR_STATES_BYTES_MAX:
+    if len(order.get("ids") or changes) > REPAIR_IDS_MAX or size > REPAIR_STATES_BYTES_MAX:
         what = f"a step takes {REPAIR_IDS_MAX} ids, and {REPAIR_STATES_BYTES_MAX} bytes of states"
         raise RequestError(413, what, "send them in several requests")
 
