@@ -108,6 +108,49 @@ class Odd:
         self.size = len(self.name)
 
 
+@dataclass
+class Tagged:
+    count: int = field(metadata={"gt": 0, "title": "how many"})
+    name: str = field(default="", metadata={"min_length": 1, "unit": "none"})
+
+
+@dataclass
+class Link:
+    target: PositiveInt | pydantic.AnyUrl
+
+
+class Basket(TypedDict):
+    cents: Annotated[int, Field(le=20), AfterValidator(lambda euros: euros * 100)]
+    line: Line
+
+
+class Cart[T](pydantic.BaseModel):
+    item: T
+    cents: Annotated[int, Field(le=20), AfterValidator(lambda euros: euros * 100)] = 0
+    unchecked: pydantic.SkipValidation[Line | None] = None
+    default: Line = Line(0)
+
+
+class Chain(pydantic.BaseModel):
+    line: Line
+    link: Link | None = None
+    other: Line | pydantic.AnyUrl | None = None
+    next: Chain | None = None
+
+
+@pydantic.dataclasses.dataclass
+class Crate:
+    line: Line
+    cents: Annotated[int, Field(le=20), AfterValidator(lambda euros: euros * 100)] = 0
+
+
+def in_a_model(kind, good, bad):
+    """What the model has validated or skipped causes no refusal."""
+    cls = Cart[kind]
+    return cls, cls(item=good, cents=5, unchecked=Line(0)), cls(item=bad)
+
+
+URL = pydantic.AnyUrl("https://shop.test/")
 ODD = Odd(
     at=PAST, limit=Decimal("Infinity"), extra={"a": (1,)}, data=numpy.zeros(2), model=Model(cents=5)
 )
@@ -150,6 +193,26 @@ CASES = {
     "predicate": (at.LowerCase[str], "a", "A"),
     "FastAPI": (Annotated[int, fastapi.Query(gt=0)], 1, 0),
     "path": (pydantic.FilePath, Path(__file__), Path("no such file")),
+    "metadata": (Tagged, Tagged(1), Tagged(0)),
+    "in a model": in_a_model(Line, Line(1), Line(-500)),
+    "in a model's list": in_a_model(Sequence[Line] | None, [Line(1)], [Line(1), Line(0)]),
+    "in a model's union": in_a_model(Sale | Refund, Refund(-1), Sale(-1)),
+    "in a model's TypedDict": in_a_model(
+        Basket, {"cents": 5, "line": Line(1)}, {"cents": 5, "line": Line(0)}
+    ),
+    "generic in a model": in_a_model(Box[PositiveInt], Box(1), Box(0)),
+    "metadata in a model": in_a_model(Tagged, Tagged(1), Tagged(0)),
+    "beside pydantic's types": (
+        Chain,
+        Chain(line=Line(1), link=Link(URL), other=URL),
+        Chain(line=Line(1), next=Chain(line=Line(0))),
+    ),
+    "in a root model": (
+        pydantic.RootModel[dict[str, Line]],
+        pydantic.RootModel[dict[str, Line]]({"a": Line(1)}),
+        pydantic.RootModel[dict[str, Line]]({"a": Line(0)}),
+    ),
+    "in a pydantic dataclass": (Box[Crate], Box(Crate(Line(1), 5)), Box(Crate(Line(0)))),
     "UUID": (pydantic.UUID4, UUID(int=1, version=4), UUID(int=1, version=1)),
 }
 
