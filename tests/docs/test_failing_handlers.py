@@ -7,9 +7,9 @@ import pytest
 
 from tests.compat.release import ROOT
 
-# The stream is missing: each failure restarts its consumer, whose task then makes a new call.
 FILES = [
     "tests/docs/test_recipes.py",
+    "tests/docs/test_stream_example.py",
     "tests/node/feeds/test_agent_example.py",
     "tests/node/feeds/test_chat_example.py",
     "tests/scenarios/persistence/test_bank_example.py",

@@ -6,7 +6,16 @@ import contextlib
 import pytest
 
 from examples.shop import actors as shop
-from node import ActorFailedError, AskTimeoutError, Entity, command, in_retry
+from node import (
+    Actor,
+    ActorFailedError,
+    AskTimeoutError,
+    Entity,
+    PersistentEntity,
+    command,
+    in_retry,
+    message,
+)
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, handling, send
 from tests.support.marks import slow_after_first
@@ -94,6 +103,64 @@ def test_a_plain_handler_runs_in_two_instances_and_commits_once():
 
     with cluster(Greeter, interrupt=True) as rig:
         assert (rig.call(rig.of(Greeter).greet()), len(set(mails))) == (1, 2)
+
+
+@message("repeats.counted")
+class Counted:
+    pass
+
+
+class Helper(Actor):
+    def __init__(self, work):
+        self.work = work
+
+    def pre_start(self):
+        self.context.create_task(self.work())
+
+
+STARTS = {
+    "task": lambda actor, work: actor.context.create_task(work()),
+    "asyncio task": lambda actor, work: asyncio.create_task(work()),
+    "pipe": lambda actor, work: actor.context.pipe_to_self(work()),
+    "child": lambda actor, work: actor.context.spawn(Helper, work),
+}
+
+
+@pytest.mark.parametrize("has_events", [False, True])
+@pytest.mark.parametrize("start", STARTS.values(), ids=STARTS)
+def test_a_task_that_calls_its_own_actor_finishes(start, has_events):
+    """Covers I-1801."""
+    starts, replies = [], []
+
+    class Reader((PersistentEntity if has_events else Entity)[int], name="repeats-reader"):
+        def __init__(self, entity_id):
+            self.state = 0
+
+        def pre_start(self):
+            starts.append(start(self, self.read))
+
+        async def read(self):
+            for _ in range(3):
+                replies.append(await self.context.entities(Reader)["x"].count())
+            await asyncio.Future()
+
+        if has_events:
+
+            def apply(self, event: Counted):
+                self.state += 1
+
+        @command
+        def count(self) -> int:
+            if has_events:
+                self.persist(Counted())
+            else:
+                self.state += 1
+            return self.state
+
+    with cluster(Reader, interrupt=True) as rig:
+        rig.start(rig.of(Reader).count())
+        rig.world.run_until(lambda: len(replies) == 3 or len(starts) > 3)
+        assert replies == [2, 3, 4]
 
 
 @pytest.mark.parametrize("where", ["handler", "job", "step"])

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import json
+import shlex
 
 import pytest
 
@@ -175,7 +176,7 @@ def test_skip_gives_a_changed_call_the_first_reply(operate, monkeypatch, reply_b
         assert (outcome(rig, 10), replies) == (([100], True), [100] * 3)
 
 
-@pytest.mark.parametrize("way", slow_after_first(["reminder", "outbox", "stash"]))
+@pytest.mark.parametrize("way", slow_after_first(["reminder", "outbox", "own outbox", "stash"]))
 def test_a_poll_that_keeps_getting_its_first_reply_is_shown(operate, way):
     async def body(actor):
         if await actor.wallet.add(1) > 1:
@@ -187,7 +188,7 @@ def test_a_poll_that_keeps_getting_its_first_reply_is_shown(operate, way):
     with handling(body) as rig:
         operator = operate(rig)
         sender = rig.of(Handler, "y" if way == "outbox" else "x")
-        rig.call(sender.through("reminder" if way == "stash" else way))
+        rig.call(sender.through("reminder" if way == "stash" else way.removeprefix("own ")))
         rig.world.run_for(s=1.5)
         assert "stopped-work" in problems(operator)
         (row,) = operator.items()
@@ -195,6 +196,49 @@ def test_a_poll_that_keeps_getting_its_first_reply_is_shown(operate, way):
         assert rig.warned("first reply", "in_retry") == 1
         operator.act("retry", row, "--repeat")
         assert (rig.entries(), operator.items()) == ([1, 1], [])
+
+
+@pytest.mark.parametrize("before", [0, 3])
+def test_a_failing_message_to_its_own_sender_is_listed_and_backs_off(operate, before):
+    """Covers I-1802."""
+
+    class Notes(Wallet, name="stops-notes"):
+        @command
+        def begin(self) -> None:
+            for number in range(before + 2):
+                self.outbox.send(self.context.entities(Notes)["x"], self.note.message(number))
+
+        @command
+        def note(self, number: int) -> None:
+            if number == before:
+                mail.send()
+            self.state.append(number)
+
+    mail = Mail(100)
+    with cluster(Notes) as rig:
+        operator = operate(rig)
+        rig.call(rig.of(Notes).begin())
+        rig.world.run_for(s=5)
+        (row,) = operator.items()
+        assert (row["kind"], row["status"], row["pending"]) == ("outbox", "failing", 2)
+        assert "the mail server is down" in row["error"]
+        assert 2 <= 100 - mail.failures <= 4
+        mail.failures = 0
+        operator.act("retry", row)
+        rig.world.run_for(s=1)
+        assert (rig.entries(cls=Notes), operator.items()) == ([*range(before + 2)], [])
+
+
+def test_a_decision_for_the_recipient_names_the_command_for_the_sender(operate):
+    with handling(fee_and_tax(Mail())) as rig:
+        operator = operate(rig)
+        rig.call(rig.of(Handler, "y z").through("outbox"))
+        rig.world.run_for(s=2)
+        text = operator.run("work", "retry", "repeats-handler/x", "--skip", code=1)
+        command = shlex.split(text.partition("`")[2].partition("`")[0])
+        assert command[:4] == ["tenure", "work", "retry", "repeats-handler/y z"]
+        operator.run(*command[1:])
+        assert outcome(rig, 4) == ([100, 19], True)
 
 
 def test_a_failure_after_a_command_without_a_reply_is_no_stop(operate):
