@@ -105,7 +105,7 @@ class Consumer(Singleton[Position], name="stream.consumer"):
     async def read(self, after: Position) -> list[tuple[Position, Fields]]:
         streams: Any = await self.redis.xread({STREAM: "{}-{}".format(*after)}, 100, block=2000)
         batch = []
-        for entry_id, fields in streams[0][1] if streams else []:
+        for entry_id, fields in streams.get(STREAM.encode(), []):
             milliseconds, sequence = entry_id.split(b"-")
             batch.append(((int(milliseconds), int(sequence)), fields))
         return batch
@@ -141,7 +141,8 @@ class Consumer(Singleton[Position], name="stream.consumer"):
 
 
 async def setup(system: ActorSystem) -> AsyncIterator[None]:
-    async with Redis.from_url(os.environ["REDIS_URL"], socket_timeout=10) as redis:
+    url = os.environ["REDIS_URL"]  # without legacy responses, its `protocol` does not matter
+    async with Redis.from_url(url, socket_timeout=10, legacy_responses=False) as redis:
         system.host(Stock)
         system.host(Consumer, redis)
         yield

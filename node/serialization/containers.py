@@ -295,15 +295,15 @@ def _pairs_kind(name: str, key: FieldKind, item: FieldKind, check: Check, where:
 
 
 def mapping_kind(cls: type, plain: FieldKind) -> FieldKind:
-    """The kind of a subclass of dict or, if `cls` is dict, of `Mapping`. `plain` is the dict's."""
+    """The kind of a mapping class or, if `cls` is dict, of `Mapping`. `plain` is the dict's."""
 
-    def as_dict(value: object) -> object:
-        return dict(value) if type(value) is MappingProxyType else value
+    def as_dict(value: Any) -> object:
+        return dict(value) if isinstance(value, MappingProxyType | frozendict) else value
 
     pack = plain.pack or _unchanged
     return replace(
         plain,
-        types=(dict, MappingProxyType) if cls is dict else (cls, dict),
+        types=(dict, MappingProxyType, frozendict) if cls is dict else (cls, dict),
         check=lambda value, depth: plain.check(as_dict(value), depth),
         pack=lambda value, depth: pack(as_dict(value), depth),
         unpack=plain.unpack

@@ -264,7 +264,7 @@ def _plain_check(where: str) -> Check:
             too_deep(where)
         if isinstance(value, list) or kind is tuple:
             items: Iterable[object] = cast(Iterable[object], value)
-        elif isinstance(value, dict):
+        elif isinstance(value, dict) or kind is frozendict:
             if not _KEYS.issuperset(map(type, value)):
                 for key in value:
                     if type(key) not in _KEYS and not _is_plain_member(key):
@@ -312,7 +312,7 @@ def _pack_plain(value: Any, _depth: int, large_min: int = INT_MAX) -> Any:
     """Mark the tuples in a plain value and wrap its large bytes, or return it if it has none."""
     if type(value) in SMALL or not _needs_packing(value, large_min):
         return value
-    if isinstance(value, dict):
+    if isinstance(value, dict | frozendict):
         return {key: _pack_plain(item, 0, large_min) for key, item in value.items()}
     if isinstance(value, bytes):
         return Large(value)
@@ -326,7 +326,7 @@ def _needs_packing(value: object, large_min: int) -> bool:
     if isinstance(value, dict):
         value = value.values()
     elif not isinstance(value, list):
-        return isinstance(value, tuple)
+        return isinstance(value, (tuple, frozendict))
     for item in value:  # noqa: SIM110 - a generator costs twice as much
         if type(item) not in SMALL and _needs_packing(item, large_min):
             return True

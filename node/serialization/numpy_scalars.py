@@ -59,6 +59,9 @@ def without_numpy(value: Any, depth: int = 0) -> Any:
         too_deep(cls.__name__)
     if isinstance(value, dict):
         return _plain_dict(value, depth)
+    if isinstance(value, frozendict):
+        plain = _plain_dict(items := dict(value), depth)
+        return value if plain is items else frozendict(plain)
     if isinstance(value, list | tuple | set | frozenset):
         return _plain_collection(value, depth)
     if is_model(cls):
@@ -68,7 +71,7 @@ def without_numpy(value: Any, depth: int = 0) -> Any:
     return value
 
 
-def _plain_dict(value: dict[Any, Any], depth: int) -> object:
+def _plain_dict(value: dict[Any, Any], depth: int) -> dict[Any, Any]:
     keys = _each(list(value), depth)
     items = _each(list(value.values()), depth)
     if keys is None and items is None:

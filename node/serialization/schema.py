@@ -50,7 +50,12 @@ from node.serialization.numpy_scalars import without_numpy
 from node.serialization.registry import CALLS, Ask, answer_annotation, defining_scope, wire_name
 from node.serialization.scalars import SCALARS, enum_kind, literal_kind, text_kind
 from node.serialization.signatures import own_annotations
-from node.serialization.typed_dicts import is_typed_dict, typed_dict_kind, unqualified
+from node.serialization.typed_dicts import (
+    check_no_extra_items,
+    is_typed_dict,
+    typed_dict_kind,
+    unqualified,
+)
 from node.serialization.unions import union_kind
 from node.serialization.value_schemas import ValueSchema
 
@@ -418,10 +423,10 @@ class _Compiler:
     def _other(self, cls: type, args: tuple[Any, ...], where: str) -> FieldKind | None:
         if cls is deque:
             return containers.deque_kind(self.kind(args[0] if args else Any, f"{where}[*]"), where)
-        if cls in (Mapping, MutableMapping, OrderedDict, Counter):
+        if cls in (Mapping, MutableMapping, OrderedDict, Counter, frozendict):
             args = (*(args or (str,)), int) if cls is Counter else args or (str, Any)
             plain = self.kind(types.GenericAlias(dict, args), where)
-            return containers.mapping_kind(cls if issubclass(cls, dict) else dict, plain)
+            return containers.mapping_kind(dict if cls in (Mapping, MutableMapping) else cls, plain)
         return text_kind(cls, where) or numpy_kind(cls, args, where)
 
     def _class(self, annotation: Any, where: str) -> FieldKind | None:
@@ -443,6 +448,7 @@ class _Compiler:
         outer = reversed(self._in_progress)
         if record in takewhile(lambda each: is_typed_dict(get_origin(each) or each), outer):
             raise MessageError(f"{where}: {cls.__name__} contains itself; make it a dataclass")
+        check_no_extra_items(cls, where)
         self._enter(record)
         try:
             hints = _hints(cls, self._scope)
@@ -459,9 +465,9 @@ class _Compiler:
 
     def _nested(self, cls: Any, where: str) -> FieldKind:
         name = wire_name(get_origin(cls) or cls)
-        if self._only_checks and cls not in self._checked:
-            self._checked.add(cls)
+        if self._only_checks and cls not in self._checked and cls not in self._in_progress:
             self.field_kinds(cls)
+            self._checked.add(cls)  # a class that has failed must fail again
         if self._only_checks or cls in self._in_progress:  # its functions do not exist yet
             return fields.class_kind(
                 cls,
@@ -534,6 +540,8 @@ class _ExactCompiler(_Compiler):
             kind = super().kind(annotation, where)
         except MessageError:
             return self._left_to_pydantic(annotation, where)
+        if origin is Mapping:
+            kind = containers.mapping_kind(dict, kind)
         is_plain = not holds_enum_values(self._model, kind)
         return kind if is_plain else self._left_to_pydantic(annotation, where)
 

@@ -179,7 +179,7 @@ def _save(root: object) -> _Saved:
             saved.append((value, content))
         if type(content) is dict:
             parts = content.values()
-        elif isinstance(value, MappingProxyType):
+        elif isinstance(value, MappingProxyType | frozendict):
             parts = value.values()
         elif isinstance(value, tuple | frozenset):
             parts = value

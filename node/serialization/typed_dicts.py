@@ -16,6 +16,24 @@ def is_typed_dict(cls: type) -> bool:
     return issubclass(cls, dict) and hasattr(cls, "__required_keys__")
 
 
+def check_no_extra_items(cls: Any, where: str) -> None:
+    """Raise `MessageError` if a `TypedDict` allows keys that it does not declare."""
+    if _has_extra_items(cls):
+        raise MessageError(
+            f"{where}: the extra_items of {cls.__name__} cannot be serialized; use a dict, or "
+            f"remove extra_items"
+        )
+
+
+def _has_extra_items(cls: Any) -> bool:
+    """A subclass inherits them, but its `__extra_items__` does not show that."""
+    extra = getattr(cls, "__extra_items__", typing.NoExtraItems)
+    if extra is not typing.NoExtraItems or getattr(cls, "__closed__", False):
+        return extra not in (typing.NoExtraItems, typing.Never)
+    bases = (typing.get_origin(each) or each for each in getattr(cls, "__orig_bases__", ()))
+    return any(map(_has_extra_items, bases))
+
+
 def unqualified(cls: Any, key: str, annotation: Any) -> tuple[Any, bool]:
     """Return a key's type, and whether the key is required.
 

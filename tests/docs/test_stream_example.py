@@ -32,7 +32,7 @@ class Broker:
         batch = [entry for entry in self.entries if position_of(entry[0]) > self.asked][:count]
         self.reads += [self.asked] if batch else []
         await asyncio.sleep(0.001 if batch else block / 1000)
-        return [[name, batch]] if batch else []
+        return {name.encode(): batch} if batch else {}
 
 
 @pytest.fixture

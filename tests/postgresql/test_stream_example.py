@@ -1,11 +1,12 @@
 """examples/stream.py on three members, audited against the entries of a real Redis."""
 
 import asyncio
+import contextlib
 import signal
 
 import pytest
 
-from node import Client
+from node import ActorSystem, Client
 from tests.docs.movements import expected, movements, observed, position_of
 from tests.processes.conftest import members
 from tests.support.servers.redis import redis_server
@@ -88,3 +89,22 @@ async def test_each_entry_counts_once_through_kills_of_the_leader_and_of_redis(
         redis_server.start()
         await audit(await produce(3, 100))
     assert [each.running for each in started].count(True) == 2
+
+
+@pytest.mark.parametrize("query", ["protocol=2", "protocol=3"])
+async def test_the_consumer_reads_either_protocol(redis_server, monkeypatch, query):
+    from redis.asyncio import Redis
+
+    from examples import stream
+
+    monkeypatch.setenv("REDIS_URL", f"{redis_server.url}?{query}")
+    async with Redis.from_url(redis_server.url) as redis:
+        last = position_of(await redis.xadd(stream.STREAM, {"product": "tea", "change": 5}))
+    async with (
+        ActorSystem(port=0, found=True, journal="memory:") as system,
+        contextlib.asynccontextmanager(stream.setup)(system),
+        asyncio.timeout(PATIENCE_S),
+    ):
+        while await system.singleton(stream.Consumer).position() < last:
+            await asyncio.sleep(0.02)
+        assert await system.entities(stream.Stock)["tea"].count() == 5

@@ -94,7 +94,7 @@ def canonical(value: Any, spell: Spell = _current_name) -> object:
     if is_model(cls):
         given = _given_in_model(value)
         return sorted((spell(cls, name), canonical(item, spell)) for name, item in given)
-    if isinstance(value, dict | MappingProxyType):
+    if isinstance(value, dict | MappingProxyType | frozendict):
         return sorted(ascii((canonical(k, spell), canonical(v, spell))) for k, v in value.items())
     if isinstance(value, set | frozenset):
         return sorted(ascii(canonical(item, spell)) for item in value)

@@ -83,12 +83,12 @@ def _size(value: Any, depth: int) -> int:
         return len(value)
     if not depth:
         return 64
-    if isinstance(value, list | tuple | set | frozenset | dict):
+    if isinstance(value, list | tuple | set | frozenset | dict | frozendict):
         if isinstance(value, list | tuple):
             samples = value[:: len(value) // _SAMPLES_MAX + 1]
         else:
             samples = list(
-                islice(value.items() if isinstance(value, dict) else value, _SAMPLES_MAX)
+                islice(value if isinstance(value, set | frozenset) else value.items(), _SAMPLES_MAX)
             )
         sampled = sum(32 + _size(each, depth - 1) for each in samples)
         return sampled * len(value) // max(1, len(samples))

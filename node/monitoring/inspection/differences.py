@@ -52,7 +52,7 @@ def _walk(old: Any, new: Any, path: str, depth: int) -> Iterator[tuple[str, obje
         return
     elif depth >= DEPTH_MAX or type(old) is not type(new):
         yield path, old, new
-    elif isinstance(old, dict):
+    elif isinstance(old, dict | frozendict):
         for key in old | new:
             pair = old.get(key, ABSENT), new.get(key, ABSENT)
             if not are_equal(*pair):

@@ -78,7 +78,7 @@ class _Preview:
 
     def _opened(self, value: object, depth: int) -> object:
         """Show the parts of a record or collection, and only the class of anything else."""
-        fields = value if isinstance(value, dict) else shown_fields(value, depth)
+        fields = value if isinstance(value, dict | frozendict) else shown_fields(value, depth)
         if fields is not None:
             return self._object(fields.items(), len(fields), depth + 1)
         if isinstance(value, list | tuple | set | frozenset | deque):

@@ -153,7 +153,7 @@ class _Column:
         if cls in self._declared or dataclasses.is_dataclass(cls) or is_model(cls):
             records.setdefault(cls, []).append(value)
             return "record", list(records).index(cls)
-        if isinstance(value, dict | MappingProxyType):
+        if isinstance(value, dict | MappingProxyType | frozendict):
             keys = sorted(value, key=self._order)
             return "dict", [[self._text(k, records), self._text(value[k], records)] for k in keys]
         if isinstance(value, set | frozenset):

@@ -85,7 +85,7 @@ def _converter(cls: type) -> _Convert | None:
     """Return the function that lists the parts of a collection or a record."""
     if issubclass(cls, defaultdict):
         return _written_items
-    if issubclass(cls, dict | MappingProxyType):
+    if issubclass(cls, dict | MappingProxyType | frozendict):
         return dict
     if issubclass(cls, list | tuple | set | frozenset | deque):
         return list

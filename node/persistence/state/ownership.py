@@ -78,13 +78,15 @@ class _Copier:
             self.results[id(value)] = value
             if isinstance(value, tuple):
                 self._own_tuple(value)
+            elif isinstance(value, frozendict):
+                self._own_frozendict(value)
             elif isinstance(value, dict | list | deque | set | bytearray) or _is_array(value):
                 self._own_collection(value)
             elif is_root or id(value) in self._owned or _is_record(type(value)):
                 self._own_attributes(value)
             if self.results[id(value)] is value:
                 self._note_if_shared(value)
-            if isinstance(value, dict | set | frozenset):
+            if isinstance(value, dict | frozendict | set | frozenset):
                 for key in value:  # a copy of a key might not equal it
                     self._note_if_shared(key)
         return self.results[id(value)]
@@ -114,6 +116,11 @@ class _Copier:
         items = [self.own(item) for item in value]
         if any(new is not old for new, old in zip(items, value, strict=True)):
             self.results[id(value)] = tuple.__new__(type(value), items)
+
+    def _own_frozendict(self, value: frozendict[Any, Any]) -> None:
+        items = {key: self.own(item) for key, item in value.items()}
+        if any(item is not value[key] for key, item in items.items()):
+            self.results[id(value)] = frozendict(items)
 
     def _own_collection(self, value: Any) -> None:
         result = self._writable(value)

@@ -29,6 +29,7 @@ from node.persistence.work.job.runs import JobOutcome
 from node.persistence.work.job.watcher_rows import Ended
 from node.persistence.work.life_cycle import Status
 from node.persistence.work.pending import PendingWork, encode_key
+from node.serialization import zones
 
 _CANCELLED: tuple[JobOutcome, bytes] = "cancelled", payloads.encode_result(None)
 
@@ -76,7 +77,7 @@ def _continues(
             _stage_start(work, transaction, key, kind, payload)
 
     try:
-        if old.request == payloads.decode_message(kind, payload):
+        if zones.is_same(old.request, payloads.decode_message(kind, payload)):
             if transaction.coroutine is not None:  # the job may return while the handler awaits
                 transaction.deferred = [*(transaction.deferred or ()), start_if_finished]
             return True

@@ -52,7 +52,8 @@ _TO_ATOM: dict[type, Any] = {
     bytes: bytes.__bytes__,
 }
 _CONTAINERS: dict[str, Any] = {
-    each.__name__: each for each in (list, tuple, set, frozenset, deque, dict, OrderedDict, Counter)
+    each.__name__: each
+    for each in (list, tuple, set, frozenset, deque, dict, frozendict, OrderedDict, Counter)
 }
 # tenure's own classes are stored under their first module, so that every release can read them.
 _STORED_MODULES = {Changed.__module__: "node.persistence.state_forms"}
@@ -95,7 +96,8 @@ class TreeWriter:
         if is_record(cls):
             return self._record_node(value, depth)
         if base := next((each for each in cls.__mro__ if each in _CONTAINERS.values()), None):
-            items = chain.from_iterable(value.items()) if isinstance(value, dict) else value
+            is_dict = isinstance(value, dict | frozendict)
+            items = chain.from_iterable(value.items()) if is_dict else value
             return [base.__name__, [self.node(each, depth + 1) for each in items]]
         if schema := schema_if_any(cls, cls.__module__):
             return self._packed_node(value, cls, schema)
@@ -213,7 +215,7 @@ def build(node: Any, classes: list[tuple[bytes, Any]]) -> object:
     tag, content, *fields = node
     if type(tag) is not int:
         cls, items = _CONTAINERS[tag], [build(each, classes) for each in content]
-        is_dict = issubclass(cls, dict)
+        is_dict = issubclass(cls, dict | frozendict)
         return cls(dict(zip(items[::2], items[1::2], strict=True)) if is_dict else items)
     shape, cls = classes[tag]
     if fields:

@@ -34,6 +34,10 @@ class Login(Session):
     pass
 
 
+class Window(BaseModel):
+    prices: deque[int]
+
+
 class Page(BaseModel, Generic[T]):
     items: list[T]
 
@@ -127,6 +131,7 @@ def test_private_attributes_are_stored(is_annotated, caplog):
         (with_token(bytes(2 << 20), Login), "Login._token"),
         ([defaultdict(list, a=[1])], "the class defaultdict"),
         (deque([1], 5), "the maxlen of a deque"),
+        (Window(prices=deque([1], 5)), "the maxlen of a deque"),
         (Precise(2027, 1, 2, tzinfo=dt.UTC), "a part of a Precise"),
     ],
     ids=lambda each: each if isinstance(each, str) else "",
@@ -136,6 +141,11 @@ def test_what_cannot_be_stored_of_a_result_is_named_in_a_warning(value, lost, ca
     results._warn_of_loss.cache_clear()
     stored(value)
     assert [record.lost for record in caplog.records] == [lost]
+
+
+def test_a_frozendict_of_records_is_a_result():
+    value = frozendict(a=Export(Session(user="ann")))
+    assert repr(stored(value)) == repr(value)
 
 
 def test_a_result_with_private_attributes_evolves_with_its_annotation():
