@@ -97,6 +97,7 @@ Fields of a model that pydantic serializes:
 - `plain_types.py` decides whether a type's JSON can be read without pydantic.
 - `pydantic_json.py` reads the JSON of such a type, and `undescribed.py` that of any other.
 - `json_differences.py` finds what such a reading has lost or changed.
+- `bounded_deques.py` refuses a model whose deque would lose its `maxlen`.
 
 JSON for commands and the HTTP API:
 
@@ -109,6 +110,7 @@ Whole values:
 
 - `payloads.py` converts a message to its wire name and packed fields, and back.
 - `copies.py` copies a value as if it had been sent, and `freezing.py` copies one without a schema.
+- `parts.py` walks the parts of one, or of two that are equal.
 - `restorable.py` finds the parts of a state that would be restored differently.
 - `value_paths.py` names the place of such a part for an error.
 - `losses.py` finds what a restored copy lacks beyond its fields.

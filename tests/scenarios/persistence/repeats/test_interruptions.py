@@ -140,8 +140,8 @@ def test_a_task_that_calls_its_own_actor_finishes(start, has_events):
             starts.append(start(self, self.read))
 
         async def read(self):
-            for _ in range(3):
-                replies.append(await self.context.entities(Reader)["x"].count())
+            count = self.context.entities(Reader)["x"].count
+            replies.extend([await count(), await count(), await count()])
             await asyncio.Future()
 
         if has_events:
