@@ -264,7 +264,7 @@ def _plain_check(where: str) -> Check:
             too_deep(where)
         if isinstance(value, list) or kind is tuple:
             items: Iterable[object] = cast(Iterable[object], value)
-        elif isinstance(value, dict) or kind is frozendict:
+        elif isinstance(value, (dict, frozendict)):
             if not _KEYS.issuperset(map(type, value)):
                 for key in value:
                     if type(key) not in _KEYS and not _is_plain_member(key):
