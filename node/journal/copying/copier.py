@@ -157,6 +157,7 @@ class Copier:
         if header.format != FORMAT:
             raise format_error(source.location, header.format)
         _check_tables(source, header)
+        await source.check_confirmed()
         for table in COLUMNS:
             count = self._counts[table] = await source.count(table)
             if count:
@@ -314,7 +315,7 @@ def _check_tables(store: RowStore, header: Header) -> None:
 
 
 def _is_internal(table: str) -> bool:
-    return table.startswith(ENTITIES) or table == "tenure_formats"
+    return table.startswith(ENTITIES) or table in ("tenure_formats", "tenure_stamp")
 
 
 def _not_empty(target: RowStore, what: str) -> JournalError:

@@ -96,6 +96,9 @@ class RowStore(ABC):
     async def begin_reading(self) -> Header:
         """Start a transaction that sees one state of the store, and creates nothing."""
 
+    async def check_confirmed(self) -> None:  # noqa: B027 - only SQLite keeps a note of them
+        """After `begin_reading`, raise `JournalDamagedError` if confirmed commits are missing."""
+
     @abstractmethod
     async def count(self, table: str) -> int:
         """Return the number of rows that `rows` yields unless the store is damaged."""

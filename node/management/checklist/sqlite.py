@@ -13,6 +13,7 @@ from pathlib import Path
 
 from lease.sqlite_file import checked_place
 from lease.urls import sqlite_path
+from node.journal.sqlite_mark import check_mark
 from node.journal.sqlite_opening import Opening, size_of
 from node.management.checklist.rules import TIMEOUT_S, Finding
 
@@ -45,8 +46,9 @@ def _write_beside(path: str, what: str, check: CheckFile) -> Finding:
 
 
 def check_whole(file: Path, connection: sqlite3.Connection) -> None:
-    """Raise `JournalDamagedError` if a journal's file is truncated."""
+    """Raise `JournalDamagedError` if a journal's file is truncated, or went back."""
     Opening(file, f"sqlite://{file}", expected="").check_contents(connection)
+    check_mark(file, f"sqlite://{file}", connection)
 
 
 def has_leases(url: str) -> bool:

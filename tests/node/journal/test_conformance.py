@@ -71,6 +71,7 @@ class TestSqliteJournal(JournalContract):
         async def restore():
             await self.journal.close()
             self.copy("backup.db", "journal.db")
+            (self.folder / "journal.db.confirmed").unlink()
             self.journal = await self.another()
 
         return restore

@@ -48,7 +48,8 @@ def test_command_shows_progress_and_leaves_the_source_as_it_was(
     source, target, execute, tmp_path, capsys
 ):
     asyncio.run(fill(source))
-    assert {name for (name,) in execute("SELECT tbl_name FROM sqlite_schema")} <= STORED
+    tables = {name for (name,) in execute("SELECT tbl_name FROM sqlite_schema")}
+    assert tables - STORED == {"tenure_stamp"}
     execute("CREATE TABLE balances (cents)")
     before = (tmp_path / "source.db").read_bytes()
     code, result, error = run_copy(capsys, source, target, "--keep-source")
@@ -56,7 +57,8 @@ def test_command_shows_progress_and_leaves_the_source_as_it_was(
     for step in ("counting", "copying", "verifying"):
         assert f"{step} events: 1,111 of 1,111 rows" in error
     assert (tmp_path / "source.db").read_bytes() == before
-    assert sorted(each.name for each in tmp_path.iterdir()) == ["source.db", "target.db"]
+    names = sorted(each.name for each in tmp_path.iterdir())
+    assert names == ["source.db", "source.db.confirmed", "target.db"]
 
 
 @pytest.mark.parametrize(
@@ -85,9 +87,10 @@ def test_bad_arguments_create_nothing_and_show_no_password(
     monkeypatch.chdir(tmp_path)
     (tmp_path / "link.db").symlink_to("source.db")
     (tmp_path / "notes.txt").write_text("not a journal" * 100)
+    before = set(tmp_path.iterdir())
     code, _, error = run_copy(capsys, *words.split())
     assert (code, text in error, "hunter2" in error) == (exit_code, True, False), error
-    assert len(list(tmp_path.iterdir())) == 3
+    assert set(tmp_path.iterdir()) == before
 
 
 @pytest.mark.parametrize(

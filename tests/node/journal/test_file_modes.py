@@ -33,23 +33,23 @@ async def modes_of_an_open_journal(name="journal.db", url="sqlite:journal.db"):
 
 
 async def test_a_new_journal_and_its_logs():
-    assert await modes_of_an_open_journal() == [0o640] * 3
+    assert await modes_of_an_open_journal() == [0o640] * 4
 
 
 async def test_a_new_journal_behind_a_link():
     os.symlink("real.db", "link")
-    assert await modes_of_an_open_journal("real.db", "sqlite:link") == [0o640] * 3
+    assert await modes_of_an_open_journal("real.db", "sqlite:link") == [0o640] * 4
 
 
 async def test_a_stricter_umask_applies():
     os.umask(0o077)
-    assert await modes_of_an_open_journal() == [0o600] * 3
+    assert await modes_of_an_open_journal() == [0o600] * 4
 
 
 async def test_an_existing_journal_keeps_its_mode():
     await modes_of_an_open_journal()
     os.chmod("journal.db", 0o664)
-    assert await modes_of_an_open_journal() == [0o664] * 3
+    assert await modes_of_an_open_journal() == [0o664] * 4
 
 
 async def test_new_stores_of_leases_entities_and_read_models():

@@ -88,7 +88,7 @@ async def test_read_only_journal_creates_nothing(connect, path):
     await writer.close()
     assert len(await reader.streams()) == 1
     await reader.close()
-    assert files(path) == ["journal.db"]
+    assert files(path) == ["journal.db", "journal.db.confirmed"]
 
 
 @pytest.mark.parametrize("suffixes", [[""], ["-wal"], ["-shm"], ["", "-wal", "-shm"]])
@@ -195,7 +195,7 @@ async def test_erased_data_is_not_left_in_the_file(connect, path):
     journal = connect()
     await journal.erase(await write(journal, await claim(journal), b"private", b"private" * 5000))
     await journal.close()
-    assert files(path) == ["journal.db"]
+    assert files(path) == ["journal.db", "journal.db.confirmed"]
     assert b"private" not in path.read_bytes()
 
 
