@@ -374,6 +374,42 @@ async def test_a_cascading_key_from_the_table_of_another_type_stops_the_table(
     assert sql("TABLE bills") == ["1"]
 
 
+@pytest.mark.parametrize(("table", "column"), [("orders", "state"), ("orders_map", "value")])
+async def test_a_cascading_key_from_a_table_in_another_schema_stops_the_table(
+    system, server, schema, sql, table, column
+):
+    """Covers I-1822. The other journal's members have stopped, so their table lags."""
+    other = f"{schema}_sales"
+    async with member(server.url(f"schema={other}")) as sales:
+        await sales.host(Order, table="orders")["1"].move("a")
+        await sales.cluster.projections.get("table.orders").caught_up(PATIENCE_S)
+    sql(f"""INSERT INTO {other}.orders_map SELECT id, 'k', state FROM {other}.orders;
+        ALTER TABLE {other}.{table}
+            ADD tenant text GENERATED ALWAYS AS ({column} ->> 'tenant') STORED
+            CONSTRAINT sold_by REFERENCES tenants {CASCADE};
+        ALTER TABLE {other}.{table} OWNER TO postgres;
+        REVOKE ALL ON SCHEMA {other} FROM app""")
+    await system.entities(Tenant)["a"].run("self.erase()")
+
+    def is_decided():
+        stopped = any(each["error"] for each in system.cluster.projections.state())
+        return stopped or sql("SELECT id FROM tenants") == ["b"]
+
+    await until(is_decided)
+    assert sql(f"SELECT id FROM {other}.{table}") == ["1"]
+    assert f"key sold_by of {other}.{table} " in await objection(system)
+    assert shows(await journal_check(system), "failed", "key sold_by")
+
+
+async def test_a_table_of_the_application_may_have_the_columns_of_a_map(system, sql):
+    sql(f"""CREATE TABLE options_map (id text, key text, value jsonb,
+            tenant text GENERATED ALWAYS AS (value ->> 0) STORED REFERENCES tenants {CASCADE});
+        CREATE TABLE options (id text);
+        INSERT INTO options_map VALUES ('1', 'k', '["a"]'), ('2', 'k', '["b"]')""")
+    assert await run(system, "self.erase()") == []
+    assert sql("SELECT id FROM options_map") == ["2"]
+
+
 async def test_the_check_names_each_unsafe_key_and_no_other(system, url, schema, sql, capsys):
     """The members can neither read the application's tables nor use their schema."""
     private, follows = f"{schema}_private", "ON UPDATE CASCADE"
