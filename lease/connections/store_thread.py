@@ -15,6 +15,8 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any, ParamSpec, TypeVar
 
+from lease.connections.shortages import refused_store_threads
+
 P = ParamSpec("P")
 T = TypeVar("T")
 
@@ -45,6 +47,7 @@ class StoreThread(concurrent.futures.ThreadPoolExecutor):
                 # A job stays queued although its `submit` has failed, so the first does nothing.
                 super().submit(lambda: None)
             except RuntimeError as error:
+                refused_store_threads.count += 1
                 reason = f"{error}; check the limits on processes and memory"
                 raise self._unavailable(reason) from error
             self._needs_thread = False

@@ -142,6 +142,25 @@ async def test_a_member_whose_setup_leaves_no_thread_serves_http_and_hosts_its_t
             assert await system.entities(Tally)["a"].add.options(timeout_s=PATIENCE_S)() == 1
 
 
+@pytest.mark.linux("limits threads")
+@pytest.mark.parametrize(("store", "free"), [("journal", 0), ("journal", 1), ("store", 0)])
+async def test_a_member_whose_stores_get_no_threads_exits(tmp_path, monkeypatch, store, free):
+    """Covers I-1825. An SQLite file needs two threads."""
+    monkeypatch.setattr("node.system.thread_watch.CHECK_EVERY_S", 0.1)
+    monkeypatch.setattr("node.system.thread_watch.SHORTAGE_MAX_S", 1.5)
+    settings = {"port": 0, "journal": "memory:", store: f"sqlite:{tmp_path}/file.db"}
+    settings |= {"found": store == "journal", "cluster_name": "shop"}
+    with contextlib.ExitStack() as shortage:
+
+        def setup(system):
+            shortage.enter_context(task_shortage(os.getpid(), free=free))
+            system.host(Tally)
+
+        async with embed(Settings(**settings), setup=setup, on_end=None) as system:
+            ended = await asyncio.wait_for(system.terminated, PATIENCE_S)
+    assert (ended.exit_code, "cannot start their threads" in ended.reason) == (70, True)
+
+
 async def test_a_start_that_lacks_its_last_thread_raises_that_error_and_frees_its_port(monkeypatch):
     """A real limit would have to pass libzmq's threads, for which it aborts the process."""
     start = threading.Thread.start
