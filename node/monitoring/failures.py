@@ -105,17 +105,14 @@ class Failures:
         if len(self.kinds) > KINDS_MAX:
             self.kinds.popitem(last=False)
 
-    def forget(self, path: str) -> None:
-        """Drop all that names an actor or its children. Its failures stay in the counts."""
-        for each in [each for each in self.by_path if _is_within(each, path)]:
+    def forget(self, *paths: str) -> None:
+        """Drop all that names these actors or their children. Their failures stay in the counts."""
+        prefixes = tuple(f"{path}/" for path in paths)
+        for each in [each for each in self.by_path if f"{each}/".startswith(prefixes)]:
             del self.by_path[each]
         for kind in self.kinds.values():
-            for each in [each for each in kind.paths if _is_within(each, path)]:
+            for each in [each for each in kind.paths if f"{each}/".startswith(prefixes)]:
                 kind.paths.remove(each)
-
-
-def _is_within(path: str, ancestor: str) -> bool:
-    return path == ancestor or path.startswith(ancestor + "/")
 
 
 def actors_of(path: str) -> str:

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from node.actors.events import Why
 from node.actors.mailbox import Delivery
 from node.actors.routing import PathRouter
+from node.monitoring import erasures
 from node.monitoring.sources import Sources
 from node.serialization.messages import message
 
@@ -69,6 +70,11 @@ class Reporter(PathRouter):
         self._replies: set[asyncio.Task[None]] = set()
         self._inquiries: dict[tuple[NodeId, int], asyncio.Future[str]] = {}
         self._numbers = itertools.count()
+        self.erasures = erasures.ErasureNotices(
+            self._runtime.loop, lambda: sources.cluster.view, self._send_notice
+        )
+        self._runtime.diagnostics.announce_erasure = self._announce_erasure
+        self._runtime.diagnostics.path_of_stream = erasures.path_of
         self._runtime.add_router(self)
 
     def report(self) -> Report:
@@ -104,6 +110,17 @@ class Reporter(PathRouter):
         finally:
             del self._inquiries[node, inquiry.number]
 
+    def _announce_erasure(self, path: str) -> None:
+        # On another member, the path of a spawned actor is that of another actor.
+        if not path.startswith("/user/"):
+            context = self._runtime.context.copy()  # so that its timers belong to no actor
+            self._runtime.loop.call_soon(self.erasures.add, path, context=context)
+
+    def _send_notice(self, node: NodeId, arguments: str) -> int:
+        number = next(self._numbers)
+        self._send(Inquiry(number, erasures.TOPIC, arguments), node)
+        return number
+
     def _send(self, content: object, node: NodeId) -> None:
         if node == self._runtime.here:
             self._receive(content, node)
@@ -123,12 +140,17 @@ class Reporter(PathRouter):
     def _receive(self, content: Any, node: NodeId) -> None:
         if isinstance(content, ReportRequest):
             self._send(self.report(), node)
+        elif isinstance(content, Inquiry) and content.what == erasures.TOPIC:
+            # The responder may be too busy, and its refusal would count as the reply.
+            self._monitor.failures.forget(*json.loads(content.arguments)["paths"])
+            self._send(Finding(content.number, "{}"), node)
         elif isinstance(content, Inquiry):
             context = self._runtime.context.copy()  # so that the task belongs to no actor
             task = self._runtime.loop.create_task(self._reply(content, node), context=context)
             self._replies.add(task)
             task.add_done_callback(self._replies.discard)
         elif isinstance(content, Finding):
+            self.erasures.replied(node, content.number)
             reply = self._inquiries.get((node, content.number))
             if reply is not None and not reply.done():
                 reply.set_result(content.text)

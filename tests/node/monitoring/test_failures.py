@@ -104,6 +104,56 @@ def test_an_entity_that_erases_itself_is_only_counted():
             assert list(world.system("a").monitor.failures.by_path) == left
 
 
+def failed_on(world, node):
+    return [path.rpartition("/")[2] for path in world.system(node).monitor.failures.by_path]
+
+
+@pytest.fixture
+def moved():
+    """The member a has hosted 8 entities, which failed there. Also gives those now on b."""
+    settings = Settings(protection="none")
+    with World(seed=1, nodes="a b", absent="b", setup=[Person], settings=settings) as world:
+        people = world.until_all_up().system("a").entities(Person)
+        for name in "12345678":
+            with pytest.raises(ActorFailedError):
+                world.run(people[name].fail())
+        world.start("b")
+        world.until_all_up().run_for(s=30)
+        for name in "12345678":
+            with pytest.raises(ActorFailedError):
+                world.run(people[name].fail())
+        assert sorted(failed_on(world, "a")) == list("12345678")
+        yield world, failed_on(world, "b")
+
+
+@pytest.mark.parametrize("eraser", ["itself", "a", "b"])
+def test_earlier_hosts_forget_an_erased_entity(moved, eraser):
+    """Covers I-1824."""
+    world, (name, *others) = moved
+    if eraser == "itself":
+        world.run(world.system("a").entities(Person)[name].forget())
+    else:
+        world.run(world.system(eraser).journal.erase("failures-person", name), node=eraser)
+    world.run_for(s=0.1)
+    assert sorted(failed_on(world, "a")) == sorted(set("12345678") - {name})
+    assert failed_on(world, "b") == others
+
+
+@pytest.mark.parametrize("pending_max", [10, 0])
+def test_a_member_that_was_cut_off_forgets_it_afterwards(moved, monkeypatch, pending_max):
+    """Beyond the limit, it forgets all."""
+    world, (name, *_) = moved
+    monkeypatch.setattr("node.monitoring.erasures.PENDING_MAX", pending_max)
+    journal = world.system("b").journal
+    world.partition("a | b")
+    world.run(journal.erase("failures-person", name), node="b")
+    world.run_for(s=45)
+    assert name in failed_on(world, "a")
+    world.heal_all()
+    world.run_for(s=20)
+    assert set(failed_on(world, "a")) == (set("12345678") - {name} if pending_max else set())
+
+
 def test_traceback_has_the_cause_but_no_password_and_keeps_no_frame(caplog):
     caplog.set_level("CRITICAL")  # a captured record would keep the exception
     with World(seed=2) as world:

@@ -1,17 +1,19 @@
 """A cluster commits to one database, whatever its URLs read, and never refuses its own."""
 
+import asyncio
 import contextlib
 import dataclasses
 
 import pytest
 
 from lease import from_url
-from node import AskTimeoutError, ConnectError
+from node import AskTimeoutError, ConnectError, Settings
 from node.journal.memory import MemoryJournal
 from node.journal.store import Journal, Name
+from node.testkit import World
 from node.testkit.stores import SimStore
 from tests.node.persistence.accounts import Account, Deposit
-from tests.scenarios.persistence.tallies import IDS, STORE, Tallies, Tally
+from tests.scenarios.persistence.tallies import IDS, LEVELS, STORE, Tallies, Tally
 
 pytestmark = pytest.mark.slow
 
@@ -178,6 +180,92 @@ def test_a_spawned_actor_pauses_while_its_member_is_on_a_copy():
         site.point("d", site.journal)
         site.until(lambda: "d" in site.ready())
         assert deposit() >= 1
+
+
+class Spawning(Site):
+    """The members in `spawners` host no type, and spawn an account in their setup."""
+
+    def __init__(self, spawners, *, hosts=False, use=None):
+        self.accounts, self.replies = {}, []
+
+        async def setup(system):
+            name = system.settings.name
+            if hosts or name not in spawners:
+                system.host(Tally)
+            if name in spawners:
+                self.accounts[name] = system.spawn(Account, persistence_id=f"a/{name}")
+                if use is not None:
+                    self.replies.append(await use(self.accounts[name]))
+
+        self.common, self.changes = {}, {}
+        self.journal_of, self.leases_of, self.connections = {}, {}, {}
+        settings = Settings(**LEVELS["lease"])
+        World.__init__(self, seed=1, nodes="a b d", absent="b d", settings=settings, setup=setup)
+
+    def __enter__(self):
+        World.__enter__(self)
+        self.until_all_up()
+        self.start("b")
+        self.until_all_up().run_for(s=3)
+        return self
+
+    def deposit(self, name):
+        return self.run(self.accounts[name].ask(Deposit(1), 15), node=name, within_s=60)
+
+    def join(self, **options):
+        self.launch("d", **options)
+        self.run_until(lambda: "d" in self.accounts)
+
+
+@pytest.mark.core
+@pytest.mark.parametrize(
+    ("spawners", "hosts", "use"),
+    [
+        ("d", True, None),
+        ("d", False, None),
+        ("abd", False, None),
+        ("d", False, lambda _: asyncio.sleep(5)),
+    ],
+    ids=["a host", "beside hosts", "without hosts", "a long setup"],
+)
+def test_a_spawned_actor_never_starts_on_a_copy(spawners, hosts, use):
+    """Covers I-1823."""
+    with Spawning(spawners, hosts=hosts, use=use) as site:
+        site.copy_database()
+        site.join(copies="journal")
+        site.run_until(lambda: site["d"].opened)
+        with pytest.raises(AskTimeoutError):
+            site.deposit("d")
+        assert site.run(site.copy.head(Name("tenure", "a", b"d")), node="a") is None
+        assert (site.ready(), "is a copy" in site.reason("d")) == ("ab", True)
+        site.point("d", site.journal)
+        assert site.deposit("d") >= 1
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("spawners", ["d", "abd"])
+@pytest.mark.parametrize("journal", ["shared", "own"])
+def test_a_spawned_actor_may_have_the_clusters_journal_or_its_own(spawners, journal, caplog):
+    """Covers I-1823."""
+    with Spawning(spawners) as site:
+        if journal == "own":
+            site.journal_of["d"] = MemoryJournal(lambda: site.now, identity="own")
+            site.journal_of["d"]._memory.fingerprint = "own"
+        site.join()
+        for total in (1, 2):
+            assert {site.deposit(name) for name in spawners} == {total}
+            site.restart_database()
+            site.run_for(s=10)
+            assert site.ready() == "abd"
+        assert "cannot use its journal" not in caplog.text
+
+
+@pytest.mark.core
+def test_a_setup_may_wait_for_its_spawned_actor():
+    with Spawning("d", use=lambda account: account.ask(Deposit(1), 5)) as site:
+        site.join()
+        site.until(lambda: site.ready() == "abd")
+        assert (site.replies, site.deposit("d")) == ([1], 2)
 
 
 @first_in_ci("lead_s", 2, 1, 1.5, 2.5, 3)
