@@ -48,6 +48,7 @@ class ErasureNotices:
         self._loop = loop
         self._view = view
         self._send = send
+        self._is_closed = False
         self._pending: dict[NodeId, dict[str, None]] = {}
         self._sent: dict[NodeId, tuple[int, list[str], asyncio.TimerHandle]] = {}
 
@@ -66,13 +67,14 @@ class ErasureNotices:
             self._send_next(node)
 
     def close(self) -> None:
-        """Repeat no notice."""
+        """Send no further notice."""
+        self._is_closed = True
         for _, _, timer in self._sent.values():
             timer.cancel()
 
     def _peers(self) -> list[NodeId]:
         view = self._view()
-        if view is None:
+        if view is None or self._is_closed:
             return []
         return [m.id for m in view.members if m.id != view.self_id and m.status < Status.DOWN]
 

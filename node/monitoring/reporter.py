@@ -1,7 +1,7 @@
 """Exchange reports between members on the data lane, so that only one of them needs an HTTP port.
 
 A request and its report are tells. Either may be lost, and then the previous report grows old. An
-inquiry and its finding are tells too; see `node.monitoring.inspection`.
+inquiry and its finding are tells too; see `node.monitoring.inspection` and `erasures`.
 """
 
 from __future__ import annotations

@@ -1,5 +1,7 @@
 """An SQLite journal that lacks confirmed commits is refused, and an intact one never is."""
 
+# ruff: noqa: ASYNC240
+
 import asyncio
 import contextlib
 import os
