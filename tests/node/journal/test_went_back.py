@@ -24,7 +24,7 @@ from node.journal.sqlite_database import Database
 from tests.node.journal.copies import closing, opened, run_copy
 from tests.node.journal.starts import Page, member, visit, warnings
 from tests.support.checklist import check, shows
-from tests.support.waiting import PATIENCE_S, until
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.core
 
@@ -111,8 +111,8 @@ async def test_a_member_refuses_a_journal_without_its_log_until_that_is_back(lea
     """Covers I-1820."""
     settings = {"lease": lease, "downing": "keep-majority"}  # no start waits for the killed member
     assert await visit(URL, **settings) == 1
-    killed = await asyncio.create_subprocess_exec(sys.executable, "-c", KILLED_MEMBER, lease)
-    assert await asyncio.wait_for(killed.wait(), 2 * PATIENCE_S) == 0
+    killed = [sys.executable, "-c", KILLED_MEMBER, lease]
+    await asyncio.to_thread(subprocess.run, killed, check=True, timeout=300)
     log = LOG.read_bytes()
     for each in Path().glob("journal.db-*"):
         each.unlink()
@@ -188,7 +188,7 @@ def test_the_check_and_a_copy_refuse_it_and_a_restore_ends_that(capsys):
     """Covers I-1820."""
 
     def checked():
-        return check(capsys, "--journal", f"sqlite://{JOURNAL.absolute()}")["journal"]
+        return check(capsys, "--found", f"--journal=sqlite://{JOURNAL.absolute()}")["journal"]
 
     asyncio.run(store(b"old"))
     asyncio.run(command("backup", "backup.db"))
