@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import logging
 import os
 import ssl
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from lease.connections.shortages import is_shortage
@@ -13,6 +14,8 @@ from lease.connections.shortages import is_shortage
 log = logging.getLogger(__name__)
 
 FilePath = str | os.PathLike[str]
+Pem = FilePath | bytes
+"""A file, or the content that it would have."""
 
 
 def fingerprint(files: Iterable[FilePath | None]) -> tuple[object, ...]:
@@ -45,16 +48,18 @@ class SecretFile:
 class TlsFiles:
     """A client TLS context that follows its files. Without `ca_file` it trusts the system's CAs.
 
-    Raises OSError, which includes `ssl.SSLError`, if the files cannot be loaded.
+    Content that is passed as bytes never reaches a disk. Raises OSError, which includes
+    `ssl.SSLError`, if the files cannot be loaded.
     """
 
     def __init__(
         self,
-        ca_file: FilePath | None = None,
-        cert_file: FilePath | None = None,
-        key_file: FilePath | None = None,
+        ca_file: Pem | None = None,
+        cert_file: Pem | None = None,
+        key_file: Pem | None = None,
     ) -> None:
-        self._files = (ca_file, cert_file, key_file)
+        self._sources = (ca_file, cert_file, key_file)
+        self._files = [each for each in self._sources if not isinstance(each, bytes)]
         self._fingerprint = fingerprint(self._files)
         self._context = self._load()
 
@@ -80,13 +85,32 @@ class TlsFiles:
         return self._context
 
     def _load(self) -> ssl.SSLContext:
-        ca_file, cert_file, key_file = self._files
-        context = ssl.create_default_context(cafile=None if ca_file is None else os.fspath(ca_file))
+        ca, certificate, key = self._sources
+        if isinstance(ca, bytes):
+            context = ssl.create_default_context(cadata=ca.decode("ascii", "ignore"))
+        else:
+            context = ssl.create_default_context(cafile=None if ca is None else os.fspath(ca))
         # Verify as kubectl and etcdctl do. They accept an intermediate CA as the trust anchor, and
         # certificates without key identifiers, which Python rejects by default.
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-        if cert_file is not None:
-            # With no password given, OpenSSL would prompt on the terminal for an encrypted key.
-            context.load_cert_chain(cert_file, key_file, password="")
+        if certificate is not None:
+            with _path_of(certificate) as cert_file, _path_of(key or certificate) as key_file:
+                # With no password given, OpenSSL would prompt on the terminal for an encrypted key.
+                context.load_cert_chain(cert_file, key_file, password="")
         return context
+
+
+@contextlib.contextmanager
+def _path_of(source: Pem) -> Iterator[FilePath]:
+    """Yield a path that can be read once, because `ssl` takes a key only from a path."""
+    if not isinstance(source, bytes):
+        yield source
+        return
+    read_end, write_end = os.pipe()
+    with open(read_end, "rb", buffering=0):
+        with open(write_end, "wb", buffering=0) as pipe:
+            os.set_blocking(write_end, False)
+            if pipe.write(source) != len(source):
+                raise OSError("the embedded certificate or key is too large: put it in a file")
+        yield f"/dev/fd/{read_end}"
