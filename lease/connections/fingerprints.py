@@ -39,6 +39,7 @@ class PostgresqlFingerprint:
         """Return "" if the role may not ask. Raises what the client does."""
         if not self._is_allowed:
             return ""
+        await self._client.give_way()
         found = await self._client.ask_primary(_SERVER_RUN, timeout_s=timeout_s)
         if found is None:
             self._is_allowed = False

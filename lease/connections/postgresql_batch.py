@@ -46,6 +46,7 @@ class Batcher:
 
     async def _work(self) -> None:
         while True:
+            await self._client.wait_for_earlier_calls()  # requests can join the batch meanwhile
             try:
                 await self._client.connect()
             except LeaseUnavailableError as error:
@@ -63,11 +64,10 @@ class Batcher:
 
     async def _send(self, batch: list[_Request]) -> None:
         payload = json.dumps([request for request, _ in batch])
-        call = asyncio.create_task(
-            self._client.call(self._procedure, payload, timeout_s=REQUEST_TIMEOUT_S)
-        )
+        timeout_s = REQUEST_TIMEOUT_S + self._client.reply_s
+        call = asyncio.create_task(self._client.call(self._procedure, payload, timeout_s=timeout_s))
         while not (await asyncio.wait([call], timeout=ABANDONED_CHECK_S))[0]:
-            # Every caller timed out. Their retries need a new connection if this one is dead.
+            # Every caller timed out. Their retries need a new connection if this one stays silent.
             if all(reply.done() for _, reply in batch):
                 call.cancel()
         if call.cancelled():

@@ -10,6 +10,7 @@ time of the server that the latest login has reached, and connections to any oth
 
 from __future__ import annotations
 
+import math
 import threading
 import weakref
 from dataclasses import dataclass, field
@@ -20,6 +21,8 @@ from lease.connections.postgresql_dsn import Dsn
 if TYPE_CHECKING:
     from lease.connections.postgresql_client import PostgresqlClient
 
+LOGIN_ROUND_TRIPS = 12
+"""With TLS, a password and the checks of the server."""
 TIMELINE_QUERY = "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)"
 """Returns hexadecimal digits. Each promotion starts a higher timeline."""
 START_QUERY = (
@@ -45,6 +48,8 @@ class ServerChoice:
     host: int = 0
     timeline: int = 0
     started_at: object = None
+    reply_s: float = 0.0  # how long the latest round trip to that server took
+    replied_at: float = -math.inf
     takes_fastest: bool = False
     clients: _Clients = field(default_factory=_Clients)
 
@@ -52,6 +57,10 @@ class ServerChoice:
         """Return the order in which to try `count` hosts, after a request to `failed` was lost."""
         first = self.host + (failed == self.host)
         return [(first + step) % count for step in range(count)]
+
+    def login_s(self, now: float) -> float:
+        """Return how long a login should take. A server that has gone silent gets no allowance."""
+        return LOGIN_ROUND_TRIPS * self.reply_s if now < self.replied_at + 2 * self.reply_s else 0.0
 
     def is_chosen(self, host: int, started_at: object) -> bool:
         """Return whether a connection may stay in use. `started_at` is None if it is unknown."""

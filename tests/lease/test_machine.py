@@ -839,3 +839,34 @@ def test_a_write_id_alone_does_not_make_a_record_ours() -> None:
     asking.read(None, 0.0)
     forged = replace(asking.stored("8"), holder="other#1")
     assert asking.refused(forged, 0.1) == [LeaseDenied(NAME, "other", TTL_S)]
+
+
+# -- a slow store
+
+
+def test_a_late_reply_lengthens_the_next_timeout_until_the_store_is_fast_again() -> None:
+    desk = Desk()
+    desk.tell(WatchWanted(NAME), 0.0)
+    desk.tick(2.0)
+    desk.read(None, 2.1)
+    assert desk.machine.store_answers is False
+    timeouts = []
+    for reply_s in (4.0, 1.0, 0.01, 0.01):
+        sent_at = desk.machine.deadline
+        desk.tick(sent_at)
+        timeouts.append(desk.order.timeout_s)
+        desk.read(None, sent_at + reply_s)
+    assert timeouts == pytest.approx([VALID_S / 2, VALID_S / 2, 4.0, 2.0])
+    assert desk.machine.store_answers
+
+
+def test_a_slow_store_gets_time_for_a_renewal_but_does_not_extend_the_lease() -> None:
+    desk = Desk().hold()
+    desk.tick(5.0)
+    desk.written("8", 7.0)
+    desk.tick(10.0)
+    desk.tick(15.0)
+    desk.written("9", 16.0)  # it has waited behind two other requests
+    assert desk.machine.counts["timeouts"] == 0
+    assert desk.machine.valid_until == 10.0 + VALID_S
+    assert [type(each) for each in desk.tick(10.0 + VALID_S)] == [LeaseLost]
