@@ -15,14 +15,15 @@ from node import Client, FeedGapError, Reset, TenureError
 
 from .rooms import Line, Room
 
+# The page checks the same limits, so that it can keep what the user has typed.
 NAME_MAX = 64
 TEXT_MAX = 2000
 WAIT_S = 10  # for the cluster; after that, the page tries again
 # Close codes. After the first, the page loads the history again. After the second, it gives up.
 START_OVER, REFUSED, TRY_AGAIN = 4000, 4001, 1013
-RoomName = Annotated[str, Query(min_length=1, max_length=NAME_MAX)]
-Name = Annotated[str, Body(min_length=1, max_length=NAME_MAX)]
-Text = Annotated[str, Body(min_length=1, max_length=TEXT_MAX)]
+RoomName = Annotated[str, Query(pattern=r"\S", max_length=NAME_MAX)]
+Name = Annotated[str, Body(pattern=r"\S", max_length=NAME_MAX)]
+Text = Annotated[str, Body(pattern=r"\S", max_length=TEXT_MAX)]
 
 log = logging.getLogger(__name__)
 client = Client.from_environment(ask_timeout_s=WAIT_S)
@@ -84,9 +85,10 @@ async def lines(socket: WebSocket, room: str, user: str, after: str | None = Non
                 await socket.send_json({"cursor": feed.cursor, **asdict(line)})
 
     await socket.accept()  # first, because a browser cannot see why a handshake has failed
-    if not all(1 <= len(name) <= NAME_MAX for name in (room, user)):
-        await socket.close(REFUSED, f"A name must have 1 to {NAME_MAX} characters.")
-        return
+    for what, name in (("The room's name", room), ("Your name", user)):
+        if not name.strip() or len(name) > NAME_MAX:
+            await socket.close(REFUSED, f"{what} is blank, or longer than {NAME_MAX} characters.")
+            return
     code = TRY_AGAIN
     try:
         async with asyncio.TaskGroup() as tasks:

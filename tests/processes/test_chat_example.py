@@ -16,20 +16,29 @@ from bench.harness.processes import Members
 from tests.conftest import loop_name
 from tests.processes.web_workers import LONG_S, MARKUP, host_of, served, submit
 from tests.support.browser import chromium
+from tests.support.servers.postgresql import Postgresql
 
-pytestmark = [pytest.mark.chromium, pytest.mark.linux("the kernel must prove a crash")]
+pytestmark = [
+    pytest.mark.chromium,
+    pytest.mark.postgresql,
+    pytest.mark.linux("the kernel must prove a crash"),
+]
 
 APP = "examples.chat.rooms"
 SIZES = {"alice": (1280, 720), "bob": (390, 660)}
 SENT, PENDING = "#log p:not(.note)", ".pending"
 MAIN = "document.querySelector('main')"
 BELOW_VIEW = f"{MAIN}.scrollHeight - {MAIN}.scrollTop - {MAIN}.clientHeight"
+PROBLEM_IS_IN_VIEW = """(box => box.top >= 0 && box.bottom <= innerHeight)(
+    document.querySelector("#name-problem").getBoundingClientRect())"""
+NAME_MAX, TEXT_MAX = 64, 2000
 
 
 class Chat:
     """The members, the web workers, and a page for each user. Each test has its own room."""
 
-    def __init__(self, members, address, pages):
+    def __init__(self, members, address, pages, journal):
+        self.journal = journal
         self.members = members
         self.address = address
         self.pages = pages
@@ -99,7 +108,7 @@ class Chat:
 
     def restart(self, stopped):
         seeds = [each.port for each in self.members.members[:3]]
-        flags = ["--journal", f"sqlite://{self.members.directory}/journal.db"]
+        flags = ["--journal", self.journal]
         for old in stopped:
             self.members.wait_end(old)
             name, options = f"{old.name}-again", {"app": APP, "http": True, "arguments": flags}
@@ -116,15 +125,16 @@ class Chat:
 def site(tmp_path_factory):
     directory, pages = tmp_path_factory.mktemp("chat"), {}
     with contextlib.ExitStack() as stack:
+        journal = stack.enter_context(Postgresql(tcp=True)).url()
         members = stack.enter_context(Members(directory, loop=loop_name()))
         _, address = stack.enter_context(
-            served(members, directory, APP, "examples.chat.web:app", 1)
+            served(members, directory, APP, "examples.chat.web:app", 1, journal=journal)
         )
         for user, size in SIZES.items():
             (directory / user).mkdir()
             pages[user] = stack.enter_context(chromium(directory / user))
             pages[user].resize(*size)
-        yield Chat(members, address, pages)
+        yield Chat(members, address, pages, journal)
 
 
 @pytest.fixture
@@ -154,21 +164,85 @@ def test_the_view_follows_new_lines_only_at_the_end(chat):
     chat.type(MARKUP)
     chat.audit(MARKUP)
     assert is_at_end()
+    phone, (width, height) = chat.pages["bob"], SIZES["bob"]
+    for turn, size in enumerate([(height, width), (width, height)]):
+        phone.resize(*size)
+        chat.members.wait("the rotated list is at its end", is_at_end)
+        others_write(f"turn {turn} needs two lines when the phone is upright")
+        assert is_at_end()
 
 
 @pytest.mark.core
-@pytest.mark.parametrize("field", ["user", "room"])
-def test_a_long_name_gets_a_message_and_no_reconnect(chat, field):
+@pytest.mark.parametrize(
+    ("field", "name", "problem"),
+    [
+        ("user", "🙂" * 700, "Your name has 700 characters, but the limit is 64."),
+        ("room", "n" * 5000, "The room's name has 5000 characters, but the limit is 64."),
+        ("user", "  ", "Your name has only spaces."),
+    ],
+    ids=["emoji", "letters", "spaces"],
+)
+def test_a_bad_name_gets_a_message_in_view_and_no_reconnect(chat, field, name, problem):
     chat.room = "names"
-    chat.open(**{field: "n" * 65})
-    chat.wait("the message", lambda page: "1 to 64 characters" in page.texts("body")[0])
-    chat.screenshot(f"long-{field}")
+    chat.open(**{field: name})
+    chat.shows("dialog[open] [role=alert]", [problem])
+    chat.screenshot(f"bad-{field}-{len(name)}")
     for page in chat.pages.values():
+        assert page.evaluate(PROBLEM_IS_IN_VIEW)
         page.events.clear()
         page.evaluate("setTimeout(() => window.isLater = true, 1200)")  # a reconnect takes 1 s
     chat.wait("the timer", lambda page: page.evaluate("window.isLater"))
     for page in chat.pages.values():
-        assert (page.seen("Network.webSocketCreated"), page.texts("form")) == ([], [])
+        assert (page.seen("Network.webSocketCreated"), page.texts("body > form")) == ([], [])
+
+
+@pytest.mark.core
+def test_a_user_chooses_a_room_and_a_name_on_the_page(chat):
+    def join(**fields):
+        for page in chat.pages.values():
+            for name, text in fields.items():
+                page.evaluate(f"document.querySelector('[name={name}]').value = {json.dumps(text)}")
+            page.evaluate("document.querySelector('dialog button').click()")
+
+    chat.enter("hall")
+    for page in chat.pages.values():
+        page.evaluate("document.querySelector('header button').click()")
+    join(room="n" * (NAME_MAX + 1))
+    chat.wait("the refusal", lambda page: "the limit" in page.texts("dialog[open]")[0])
+    join(room="a&b <i>", user="🙂" * NAME_MAX)
+    chat.shows("h1", [f"a&b <i>, as {'🙂' * NAME_MAX}"])
+    chat.wait("the room", lambda page: page.texts("#status")[0].startswith("Here: 🙂"))
+
+
+@pytest.mark.core
+def test_the_server_refuses_blank_and_long_texts_by_itself(chat):
+    address, line = chat.address, {"user": "u", "text": "t", "line_id": "1"}
+    for bad in ({"user": " "}, {"text": " \t"}, {"text": "x" * (TEXT_MAX + 1)}):
+        url = f"http://{address}/say?room=r"
+        assert httpx.post(url, json=line | bad, trust_env=False, timeout=LONG_S).status_code == 422
+    for query, which in (("room=+&user=u", "room's name"), (f"room=r&user={'n' * 65}", "Your")):
+        url = f"ws://{address}/lines?{query}"
+        with connect(url, proxy=None) as feed, pytest.raises(ConnectionClosed, match=which):
+            feed.recv(LONG_S)
+
+
+@pytest.mark.core
+def test_a_long_paste_is_refused_with_the_limit_and_stays_in_the_field(chat):
+    """Covers I-1842."""
+    chat.enter("pastes")
+    for page in chat.pages.values():
+        page.evaluate("document.querySelector('input').focus()")
+        page.call("Input.insertText", text="x" * 5000)
+        page.call("Input.dispatchKeyEvent", type="keyDown", key="Enter", text="\r")
+    chat.shows("#line-problem", ["This line has 5000 characters, but the limit is 2000."])
+    chat.screenshot("paste")
+    for page in chat.pages.values():
+        assert page.evaluate("document.querySelector('input').value") == "x" * 5000
+    chat.type("   ")
+    chat.shows("#line-problem", ["This line has only spaces."])
+    chat.type("🙂" * TEXT_MAX)
+    chat.shows("#line-problem", [""])
+    chat.audit("🙂" * TEXT_MAX)
 
 
 @pytest.mark.core
@@ -182,7 +256,11 @@ def test_a_position_that_the_room_lacks_makes_the_page_start_over(chat, after):
 @pytest.mark.core
 def test_a_refused_line_is_marked_and_blocks_no_other(chat):
     chat.enter("refusals")
-    chat.type("x" * 2001, "half \ud83d")
+    for user, page in chat.pages.items():  # an earlier version of the page has left it unsent
+        line = json.dumps({"user": user, "text": "x" * 2001, "line_id": "0"})
+        page.evaluate(f"localStorage.setItem('chat/refusals/0', {json.dumps(line)})")
+    chat.open()
+    chat.type("half \ud83d")
     chat.shows(PENDING, [])
     for user, page in chat.pages.items():
         assert page.texts(".refused") == [user + "x" * 2001]

@@ -17,9 +17,9 @@ MARKUP = "<img src=x onerror=alert(1)>"
 
 
 @contextlib.contextmanager
-def served(members, directory, app, web, workers, *options):
+def served(members, directory, app, web, workers, *options, journal=None):
     """Start three members and the web workers, and yield the members and the workers' address."""
-    flags = ["--journal", f"sqlite://{directory}/journal.db"]
+    flags = ["--journal", journal or f"sqlite://{directory}/journal.db"]
     started, port = members.start_three(http=True, app=app, arguments=flags), free_port()
     members.poll_s = 0.05
     uvicorn = members.spawn(
@@ -52,7 +52,7 @@ def host_of(started, name):
 
 
 def submit(members, page, text):
-    is_enabled = "document.querySelector('button')?.disabled === false"
+    is_enabled = "document.querySelector('form button')?.disabled === false"
     members.wait("the form", lambda: page.evaluate(is_enabled), LONG_S)
     page.evaluate(f"document.querySelector('input').value = {json.dumps(text)}")
-    page.evaluate("document.querySelector('button').click()")
+    page.evaluate("document.querySelector('form button').click()")
