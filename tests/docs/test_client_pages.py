@@ -119,6 +119,25 @@ def test_the_programs_are_well_typed(tmp_path):
     type_check(tmp_path, web, block(CLIENT, "async"), block(CLIENT, "blocking"))
 
 
+async def test_a_browser_can_try_the_routes_with_what_the_docs_page_offers(monkeypatch):
+    carts = load(TUTORIAL, "carts")
+    monkeypatch.setitem(sys.modules, "carts", carts)
+    async with ActorSystem(port=0, found=True, journal="memory:") as system:
+        system.host(carts.Cart)
+        monkeypatch.setattr("node.Client.from_environment", lambda *_, **__: system)
+        app = load(TUTORIAL, "web").app
+        paths = app.openapi()["paths"]
+        items = paths["/cart/{id}/items"]["get"]
+        assert "cookie" not in {each["in"] for each in items["parameters"]}
+        body = paths["/login"]["post"]["requestBody"]["content"]["application/json"]["schema"]
+        transport = httpx.ASGITransport(app)
+        async with httpx.AsyncClient(transport=transport, base_url="http://app") as http:
+            assert (await http.get("/cart/alice/items")).status_code == 403
+            assert "guard" in items["responses"]["403"]["description"]
+            await http.post("/login", json=body["examples"][0])
+            assert (await http.get("/cart/alice/items")).json() == []
+
+
 async def test_no_user_can_take_the_name_or_the_key_of_another(monkeypatch, expect_warning):
     expect_warning("already used for a different message")
     monkeypatch.setitem(sys.modules, "carts", load(TUTORIAL, "carts"))
