@@ -8,6 +8,7 @@ from typing import Any, Protocol
 from gossip.membership import NodeId
 from node.actors.calls.ask import LocalAsk, Presence
 from node.actors.cell import Cell
+from node.actors.diagnostics import Diagnostics
 from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import Delivery
 from node.actors.parts import Executor
@@ -221,7 +222,7 @@ class Diverting(Protocol):
 class Checks(Protocol):
     """`node.monitoring.mistakes` implements and documents it."""
 
-    def entity_class(self, cls: type) -> None: ...
+    def entity_class(self, cls: type, diagnostics: Diagnostics) -> None: ...
     def started(self, cell: Cell, args: tuple[object, ...]) -> None: ...
     def rested(self, cell: Cell) -> None: ...
     def ending(self, cell: Cell) -> None: ...

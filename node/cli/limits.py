@@ -37,7 +37,11 @@ def run_limits(arguments: argparse.Namespace, get: Get, post: Post) -> int:
     if arguments.action == "list":
         found = get("/limits", COMMAND_S)
         rows, missing = found["limits"], gaps(found)
-        idle = () if missing else sorted(found["declared"].keys() - {row["name"] for row in rows})
+        count = found.get("count", 0)  # release 0.14 sends none
+        if is_cut := count > len(rows):
+            note(f"these are {len(rows)} of {count} limits: the paused and the busiest")
+        unlisted = found["declared"].keys() - {row["name"] for row in rows}
+        idle = () if missing or is_cut else sorted(unlisted)
         rows += [_IDLE | {"name": name, "bounds": found["declared"][name]} for name in idle]
     else:
         order = {"name": arguments.name, "timeout_s": arguments.timeout_s, **bounds}

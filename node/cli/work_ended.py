@@ -25,6 +25,8 @@ def list_ended(arguments: argparse.Namespace, get: Get, limit_default: int) -> i
         return fail(problem, USAGE)
     type_name, _, entity_id = arguments.name.partition("/")
     query = {"type": type_name, "id": entity_id, "job": arguments.job or ""}
+    # A member of release 0.14 refuses these parameters, even if they are empty.
+    query |= {each: value for each in ("key", "outcome") if (value := getattr(arguments, each))}
     limit = sys.maxsize if arguments.limit == "all" else int(arguments.limit or limit_default)
     page: dict[str, Any] = {"next": arguments.after or ""}
     count = 0
@@ -43,6 +45,8 @@ def list_ended(arguments: argparse.Namespace, get: Get, limit_default: int) -> i
         note("no such job is known to have ended")
     if count and page["restricted"]:
         note(f"the text of errors is hidden; {page['restricted']}")
+    if count > 1 and not arguments.key:
+        note("to see how the job under one key has ended, pass --key KEY")
     note(page["reach"])
     return OK
 
@@ -54,7 +58,9 @@ def _why_invalid(arguments: argparse.Namespace) -> str:
     if arguments.name is None:
         return "--status ended needs a TYPE or TYPE/ID; `tenure status` shows the types"
     if arguments.kind not in (None, "job") or arguments.schedule or arguments.long_s:
-        return "--status ended lists only jobs, and takes no other filter than --job"
+        return "--status ended lists only jobs, and takes only --job, --key and --outcome"
+    if "" in (arguments.key, arguments.outcome):  # an unset shell variable must not select all
+        return "--key or --outcome is empty: pass a job's key, or done, failed or cancelled"
     if limit not in (None, "all") and not (limit.isdecimal() and len(limit) < 19 and int(limit)):
         return f"invalid limit {limit!r:.40}: expected 1 or more, or all"
     return ""

@@ -21,10 +21,15 @@ class Status(NamedTuple):
 
 
 def statuses(persistence: Persistence | None) -> list[Status]:
-    """Return the limits in a member's memory, those with the most waiting steps first."""
+    """Return the limits in a member's memory: the paused, then those with the longest queue."""
     ledgers = persistence.limits if persistence else ()
     found: list[Status] = [ledger.status.inline() for ledger in ledgers]
-    return sorted(found, key=lambda each: (-each.waiting, -each.running, each.name))
+    return sorted(found, key=urgency)
+
+
+def urgency(status: Status) -> tuple[bool, int, int, str]:
+    """Return the key that sorts first what needs attention."""
+    return not status.is_paused, -status.waiting, -status.running, status.name
 
 
 def stalls(persistence: Persistence | None) -> list[tuple[str, float]]:

@@ -22,6 +22,7 @@ def list_limits(overview: dict[str, Any]) -> dict[str, Any]:
     silent = (row for row in overview["members"] if row["report"] != "fresh")
     return {
         "limits": overview["limits"],
+        "count": overview["totals"]["limits"]["count"],
         "declared": {name: bounds.given() for name, bounds in sorted(DECLARED.items())},
         "incomplete": [{"member": row["address"], "why": "it has not reported"} for row in silent],
     }

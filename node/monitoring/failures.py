@@ -20,7 +20,7 @@ from node.actors.figures import REFUSED
 from node.actors.supervision import describe
 
 ACTORS_MAX = 1_000
-KINDS_MAX = 50
+KINDS_MAX = 200
 EXAMPLES_MAX = 3
 FRAMES_MAX = 30  # the innermost of each exception
 CAUSES_MAX = 4
@@ -50,13 +50,32 @@ class Failure(NamedTuple):
 
 
 @dataclass(slots=True)
+class Rate:
+    """Counts the events of the last `RATE_WINDOW_S`."""
+
+    _seconds: deque[list[int]] = field(default_factory=deque)  # time and count, in the window
+
+    def add(self, now: float) -> None:
+        """Count an event."""
+        while self._seconds and int(now) - self._seconds[0][0] >= RATE_WINDOW_S:
+            self._seconds.popleft()
+        if not self._seconds or self._seconds[-1][0] != int(now):
+            self._seconds.append([int(now), 0])
+        self._seconds[-1][1] += 1
+
+    def last_minute(self, now: float) -> int:
+        """Return the number of events in the window that ends `now`."""
+        return sum(count for second, count in self._seconds if int(now) - second < RATE_WINDOW_S)
+
+
+@dataclass(slots=True)
 class FailureKind:
     """The failures with the same type of actor, message and exception."""
 
     count: int = 0
     at: float = 0.0
     paths: deque[str] = field(default_factory=lambda: deque(maxlen=EXAMPLES_MAX))  # newest first
-    _seconds: deque[list[int]] = field(default_factory=deque)  # time and count, in the window
+    rate: Rate = field(default_factory=Rate)
 
     def add(self, path: str, now: float) -> None:
         """Count a failure of the actor at `path`."""
@@ -66,29 +85,18 @@ class FailureKind:
             self.paths.remove(path)
         self.paths.appendleft(path)
 
-    def add_to_rate(self, now: float) -> None:
-        """Count a failure in `last_minute`."""
-        while self._seconds and int(now) - self._seconds[0][0] >= RATE_WINDOW_S:
-            self._seconds.popleft()
-        if not self._seconds or self._seconds[-1][0] != int(now):
-            self._seconds.append([int(now), 0])
-        self._seconds[-1][1] += 1
-
-    def last_minute(self, now: float) -> int:
-        """Return the number of failures within `RATE_WINDOW_S`."""
-        return sum(count for second, count in self._seconds if int(now) - second < RATE_WINDOW_S)
-
 
 class Failures:
-    """`by_path` and `kinds` are oldest first. A kind's key is (actors, during, exception)."""
+    """`by_path` and `kinds` are oldest first. A kind's key is (actors, activity, exception)."""
 
     def __init__(self, clock: Callable[[], float]) -> None:
         self.count = 0
+        self.rate = Rate()  # also has the failures of kinds that are forgotten
         self.by_path: OrderedDict[str, Failure] = OrderedDict()
         self.kinds: OrderedDict[tuple[str, str, str], FailureKind] = OrderedDict()
         self._clock = clock
 
-    def record(self, event: ActorFailed, error: BaseException) -> None:
+    def record(self, event: ActorFailed, error: BaseException, activity: str) -> None:
         """Add a failure, and forget the oldest beyond the limits."""
         now, path = self._clock(), event.path
         before = self.by_path.pop(path, None)
@@ -96,12 +104,13 @@ class Failures:
         self.by_path[path] = Failure(now, repeats, event, _chain(event, error))
         if len(self.by_path) > ACTORS_MAX:
             self.by_path.popitem(last=False)
-        key = (actors_of(path), event.during, event.type_name)
+        key = (actors_of(path), activity, event.type_name)
         self.kinds.setdefault(key, FailureKind()).add(path, now)
         self.kinds.move_to_end(key)
         if event.outcome != REFUSED:  # a job's `DomainError` is listed, but is a regular end
             self.count += 1
-            self.kinds[key].add_to_rate(now)
+            self.rate.add(now)
+            self.kinds[key].rate.add(now)
         if len(self.kinds) > KINDS_MAX:
             self.kinds.popitem(last=False)
 

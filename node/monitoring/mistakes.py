@@ -22,6 +22,7 @@ from node.serialization.signatures import own_annotations, signature_of
 
 if TYPE_CHECKING:
     from node.actors.cell import Cell
+    from node.actors.diagnostics import Diagnostics
 
 logger = logging.getLogger(__name__)
 
@@ -33,14 +34,14 @@ Fingerprints = dict[str, list[object]]
 
 
 class Mistakes:
-    """Implements `node.actors.routing.Checks`. It logs each mistake of a class once."""
+    """Implements `node.actors.routing.Checks`. It reports each mistake of a class once."""
 
     def __init__(self) -> None:
         self._reported: set[tuple[type, str]] = set()
         # By path: the ids of the constructor's arguments, and the attributes after `pre_start`.
         self._instances: dict[str, tuple[set[int], Fingerprints]] = {}
 
-    def entity_class(self, cls: type) -> None:
+    def entity_class(self, cls: type, diagnostics: Diagnostics) -> None:
         """Warn if the entity id would replace the default of a parameter with another meaning."""
         first = next(iter(signature_of(cls).parameters.values()), None)
         if first is None or first.default is first.empty:
@@ -54,7 +55,7 @@ class Mistakes:
             "as actor(entity_id, *args); add a first parameter entity_id, or, if this is "
             "intended, rename it to entity_id or remove its default"
         )
-        self._warn(text, cls, first.name)
+        self._warn(diagnostics, text, cls, first.name)
 
     def started(self, cell: Cell, args: tuple[object, ...]) -> None:
         """Remember the attributes of a `DurableActor`."""
@@ -79,7 +80,7 @@ class Mistakes:
         )
         for name, fingerprint in self._fingerprints(cell, shared).items():
             if fingerprint != before.get(name):
-                self._warn(text, cell.cls, name)
+                self._warn(cell.runtime.diagnostics, text, cell.cls, name)
 
     def ending(self, cell: Cell) -> None:
         """Check an instance for the last time, before its `post_stop`."""
@@ -99,10 +100,11 @@ class Mistakes:
         # None is what a closed connection or a finished task leaves behind.
         return {name: each for name, each in found.items() if each not in ([], [None])}
 
-    def _warn(self, text: str, cls: type, name: str) -> None:
+    def _warn(self, diagnostics: Diagnostics, text: str, cls: type, name: str) -> None:
         if (cls, name) not in self._reported:
             self._reported.add((cls, name))
-            logger.warning(text, cls.__qualname__, name)
+            logger.warning(text, cls.__qualname__, name)  # the pytest plugin reads this logger
+            diagnostics.list_warning(cls.__qualname__, (text % ("", name)).lstrip())
 
 
 def _transient(cls: type) -> list[str]:

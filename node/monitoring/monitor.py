@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from node.actors.runtime import Runtime
 
 DEAD_LETTERS_MAX = 10
-BLOCKS_MAX = 10
+BLOCKERS_MAX = 200
 SCANNED_MAX = 2_000
 
 
@@ -66,7 +66,7 @@ class Monitor:
         longest_s = max(before.longest_s, event.took_s)
         now = self._runtime.clock()
         self.blocks[key] = Blocks(event.path, before.repeats + 1, longest_s, now)
-        if len(self.blocks) > BLOCKS_MAX:
+        if len(self.blocks) > BLOCKERS_MAX:
             del self.blocks[next(iter(self.blocks))]
 
     def _dead_letter(self, event: DeadLetter) -> None:

@@ -271,7 +271,7 @@ def test_finished_jobs_are_listed_in_pages_for_an_entity_and_a_type(operator):
     operator.follow("#page a", "Earlier")
     operator.sees("entity-finished-earlier", ("#page nav", "Latest"), ("#page", reach))
     assert rows + len(operator.page.texts("#page tbody tr")) == invoices.NIGHTS
-    assert operator.page.texts("#page nav a") == ["Latest"]
+    assert operator.page.texts("#page .pages a") == ["Latest"]
 
     operator.open(type="invoice")
     operator.follow("#page a", "Finished jobs")

@@ -67,6 +67,18 @@ export function age(seconds) {
   return seconds < 172800 ? `${Math.floor(seconds / 3600)} h` : `${Math.floor(seconds / 86400)} d`;
 }
 
+// Rounds to the nearest unit, so that a week does not begin as 6 days.
+export function timeLeft(seconds) {
+  const unit = [86400, 3600, 60].find((length) => seconds >= 2 * length) ?? 1;
+  return age(Math.round(Math.max(0, seconds) / unit) * unit);
+}
+
+// The note below a list that may lack rows. `total` has the `count` of all, and whether that `is_exact`.
+export function cutNote(shown, total, which) {
+  if (!total || total.count <= shown) return null;
+  return empty(`These are ${count(shown)} of ${total.is_exact ? "" : "at least "}${count(total.count)}: ${which}.`);
+}
+
 export function coloured(node, address) {
   if (!colours.has(address)) colours.set(address, COLOURS[colours.size % COLOURS.length]);
   node.style.setProperty("--colour", colours.get(address));

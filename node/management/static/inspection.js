@@ -2,7 +2,7 @@
 
 import {
   COORDINATOR, actor, age, badge, bold, byId, code, count, element, empty, gaps, handlerLabel, labelOf, link, member, membersLearned,
-  messageLabel, muted, notice, plural, scrolling, section, show, table, title, typeLink,
+  messageLabel, muted, notice, plural, scrolling, section, show, table, timeLeft, title, typeLink,
 } from "./elements";
 import { finishedPage, latestFinished } from "./finished";
 import { dated } from "./freshness";
@@ -39,7 +39,7 @@ function failureLine(name, failure) {
 
 function progress(row) {
   if (row.waiting !== undefined) return `${plural(row.waiting, "job")} waiting in its queue`;
-  const due = row.due_in_s > 0 ? `due in ${age(row.due_in_s)}` : `due for ${age(-row.due_in_s)}`;
+  const due = row.due_in_s > 0 ? `due in ${timeLeft(row.due_in_s)}` : `due for ${age(-row.due_in_s)}`;
   const failures = [badge(plural(row.failures, "failure"), "bad"), row.error && [" ", code(row.error)]];
   const words = { pending: due, resumable: statusOf("failed"), parked: statusOf("parked") };
   return [words[row.status] ?? row.status, row.failures > 0 && element("div", "", failures), awaits(row)];
@@ -250,11 +250,16 @@ async function refresh(own, isShown = false) {
   if (!page.isFinal) timer = setTimeout(refresh, page.pollMs ?? POLL_MS, own, page.content ? !page.isError : isShown);
 }
 
+// A token may have a + or an &, so it ends only with the fragment, or where the name of a page follows.
+const TOKEN = new RegExp(`(?:^|&)token=(.*?)(?=$|&(?:${Object.keys(PAGES).join("|")})=)`);
+const percentDecoded = (text) => new URLSearchParams(`text=${text.replace(/[+&]/g, encodeURIComponent)}`).get("text");
+
 function navigate() {
-  view = new URLSearchParams(location.hash.slice(1));
-  if (view.has("token")) {
-    useToken(view.get("token"));
-    view.delete("token");
+  const fragment = location.hash.slice(1);
+  const [, token] = TOKEN.exec(fragment) ?? [];
+  view = new URLSearchParams(fragment.replace(TOKEN, ""));
+  if (token != null) {
+    useToken(percentDecoded(token));
     history.replaceState(null, "", `#${view}`);
   }
   clearTimeout(timer);
@@ -279,5 +284,11 @@ function onSubmit(id, act) {
 
 onSubmit("search", (text) => history.pushState(null, "", link({ find: text }).href));
 onSubmit("unlock", (text) => useToken(text.trim()));
+// A form on a page leads to its `data-view`, with the form's text as the parameter that its field names.
+byId("page").addEventListener("submit", (event) => {
+  event.preventDefault();
+  const { name, value } = event.target.querySelector("input");
+  location.hash = `${event.target.dataset.view}${value && `&${new URLSearchParams({ [name]: value })}`}`;
+});
 addEventListener("hashchange", navigate);
 navigate();

@@ -4,6 +4,9 @@ import { byId, show } from "./elements";
 
 const TIMEOUT_MS = 40000;
 const WRONG_TOKEN = "That token is wrong.";
+const OLD_TOKEN = "The member no longer accepts this page's token. It may have been rotated.";
+
+let isUntried = false; // the token has just been entered
 
 // No member has answered: the connection failed, or a proxy replied in its place.
 export class NoReply extends Error {}
@@ -25,10 +28,13 @@ async function request(url, timeoutMs) {
   const headers = sent ? { Authorization: `Bearer ${sent}` } : {};
   const response = await fetch(url, { headers, signal: AbortSignal.timeout(timeoutMs) });
   if (sent !== token()) return request(url, timeoutMs); // this response says nothing about the new token
-  if (response.ok) setLocked(false);
+  if (response.ok) {
+    isUntried = false;
+    setLocked(false);
+  }
   if (response.status === 401) {
     sessionStorage.removeItem("token");
-    if (sent) show("refusal", WRONG_TOKEN);
+    if (sent) show("refusal", isUntried ? WRONG_TOKEN : OLD_TOKEN);
     setLocked(true);
   }
   return response;
@@ -49,6 +55,9 @@ export async function get(route, query = {}, timeoutMs = TIMEOUT_MS) {
 
 export function useToken(text) {
   const isValid = /^[ -~]+$/.test(text); // a header can hold nothing else
-  if (isValid) sessionStorage.setItem("token", text);
+  if (isValid) {
+    sessionStorage.setItem("token", text);
+    isUntried = true;
+  }
   show("refusal", !isValid && WRONG_TOKEN);
 }

@@ -3,7 +3,7 @@
 import { retryCommand } from "./commands";
 import {
   actor, age, badge, bold, byId, code, count, duration, element, empty, gaps, link, member, muted, plural, scrolling, section, show,
-  table, title, withCode,
+  sum, table, timeLeft, title, withCode,
 } from "./elements";
 import { LATE_MS, dated } from "./freshness";
 import { get } from "./requests";
@@ -11,12 +11,12 @@ import { get } from "./requests";
 const POLL_MS = 10000;
 const PAGE_MAX = 500;
 const PANEL_MAX = 5;
-const STATUSES = ["failing", "parked", "postponed", "running", "overdue", "orphaned", "failed", "waiting"];
+const STATUSES = ["failing", "parked", "postponed", "overdue", "failed", "running", "orphaned", "waiting"];
 const TONES = { failing: "bad", failed: "bad", parked: "bad", postponed: "bad", waiting: "" };
 const OUTCOMES = { job: "JobEnded", outbox: "Undeliverable" };
 
 function step({ name, for_s, left_s }) {
-  const left = left_s == null ? "" : `, ${age(Math.max(0, left_s))} left`;
+  const left = left_s == null ? "" : `, ${timeLeft(left_s)} left`;
   return element("div", "", muted("in "), name == null ? "a step" : code(name), muted(` for ${age(for_s)}${left}`));
 }
 
@@ -38,9 +38,9 @@ export const statusOf = (status, text = status) => badge(text, TONES[status] ?? 
 const needsRetry = (row) => row.status === "failed" || row.status === "parked" || row.is_stopped;
 
 function why(row) {
-  if (row.status === "orphaned") return muted(`pre_start no longer sets it; next run in ${age(row.next_in_s ?? 0)}`);
+  if (row.status === "orphaned") return muted(`pre_start no longer sets it; next run in ${timeLeft(row.next_in_s ?? 0)}`);
   const when = row.status === "failed" ? "can be retried for" : "next attempt in";
-  const next = row.next_in_s != null && row.status !== "parked" && [" ", element("span", "muted whole", `${when} ${age(row.next_in_s)}`)];
+  const next = row.next_in_s != null && row.status !== "parked" && [" ", element("span", "muted whole", `${when} ${timeLeft(row.next_in_s)}`)];
   const failures = row.failures > 0 && [" ", badge(plural(row.failures, "failure"), "bad")];
   return [row.error && element("div", "", code(row.error), failures, next), awaits(row)];
 }
@@ -70,14 +70,12 @@ function workTable(found, { hasActors = true } = {}) {
   return [gaps(found), howToRetry(found), items.length > 0 && scrolling(table(columns.filter(Boolean), items))];
 }
 
-// Failed jobs follow all other items. So once one is listed, so are all the others, and the rest have failed.
-function totals({ items, count: all, incomplete }) {
-  const counts = new Map();
-  for (const { status } of items) counts.set(status, (counts.get(status) ?? 0) + 1);
-  if (counts.has("failed")) counts.set("failed", counts.get("failed") + all - items.length);
-  const isKnown = counts.has("failed") || all === items.length;
+// A member of the previous release counts its items, but not by status.
+function totals({ counts = {}, count: all, incomplete }) {
+  const parts = STATUSES.filter((status) => counts[status] > 0).map((status) => [" ", link({ work: status }, statusOf(status, `${count(counts[status])} ${status}`))]);
+  const rest = all - sum(Object.values(counts), (part) => part);
   const text = `${incomplete.length ? "At least " : ""}${plural(all, "item needs", "items need")} attention`;
-  return element("span", "", bold(text), " ", isKnown && [...counts].map(([status, part]) => statusOf(status, `${count(part)} ${status}`)));
+  return element("span", "", bold(text), parts, parts.length > 0 && rest > 0 && muted(` and ${count(rest)} not counted by status`));
 }
 
 // The overview's panel
@@ -103,7 +101,7 @@ export function drawWork({ work, failing_work: reported, work_list: list, restri
   const rows = reported.filter((row) => !list || list.incomplete.some((each) => each.member === row.member));
   const stuck = list?.count > 0 && [totals(list), link({ work: "" }, list.count > PANEL_MAX ? `list all ${count(list.count)}` : "details")];
   show("work", element("div", "legend", running), element("div", "legend", list ? stuck : muted("Searching for work that needs attention…")),
-    list && workTable({ ...list, items: list.items.slice(0, PANEL_MAX), restricted }), rows.length > 0 && scrolling(table(columns, rows)));
+    list && workTable({ ...list, items: list.items.slice(0, PANEL_MAX), restricted }), rows.length > 0 && [empty("The last reports have this failing work, and there may be more:"), scrolling(table(columns, rows))]);
   dated("work-age", list && Date.now() - 1000 * list.age_s);
 }
 
@@ -128,9 +126,10 @@ export async function workPage(status, view) {
   const links = element("nav", "", link({ work: "" }, "All"), STATUSES.map((each) => link({ work: each }, each)),
     found.first_page && link({ work: status, after: found.first_page }, "Page through all ›"),
     found.next && found.next !== after && link({ work: status, after: found.next }, "Next page ›"));
-  const rest = found.count > found.items.length && empty(`These are the oldest ${count(found.items.length)} of ${count(found.count)}.`);
+  const rest = found.count > found.items.length && empty(`These are ${count(found.items.length)} of ${count(found.count)}: the oldest of each status.`);
   const onPage = found.next === after ? "Still searching…" : "There is none on this page.";
   const none = !found.items.length && !found.incomplete.length && empty(after ? onPage : `No ${status ? "such " : ""}work needs attention.`);
-  const body = element("section", "", links, rest, retryAll(found), workTable(found), none);
+  const all = !status && found.count > 0 && element("p", "", totals(found));
+  const body = element("section", "", links, all, rest, retryAll(found), workTable(found), none);
   return { content: [title(bold("Stored work"), status && muted(` ${status}`)), body], pollMs: POLL_MS };
 }

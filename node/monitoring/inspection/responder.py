@@ -358,7 +358,7 @@ class Responder:
         names = (*self._sources.regions.by_type, *self._sources.core.singletons)
         actor = self._persistent_class(type_name)
         jobs = None if actor is None else job_names(actor, type_name)
-        return {"is_known": type_name in names, "jobs": jobs}
+        return {"is_known": type_name in names, "jobs": jobs, "can_filter": True}
 
     async def _on_ended(self, request: EndedRequest) -> EndedPage:
         actor = self._persistent_class(request["type_name"])

@@ -1,4 +1,8 @@
-"""List the jobs that have ended, from the receipts of their outcomes. No stream is claimed."""
+"""List the jobs that have ended, from the receipts of their outcomes. No stream is claimed.
+
+A receipt has only a hash of its job's key, which may be personal data and must not outlive
+`self.erase()`. So a list can select a key, but cannot show the keys.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +22,7 @@ from node.monitoring.inspection.work_inquiries import EndedJob, EndedPage, Ended
 from node.monitoring.texts import short
 from node.persistence.errors import JobCancelledError
 from node.persistence.work.job.outcomes import erased_of, is_failure, is_outcome_of
+from node.persistence.work.pending import encode_key
 from node.serialization.registry import wire_name
 
 # A page passes over at most this many batches of receipts, such as those of erased entities.
@@ -73,11 +78,11 @@ async def read_ended(
                 "store: record them in a handler of JobEnded"
             )
         for row in found:
-            if row.is_wanted and erased_of(row.place.key) == row.erased:
+            if (item := _selected(row, jobs[row.digest], request)) is not None:
                 if len(items) == limit or bytes_max <= 0:
                     return {"items": items, "next": _cursor(before)}
-                items.append(_item(type_name, jobs[row.digest], row, request["is_private"]))
-                bytes_max -= len(json.dumps(items[-1]))
+                items.append(item)
+                bytes_max -= len(json.dumps(item))
             before = row.place
         if len(found) < scan.limit:
             return {"items": items, "next": None}
@@ -87,6 +92,19 @@ async def read_ended(
 
 def _cursor(place: Place) -> str:
     return f"{place.at_us}.{place.stream}.{place.key.hex()}"
+
+
+def _selected(row: StoredOutcome, job: str, request: EndedRequest) -> EndedJob | None:
+    """Return a receipt's item, unless it is erased or a filter rejects it."""
+    if not row.is_wanted or erased_of(row.place.key) != row.erased:
+        return None
+    key = request.get("key")
+    if key is not None and not is_outcome_of(row.place.key, encode_key(key)):
+        return None
+    item = _item(request["type_name"], job, row, request["is_private"])
+    if key is not None:
+        item["key"] = key
+    return item if request.get("outcome") in (None, item["outcome"]) else None
 
 
 def _item(type_name: str, job: str, row: StoredOutcome, is_private: bool) -> EndedJob:

@@ -1,6 +1,6 @@
 """Handlers that block the event loop, in the dashboard's document."""
 
-from node.monitoring.monitor import BLOCKS_MAX
+from node.monitoring.report import BLOCKS_MAX
 from node.testkit import World
 from tests.node.monitoring.test_overview import Viewer
 

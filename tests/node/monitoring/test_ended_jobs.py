@@ -274,6 +274,31 @@ def test_pages_have_each_job_once_and_pass_over_erased_ones(site, monkeypatch):
         assert found == expected
 
 
+def test_a_job_is_found_by_its_key_or_outcome_until_its_entity_is_erased(start, monkeypatch):
+    """Covers I-1841."""
+    monkeypatch.setattr(work_ended, "BATCH", 2)
+    site = start("a gate")
+
+    def found(name, *filters):
+        return [(row.get("key"), row["outcome"]) for row in site.ended(name, *filters)]
+
+    for _life in range(2):
+        for key, what in (("monday", "refuse"), (ODD, "hang"), ("friday", "send")):
+            site.call("ann", "begin", key, what)
+        site.call("ann", "stop", ODD)
+        site.call("ann", "begin_many", 12)
+        for name in ("ended-bill", "ended-bill/ann"):
+            for key, outcome in (("monday", "failed"), (ODD, "cancelled"), ("friday", "done")):
+                assert found(name, f"--key={key}") == [(key, outcome)]
+            assert found(name, "--key", "mon") == []
+            assert found(name, "--key", "monday", "--outcome", "done") == []
+            assert found(name, "--outcome", "failed") == [(None, "failed")]
+            assert found(name, "--outcome", "done") == [(None, "done")] * 13
+        assert "--key KEY" in site.run("work", "list", "ended-bill", "--status", "ended")
+        site.call("ann", "forget")
+        assert found("ended-bill/ann", "--key", "monday") == []
+
+
 def test_a_failed_job_has_one_status_and_only_the_token_shows_its_item(site):
     site.call("ann", "begin", "k", "private")
     site.world.run_for(s=300)
@@ -301,10 +326,14 @@ def test_mistakes_and_outages_are_refused_with_their_cause(start):
         ("list ended-bill --kind outbox", 2, "only jobs"),
         ("list ended-bill --limit 0", 2, "invalid limit '0'"),
         ("list ended-bill --after 1.2.x", 2, "invalid after='1.2.x'"),
+        ("list ended-bill --key=", 2, "is empty"),
+        (f"list ended-bill --key {'k' * 5000}", 2, "invalid job key"),
+        ("list ended-bill --outcome fine", 2, "done, failed, cancelled"),
         ("list ended-bill --job sned", 2, "are oversee, send"),
         ("list ended-bil", 66, "did you mean 'ended-bill'"),
     ):
         assert text in site.run("work", *words.split(), "--status", "ended", code=code)
+    assert "--status ended" in site.run("work", "cancel", "ended-bill", "--key", "k", code=2)
     site.world.journal_faults("a").unavailable = True
     status, found = site.get("/work/ended?type=ended-bill")
     assert (status, "injected fault" in found["error"]) == (503, True)
