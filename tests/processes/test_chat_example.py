@@ -32,6 +32,8 @@ BELOW_VIEW = f"{MAIN}.scrollHeight - {MAIN}.scrollTop - {MAIN}.clientHeight"
 PROBLEM_IS_IN_VIEW = """(box => box.top >= 0 && box.bottom <= innerHeight)(
     document.querySelector("#name-problem").getBoundingClientRect())"""
 NAME_MAX, TEXT_MAX = 64, 2000
+# The tests of faults have a cluster of their own. The others run on PostgreSQL.
+on_sqlite = pytest.mark.parametrize("site", ["sqlite"], indirect=True)
 
 
 class Chat:
@@ -122,10 +124,12 @@ class Chat:
 
 
 @pytest.fixture(scope="module")
-def site(tmp_path_factory):
+def site(request, tmp_path_factory):
     directory, pages = tmp_path_factory.mktemp("chat"), {}
     with contextlib.ExitStack() as stack:
-        journal = stack.enter_context(Postgresql(tcp=True)).url()
+        journal = f"sqlite://{directory}/journal.db"
+        if not hasattr(request, "param"):
+            journal = stack.enter_context(Postgresql(tcp=True)).url()
         members = stack.enter_context(Members(directory, loop=loop_name()))
         _, address = stack.enter_context(
             served(members, directory, APP, "examples.chat.web:app", 1, journal=journal)
@@ -270,6 +274,7 @@ def test_a_refused_line_is_marked_and_blocks_no_other(chat):
 
 
 @pytest.mark.parametrize("end", [pytest.param("resumed", marks=pytest.mark.core), "downed"])
+@on_sqlite
 def test_lines_to_a_hung_host_survive_a_reload(chat, end):
     """The first line reaches a host that resumes twice: from the old page and from the new one."""
     texts = ("one", "two", "three", "four")
@@ -293,6 +298,7 @@ def test_lines_to_a_hung_host_survive_a_reload(chat, end):
         chat.screenshot("resumed")
 
 
+@on_sqlite
 def test_no_line_is_lost_when_the_host_is_killed(chat):
     chat.enter("lobby")
     chat.type("one", "two")
@@ -304,6 +310,7 @@ def test_no_line_is_lost_when_the_host_is_killed(chat):
 
 
 @pytest.mark.parametrize("outage_s", [pytest.param(0, marks=pytest.mark.core), 75])
+@on_sqlite
 def test_lines_arrive_after_an_outage_that_outlasts_every_timeout(chat, outage_s):
     def has_timed_out(page):
         statuses = [each["response"]["status"] for each in page.seen("Network.responseReceived")]
