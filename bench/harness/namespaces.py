@@ -20,6 +20,7 @@ CLONE_NEWNET = 0x40000000
 SIOCGIFFLAGS, SIOCSIFFLAGS, IFF_UP = 0x8913, 0x8914, 0x1
 COMMAND_TIMEOUT_S = 60.0
 UNUSED_MAC = "02:00:00:ff:ff:ff"
+DEAD_GATEWAY, DEAD_TABLE = "10.231.7.254", "100"  # what is routed there vanishes on the bridge
 
 
 class NotPossibleError(Exception):
@@ -160,6 +161,26 @@ class Hosts:
 
     def heal(self, source: int, target: int) -> None:
         self._on(self._names[source], "neigh", "del", self.addresses[target], "dev", "eth0")
+
+    @contextmanager
+    def firewall(self, source: int, target: int, ports: range) -> Iterator[None]:
+        """Silently drop what `source` sends to these ports. `target` can still connect to it."""
+        name, span = self._names[source], f"{ports[0]}-{ports[-1]}"
+        gateway = (DEAD_GATEWAY, "lladdr", UNUSED_MAC, "dev", "eth0", "nud", "permanent")
+        rule = ("to", self.addresses[target], "ipproto", "tcp", "dport", span, "table", DEAD_TABLE)
+        self._on(name, "neigh", "replace", *gateway)
+        self._on(name, "route", "replace", "default", "via", DEAD_GATEWAY, "table", DEAD_TABLE)
+        self._on(name, "rule", "add", *rule)
+        yield
+        self._on(name, "rule", "del", *rule)
+
+    @contextmanager
+    def intercept(self, source: int, target: int) -> Iterator[None]:
+        """Let `source` answer for `target`: it refuses connections, unless something listens."""
+        address = (f"{self.addresses[target]}/32", "dev", "lo")
+        self._on(self._names[source], "addr", "add", *address)
+        yield
+        self._on(self._names[source], "addr", "del", *address)
 
     def plug(self, host: int, *, connected: bool) -> None:
         """Connect a host to the bridge, or disconnect it without any notice to its peers."""
