@@ -88,7 +88,7 @@ async def test_peer_takes_over_from_a_guarded_leader_that_blocks(machine, launch
         await until(lambda: uids() - founders, "the restarted member")
 
 
-# The limit of a block is about 8 s, and a stall of 4 s downs no member.
+# A stall of 4 s downs no member.
 UNLEASED = {"preset": "local", "crash_guard_dir": None, "lease": None, "seed_stable_s": 0.1}
 # Without the proof of the exit, the successor starts when it would beside a blocked member.
 UNPROVEN = UNLEASED | {"crash_evidence": "never"}
@@ -112,7 +112,7 @@ async def test_blocked_instance_without_a_lease_exits_before_it_is_downed(
 
 @pytest.mark.namespaces
 async def test_instance_that_blocks_in_a_partition_exits_before_it_is_downed(machine, monkeypatch):
-    """The other side takes over after about 7 s, which is half the limit of a connected member."""
+    """The other side takes over after about 5 s, while a connected member may block for 12 s."""
     monkeypatch.setenv("DIRECTORY", str(machine.directory))
     with Hosts(3) as hosts:
         values = UNPROVEN | {"preset": "lan", "port": 25520, "insecure": True}

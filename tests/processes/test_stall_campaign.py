@@ -9,6 +9,7 @@ from typing import NamedTuple
 import pytest
 
 from bench.harness.facts import boottime_s
+from gossip.watching import FLAP_WINDOW_S
 from node.exit_codes import DOWNED_BY_STRATEGY, REMOVED, SELF_FENCED
 from tests.support.stalls import StallingCluster
 
@@ -69,7 +70,17 @@ def inject(cluster, fault):
     with NETWORKS[fault.network](cluster, host, peer) if fault.network else nullcontext():
         cluster.hold(cluster.paused(*[host] * (fault.stall == "pause")), fault.seconds)
     cluster.until_resumed(since_s)
-    return [] if fault.is_harmless else [host, peer] if fault.network in OF_ONE_LINK else [host]
+    if fault.is_harmless and not (fault.stall == "pause" and may_flap(cluster, host, since_s)):
+        return []
+    return [host, peer] if fault.network in OF_ONE_LINK else [host]
+
+
+def may_flap(cluster, host, at_s):
+    """A pause makes a member unreachable, and the second time in a row it is quarantined."""
+    member = cluster.members[host].name
+    (started_s,) = [each.at_s for each in cluster.since(0, "loaded") if each.member == member]
+    doubts = cluster.since(max(started_s, at_s - FLAP_WINDOW_S), "unreachable")
+    return any(each.subject == cluster.hosts.addresses[host] and each.at_s < at_s for each in doubts)
 
 
 def play(directory, store, faults):
@@ -81,7 +92,7 @@ def play(directory, store, faults):
             exposed = inject(cluster, fault)
             cluster.until_calm()
             exits = cluster.exits()
-            print(f"  harmless: {fault.is_harmless}, exits: {exits}")  # noqa: T201
+            print(f"  harmless: {not exposed}, exits: {exits}")  # noqa: T201
             assert cluster.late_acts() == []
             assert len(exits) <= 1
             for host, code in exits.items():

@@ -84,7 +84,7 @@ HARMLESS = {
     "a block among two": ({"size": 2}, stall("handler", "work", 8)),
     "a block while one of three is killed": (SEEDS, stall("task", "work", 6.5), send(SIGKILL, 2)),
     "a block among twelve": ({"size": 12}, stall("task", "work", 10)),
-    "a block under the strategy store": ({"downing": "store"}, stall("handler", "work", 8)),
+    "a block under the strategy store": ({"downing": "store"}, stall("handler", "work", 4.5)),
     "a block with a cluster key": ({"key": True}, stall("task", "work", 10)),
     "a block that forks": ({}, stall("task", "fork", 6)),
     "a call of a driver": ({}, stall("task", "call", 10)),

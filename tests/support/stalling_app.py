@@ -22,7 +22,7 @@ from pathlib import Path
 
 from node import Actor, embed, message, on
 
-TICK_S = 0.1
+TICK_S, CALL_S = 0.2, 0.4
 LIFE_S = 3600  # of every loop
 CHILD = """
 import os, sys, time
@@ -77,7 +77,7 @@ def work(act, seconds):
     end = time.monotonic() + seconds
     while time.monotonic() < end:
         act()
-        time.sleep(TICK_S / 2)
+        time.sleep(TICK_S / 4)
 
 
 def stubborn(act, seconds):
@@ -195,13 +195,15 @@ def host(cluster, subjects):
 async def serve(cluster, refs):
     """Call the actors, and report how many members agree. This code belongs to no actor."""
     for _ in rounds(LIFE_S):
-        await asyncio.sleep(2 * TICK_S)
+        await asyncio.sleep(CALL_S)
         for ref in refs:
             ref.tell(Poke(os.environ["MEMBER"]))
         view = cluster.view
         is_calm = view and view.agreed and not (view.unreachable or view.suspects)
         is_up = is_calm and all(each.status.name == "UP" for each in view.members)
         log("view", detail=len(view.members) if is_up else 0)
+        for each in view.unreachable if view else ():
+            log("unreachable", each.host)
         if stall := take_order("-", "route"):
             stall(lambda: None)
 

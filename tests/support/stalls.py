@@ -54,7 +54,7 @@ class StallingCluster(ProcessGroup):
     `store` is the kind of lease store, or None for seeds. `settings` go to every member.
     """
 
-    poll_s = 0.05
+    poll_s = 0.1
 
     def __init__(
         self, directory, size=3, *, store="sqlite", subjects="plain/0", key=False, **settings

@@ -34,10 +34,11 @@ def play(tmp_path):
         "drain",
         core("the_log_is_locked"),
         "the_gil_was_held_past_the_limit",
-        core("the_peer_is_out_of_reach"),
+        "the_peer_is_out_of_reach",
+        core("the_peer_has_crashed"),
     ],
 )
-def test_a_block_ends_a_member_that_has_a_peer(play, scene):
+def test_a_block_without_grants_ends_the_process(play, scene):
     assert play(scene) == (SELF_FENCED, "blocking")
 
 
@@ -48,7 +49,6 @@ def test_a_block_ends_a_member_that_has_a_peer(play, scene):
         core("exempt_singletons_block", "stand-ins leased"),
         core("a_projection_blocks", "projection"),
         core("blocks_end_in_time", "entity"),
-        ("the_peer_has_crashed", "blocking"),
         core("all_members_are_paused", "entity"),
         core("a_sole_member", "entity"),
         core("a_sole_member_without_a_store", "entity"),
