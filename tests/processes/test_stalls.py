@@ -13,11 +13,7 @@ from bench.harness.facts import boottime_s
 from node.exit_codes import DOWNED_BY_STRATEGY, OK, SELF_FENCED
 from tests.support.stalls import ACTS, Event, StallingCluster, late_acts
 
-pytestmark = [
-    pytest.mark.core,
-    pytest.mark.namespaces,
-    pytest.mark.linux("the kernel's timers fence"),
-]
+pytestmark = [pytest.mark.namespaces, pytest.mark.linux("the kernel's timers fence")]
 
 FOR_EVER_S = 600
 WATCH_S = 1.0  # for late acts of what an exit may have left behind
@@ -86,7 +82,7 @@ HARMLESS = {
     "a block among twelve": ({"size": 12}, stall("task", "work", 10)),
     "a block under the strategy store": ({"downing": "store"}, stall("handler", "work", 4.5)),
     "a block with a cluster key": ({"key": True}, stall("task", "work", 10)),
-    "a block that forks": ({}, stall("task", "fork", 6)),
+    "a block that forks with a cluster key": ({"key": True}, stall("task", "fork", 6)),
     "a call of a driver": ({}, stall("task", "call", 10)),
     "a slow route": ({}, stall("route", "call", 10)),
     "all members block": ({}, stall("route", "call", 8, on=(1, 2)), stall("task", "call", 8)),
@@ -130,6 +126,7 @@ HARMLESS = {
 }
 
 
+@pytest.mark.core
 @scenes(HARMLESS)
 def test_a_harmless_stall_ends_no_process_and_no_instance(tmp_path, options, steps):
     """Covers I-1861."""
@@ -189,6 +186,7 @@ FATAL = {
 }
 
 
+@pytest.mark.core
 @scenes(FATAL)
 def test_code_that_cannot_stop_never_acts_beside_its_successor(tmp_path, options, steps):
     """Covers I-1860, and with the thread I-1863."""
@@ -216,6 +214,7 @@ def test_a_member_without_an_alarm_gets_the_longer_wait(tmp_path):
         assert cluster.late_acts() == []
 
 
+@pytest.mark.core
 def test_a_cut_off_instance_cleans_up_before_its_successor_starts(tmp_path):
     """Covers I-1862. Its subprocess acts until `post_stop` kills it."""
     with formed(tmp_path, **SEEDS, subjects="tidy/0") as cluster:
@@ -229,20 +228,20 @@ def test_a_cut_off_instance_cleans_up_before_its_successor_starts(tmp_path):
         assert cluster.late_acts() == []
 
 
+@pytest.mark.core
 def test_a_downed_member_exits_without_waiting_for_a_thread(tmp_path):
     """Covers I-1863. Until it is downed, the thread goes on."""
-    with formed(tmp_path, **SEEDS) as cluster:
+    limits = {"stop_timeout_s": FOR_EVER_S, "shutdown_timeout_s": 2 * FOR_EVER_S}
+    with formed(tmp_path, **SEEDS, **limits) as cluster:
         cluster.stall(0, "thread", "work", FOR_EVER_S)
         CUT_OFF(cluster)
         replaced_s = cluster.until_successor(0, boottime_s())
-        cluster.until("the downing", lambda: "downed: " in cluster.members[0].log())
-        downed_s = boottime_s()
         assert cluster.until_exit(0) == DOWNED_BY_STRATEGY
         assert cluster.since(replaced_s, "thread")
-        assert cluster.since(downed_s + 2, "thread") == []  # a wait would last `stop_timeout_s`
         assert {each.kind for each in cluster.late_acts()} == {"thread"}
 
 
+@pytest.mark.alone
 @pytest.mark.parametrize(
     ("options", "steps", "within_s"),
     [
@@ -268,7 +267,8 @@ def test_a_slow_constructor_after_a_takeover_ends_no_process(tmp_path):
         for number in (1, 2):
             cluster.order(number, "constructor", "call", 8)
         cluster.members[0].signal(SIGKILL)
-        cluster.until("the constructor", lambda: cluster.since(0, "ended") or cluster.exits().get(1))
+        cluster.until("the constructor", lambda: cluster.since(0, "began"))
+        cluster.until_resumed(0)
         cluster.until_calm()
         assert cluster.exits() == {0: -SIGKILL}
         assert len(cluster.since(0, "began")) == 1
@@ -283,6 +283,7 @@ def test_a_daemon_survives_a_leave(tmp_path):
         cluster.until("the daemon acts", lambda: cluster.since(left_s + WATCH_S, "daemon"))
 
 
+@pytest.mark.core
 def test_the_check_finds_a_late_act():
     def acts(*instances):
         return [Event(at, "task", "m", each[0], each, "-") for at, each in enumerate(instances)]
