@@ -63,24 +63,29 @@ def draw(rng):
 def inject(cluster, fault):
     """Return the hosts whose member the fault may end."""
     host, since_s = cluster.host_of(fault.subject), boottime_s()
-    peer = cluster.others(host)[fault.peer]
+    peer, is_pause = cluster.others(host)[fault.peer], fault.stall == "pause"
     if fault.stall:
-        how, more_s = ("work", 1) if fault.stall == "pause" else (fault.stall, 0)
+        how, more_s = ("work", 1) if is_pause else (fault.stall, 0)
         cluster.stall(host, fault.where, how, fault.seconds + more_s, subject=fault.subject)
+    began_s = boottime_s()
     with NETWORKS[fault.network](cluster, host, peer) if fault.network else nullcontext():
-        cluster.hold(cluster.paused(*[host] * (fault.stall == "pause")), fault.seconds)
+        cluster.hold(cluster.paused(host) if is_pause else nullcontext(), fault.seconds)
+    if is_pause or fault.network:  # a busy machine makes it longer
+        fault = fault._replace(seconds=boottime_s() - began_s)
     cluster.until_resumed(since_s)
-    if fault.is_harmless and not (fault.stall == "pause" and may_flap(cluster, host, since_s)):
+    if fault.is_harmless and not (is_pause and may_flap(cluster, host, since_s)):
         return []
     return [host, peer] if fault.network in OF_ONE_LINK else [host]
 
 
 def may_flap(cluster, host, at_s):
     """A pause makes a member unreachable, and the second time in a row it is quarantined."""
-    member = cluster.members[host].name
+    member, address = cluster.members[host].name, cluster.hosts.addresses[host]
     (started_s,) = [each.at_s for each in cluster.since(0, "loaded") if each.member == member]
     doubts = cluster.since(max(started_s, at_s - FLAP_WINDOW_S), "unreachable")
-    return any(each.subject == cluster.hosts.addresses[host] and each.at_s < at_s for each in doubts)
+    return any(
+        each.subject == address and each.at_s < at_s for each in doubts
+    )
 
 
 def play(directory, store, faults):
@@ -110,7 +115,7 @@ def play(directory, store, faults):
 @pytest.mark.postgresql
 def test_a_few_faults_cause_no_overlap(tmp_path):
     """Covers I-1860 and I-1861."""
-    rng = random.Random(0)
+    rng = random.Random(219)  # a pause, a held GIL, and a block behind one-way links
     play(tmp_path, "postgresql", [draw(rng) for _ in range(3)])
 
 

@@ -7,12 +7,10 @@ module too. As a program, it embeds a member in a thread.
 
 import asyncio
 import contextlib
-import ctypes
 import itertools
 import json
 import logging
 import os
-import struct
 import subprocess
 import sys
 import threading
@@ -21,6 +19,7 @@ from functools import partial
 from pathlib import Path
 
 from node import Actor, embed, message, on
+from tests.support.c_calls import hold_the_gil, wait_in_c
 
 TICK_S, CALL_S = 0.2, 0.4
 LIFE_S = 3600  # of every loop
@@ -86,32 +85,25 @@ def stubborn(act, seconds):
             work(act, TICK_S)
 
 
-def wait_in_c(libc, seconds):
-    """No signal ends the wait for a mutex, like that of a database driver."""
-    mutex, until_ns = ctypes.create_string_buffer(64), time.time_ns() + int(seconds * 1e9)
-    libc.pthread_mutex_lock(mutex)
-    libc.pthread_mutex_timedlock(mutex, struct.pack("ll", *divmod(until_ns, 10**9)))
-
-
 def call(_act, seconds):
-    wait_in_c(ctypes.CDLL(None), seconds)
+    wait_in_c(seconds)
 
 
 def gil(act, seconds):
-    wait_in_c(ctypes.PyDLL(None), seconds)
+    hold_the_gil(seconds)
     work(act, 0.3)
 
 
 def gil_in_turns(act, seconds):
     for _ in rounds(seconds):
-        wait_in_c(ctypes.PyDLL(None), 1)
+        hold_the_gil(1)
         act()
 
 
 def fork(act, seconds):
     for _ in rounds(seconds):
         if not (pid := os.fork()):
-            call(act, TICK_S)
+            wait_in_c(TICK_S)
             os._exit(0)
         os.waitpid(pid, 0)
         act()

@@ -5,7 +5,6 @@ It prints one word for each thing that happens, so that a test can tell where th
 
 import asyncio
 import contextlib
-import ctypes
 import logging
 import os
 import resource
@@ -19,6 +18,7 @@ import time
 from lease import Lease, LeaseSettings
 from lease.host_clock import boot_time_s
 from node import Actor, ActorSystem, DurableActor, Restart, Singleton, Stop, command, message
+from tests.support.c_calls import hold_the_gil
 from tests.support.waiting import PATIENCE_S, block_until, until
 
 # A scene that waits for no timer has a long lease, so that a stall cannot end it.
@@ -316,7 +316,7 @@ async def sixty_singletons_are_paused(member):
 async def the_gil_is_held(member):
     await member.start(Leader)
     say("blocking")
-    ctypes.PyDLL(None).sleep(int(PATIENCE_S))
+    hold_the_gil(PATIENCE_S)
 
 
 @scene(SHORT)
