@@ -185,15 +185,17 @@ def host(cluster, subjects):
 
 
 async def serve(cluster, refs):
-    """Call the actors, and report how many members agree. This code belongs to no actor."""
+    """Call the actors, and report the member's view. This code belongs to no actor."""
     for _ in rounds(LIFE_S):
         await asyncio.sleep(CALL_S)
         for ref in refs:
             ref.tell(Poke(os.environ["MEMBER"]))
         view = cluster.view
-        is_calm = view and view.agreed and not (view.unreachable or view.suspects)
+        is_calm = view and not (view.unreachable or view.suspects)
         is_up = is_calm and all(each.status.name == "UP" for each in view.members)
         log("view", detail=len(view.members) if is_up else 0)
+        if is_up and view.agreed:
+            log("agreed")
         for each in view.unreachable if view else ():
             log("unreachable", each.host)
         if stall := take_order("-", "route"):

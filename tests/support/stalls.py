@@ -187,7 +187,11 @@ class StallingCluster(ProcessGroup):
         views = [each for each in views if each.member in names]
         early = {each.member for each in views if each.at_s < boottime_s() - CALM_S}
         late = {each.member for each in views if each.at_s > boottime_s() - 1}
-        return early == late == set(names) and {e.detail for e in views} <= {str(len(names))}
+        # The leader announces an agreement once, so a member behind a failed link never shows it.
+        agreed = self.since(boottime_s() - CALM_S - 1, "agreed")
+        has_agreed = any(e.member in names and e.at_s < boottime_s() - CALM_S for e in agreed)
+        sizes = {each.detail for each in views}
+        return has_agreed and early == late == set(names) and sizes == {str(len(names))}
 
     def until_calm(self):
         """Wait until no fault has further effects, and all is served."""
