@@ -83,9 +83,7 @@ def may_flap(cluster, host, at_s):
     member, address = cluster.members[host].name, cluster.hosts.addresses[host]
     (started_s,) = [each.at_s for each in cluster.since(0, "loaded") if each.member == member]
     doubts = cluster.since(max(started_s, at_s - FLAP_WINDOW_S), "unreachable")
-    return any(
-        each.subject == address and each.at_s < at_s for each in doubts
-    )
+    return any(each.subject == address and each.at_s < at_s for each in doubts)
 
 
 def play(directory, store, faults):

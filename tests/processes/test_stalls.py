@@ -4,7 +4,9 @@ Member 0 hosts the subject. CI plays one scene for each rule; `tests/extended.to
 """
 
 import random
+import time
 from contextlib import contextmanager
+from pathlib import Path
 from signal import SIGKILL, SIGTERM
 
 import pytest
@@ -56,9 +58,17 @@ def send(signal, number):
 
 
 def tight_quota(cluster):
+    """It runs for 50 ms of each second. Time in which it waits for a busy core does not count."""
+    schedstat = Path(f"/proc/{cluster.members[0].process.pid}/schedstat")
+
+    def own_time_s():
+        return boottime_s() - int(schedstat.read_text().split()[1]) / 1e9
+
     for _ in range(15):
         cluster.hold(cluster.paused(0), 0.95)
-        cluster.wait_until(boottime_s() + 0.05)
+        until_s = own_time_s() + 0.05
+        while (left_s := until_s - own_time_s()) > 0:
+            time.sleep(left_s)
 
 
 def many_short_blocks(cluster):
