@@ -52,6 +52,7 @@ def test_a_block_without_grants_ends_the_process(play, scene):
         core("all_members_are_paused", "entity"),
         core("a_sole_member", "entity"),
         core("a_sole_member_without_a_store", "entity"),
+        core("another_member_has_no_contact", "entity"),
         ("level_none", "entity"),
         ("it_is_turned_off", "entity"),
     ],
