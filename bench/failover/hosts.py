@@ -49,6 +49,8 @@ SUPERVISED = ("container", *PROVEN)
 LEVELS = {"none": "none", "downing": "downing", "lease": "downing+lease"}
 PRESETS = ("lan", "fast")
 STRATEGIES = ("keep-majority", "witness-majority", "store")
+# By preset: how long the callers of an entity may wait after any fault of one member, with a store.
+REPLY_TARGETS_S = {"lan": 5.0, "fast": 2.2}
 ROUNDS, JOBS, JOBS_MAX = 3, 8, 24
 FAILOVER_TIMEOUT_S = 120.0
 SOAK_ASKS = 4  # per member, entity and tick
@@ -89,6 +91,11 @@ class Cell:
         """Whether the survivors exit, and start a new cluster through the store after a restart."""
         return self.fault == "majority" and isinstance(self.strategy, WitnessMajority)
 
+    @property
+    def discovers_through_store(self) -> bool:
+        """Whether the members find each other as they do with `--store`."""
+        return self.bootstraps or (self.level == "lease" and self.config is None)
+
     def metric(self, what: str) -> str:
         return f"{self.preset}_{self.fault}_{self.level}_{what}_s".replace("-", "_")
 
@@ -105,11 +112,20 @@ class Cell:
             return {"downing": 3.0, "lease": 5.0}.get(self.level)
         return 3.0 if self.level == "downing" and self.fault != "lost" else None
 
+    @property
+    def reply_target_s(self) -> float | None:
+        """The upper bound of the time without a reply from an entity, if it has one."""
+        if self.fault in PROVEN:
+            return self.target_s
+        is_default = self.level == "lease" and self.config is None and self.downing is None
+        return REPLY_TARGETS_S[self.preset] if is_default and self.fault != "majority" else None
+
     def metrics(self) -> list[Metric]:
         overlap_s = None if self.level == "none" else 0.0
         return [
             Metric(self.metric("singleton"), "s", target=self.target_s),
             Metric(self.metric("entity"), "s", target=self.target_s),
+            Metric(self.metric("reply"), "s", target=self.reply_target_s, by_worst=True),
             Metric(self.metric("overlap"), "s", target=overlap_s, by_worst=True, is_guard=True),
         ]
 
@@ -205,7 +221,7 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
     with site.cluster() as cluster:
         with site.quiet:
             flags += ["--processes", "1"] if cell.fault in SUPERVISED or cell.bootstraps else []
-            flags += ["--discovery", "lease"] if cell.bootstraps else []
+            flags += ["--discovery", "lease"] if cell.discovers_through_store else []
             guard = CRASH_GUARDS.get(cell.fault)
             cluster.start(flags, awaits=cell.fault == "killed-async", guard=guard)
         settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
@@ -215,7 +231,7 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
             count = len(cluster.addresses) // 2 + 1 if cell.fault == "majority" else 1
             victims = [f"m{number}" for number in range(count)]
             host = cluster.latest()[SINGLETON].node
-            if cell.bootstraps and host not in victims:  # any member can be first at the store
+            if cell.discovers_through_store and host not in victims:  # any can be the first
                 victims[-1] = host
             old = {name: one for name, one in cluster.latest().items() if one.node in victims}
             if SINGLETON not in old or len(old) < 2:
@@ -225,6 +241,7 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
                 "lost": cluster.lose,
                 "majority": cluster.lose,
             }
+            fault_at_s = boottime_s()
             for victim in victims:
                 inject.get(cell.fault, cluster.kill)(victim)
 
@@ -233,13 +250,36 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
 
             timeout_s = max(FAILOVER_TIMEOUT_S, config.takeover_limit_s)
             cluster.wait("the successors run", has_moved, timeout_s)
+            moved_at_s = boottime_s()
+            cluster.wait("replies", lambda: _have_replies(cluster, victims, moved_at_s))
         gaps = {name: cluster.latest()[name].steps[0] - one.steps[-1] for name, one in old.items()}
         singleton_s = gaps.pop(SINGLETON)
         return {
             cell.metric("singleton"): singleton_s,
             cell.metric("entity"): max(gaps.values()),
+            cell.metric("reply"): max(
+                _longest_wait_s(times, fault_at_s) for times in _reply_times(cluster, victims)
+            ),
             cell.metric("overlap"): cluster.steps.overlap_s(),
         }
+
+
+def _reply_times(cluster: HostedCluster, victims: Sequence[str]) -> list[list[float]]:
+    """Return the times of the replies of each entity to each other member, over its restarts."""
+    found: dict[tuple[str, str], list[float]] = {}
+    for one in cluster.replies.instances.values():
+        if one.node not in victims:
+            found.setdefault((one.node, one.subject), []).extend(one.steps)
+    return list(found.values())
+
+
+def _have_replies(cluster: HostedCluster, victims: Sequence[str], since_s: float) -> bool:
+    return all(max(times) > since_s for times in _reply_times(cluster, victims))
+
+
+def _longest_wait_s(times: Sequence[float], fault_at_s: float) -> float:
+    """Return the longest time between two replies, from the last one before the fault."""
+    return longest_gap_s(times, max(at_s for at_s in times if at_s < fault_at_s))
 
 
 def measure_all(site: Site, cells: Sequence[Cell], rounds: int, jobs: int) -> list[Row]:

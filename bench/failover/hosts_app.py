@@ -2,6 +2,7 @@
 
 A singleton and a few entities record each step.
 The singleton steps on a timer. The entities step when they are asked, which every member does.
+Each member records the replies that it gets in a second file.
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ from node import Actor, ActorRef, ActorSystem, Ask, TenureError, message, on
 # Environment variables.
 MEMBERS = "BENCH_MEMBERS"  # The asks begin once this many members are up.
 ASKS = "BENCH_ASKS"  # Asks per member, entity and tick.
+REPLIES = "BENCH_REPLIES"  # The file of the replies.
 AWAITS = "BENCH_AWAITS"  # If set, the singleton has an async handler.
 
 SINGLETON = "singleton"
@@ -83,10 +85,10 @@ def setup(system: ActorSystem) -> None:
     system.cluster.singleton.start(type_name=SINGLETON, actor=actor, args=(SINGLETON, *args))
     entities = system.cluster.sharding.start(type_name="entity", actor=Recorder, args=args)
     count = int(os.environ[MEMBERS])
-    _spawn(_keep_asking(system, [entities[f"e{number}"] for number in range(count)]))
+    _spawn(_keep_asking(system, {f"e{n}": entities[f"e{n}"] for n in range(count)}))
 
 
-async def _keep_asking(system: ActorSystem, entities: list[ActorRef[Any]]) -> None:
+async def _keep_asking(system: ActorSystem, entities: dict[str, ActorRef[Any]]) -> None:
     """Ask the entities, of which each member gets one if all are up before the first ask."""
     # The file tells a restarted member not to wait for peers, which may be lost.
     has_begun = Path(f"{os.environ[STEPS]}.{system.settings.name}.asking")
@@ -94,10 +96,12 @@ async def _keep_asking(system: ActorSystem, entities: list[ActorRef[Any]]) -> No
     while _up_count(system) < needed:  # noqa: ASYNC110
         await asyncio.sleep(TICK_S)
     has_begun.touch()  # noqa: ASYNC240
+    member, path = system.settings.name, os.environ[REPLIES]
+    asks = [(entity, StepWriter(member, name, path=path)) for name, entity in entities.items()]
     while True:
         await asyncio.sleep(TICK_S)
-        for entity in entities * int(os.environ[ASKS]):
-            _spawn(_ask(entity))
+        for entity, replies in asks * int(os.environ[ASKS]):
+            _spawn(_ask(entity, replies))
 
 
 def _up_count(system: ActorSystem) -> int:
@@ -105,9 +109,10 @@ def _up_count(system: ActorSystem) -> int:
     return sum(member.counts for member in view.members) if view and system.ready()[0] else 0
 
 
-async def _ask(entity: ActorRef[Any]) -> None:
+async def _ask(entity: ActorRef[Any], replies: StepWriter) -> None:
     with contextlib.suppress(TenureError, TimeoutError):
         await entity.ask(Work())
+        replies.write("reply")
 
 
 def _spawn(work: Any) -> None:

@@ -48,6 +48,7 @@ class HostedCluster(ProcessGroup):
     def __init__(self, directory: Path, hosts: Hosts, numbers: Sequence[int]) -> None:
         super().__init__(directory)
         self.steps = StepsFile(directory / "steps")
+        self.replies = StepsFile(directory / "replies")
         self.addresses = [f"{hosts.addresses[number]}:{PORT}" for number in numbers]
         self.seed = self.addresses[0]
         self._hosts = hosts
@@ -96,6 +97,7 @@ class HostedCluster(ProcessGroup):
         """Start the members and any sidecars, and wait until the singleton and all entities run."""
         environment = {
             STEPS: str(self.directory / "steps"),
+            hosts_app.REPLIES: str(self.directory / "replies"),
             hosts_app.MEMBERS: str(len(self._numbers)),
             hosts_app.ASKS: str(asks),
             hosts_app.AWAITS: "1" if awaits else "",
@@ -109,6 +111,7 @@ class HostedCluster(ProcessGroup):
 
     def poll(self) -> None:
         self.steps.read()
+        self.replies.read()
 
     def latest(self) -> dict[str, Instance]:
         """Return the newest instance of each subject."""

@@ -43,14 +43,15 @@ def test_a_crash_guard_replaces_every_timeout_after_a_killed_container(guard, ke
         assert cluster.events()["downing_decided"] == 0
 
 
-def test_quick_run_reports_both_gaps(tmp_path) -> None:
+def test_quick_run_reports_the_gaps_and_the_wait_for_a_reply(tmp_path) -> None:
     result, log = tmp_path / "hosts.json", tmp_path / "log"
     command = [sys.executable, "-m", "bench", "failover", "--separate-hosts", "lost", "--quick"]
     command += ["--presets", "lan", "--levels", "downing", "--out", str(tmp_path)]
     assert spawn([*command, "--json", str(result)], log).wait(timeout=240) == 0, log.read_text()
     rows = {row["metric"]: row["median"] for row in json.loads(result.read_text())["rows"]}
     assert rows.pop("lan_lost_downing_overlap_s") == 0
-    assert sorted(rows) == ["lan_lost_downing_entity_s", "lan_lost_downing_singleton_s"]
+    assert sorted(rows) == [f"lan_lost_downing_{x}_s" for x in ("entity", "reply", "singleton")]
+    assert rows["lan_lost_downing_reply_s"] > rows["lan_lost_downing_entity_s"] / 2
     assert "| Machine lost |" in (tmp_path / "failover-hosts.md").read_text()
 
 
