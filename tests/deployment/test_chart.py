@@ -21,7 +21,7 @@ pytestmark = pytest.mark.deployment
 
 SPREAD, ZONE = "topologySpreadConstraints", "topology.kubernetes.io/zone"
 OPENSHIFT, ARGO = "--api-versions=security.openshift.io/v1", "--api-versions=argoproj.io/v1alpha1"
-GUARD = {"enabled": True}
+UNGUARDED = {"crashGuard": {"enabled": False}}
 
 
 @pytest.fixture
@@ -114,7 +114,7 @@ def test_a_switch_reaches_the_member(render, tmp_path, value) -> None:
     assert (settings.self_fencing, settings.new_application) == (value, value)
 
 
-@pytest.mark.parametrize("values", [{}, {"crashGuard": GUARD}], ids=["default", "guarded"])
+@pytest.mark.parametrize("values", [{}, UNGUARDED], ids=["default", "unguarded"])
 def test_a_pod_meets_the_restricted_standard(render, tmp_path, values) -> None:
     labels = {"pod-security.kubernetes.io/enforce": "restricted"}
     objects = render(**values)
@@ -127,16 +127,14 @@ def test_a_pod_meets_the_restricted_standard(render, tmp_path, values) -> None:
         assert api.call("POST", f"{CORE}/pods?dryRun=All", pod)[0] == 403
 
 
-@pytest.mark.parametrize("values", [{}, {"crashGuard": None}], ids=["default", "older chart"])
-def test_the_crash_guard_is_off_unless_it_is_enabled(render, values) -> None:
-    """An image of 0.11 rejects both the setting and the command."""
+@pytest.mark.parametrize("values", [UNGUARDED, {"crashGuard": None}], ids=["off", "older chart"])
+def test_a_crash_guard_that_is_off_leaves_no_trace(render, values) -> None:
     objects = render(**values)
     assert "guard" not in str(objects["Deployment"]).lower()
 
 
-def test_the_sidecar_has_the_members_inputs_and_no_probe_or_port(render) -> None:
+def test_the_default_sidecar_has_the_members_inputs_and_no_probe_or_port(render) -> None:
     objects = render(
-        crashGuard=GUARD,
         journal={"existingSecret": "database"},
         databasePassword={"existingSecret": "database"},
         service={"port": 8080},
@@ -177,7 +175,7 @@ def test_a_guard_directory_of_the_user_replaces_the_charts(render, is_enabled) -
 
 def test_the_sidecar_has_requests_also_with_the_values_of_an_older_chart(render) -> None:
     def resources(value: dict | None) -> dict:
-        objects = render(crashGuard=GUARD | {"resources": value})
+        objects = render(crashGuard={"resources": value})
         return pod_spec(objects)["initContainers"][0]["resources"]
 
     default = yaml.safe_load((CHART / "values.yaml").read_text())["crashGuard"]["resources"]
@@ -189,7 +187,7 @@ def test_the_sidecar_has_requests_also_with_the_values_of_an_older_chart(render)
 def test_a_kubernetes_without_sidecars_is_refused(render) -> None:
     """It would run the guard as an init container that never ends."""
     with pytest.raises(RuntimeError, match="requires kubeVersion"):
-        render("--kube-version=1.28.9", crashGuard=GUARD)
+        render("--kube-version=1.28.9")
 
 
 def test_the_grace_period_covers_the_drain_and_the_shutdown(render) -> None:

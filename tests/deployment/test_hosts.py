@@ -1,4 +1,4 @@
-"""The Compose file and the systemd unit are valid, and their command lines form a cluster."""
+"""The Compose file and the systemd units are valid, and their command lines form a cluster."""
 
 from __future__ import annotations
 
@@ -33,6 +33,7 @@ pytestmark = pytest.mark.deployment
 
 COMPOSE = ROOT / "examples/docker/compose.yaml"
 UNIT = ROOT / "examples/systemd/tenure.service"
+GUARD_UNIT = UNIT.with_stem("tenure-guard")
 
 
 @pytest.fixture
@@ -110,12 +111,14 @@ def test_the_compose_services_form_a_cluster(image, hosts, records, tmp_path) ->
     assert list(tmp_path.glob("guard/*")) == []
 
 
-def test_the_unit_passes_systemd_analyze(tmp_path) -> None:
-    unit = tmp_path / UNIT.name  # the program in ExecStart must exist
-    unit.write_text(UNIT.read_text().replace("/opt/tenure/bin/python", sys.executable))
-    done = subprocess.run(["systemd-analyze", "verify", unit], capture_output=True, text=True)
+def test_the_units_pass_systemd_analyze(tmp_path) -> None:
+    copies = {tmp_path / unit.name: unit for unit in (UNIT, GUARD_UNIT)}
+    for copy, unit in copies.items():  # the program in ExecStart must exist
+        copy.write_text(unit.read_text().replace("/opt/tenure/bin/python", sys.executable))
+    done = subprocess.run(["systemd-analyze", "verify", *copies], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
-    assert UNIT.name not in done.stderr  # an unknown directive is only a warning
+    for copy in copies:
+        assert copy.name not in done.stderr  # an unknown directive is only a warning
 
 
 def assignments(file: Path) -> dict[str, str]:
@@ -123,16 +126,26 @@ def assignments(file: Path) -> dict[str, str]:
     return dict(line.split("=", 1) for line in lines if "=" in line and not line.startswith("#"))
 
 
-def start_unit(host: Sandbox, image: Image, records: Records, **variables: str) -> None:
-    """Start or restart the unit's command, with the files that systemd would give it."""
-    unit, run = assignments(UNIT), host.folder / "run"
+def test_the_guards_unit_starts_with_the_member_and_shares_its_user_and_directory() -> None:
+    member, guard = assignments(UNIT), assignments(GUARD_UNIT)
+    for key in ("User", "DynamicUser", "EnvironmentFile", "RuntimeDirectory"):
+        assert guard[key] == member[key]
+    assert guard["RuntimeDirectoryPreserve"] == member["RuntimeDirectoryPreserve"] == "yes"
+    assert GUARD_UNIT.name in set(member["Wants"].split()) & set(member["After"].split())
+
+
+def start_unit(
+    host: Sandbox, image: Image, records: Records, file: Path = UNIT, **variables: str
+) -> None:
+    """Start or restart a unit's command, with the files that systemd would give it."""
+    unit, run = assignments(file), host.folder / "run"
     name = unit["RuntimeDirectory"]
     directory = run / "private" / name
     if not run.exists():  # a dynamic user gets a link to a directory that is preserved
         directory.mkdir(int(unit["RuntimeDirectoryMode"], 8), parents=True)
         os.chown(directory, *image.user)
         (run / name).symlink_to(directory.relative_to(run))
-    for credential in re.findall(r"(?m)^LoadCredential=([^:]+):", UNIT.read_text()):
+    for credential in re.findall(r"(?m)^LoadCredential=([^:]+):", file.read_text()):
         os.chown(host.file(f"run/{credential}", "0123456789abcdef" * 4, mode=0o400), *image.user)
     mounts = {"/records": Mount(records.folder, False), "/run": Mount(run, False)}
     environment = assignments(UNIT.with_suffix(".env")) | {
@@ -150,7 +163,6 @@ def start_unit(host: Sandbox, image: Image, records: Records, **variables: str) 
 
 
 def test_the_restart_of_a_killed_unit_releases_its_leases(image, hosts, records) -> None:
-    assert assignments(UNIT)["RuntimeDirectoryPreserve"] == "restart"
     (host,) = members = hosts("host-1")
     for _ in range(2):
         start_unit(host, image, records, TENURE_LEASE_TTL_S=str(5 * PATIENCE_S))
@@ -158,6 +170,27 @@ def test_the_restart_of_a_killed_unit_releases_its_leases(image, hosts, records)
         records.wait_for_load(members)
         host.signal(signal.SIGKILL)
         until("the exit", lambda: host.exit_code is not None)
+
+
+def test_the_guards_unit_replaces_every_timeout_after_a_kill(image, hosts, records) -> None:
+    """The killed unit does not start again, and both timeouts outlast the test."""
+    killed, _ = members = hosts("host-1", "host-2")
+    never_s = str(5 * PATIENCE_S)
+    times = {"TENURE_LEASE_TTL_S": never_s, "TENURE_DOWN_AFTER_S": never_s}
+    with killed.neighbour() as guard:
+        start_unit(guard, image, records, GUARD_UNIT, **times)
+        until("the guard", lambda: "guarding the members" in guard.log)
+        for count, host in enumerate(members, 1):  # so the first hosts the singleton
+            start_unit(host, image, records, **times)
+            wait_for_cluster(members[:count])
+        records.wait_for_load(members)
+        killed.signal(signal.SIGKILL)
+        until("the release", lambda: "released the lease of an exited process" in guard.log)
+        wait_for_cluster(members[1:])
+        records.wait_for_load(members[1:])
+        guard.signal(signal.SIGTERM)
+        until("the guard's exit", lambda: guard.exit_code is not None)
+        assert guard.exit_code == 0
 
 
 def test_the_units_of_two_hosts_form_a_cluster(image, hosts, records) -> None:

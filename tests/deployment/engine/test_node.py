@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import re
+import statistics
 import string
 from pathlib import Path
 from typing import NamedTuple
@@ -13,9 +14,11 @@ from typing import NamedTuple
 import pytest
 import yaml
 
+from bench.failover.contest.results import CRASH_GUARD_GAP_S
 from tests.deployment.engine import shop
 from tests.deployment.engine.acts import LEASE_TTL_S, Acts
 from tests.deployment.engine.calls import Calls
+from tests.deployment.engine.replies import Replies
 from tests.deployment.records import cluster_of
 from tests.deployment.release import CHART, CORE, NAME, NAMESPACE, PASSWORD_FILE, helm
 from tests.docs.pages import block
@@ -101,11 +104,13 @@ def test_the_sidecar_releases_the_lease_of_a_killed_container(api, home, namespa
         url = f"postgresql://app@{address}/app?password_file={PASSWORD_FILE}"
         values["settings"]["store"] = url
         values["databasePassword"] = {"existingSecret": "password"}
+    else:
+        values["crashGuard"] = {"enabled": False}
     helm(home, "install", NAME, CHART, values=values)
     cluster = settle(api, 3)
-    flags = block("docs/kubernetes.md", "crash-guard").partition("--namespace shop")[2].split()
-    helm(home, "upgrade", NAME, CHART, *flags)
-    assert settle(api, 3) == cluster
+    if store == "kubernetes":  # a release without the guard gets it in a rolling update
+        helm(home, "upgrade", NAME, CHART, "--reuse-values", "--set=crashGuard.enabled=true")
+        assert settle(api, 3) == cluster
     for name in members(api):
         wait_for_sidecar(NAMESPACE, name, GUARDING)
 
@@ -114,6 +119,23 @@ def test_the_sidecar_releases_the_lease_of_a_killed_container(api, home, namespa
     until("the restart", lambda: members(api)[killed].restarts == 1)
     assert settle(api, 3) == cluster
     assert '"level": "warning"' not in logs(f"{NAMESPACE}_*/crash-guard")
+
+
+def test_by_default_a_killed_container_costs_entities_half_a_second(api, home, namespace) -> None:
+    helm(home, "install", NAME, CHART, values=VALUES | {"app": "meters"})
+    cluster = settle(api, 3)
+    replies, waits_s = Replies(lambda: logs(f"{NAMESPACE}_*/member")), []
+    for name in members(api):
+        wait_for_sidecar(NAMESPACE, name, GUARDING)
+    for _ in range(3):  # each pod in turn, so that no restart is delayed
+        host = json.loads(tenure("ask", "oldest", "host"))
+        kill = (*CTR, "tasks", "kill", "--all", "--signal=KILL", members(api)[host].container)
+        survivors = members(api).keys() - {host}
+        waits_s.append(replies.longest_wait_s(host, survivors, lambda kill=kill: run(*kill)))
+        until("the restart", lambda host=host: members(api)[host].restarts == 1)
+        assert settle(api, 3) == cluster
+    print("seconds without a reply:", *(f"{each:.2f}" for each in waits_s))  # noqa: T201
+    assert statistics.median(waits_s) <= CRASH_GUARD_GAP_S  # one stall may not fail the test
 
 
 def test_the_leaders_page_deploys_a_guarded_and_fenced_poller(api, checkout) -> None:
@@ -156,7 +178,8 @@ def home(tmp_path_factory):
 def api(built_image, home):
     tags = ["localhost/shop:1", "localhost/shop:2"]
     for release, tag in enumerate(tags, 1):
-        build(tag, f"FROM {built_image}\nCOPY shop.py ticker.py /app/\nENV RELEASE={release}", HERE)
+        copy = "COPY meters.py shop.py ticker.py /app/"
+        build(tag, f"FROM {built_image}\n{copy}\nENV RELEASE={release}", HERE)
     with single_node(home, [*tags, "postgres:17"]) as api, pytest.MonkeyPatch.context() as patch:
         patch.setenv("KUBECONFIG", str(home / "kubeconfig"))
         patch.setenv("PATH", str(KUBECTL_FOLDER), prepend=os.pathsep)

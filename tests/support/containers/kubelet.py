@@ -1,8 +1,8 @@
 """A stand-in for the scheduler and the kubelet, which runs the Pods of a real API server.
 
 It runs each Pod's container in a `Sandbox`, probes it, reports its status, restarts it and ends it
-within its grace period. It ignores resources, seccomp profiles and scheduling constraints, and
-its restart delay is a constant.
+within its grace period. It ignores sidecars, resources, seccomp profiles and scheduling
+constraints, and its restart delay is a constant.
 """
 
 from __future__ import annotations

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import copy
 import json
 import os
 import signal
@@ -75,6 +76,16 @@ class Sandbox:
         _ip(f"link add {self._link} type veth {peer}", f"link set {self._link} master br0 up")
         links = ("link set lo up", "link set eth0 up")
         _ip(f"addr add {self.address}/24 dev eth0", *links, prefix=self._enter)
+
+    @contextlib.contextmanager
+    def neighbour(self) -> Iterator[Sandbox]:
+        """Yield a second container with this host's network, boot id, files and log."""
+        other = copy.copy(self)
+        other._process = None
+        try:
+            yield other
+        finally:
+            other._kill()
 
     def file(self, name: str, content: str, mode: int = 0o644) -> Path:
         """Write a file that can be mounted."""
@@ -164,11 +175,14 @@ class Sandbox:
 
     def close(self) -> None:
         """Kill the container and remove its network. Idempotent."""
+        self._kill()
+        if self._holder.returncode is None:
+            self._holder.communicate()
+
+    def _kill(self) -> None:
         if self._process is not None:
             self._process.kill()
             self._process.wait()
-        if self._holder.returncode is None:
-            self._holder.communicate()
 
 
 def http_get(url: str, timeout_s: float = 5.0) -> tuple[int, bytes]:
