@@ -183,7 +183,8 @@ class Cluster(ProcessGroup):
         self.lives: list[Life] = []
         self.steps = StepsFile(directory / "steps")
         self.restarts = True
-        self._arguments = [*arguments, "--loop", loop, "--log-level", "warning"]
+        named = ["--cluster-name=tenure", *arguments]  # A lease server needs one. The last wins.
+        self._arguments = [*named, "--loop", loop, "--log-level", "warning"]
         self._environment = {
             STEPS: str(directory / "steps"),
             COUNTERS: str(directory / "counters"),

@@ -81,7 +81,7 @@ def pause(cluster, slot):
 def test_an_upgrade_a_rollback_and_another_upgrade(level, old_source, url, tmp_path, capsys):
     flags = [f"--protection={level}", f"--journal={url}"]
     if level == "downing+lease":
-        flags += [f"--lease={url}", "--downing=keep-majority"]
+        flags += [f"--lease={url}", "--downing=keep-majority", "--cluster-name=tenure"]
 
     def check_stored_data():
         rows = check(capsys, *flags, "--found", f"--app={shop_app.__name__}:setup")

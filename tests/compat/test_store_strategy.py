@@ -25,6 +25,7 @@ def test_each_release_takes_over_from_the_other(old_source, server, tmp_path, ho
 
     def start(name, source, seeds):
         flags = [f"--lease={url}", "--protection=downing", "--downing=store"]
+        flags += ["--cluster-name=tenure"] if source == release.ROOT else []  # the former default
         with mock.patch.dict(os.environ, release.environment(source)):
             return members.start(name, port=free_port(), seeds=seeds, arguments=flags)
 

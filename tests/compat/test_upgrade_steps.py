@@ -73,7 +73,9 @@ def test_each_configuration_of_the_release_agrees_with_the_checkout(old_source):
     found = zip(candidates, agreements_in(old_source, candidates), strict=True)
     valid, expected = zip(*(each for each in found if each[1]), strict=True)
     assert len(valid) > len(candidates) / 4
-    assert agreements_in(release.ROOT, valid) == list(expected)
+    # The checklist names the clusters that have a lease server, and their peers must still agree.
+    named = [{"cluster_name": "tenure"} | each if "lease" in each else each for each in valid]
+    assert agreements_in(release.ROOT, named) == list(expected)
 
 
 def flags_of(values):

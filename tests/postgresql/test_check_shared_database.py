@@ -72,5 +72,7 @@ def test_the_role_of_the_other_store_is_the_members_own(role_url, schema, sql, c
     sql(f"{SCHEMA.script(schema)}; GRANT ALL ON tenure_formats TO {schema}, {schema}_anon")
     sql(f"ALTER ROLE {schema}_anon PASSWORD :'it'", it=PASSWORD)
     journal = f"{role_url}&user={schema}_anon"
-    rows = check(capsys, "--found", "--lease", role_url, "--journal", journal)
+    rows = check(
+        capsys, "--found", "--cluster-name=shop", "--lease", role_url, "--journal", journal
+    )
     assert shows(rows["privileges"], "ok", "no other")

@@ -86,7 +86,7 @@ async def test_successor_renews_its_lease_and_commits(own_server, schema, route,
         ports, members = free_ports(2), []
         options = {"seeds": [f"127.0.0.1:{ports[0]}"], "lease": url, "journal": url}
         for each in ports:
-            member = ActorSystem(port=each, lease_ttl_s=9, **options)
+            member = ActorSystem(port=each, cluster_name="shop", lease_ttl_s=9, **options)
             members.append(await stack.enter_async_context(member))
             member.host(Tally)
             add = member.singleton(Tally).add.options(timeout_s=PATIENCE_S)

@@ -229,7 +229,7 @@ async def test_bank_with_running_sagas_moves_from_sqlite_and_passes_its_audit(
 
     await copy(file, url)
 
-    async with member(journal=url, lease=url) as system:
+    async with member(journal=url, lease=url, cluster_name="tenure") as system:
         bank.setup(system)
         accounts, transfers = map(system.cluster.sharding.get, ("account", "transfer"))
         await until(lambda: len(mails) == len(sends))  # without any request

@@ -57,6 +57,6 @@ async def test_a_late_reply_from_before_the_setup_is_no_deleted_journal(
 @pytest.mark.core
 async def test_adopt_ignores_a_record_in_the_journals_own_database(url, tmp_path):
     """Members neither read nor update it there, so it names a journal that none waits for."""
-    assert await visit(f"sqlite://{tmp_path}/earlier.db", lease=url) == 1
-    assert await visit(url, lease=url) == 1
+    assert await visit(f"sqlite://{tmp_path}/earlier.db", lease=url, cluster_name="tenure") == 1
+    assert await visit(url, lease=url, cluster_name="tenure") == 1
     assert await adopt(url, "--yes", "--lease", url, "--replaces", "0" * 32) == 0

@@ -28,7 +28,7 @@ TTL_S = 12.0
 
 
 def test_a_singleton_fails_over_after_its_ttl(url, server, schema, tmp_path):
-    flags = ("--lease", url, "--lease-ttl-s", str(TTL_S))
+    flags = ("--cluster-name=shop", "--lease", url, "--lease-ttl-s", str(TTL_S))
     with Members(tmp_path, loop=loop_name()) as members:
         three = members.start_three(http=True, arguments=flags)
         members.wait_all_up(three)
@@ -53,7 +53,7 @@ def test_a_singleton_fails_over_after_its_ttl(url, server, schema, tmp_path):
 
 
 def test_the_crash_guard_releases_a_lease_through_pgbouncer(pooled_url, tmp_path):
-    flags = ("--lease", pooled_url, "--lease-ttl-s", "300")
+    flags = ("--cluster-name=shop", "--lease", pooled_url, "--lease-ttl-s", "300")
     three = Supervised(tmp_path, 3, *flags)
     try:
         host = three.until_up()

@@ -46,7 +46,7 @@ class Payments(Cluster):
     """Three members that run `payments_app`, with everything in one database."""
 
     def __init__(self, directory, hosts, url):
-        flags = ["--cluster-name=tenure", "--downing=store", f"--store={url}", NO_SEEDS]
+        flags = ["--downing=store", f"--store={url}", NO_SEEDS]
         flags += ["--app", f"{payments_app.__name__}:setup"]
         network, variables = NamespaceNetwork(hosts, MEMBERS), {"DIRECTORY": str(directory)}
         super().__init__(directory, network, flags, loop=loop_name(), environment=variables)

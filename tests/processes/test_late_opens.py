@@ -28,6 +28,7 @@ async def test_types_are_hosted_after_the_password_file_could_not_be_opened(tmp_
     (tmp_path / "password").write_text("secret")
     lease = f"etcd://app@127.0.0.1:1?password_file={tmp_path}/password"
     settings = {"port": 0, "found": True, "lease": lease, "journal": "memory:"}
+    settings["cluster_name"] = "shop"
     async with ActorSystem(**settings, protection="none") as system:  # it needs no reply
         system.host(Tally)
         with no_free_descriptor():
@@ -90,9 +91,8 @@ async def test_a_member_that_never_has_many_free_descriptors_joins(free):
 async def test_a_setup_may_hide_the_password_of_a_store_that_it_does_not_use(tmp_path, downing):
     (tmp_path / "password").write_text("secret")
     url = f"etcd://user@127.0.0.1:{free_port()}?password_file={tmp_path}/password"
-    system = await ActorSystem.start(
-        port=0, found=True, lease=url, downing=downing, before_join=(tmp_path / "password").unlink
-    )
+    settings = {"port": 0, "found": True, "cluster_name": "shop", "lease": url, "downing": downing}
+    system = await ActorSystem.start(**settings, before_join=(tmp_path / "password").unlink)
     try:
         await system.cluster.up(timeout_s=PATIENCE_S)
     finally:
@@ -112,7 +112,8 @@ async def test_a_relative_store_path_resolves_at_its_first_use(tmp_path, monkeyp
 async def test_the_first_downing_decision_in_a_shortage_is_repeated(tmp_path, caplog):
     (tmp_path / "password").write_text("secret")
     lease = f"etcd://app@127.0.0.1:1?password_file={tmp_path}/password"
-    async with ActorSystem(port=0, found=True, lease=lease, downing="lease-majority") as system:
+    settings = {"port": 0, "found": True, "cluster_name": "shop", "lease": lease}
+    async with ActorSystem(**settings, downing="lease-majority") as system:
         system._leases.store()  # as discovery or a singleton's lease does
         arbiter = system._node.arbiter
         with no_free_descriptor():

@@ -280,6 +280,7 @@ def test_an_account_without_the_role_fails_the_check(kubernetes, tmp_path, capsy
     kubernetes.must("POST", "/api/v1/namespaces", {"metadata": {"name": "no-role"}})
     token_file = kubernetes.token_file("tenure", kubernetes.service_token())
     lease = kubernetes.store_url(token_file, "no-role")
-    rows = check(capsys, "--found", "--lease", lease, "--journal", f"sqlite://{tmp_path}/j.db")
+    stores = ("--lease", lease, "--journal", f"sqlite://{tmp_path}/j.db")
+    rows = check(capsys, "--found", "--cluster-name", CLUSTER, *stores)
     assert shows(rows["lease-store"], "failed", "403")
     assert shows(rows["journal"], "skipped", "does not tell which journal")

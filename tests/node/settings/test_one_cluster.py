@@ -58,11 +58,23 @@ def test_discovery_through_a_server_needs_a_name(store, others):
     check_one_cluster(replace(nameless, cluster_name="shop"))
 
 
+@pytest.mark.parametrize("lease", SERVERS)
+@pytest.mark.parametrize("others", [{"seeds": ["127.0.0.1:1"]}, {"found": True}])
+def test_seeds_with_a_lease_server_need_a_name(lease, others):
+    """Covers I-1300."""
+    nameless = Settings(port=1, lease=lease, **others)
+    with pytest.raises(SettingsError, match="pass --cluster-name tenure"):
+        check_one_cluster(nameless)
+    named = replace(nameless, cluster_name="tenure")
+    check_one_cluster(named)
+    assert named.agreement() == nameless.agreement()  # so the name can be added one by one
+
+
 @pytest.mark.parametrize(
     ("given", "needed"),
     [
         (FAR, {"--state-dir"}),
-        ({**FAR, "lease": POSTGRESQL}, {"--state-dir"}),
+        ({**FAR, "lease": POSTGRESQL, "cluster_name": "shop"}, {"--state-dir"}),
         ({**FAR, "host": "m0.invalid", "seeds": ["m0.invalid"]}, {"--state-dir"}),
         (NAMED, {"--min-contacts"}),
         ({**NAMED, "seeds": ["192.0.2.1", "m1.invalid"]}, {"--min-contacts"}),
@@ -81,7 +93,7 @@ def test_seeds_outside_loopback_are_refused_with_all_that_they_need(given, neede
     [
         {"store": POSTGRESQL},  # a local system
         {"port": 0, "store": SQLITE},
-        {"port": 1, "seeds": ["127.0.0.1:1"], "lease": POSTGRESQL, "journal": POSTGRESQL},
+        {"port": 1, "seeds": ["127.0.0.1:1"], "lease": SQLITE, "journal": POSTGRESQL},
         {"port": 1, "host": "localhost", "seeds": ["localhost:1"]},
         {"port": 1, "host": "[::1]", "seeds": ["[::1]:1"]},
         {**FAR, "state_dir": "state"},
@@ -101,6 +113,7 @@ def test_settings_that_identify_one_cluster_are_accepted(given):
     ("flags", "remedy"),
     [
         (f"--store {POSTGRESQL}", "--cluster-name tenure"),
+        (f"--lease {POSTGRESQL} --seed 127.0.0.1:1", "--cluster-name tenure"),
         ("--host 192.0.2.1 --insecure --seed 192.0.2.1", "--state-dir"),
         ("--host 192.0.2.1 --insecure --seed members.invalid --state-dir s", "--min-contacts"),
     ],
@@ -117,7 +130,11 @@ def test_commands_refuse_before_any_member_starts(
 
 @pytest.mark.parametrize(
     ("given", "remedy"),
-    [({"port": 0, "store": POSTGRESQL}, "--cluster-name"), (FAR, "--state-dir")],
+    [
+        ({"port": 0, "store": POSTGRESQL}, "--cluster-name"),
+        ({"port": 0, "found": True, "lease": POSTGRESQL}, "--cluster-name"),
+        (FAR, "--state-dir"),
+    ],
 )
 async def test_an_embedded_member_is_refused_too(given, remedy):
     with pytest.raises(SettingsError, match=remedy):
