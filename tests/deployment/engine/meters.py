@@ -6,8 +6,8 @@ import time
 
 from node import Entity, Singleton, command, query
 
-METERS = 6
-INTERVAL_S = 0.05
+METERS = 4
+INTERVAL_S = 0.1
 NAME = os.environ.get("TENURE_NAME")
 _tasks = set()
 

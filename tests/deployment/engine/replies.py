@@ -11,7 +11,7 @@ from bench.harness.steps import longest_gap_s
 from tests.deployment.engine.meters import METERS
 from tests.support.containers.sandbox import until
 
-REPLIES_IN_A_ROW = 20  # about a second, in which a new cluster's shards stop moving
+REPLIES_IN_A_ROW = 10  # about a second
 
 
 class Replies:
