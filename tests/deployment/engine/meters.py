@@ -1,10 +1,11 @@
 """Stored entities that every member keeps calling. Each reply is printed with its time."""
 
 import asyncio
+import contextlib
 import os
 import time
 
-from node import Entity, Singleton, command, query
+from node import Entity, Singleton, TenureError, command, query
 
 METERS = 4
 INTERVAL_S = 0.1
@@ -30,7 +31,9 @@ class Oldest(Singleton[None], name="oldest"):
 async def keep_calling(system, number):
     while True:
         await asyncio.sleep(INTERVAL_S)
-        if system.ready()[0]:
+        if not system.ready()[0]:
+            continue
+        with contextlib.suppress(TenureError):  # the test sees it as a longer wait
             host = await system.entities(Meter)[str(number)].add()
             os.write(1, f"reply {time.monotonic():.6f} {NAME} {number} {host}.\n".encode())
 
