@@ -36,7 +36,6 @@ from node.transport.cluster_key import generate_file
 FAULTS = {
     "supervised": "Process killed under the supervisor",
     "killed": "Process killed, no supervisor",
-    "killed-async": "The same, with `async` handlers",
     "container": "Container killed",
     "sidecar": "Container killed, crash guard in a sidecar",
     "sibling": "Container killed, crash guard in a sibling",
@@ -110,7 +109,7 @@ class Cell:
             return None
         if self.preset == "fast":
             return {"downing": 3.0, "lease": 5.0}.get(self.level)
-        return 3.0 if self.level == "downing" and self.fault != "lost" else None
+        return 5.0 if self.level == "downing" else None
 
     @property
     def reply_target_s(self) -> float | None:
@@ -223,7 +222,7 @@ def measure(site: Site, cell: Cell, phase: float) -> dict[str, float]:
             flags += ["--processes", "1"] if cell.fault in SUPERVISED or cell.bootstraps else []
             flags += ["--discovery", "lease"] if cell.discovers_through_store else []
             guard = CRASH_GUARDS.get(cell.fault)
-            cluster.start(flags, awaits=cell.fault == "killed-async", guard=guard)
+            cluster.start(flags, guard=guard)
         settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
         cluster.wait_until(boottime_s() + settle_s + phase * settings.lease_ttl_s / 3)
         with site.quiet if cell.fault in PROVEN else contextlib.nullcontext():

@@ -20,7 +20,6 @@ from node import Actor, ActorRef, ActorSystem, Ask, TenureError, message, on
 MEMBERS = "BENCH_MEMBERS"  # The asks begin once this many members are up.
 ASKS = "BENCH_ASKS"  # Asks per member, entity and tick.
 REPLIES = "BENCH_REPLIES"  # The file of the replies.
-AWAITS = "BENCH_AWAITS"  # If set, the singleton has an async handler.
 
 SINGLETON = "singleton"
 TICK_S = 0.05
@@ -36,11 +35,6 @@ class Work(Ask[int]):
 @message("bench.hosts.tick")
 class Tick:
     """A timer message."""
-
-
-@message("bench.hosts.wait")
-class Wait:
-    """Handled by a coroutine."""
 
 
 class Recorder(Actor):
@@ -70,19 +64,10 @@ class Ticker(Recorder):
         self._steps.write("tick")
 
 
-class AwaitingTicker(Ticker):
-    """A singleton whose member needs the grace period."""
-
-    @on(Wait)
-    async def wait(self, _wait: Wait) -> None:
-        await asyncio.sleep(TICK_S)
-
-
 def setup(system: ActorSystem) -> None:
     """Start the singleton, the sharded type and the asks."""
     args = (system.settings.name,)
-    actor = AwaitingTicker if os.environ.get(AWAITS) else Ticker
-    system.cluster.singleton.start(type_name=SINGLETON, actor=actor, args=(SINGLETON, *args))
+    system.cluster.singleton.start(type_name=SINGLETON, actor=Ticker, args=(SINGLETON, *args))
     entities = system.cluster.sharding.start(type_name="entity", actor=Recorder, args=args)
     count = int(os.environ[MEMBERS])
     _spawn(_keep_asking(system, {f"e{n}": entities[f"e{n}"] for n in range(count)}))

@@ -91,7 +91,6 @@ class HostedCluster(ProcessGroup):
         flags: Sequence[str],
         *,
         asks: int = 1,
-        awaits: bool = False,
         guard: CrashGuard | None = None,
     ) -> None:
         """Start the members and any sidecars, and wait until the singleton and all entities run."""
@@ -100,7 +99,6 @@ class HostedCluster(ProcessGroup):
             hosts_app.REPLIES: str(self.directory / "replies"),
             hosts_app.MEMBERS: str(len(self._numbers)),
             hosts_app.ASKS: str(asks),
-            hosts_app.AWAITS: "1" if awaits else "",
         }
         for name, command in self.commands(hosts_app.__name__, flags, guard=guard).items():
             self.spawn(name, command, **environment)

@@ -14,7 +14,7 @@ from tests.docs.pages import page, section
 # Each row of the README's table: a phrase of its label, and its fault.
 HEADLINES = [
     ("Process killed", "supervised"),
-    ("Container killed", "killed_async"),
+    ("Container killed", "container"),
     ("Machine lost", "lost"),
 ]
 

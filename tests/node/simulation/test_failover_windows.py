@@ -54,8 +54,8 @@ def window(level, fault, *, members=3, number=MIDDLE, **values):
 @pytest.mark.parametrize("level", LEVELS)
 def test_gaps_are_within_a_fifth_of_the_published_ones_of_real_processes(level):
     store = {"store": "sqlite:leases.db"} if level == "downing+lease" else {}
-    for fault in ("killed", "lost"):
-        metric = f"lan_{fault}_{level.rpartition('+')[2]}_singleton_s".replace("-", "_")
+    for fault, measured in (("killed", "container"), ("lost", "lost")):
+        metric = f"lan_{measured}_{level.rpartition('+')[2]}_singleton_s"
         real = re.search(rf"`{metric}` \| ([\d.]+) s", page("bench/results/failover-hosts.md"))
         simulated = window(level, fault, **store)
         assert simulated == (pytest.approx(float(real[1]), rel=0.2), 0)
