@@ -203,20 +203,20 @@ class _Acknowledging(LocalAsk):
 class Arrival(StoredMessage):
     """A post that is to be handled."""
 
-    __slots__ = ("_asker", "_inbox", "message", "post")
+    __slots__ = ("_asker", "_inbox", "_post", "message")
 
     def __init__(self, inbox: Inbox, post: Post, message: object, asker: Asker) -> None:
         self._inbox = inbox
-        self.post = post
+        self._post = post
         self._asker = asker
         self.message = message
 
     @property
     def origin(self) -> bytes:
-        return b"p" + self.post.queue + self.post.number
+        return b"p" + self._post.queue + self._post.number
 
     def holder(self, stream: int) -> Hold | None:
-        post = self.post
+        post = self._post
         return Hold(post.stream, ROW_PREFIX + post.number) if post.stream > 0 else None
 
     def open(self) -> object:
@@ -227,7 +227,7 @@ class Arrival(StoredMessage):
 
     def end(self, transaction: Transaction, *, has_returned: bool) -> None:
         """Move the mark, unless the handler has failed and the post must come again."""
-        mark, failure = self.post.number, transaction.failure
+        mark, failure = self._post.number, transaction.failure
         if failure is not None:
             if not isinstance(failure, DomainError):
                 if not has_returned:
@@ -236,10 +236,10 @@ class Arrival(StoredMessage):
                 failure = transaction.failure = DomainError(str(failure))
             mark += payloads.encode_error(failure)
         transaction.has_reply = True  # also if it was forwarded
-        transaction.extend(0).values[_PREFIX + self.post.queue] = mark
+        transaction.extend(0).values[_PREFIX + self._post.queue] = mark
         transaction.size += len(mark)  # the message's limit does not include it
-        self._inbox.marks[self.post.queue] = mark
+        self._inbox.marks[self._post.queue] = mark
 
     def put_back(self, transaction: Transaction | None, why: str) -> None:
         """Have the sender try again later."""
-        self._asker.fail(ActorFailedError("UnhandledMessageError", f"{self.post.name}: {why}"))
+        self._asker.fail(ActorFailedError("UnhandledMessageError", f"{self._post.name}: {why}"))

@@ -7,7 +7,7 @@ import shlex
 
 import pytest
 
-from node import ActorFailedError, ChangedCallError, command, current_key, in_retry
+from node import ActorFailedError, ChangedCallError, Stop, command, current_key, in_retry
 from node.persistence.instance import call_log
 from tests.scenarios.persistence.repeats.rig import Scripted, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, handling, send
@@ -198,15 +198,26 @@ def test_a_poll_that_keeps_getting_its_first_reply_is_shown(operate, way):
         assert (rig.entries(), operator.items()) == ([1, 1], [])
 
 
-@pytest.mark.parametrize("before", [0, 3])
-def test_a_failing_message_to_its_own_sender_is_listed_and_backs_off(operate, before):
+@pytest.mark.parametrize("before", [0, 9])
+@pytest.mark.parametrize("stops", [False, True])
+@pytest.mark.parametrize(("to", "nodes"), [("x", "a"), ("y", "a"), ("y", "a b c")])
+def test_a_message_that_restarts_its_sender_is_listed_and_backs_off(
+    operate, to, nodes, stops, before
+):
     """Covers I-1802."""
 
     class Notes(Wallet, name="stops-notes"):
         @command
         def begin(self) -> None:
             for number in range(before + 2):
-                self.outbox.send(self.context.entities(Notes)["x"], self.note.message(number))
+                self.outbox.send(self.context.entities(Notes)[to], self.relay.message(number))
+
+        @command
+        async def relay(self, number: int) -> None:
+            if to == "x":
+                self.note.inline(number)
+            else:
+                await self.context.entities(Notes)["x"].note(number)
 
         @command
         def note(self, number: int) -> None:
@@ -215,7 +226,8 @@ def test_a_failing_message_to_its_own_sender_is_listed_and_backs_off(operate, be
             self.state.append(number)
 
     mail = Mail(100)
-    with cluster(Notes) as rig:
+    options = {"supervision": Stop()} if stops else {}
+    with cluster(lambda system: system.host(Notes, **options), nodes=nodes) as rig:
         operator = operate(rig)
         rig.call(rig.of(Notes).begin())
         rig.world.run_for(s=5)
@@ -224,8 +236,9 @@ def test_a_failing_message_to_its_own_sender_is_listed_and_backs_off(operate, be
         assert "the mail server is down" in row["error"]
         assert 2 <= 100 - mail.failures <= 4
         mail.failures = 0
-        operator.act("retry", row)
-        rig.world.run_for(s=1)
+        if not stops:  # a poll may just have started it
+            operator.act("retry", row)
+        rig.world.run_for(s=20 if stops else 1)
         assert (rig.entries(cls=Notes), operator.items()) == ([*range(before + 2)], [])
 
 
