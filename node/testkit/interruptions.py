@@ -18,6 +18,7 @@ GAPS_MAX = (1, 1, 4, 16)
 EARLY_S = 5.0  # later, code is stopped only at its end, which keeps tests short
 PAUSE_S, CLOCK_PAUSE_S = 0.002, 1.0
 READERS_MAX = 3  # for each line that reads the clock, so that the pauses add up to little
+FIRST_CALLS = 3  # of each handler of an actor, for which its hooks may run again
 STRETCH_MAX = 10  # of a timeout, which must still end a hang beside code that keeps repeating
 
 
@@ -29,6 +30,7 @@ class Interruptions:
         self._clock = clock
         self._passed: set[tuple[str, str]] = set()
         self._points: dict[str, list[int]] = {}  # by job, the numbers of effects still to stop at
+        self._first: dict[tuple[str, str], set[str]] = {}  # executions, by actor and handler
         self._readers: set[str] = set()  # the executions that must read another time
         self._reads: Counter[tuple[str, str, int]] = Counter()  # those by method and line
         self._pauses_s: dict[str, float] = {}  # by execution, after its last interruption
@@ -58,6 +60,13 @@ class Interruptions:
         self._passed.add((key, point))
         self.repeats(key, ran_s, is_end=point == "end")
         return True
+
+    def is_among_first(self, key: str, path: str, name: str) -> bool:
+        """Return whether an execution is one of the first that ask, of its actor's handler."""
+        first = self._first.setdefault((path, name), set())
+        if len(first) < FIRST_CALLS:
+            first.add(key)
+        return key in first
 
     def clock_was_read(self) -> None:
         """Note that the caller of a `Context` has asked for the time."""

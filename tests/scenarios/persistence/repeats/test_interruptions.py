@@ -15,6 +15,7 @@ from node import (
     command,
     in_retry,
     message,
+    query,
 )
 from tests.scenarios.persistence.repeats.rig import ClosedError, Scripted, Wallet, cluster
 from tests.scenarios.persistence.repeats.test_handlers import WAYS, Handler, handling, send
@@ -161,6 +162,53 @@ def test_a_task_that_calls_its_own_actor_finishes(start, has_events):
         rig.start(rig.of(Reader).count())
         rig.world.run_until(lambda: len(replies) == 3 or len(starts) > 3)
         assert replies == [2, 3, 4]
+
+
+@pytest.mark.parametrize("has_events", [False, True])
+@pytest.mark.parametrize("way", ["outbox", "another entity"])
+def test_a_start_that_sends_to_its_own_actor_is_not_repeated_for_ever(way, has_events):
+    """Covers I-1801."""
+    starts = []
+
+    class Opener((PersistentEntity if has_events else Entity)[int], name="repeats-opener"):
+        def __init__(self, entity_id):
+            self.state = 0
+
+        def pre_start(self):
+            openers = self.context.entities(Opener)
+            if self.context.entity_id != "x" or len(starts) > 20:
+                return
+            starts.append(self)
+            if way == "outbox":
+                self.outbox.send(openers["x"], self.count.message())
+            else:
+                self.outbox.send(openers["y"], self.relay.message())
+
+        if has_events:
+
+            def apply(self, event: Counted):
+                self.state += 1
+
+        @command
+        async def relay(self) -> None:
+            await self.context.entities(Opener)["x"].count()
+
+        @command
+        def count(self) -> None:
+            if has_events:
+                self.persist(Counted())
+            else:
+                self.state += 1
+
+        @query
+        def total(self) -> int:
+            return self.state
+
+    with cluster(Opener, interrupt=True) as rig:
+        rig.call(rig.of(Opener).total())
+        rig.world.run_for(s=10)
+        assert 1 < len(starts) < 10
+        assert rig.call(rig.of(Opener).total()) == len(starts)
 
 
 @pytest.mark.parametrize("where", ["handler", "job", "step"])
