@@ -2,12 +2,12 @@
 
 import sys
 from collections import Counter, deque
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import InitVar, dataclass, field
 from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
-from typing import Annotated, Any, Literal, NamedTuple, NewType, NotRequired, TypedDict
+from typing import Annotated, Any, Literal, NamedTuple, NewType, NotRequired, Protocol, TypedDict
 from uuid import UUID
 
 import annotated_types as at
@@ -138,6 +138,11 @@ class Chain(pydantic.BaseModel):
     next: Chain | None = None
 
 
+class Branch[T](pydantic.BaseModel):
+    item: T
+    children: list[Branch[T]] = []
+
+
 @pydantic.dataclasses.dataclass
 class Crate:
     line: Line
@@ -211,6 +216,11 @@ CASES = {
         pydantic.RootModel[dict[str, Line]],
         pydantic.RootModel[dict[str, Line]]({"a": Line(1)}),
         pydantic.RootModel[dict[str, Line]]({"a": Line(0)}),
+    ),
+    "in a recursive generic model": (
+        Branch[Line],
+        Branch[Line](item=Line(1), children=[{"item": Line(1)}]),
+        Branch[Line](item=Line(1), children=[{"item": Line(0)}]),
     ),
     "in a pydantic dataclass": (Box[Crate], Box(Crate(Line(1), 5)), Box(Crate(Line(0)))),
     "UUID": (pydantic.UUID4, UUID(int=1, version=4), UUID(int=1, version=1)),
@@ -315,3 +325,41 @@ def test_the_router_converts_once_and_admits_no_violation():
         responses = world.run(post(world.until_all_up().client("web")), node="web")
     assert [each.status_code for each in responses] == [status for _, _, status in requests]
     assert responses[0].json() == 500
+
+
+@dataclass
+class Hidden:
+    count: OnlyForTypeCheckers  # noqa: F821
+
+
+class Named(Protocol):
+    name: str
+
+
+UNCHANGED = PlainValidator(lambda value: value), pydantic.PlainSerializer(lambda value: value)
+
+
+@pytest.mark.parametrize(
+    ("kind", "value"),
+    [
+        (type[Hidden] | None, None),
+        (type[Line] | Line, Line(1)),
+        (Callable[[Hidden], Line] | None, None),
+        (Mapping[str, Hidden], {}),
+        (Annotated[Named, *UNCHANGED] | Line, 1),
+    ],
+    ids=["type", "type or record", "callable", "rebuilt", "protocol"],
+)
+def test_a_field_that_only_pydantic_understands_stops_no_call(kind, value):
+    model = pydantic.create_model("Form", item=kind, line=Line)
+    model.model_rebuild(_types_namespace={"OnlyForTypeCheckers": int})
+
+    class Desk(Entity[int], name="constraints.desk"):
+        @command
+        def file(self, form: model) -> int:
+            return form.line.count
+
+    with hosted(Desk) as host:
+        assert host.run(host.proxy.file(model(item=value, line=Line(2)))) == 2
+        with pytest.raises(DomainError, match=r"line\.count"):
+            host.run(host.proxy.file(model(item=value, line=Line(0))))

@@ -8,7 +8,7 @@ from typing import Annotated, Any, Never, TypedDict
 
 import numpy
 import pytest
-from pydantic import MISSING, BaseModel
+from pydantic import MISSING, BaseModel, model_validator
 
 from node import DomainError, Entity, MessageError, PersistentEntity, command, message, query
 from node.actors.calls.digests import digest_of
@@ -152,6 +152,11 @@ class Holder[T](BaseModel):
     item: T
 
 
+class Wrapped[T](BaseModel):
+    item: T
+    inner: Holder[Wrapped[T]] | None = None
+
+
 @pytest.mark.parametrize(
     ("kind", "feature"),
     [
@@ -161,6 +166,7 @@ class Holder[T](BaseModel):
         (Holder[Sequence[Counts]], "extra_items"),
         (Patch, "MISSING"),
         (Holder[Patch], "MISSING"),
+        (Wrapped[int], "Wrapped contains itself through Holder"),
         (Holder[Annotated[int | MISSING, "a note"] | None], "MISSING"),
     ],
 )
@@ -172,6 +178,22 @@ def test_a_type_with_values_that_cannot_be_sent_is_refused_at_the_start(kind, fe
     errors = {each.message: vars(each) for each in caplog.records}
     assert feature in errors["a message class cannot be serialized"]["error"]
     assert feature in errors["this member cannot store a type"]["why"]
+
+
+class Tree[T](BaseModel):
+    item: T
+    children: list[Tree[T]] = []
+    spare: Tree[T] | None = None
+
+    @model_validator(mode="after")
+    def unchanged(self):
+        return self
+
+
+def test_a_generic_model_that_contains_itself_is_sent_and_stored():
+    """Covers I-1803."""
+    tree = Tree[date](item=DAY, children=[{"item": DAY, "spare": {"item": DAY}}])
+    assert stored(Tree[date], tree) == tree
 
 
 class Hooked(BaseModel):
