@@ -166,7 +166,7 @@ class Wrapped[T](BaseModel):
         (Holder[Sequence[Counts]], "extra_items"),
         (Patch, "MISSING"),
         (Holder[Patch], "MISSING"),
-        (Wrapped[int], "Wrapped contains itself through Holder"),
+        (Wrapped[int], "Wrapped[int].inner: a generic model that contains itself"),
         (Holder[Annotated[int | MISSING, "a note"] | None], "MISSING"),
     ],
 )
