@@ -242,7 +242,7 @@ def test_outbox_goes_on_in_order_without_its_head(operator, action):
 def test_message_without_a_reply_is_cancelled_only_by_force(operator):
     operator.do("inbox", "block", then_s=2)
     operator.do("mail", "send", "inbox", then_s=35)
-    blocked, row = operator.items()
+    row, blocked = operator.items()
     assert (blocked["status"], blocked["awaits"][0][-10:]) == ("running", "Shop.block")
     assert "has not returned" in operator.act("discard", blocked, code=1)
     assert "may handle it" in operator.act("cancel", row, code=1)
