@@ -352,6 +352,19 @@ async def test_a_stop_names_the_thread_that_outlasts_it(stage, caplog, act, name
     assert outlasted(caplog) == [name]
 
 
+async def test_a_thread_that_outlasts_a_stop_ends_no_member_that_stays(stage, caplog):
+    """Otherwise one long call would end a healthy member at each move."""
+    stage.act, exits = in_a_task, []
+    async with member(stage, stop_timeout_s=0.05) as system:
+        system.runtime.threads.fence = lambda _root, code: exits.append(code)
+        await system.singleton(Chief).act()
+        await stage.reach("began")
+        stop_chief(system)
+        await until(lambda: is_gone(system))
+        assert outlasted(caplog) == ["Stage.work"]
+    assert exits == []
+
+
 async def test_a_thread_does_not_use_up_the_time_of_a_leave(stage, caplog):
     stage.act = in_a_task
     async with member(stage, Clerk, shutdown_timeout_s=12) as system:

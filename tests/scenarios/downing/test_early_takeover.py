@@ -1,7 +1,10 @@
 """Detection and the wait for a stable view overlap, and a write-off ends a coordinator's lease."""
 
+import contextlib
+
 import pytest
 
+from node import Actor
 from tests.scenarios.downing.meters import ClosingMeter, Meter, Meters
 from tests.support.marks import slow_after_first, slow_after_first_row
 
@@ -76,6 +79,54 @@ def test_a_cut_off_instance_has_stopped_before_its_successor_starts(loses_store)
         world.lease_store.cut_off.update([world.host] * loses_store)
         world.run_until(lambda: world.instances()[-1].node != world.host)
         assert world.log.running(world.meter) == world.instances()[-1:]
+
+
+class EnteringMeter(Meter):
+    async def pre_start(self):
+        cleanup = await self.context.enter(contextlib.AsyncExitStack())
+        cleanup.callback(self.life.end)
+
+
+class Closer(Actor):
+    def __init__(self, life):
+        self.life = life
+
+    def post_stop(self, _reason):
+        self.life.end()
+
+
+class ParentMeter(Meter):
+    def pre_start(self):
+        self.context.spawn(Closer, self.life)
+
+
+@pytest.mark.parametrize("actor", slow_after_first([EnteringMeter, ParentMeter]))
+@pytest.mark.core
+def test_a_manager_or_a_child_cleans_up_before_the_successor_starts(actor):
+    """Covers I-1872."""
+    with Meters(actor=actor) as world:
+        world.cut(world.host)
+        world.run_until(lambda: world.instances()[-1].node != world.host)
+        assert world.log.running(world.meter) == world.instances()[-1:]
+
+
+def test_a_leased_singleton_outlasts_a_cut_that_restarts_entities():
+    with Meters(actor=ClosingMeter, leader=True) as world:
+        world.partition("a | b | c")
+        world.after(5, world.heal_all)
+        world.run_for(s=15)
+        assert len(world.instances()) == 2
+        assert len(world.instances("leader")) == 1
+
+
+def test_a_member_that_is_paused_without_contact_asks_again_before_it_restarts_anything():
+    with Meters(actor=ClosingMeter) as world:
+        world.cut(world.host)
+        world.run_for(s=2.6)
+        world.pause("a b c", s=5)
+        world.heal_all()
+        world.run_for(s=20)
+        world.assert_unharmed()
 
 
 @pytest.mark.parametrize(("actor", "cut_s"), [(Meter, 4.0), (ClosingMeter, 2.8)])
