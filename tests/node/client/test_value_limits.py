@@ -142,6 +142,14 @@ def test_a_costly_value_counts_several_times_and_its_neighbours_once(monkeypatch
         check(make(most + 1))
 
 
+def test_a_message_with_another_version_of_its_class_is_counted_too(monkeypatch):
+    monkeypatch.setattr(value_limit, "VALUES_MAX", 1_000)
+    other = Shape(MESSAGE_SHAPES[Mixed])
+    value_limit.check_values("value-limits.upload", other, [[1] * 990])
+    with pytest.raises(MessageError, match="at most 1000 values"):
+        value_limit.check_values("value-limits.upload", other, [[1] * 1_000])
+
+
 def random_json(rng, depth=0):
     """Return a value, and how many it consists of."""
     if depth > 5 or rng.random() < 0.4:

@@ -139,6 +139,18 @@ def test_earlier_hosts_forget_an_erased_entity(moved, eraser):
     assert failed_on(world, "b") == others
 
 
+@pytest.mark.parametrize("name", ["shop/ann", "100%"])
+def test_an_erasure_finds_the_failure_of_a_stopped_entity_with_an_escaped_id(name):
+    with World(seed=1, nodes="a", setup=lambda system: system.host(Person, idle_s=1)) as world:
+        system = world.until_all_up().system("a")
+        with pytest.raises(ActorFailedError):
+            world.run(system.entities(Person)[name].fail())
+        world.run_until(lambda: not system.journal._persistence.executors)
+        assert len(failed_on(world, "a")) == 1
+        world.run(system.journal.erase("failures-person", name))
+        assert failed_on(world, "a") == []
+
+
 @pytest.mark.parametrize("pending_max", [10, 0])
 def test_a_member_that_was_cut_off_forgets_it_afterwards(moved, monkeypatch, pending_max):
     """Beyond the limit, it forgets all."""

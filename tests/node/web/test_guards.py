@@ -194,6 +194,20 @@ def test_a_typed_id_has_one_spelling(shared, kind, usual, others):
         assert "path.id" in refusal(shared.get(f"/web-claim/{other}/own_id"))
 
 
+@pytest.mark.parametrize("place", ["application", "inclusion"])
+def test_an_id_has_one_spelling_for_an_outer_dependency(shared, place):
+    """Covers I-1810."""
+
+    async def owner(id: int): ...  # noqa: A002
+
+    guards = {place: [Depends(owner)]}
+    routes = router(shared.client, Claim, expose=[Claim.own_id], user=current_user)
+    shared.app = FastAPI(dependencies=guards.get("application"))
+    shared.app.include_router(routes, dependencies=guards.get("inclusion"))
+    assert shared.get("/web-claim/42/own_id", headers=ANN).json() == "42"
+    assert "write it as 42" in refusal(shared.get("/web-claim/042/own_id", headers=ANN))
+
+
 class Address(BaseModel):
     id: int
 
