@@ -23,7 +23,7 @@ from node.serialization.models import is_model
 from node.serialization.schema import schema_of
 from node.serialization.shapes import Shape
 
-VALUES_MAX = 2_500_000
+VALUES_MAX = 1_200_000
 # The weights follow the time that a member needs for a value.
 _COLLECTION = 2  # or a record
 _COSTLY_COLLECTION = 8  # a model is two of these: its fields, and the names of those that are set

@@ -6,11 +6,13 @@ import os
 import re
 import resource
 import signal
+import threading
 from pathlib import Path
 
 import pytest
 
 from lease.child_process import ChildProcess
+from node import Actor
 from node.cli import supervisor
 from node.crash_guard.exit_report import FINAL_LINE, STARTED_LINE
 from node.settings.model import Settings
@@ -198,3 +200,28 @@ def test_a_failed_setup_restarts_its_member_unless_that_was_leaving(supervised, 
     os.kill(one.pid(0), signal.SIGTERM)
     assert one.process.wait(PATIENCE_S) == 6
     assert "exit_code=6 starts_again=False" in one.log.read_text()
+
+
+class Waiter(Actor):
+    def pre_start(self):
+        self.context.create_task(asyncio.to_thread(threading.Event().wait, 3 * PATIENCE_S))
+
+
+def with_thread(system):
+    system.cluster.singleton.start(type_name="waiter", actor=Waiter, lease=False)
+
+
+def test_a_leave_that_a_thread_outlasts_is_not_undone(supervised):  # noqa: F811
+    two = supervised(2, "--app", f"{__name__}:with_thread", "--stop-timeout-s", "0.2")
+
+    def statuses():
+        return [row["status"] for row in two.ask(0, "/cluster")["members"]]
+
+    def states():
+        return [two.ask(each, "/singletons")[0]["state"] for each in (0, 1)]
+
+    two.wait("both are up", lambda: statuses() == ["up", "up"])
+    two.wait("it runs", lambda: "running" in states())
+    os.kill(two.pid(states().index("running")), signal.SIGTERM)
+    two.wait("it has ended", lambda: "exit_code=13 starts_again" in two.log.read_text())
+    assert "exit_code=13 starts_again=False" in two.log.read_text()

@@ -10,6 +10,8 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import logging
+import math
 from typing import TYPE_CHECKING
 
 from gossip.membership import MembershipView, Status
@@ -23,6 +25,13 @@ if TYPE_CHECKING:
 LABEL = "spawned journal:"
 """With its journal's id, the label of a member that has such actors."""
 MAILBOX_POLL_S = 0.01
+SETUP_WARNING_S = 5.0
+_WAITS_FOR_SETUP = (
+    "an actor with a persistence_id starts only after the setup; if the setup waits for it, "
+    "send it a message first"
+)
+
+logger = logging.getLogger(__name__)
 
 
 def is_shared(view: MembershipView, identity: str) -> bool:
@@ -64,12 +73,16 @@ class SpawnedActors:
 
     async def admit(self, stream: Name) -> None:
         """Wait until a spawned actor may start. Raises `RecoveryError` if only a restart helps."""
+        warn_at = (loop := asyncio.get_running_loop()).time() + SETUP_WARNING_S
         while not self.may_start and (executor := self.executors.get(stream)):
             if self._is_final:
                 raise RecoveryError(stream, None, self.barred)
             is_in_setup = not self.barred and executor.persistence.is_in_setup
             if is_in_setup and executor.cell.mailbox:
                 return  # the member joins only after its setup, which may wait for this message
+            if is_in_setup and loop.time() >= warn_at:
+                warn_at = math.inf
+                logger.warning(_WAITS_FOR_SETUP, extra={"path": executor.cell.path})
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(MAILBOX_POLL_S if is_in_setup else None):
                     await self._updated.wait()

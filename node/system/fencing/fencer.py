@@ -62,6 +62,7 @@ class Fencer:
         self._blocker: Cell | None = None  # as of the thread's last check
         self._alarm: Alarm | None = None
         self._rings_at = math.inf
+        self._has_had_contact = False  # before that no actor can block, and a signal only disturbs
         self._blocks: BlockWatch | None = None  # level none has no contact
         if settings.strategy() is not None:
             node.show_fence(self._create_alarm())
@@ -127,7 +128,7 @@ class Fencer:
 
     def _set_alarm(self, at: float) -> None:
         """Either thread may call this."""
-        if (alarm := self._alarm) is not None:
+        if (alarm := self._alarm) is not None and self._has_had_contact:
             alarm.set(at - self._clock())
         self._rings_at = at
 
@@ -147,6 +148,7 @@ class Fencer:
 
     def _gate_moved(self) -> None:
         """A changed deadline cannot wait for the thread, since the next code may hold the GIL."""
+        self._has_had_contact |= self._runtime.gate.is_open_now
         if self._blocks is not None:
             self._set_alarm(self._blocks.deadline)
 

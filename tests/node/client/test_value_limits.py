@@ -106,12 +106,12 @@ def test_a_member_refuses_json_before_it_converts_any(world):
 def test_the_client_and_the_member_refuse_too_many_values(world, monkeypatch):
     """Covers I-1813."""
     track = world.client("web").entities(Track)["1"]
-    rows = [[None] * 1_000] * 2_500
-    with pytest.raises(MessageError, match=r"at most 2500000 values.* in parts"):
+    rows = [[None] * 1_000] * 1_200
+    with pytest.raises(MessageError, match=r"at most 1200000 values.* in parts"):
         world.run(track.cells(rows), node="web")
     assert world.run(track.cells(rows[:250]), node="web") == 250_000
     monkeypatch.setattr("node.client.dispatcher.check_values", lambda *_: None)
-    with pytest.raises(UnhandledMessageError, match="at most 2500000 values"):
+    with pytest.raises(UnhandledMessageError, match="at most 1200000 values"):
         world.run(track.cells(rows), node="web")
     assert world.run(track.cells([]), node="web") == 0
 

@@ -53,6 +53,7 @@ def test_a_block_without_grants_ends_the_process(play, scene):
         core("a_sole_member", "entity"),
         core("a_sole_member_without_a_store", "entity"),
         core("another_member_has_no_contact", "entity"),
+        core("no_actor_has_run", "0"),
         ("level_none", "entity"),
         ("it_is_turned_off", "entity"),
     ],

@@ -239,7 +239,7 @@ def test_signals_are_those_of_the_manual(event, level):
     """I-1172."""
     of_authority, of_run, _of_worker = table()[CASES[event, level]]
     settings = LEASE_SETTINGS if level == LEASED else Settings(protection=level)
-    with World(seed=1, nodes="a b c", settings=settings) as world:
+    with World(seed=1, nodes="a b c", seeds="a", settings=settings) as world:
         trial = Trial(world.until_all_up())
         world.every(0.1, trial.sample_authority)
         world.every(0.1, trial.sample_runs)

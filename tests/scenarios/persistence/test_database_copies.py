@@ -261,6 +261,14 @@ def test_a_spawned_actor_may_have_the_clusters_journal_or_its_own(spawners, jour
 
 
 @pytest.mark.core
+def test_a_long_setup_is_told_that_its_spawned_actor_waits(caplog):
+    with Spawning("d", use=lambda _: asyncio.sleep(20)) as site:
+        site.join()
+        site.run_until(lambda: site["d"].opened)
+        assert caplog.text.count("starts only after the setup") == 1
+
+
+@pytest.mark.core
 def test_a_setup_may_wait_for_its_spawned_actor():
     with Spawning("d", use=lambda account: account.ask(Deposit(1), 5)) as site:
         site.join()
