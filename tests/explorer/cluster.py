@@ -17,6 +17,7 @@ from gossip.membership import Cause, MembershipView, Status
 from tests.explorer import lists
 from tests.explorer.histories import AGREED, UNHEARD
 from tests.explorer.lists import Entry, node
+from tests.explorer.rules import converted
 
 SETTINGS = DowningSettings(pings_per_contact=3, ack_timeout_s=0.5)  # fewer events per run
 STEP_S = 0.5
@@ -32,8 +33,9 @@ class Process:
     def __init__(self, name, rules, strategy, seen_by):
         self.name = name
         self.rules = rules
+        settings = converted(SETTINGS, rules.package)
         self.machine = rules.machine.DowningMachine(
-            node(name), rules.strategies.parse(strategy), SETTINGS, seen_by, has_store=True
+            node(name), rules.strategies.parse(strategy), settings, seen_by, has_store=True
         )
         self.timers = rules.leader_steps.JoinTimers(None)
         self.entries = ()
@@ -214,9 +216,13 @@ class Cluster:
         self._feed(process, view)
 
     def _feed(self, process, event):
+        if process.rules.package != "downing":
+            event = converted(event, process.rules.package)
         self._perform(process, process.machine.handle(event, self.now))
 
     def _perform(self, process, effects):
+        if process.rules.package != "downing":
+            effects = [converted(each, "downing") for each in effects]
         for effect in effects:
             match effect:
                 case Send():

@@ -1,5 +1,7 @@
 """Load the downing machine and the leader's steps of a checkout, beside those of this one."""
 
+import dataclasses
+import enum
 import importlib
 import re
 import sys
@@ -7,10 +9,12 @@ from pathlib import Path
 from types import ModuleType
 from typing import NamedTuple
 
+from gossip.effects import PeerMessage, Send
 from tests.compat import release
 
-# The copies exchange these with each other, and with the explorer.
+# The copies of this checkout exchange these with each other, and with the explorer.
 _OWN_IMPORT = re.compile(r"(?m)^from downing\.(?!events|messages|settings)")
+_ANY_IMPORT = re.compile(r"(?m)^from downing(?=\.| import)")
 
 
 class Rules(NamedTuple):
@@ -20,6 +24,21 @@ class Rules(NamedTuple):
     strategies: ModuleType
     hubs: ModuleType
     leader_steps: ModuleType
+    package: str  # that has its events, messages and settings
+
+
+def converted(value, package):
+    """Return an event, effect or settings in a release's classes, as the wire would carry it."""
+    if isinstance(value, PeerMessage | Send):
+        return dataclasses.replace(value, message=converted(value.message, package))
+    origin, _, module = type(value).__module__.rpartition(".")
+    if origin == package or not origin.startswith(("downing", "explored_")):
+        return value
+    cls = getattr(importlib.import_module(f"{package}.{module}"), type(value).__name__)
+    if isinstance(value, enum.Enum):
+        return cls(value.value)
+    pairs = zip(dataclasses.fields(cls), dataclasses.fields(value), strict=False)
+    return cls(**{to.name: converted(getattr(value, of.name), package) for to, of in pairs})
 
 
 def current(directory, edits=()):
@@ -41,9 +60,11 @@ def _load(source, directory, edits):
         texts[name] = texts[name].replace(old, new)
     package = f"explored_{len(sys.modules)}"
     (directory / package).mkdir()
+    is_ours = source == release.ROOT
+    own, prefix = (_OWN_IMPORT, f"from {package}.") if is_ours else (_ANY_IMPORT, f"from {package}")
     for name, text in texts.items():
-        (directory / package / name).write_text(_OWN_IMPORT.sub(f"from {package}.", text))
+        (directory / package / name).write_text(own.sub(prefix, text))
     sys.modules[package] = ModuleType(package)
     sys.modules[package].__path__ = [str(directory / package)]
-    modules = (importlib.import_module(f"{package}.{name}") for name in Rules._fields)
-    return Rules(*modules)
+    modules = (importlib.import_module(f"{package}.{name}") for name in Rules._fields[:-1])
+    return Rules(*modules, "downing" if is_ours else package)

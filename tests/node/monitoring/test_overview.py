@@ -249,10 +249,10 @@ def test_a_lost_host_its_lease_and_the_absence_are_shown_until_the_successor_run
         state = viewer.read(after_s=3)
         [lost] = state["lost"]
         assert (lost["address"], lost["name"], lost["cause"]) == (first, "a", "downed")
-        for name in ("jobs", "sharding.cart"):
-            row = by_name(state["singletons"])[name]
-            assert (row["state"], row["lease"]["holder"]) == ("acquiring", first)
-            assert 3 < row["absent_s"] <= lost["ago_s"]
+        row = by_name(state["singletons"])["jobs"]
+        assert (row["state"], row["lease"]["holder"]) == ("acquiring", first)
+        assert 3 < row["absent_s"] <= lost["ago_s"]
+        assert by_name(state["singletons"])["sharding.cart"]["state"] == "running"
         wait_s = by_name(state["singletons"])["jobs"]["lease_wait_s"]
         assert viewer.singleton(after_s=wait_s - 1)["state"] == "acquiring"
         after = viewer.singleton(after_s=2)

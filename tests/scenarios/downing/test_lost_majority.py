@@ -39,7 +39,7 @@ class Restarting(World):
 
 @pytest.mark.parametrize(
     ("gap_s", "supervised", "within_s"),
-    [(3, True, 38), (6, True, 41), (0, True, 48), (1, False, 41)],
+    [(3, True, 38), (4, True, 39), (0, True, 48), (1, False, 41)],
 )
 def test_lost_machine_and_a_crash_cost_one_bootstrap(gap_s, supervised, within_s):
     with Restarting(gap_s, nodes=3, supervised=supervised) as world:

@@ -141,5 +141,5 @@ def test_a_start_that_hangs_machines_ends_only_one_deputy():
     with Site(7, more=[Brittle]) as site:
         site.blow = site.lose
         site.lose(site.run(site["web"].call(site.web.entities, Brittle)["x"].arm(), node="web"))
-        site.run_for(s=6)
+        site.run_for(s=4)  # until just before the takeover, whose host starts it too
         assert len(site.times("explosion")) == 1

@@ -22,10 +22,11 @@ def test_all_work_resumes_without_a_call_to_its_actor(role, nodes):
         site.call(name, "begin", "shared", 2)
         site.call(name, "begin", "exclusive", 2)
         site.lose(host)
+        before_takeover = site.now + 4
         site.call(site.ids[other], "post", name, "post")
         expected = ["post", "reminder", "shared done"]
         site.run_until(lambda: all(sorted(each) == expected for each in feeds), within_s=2)
-        site.run_for(s=3)
+        site.run_for(s=before_takeover - site.now)
         assert set(site.places("exclusive")) == {host}
 
         site.run_until(lambda: all("exclusive done" in each for each in feeds), within_s=20)
