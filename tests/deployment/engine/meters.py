@@ -13,7 +13,9 @@ NAME = os.environ.get("TENURE_NAME")
 _tasks = set()
 
 
-class Meter(Entity[int], name="meter"):
+class Meter(Entity[int], name="meter", shard_count=3):
+    """The ids cover all three shards, so each member hosts a meter."""
+
     @command
     def add(self) -> str:
         self.state += 1
@@ -34,7 +36,7 @@ async def keep_calling(system, number):
         if not system.ready()[0]:
             continue
         with contextlib.suppress(TenureError):  # the test sees it as a longer wait
-            host = await system.entities(Meter)[str(number)].add()
+            host = await system.entities(Meter)[f"m{number}"].add()
             os.write(1, f"reply {time.monotonic():.6f} {NAME} {number} {host}.\n".encode())
 
 
