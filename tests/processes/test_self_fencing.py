@@ -64,7 +64,8 @@ def stores(*cases):
 async def test_blocked_leader_exits_before_its_lease_passes_on(url, machine, launch, monkeypatch):
     """Each is a cluster of its own, so that only the lease holds the successor back."""
     machine.url = url
-    process, _ = await start(machine, monkeypatch, launch, found=True, crash_guard_dir=None)
+    options = {"found": True, "crash_guard_dir": None, "cluster_name": "tenure"}
+    process, _ = await start(machine, monkeypatch, launch, **options)
     await block_until_replaced(machine)
     await check_exit(process, launch)
 
