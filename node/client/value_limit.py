@@ -17,9 +17,11 @@ import msgpack
 from node.errors import MessageError
 from node.feeds import topics
 from node.serialization.class_fields import is_pydantic_dataclass
+from node.serialization.collisions import may_collide
 from node.serialization.fields import FieldKind
 from node.serialization.messages import message_class
 from node.serialization.models import is_model
+from node.serialization.plain_types import kinds_within
 from node.serialization.schema import schema_of
 from node.serialization.shapes import Shape
 
@@ -47,6 +49,13 @@ def check_values(tag: str, shape: Shape | None, fields: list[Any]) -> None:
                 f"collection or record counts twice, and a model, datetime or Decimal about "
                 f"{_COSTLY} times; send it in parts, or as bytes"
             )
+
+
+@functools.lru_cache(maxsize=1024)
+def may_have_collisions(cls: type) -> bool:
+    """Return whether a message class has a set or dict whose keys can have the same hash."""
+    kinds = kinds_within((kind for _, kind in schema_of(cls).fields), schema_of)
+    return any(k.form in ("set", "frozenset", "pairs") and may_collide(k.parts[0]) for k in kinds)
 
 
 def _parts(tag: str, shape: Shape | None, fields: Any) -> Iterator[tuple[object, _Costly]]:

@@ -9,6 +9,7 @@ from types import MappingProxyType
 from typing import Any, NoReturn
 
 from node.errors import MessageError
+from node.serialization.collisions import COLLISIONS_MAX, check_outside, may_collide
 from node.serialization.fields import (
     DEPTH_MAX,
     INT_MAX,
@@ -114,6 +115,7 @@ def deque_kind(item: FieldKind, where: str) -> FieldKind:
 def _items_kind(cls: type[Any], name: str, item: FieldKind, where: str) -> FieldKind:
     check_items = _check_all(item)
     unpack_items = _unpack_all(item)
+    has_keys = cls in (set, frozenset) and may_collide(item)
 
     def check(value: Any, depth: int) -> None:
         if not isinstance(value, cls):
@@ -128,7 +130,11 @@ def _items_kind(cls: type[Any], name: str, item: FieldKind, where: str) -> Field
         if depth >= DEPTH_MAX:
             too_deep(where)
         result = unpack_items(value, depth + 1)
-        return result if cls is list else cls(result)
+        if cls is list:
+            return result
+        if has_keys and len(result) > COLLISIONS_MAX:
+            check_outside(result, where)
+        return cls(result)
 
     return FieldKind(
         name,
@@ -272,13 +278,22 @@ def _pairs_kind(name: str, key: FieldKind, item: FieldKind, check: Check, where:
             wrong(where, name, value)
         if depth >= DEPTH_MAX:
             too_deep(where)
-        items = {}
+        keys = []
+        items = []
         for pair in value:
             if type(pair) is not list or len(pair) != 2:
                 wrong(where, f"{name} as pairs", pair)
-            each = unpack_item(pair[1], depth + 1)
-            items[_hashable(unpack_key(pair[0], depth + 1), where)] = each
-        return items
+            items.append(unpack_item(pair[1], depth + 1))
+            keys.append(unpack_key(pair[0], depth + 1))
+        try:
+            if len(keys) > COLLISIONS_MAX:
+                check_outside(keys, where)
+            return dict(zip(keys, items, strict=True))
+        except MessageError:
+            raise
+        except Exception as error:
+            why = f"{type(error).__name__}: {error}"
+            raise MessageError(f"{where} key: not hashable ({why})") from error
 
     return FieldKind(
         name,
@@ -310,12 +325,3 @@ def mapping_kind(cls: type, plain: FieldKind) -> FieldKind:
         if cls is dict
         else lambda value, depth: cls(plain.unpack(value, depth)),
     )
-
-
-def _hashable(key: object, where: str) -> object:
-    try:
-        hash(key)
-    except Exception as error:
-        why = f"{type(error).__name__}: {error}"
-        raise MessageError(f"{where} key: not hashable ({why})") from error
-    return key

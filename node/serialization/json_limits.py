@@ -6,12 +6,10 @@ the members of a union, so the conversion also pays from a budget of the same si
 
 from __future__ import annotations
 
-import collections
 import contextlib
 import re
 from collections.abc import Iterator
 from contextvars import ContextVar
-from typing import Any
 
 from node.errors import MessageError
 from node.serialization.fields import DEPTH_MAX
@@ -20,7 +18,6 @@ ASK_VALUES_MAX = 50_000
 STATE_VALUES_MAX = 200_000
 STATE_REMEDY = "change so large a state with `tenure state repair`"
 _LEVELS_PER_VALUE = 8  # each level checks all that it contains again
-COLLISIONS_MAX = 16
 _STRING = r'"(?:[^"\\]++|\\.)*+"?+'
 # A value with its key, or the end of a collection. Any text matches, so the search is linear.
 _TOKEN = re.compile(
@@ -75,19 +72,3 @@ def spend(count: int) -> None:
         left[0] -= count
         if left[0] < 0:
             raise _SpentError
-
-
-def check_hashes(keys: Any) -> Any:
-    """Return the keys for a set or dict. Raises `ValueError` if that would take quadratic time.
-
-    Python salts no hash of a number or a UUID, so a caller can make thousands of them collide.
-    """
-    if len(keys) <= COLLISIONS_MAX or len(keys) - len({*map(hash, keys)}) < COLLISIONS_MAX:
-        return keys
-    by_hash = collections.defaultdict[int, set[Any]](set)
-    for key in keys:
-        alike = by_hash[hash(key)]
-        alike.add(key)
-        if len(alike) > COLLISIONS_MAX:
-            raise ValueError(f"more than {COLLISIONS_MAX} of its keys have the same hash")
-    return keys

@@ -10,6 +10,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.serialization.class_fields import fields_of
+from node.serialization.collisions import COLLISIONS_MAX, CollisionError, check_outside
 from node.serialization.fields import ABSENT, DEPTH_MAX, TUPLE_MARK, FieldKind, too_deep
 from node.serialization.models import FIELDS_SET
 from node.serialization.pydantic_json import naive_datetime, unfolded
@@ -344,7 +345,11 @@ def item_types(written: WrittenType, key: object, where: str) -> tuple[WrittenTy
 def collect(cls: type, items: list[Any], where: str) -> Any:
     """Build a collection that has all the items. Raises `MessageError`."""
     try:
+        if len(items) > COLLISIONS_MAX and cls in (set, frozenset, dict):
+            check_outside([key for key, _ in items] if cls is dict else items, where)
         result = cls(items)
+    except CollisionError:
+        raise
     except Exception as error:
         why = f"{type(error).__name__}: {error}"
         raise MessageError(f"{where}: an item is not hashable ({why})") from error

@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 from pydantic import AliasChoices, AliasPath, BaseModel, Field, TypeAdapter, ValidationError
 
-from node.serialization.json_limits import check_hashes
+from node.serialization.collisions import check_hashes
 from node.web.costs import check_decimal, has_more_values
 from node.web.json_types import json_type
 from tests.support.python_calls import python_calls
