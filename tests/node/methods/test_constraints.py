@@ -4,7 +4,7 @@ import sys
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import InitVar, dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from decimal import Decimal
 from pathlib import Path
 from typing import Annotated, Any, Literal, NamedTuple, NewType, NotRequired, Protocol, TypedDict
@@ -269,6 +269,27 @@ def test_a_constraint_that_cannot_be_checked_is_refused_at_the_start(monkeypatch
         monkeypatch.setitem(sys.modules, "pydantic", None)
         with pytest.raises(TypeError, match="needs pydantic"):
             world.system("a").host(taking(Annotated[int, at.Gt(0)]))
+
+
+@dataclass
+class Booking:
+    day: date = field(metadata={"pattern": "^2027"})
+
+
+@pytest.mark.parametrize(
+    ("annotation", "text"),
+    [
+        (Booking, "day.*pattern does not apply.* date"),
+        (Annotated[date | None, Field(pattern="^2027")], "pattern does not apply.* date"),
+        (Annotated[list[str], Field(min_length=1, pattern="^a")], "pattern does not apply.* list"),
+        (Annotated[int, at.Gt(0), at.MaxLen(3)], "max_length does not apply.* int"),
+        (Annotated[int | str, at.Gt(0)], "gt does not apply.* str"),
+    ],
+)
+def test_a_limit_that_does_not_fit_its_type_is_refused_at_the_start(annotation, text):
+    """Covers I-1951."""
+    with World(1, "a") as world, pytest.raises(TypeError, match=rf"(?s)Taker\.put.*item.*{text}"):
+        world.system("a").host(taking(annotation))
 
 
 IN_CENTS = AfterValidator(lambda euros: euros * 100)
