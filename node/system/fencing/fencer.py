@@ -95,6 +95,11 @@ class Fencer:
         exit_at = math.inf if self._blocks is None else self._blocks.rule.exit_at
         return min(exit_at - self._clock(), self._first_lease()[0])
 
+    def covers_running_code(self) -> bool:
+        """Return whether the running code must not outlast the contact. Any thread may ask."""
+        cell = self._held or running_cell(self._runtime)
+        return self._blocks is not None and self._if_fenced(cell) is not None
+
     def _first_lease(self) -> tuple[float, str]:
         fences = self._node.singleton_leases.fences.copy()
         return min(((each.left_s, name) for name, each in fences.items()), default=(math.inf, ""))

@@ -144,6 +144,19 @@ async def test_the_log_names_an_entity(method, reports, tmp_path):
     assert reports.records[0].path.endswith("/laser")
 
 
+@pytest.mark.slow
+@pytest.mark.core
+@pytest.mark.parametrize("is_entity", [True, False])
+async def test_the_log_says_whether_self_fencing_can_end_the_block(is_entity, reports):
+    settings = {"port": 0, "found": True, "journal": "memory:", "self_fencing": True}
+    async with ActorSystem(**settings, downing="keep-majority", blocked_after_s=0.01) as system:
+        if is_entity:
+            await system.host(Printer)["laser"].in_command.options(timeout_s=90)()
+        else:
+            await system.spawn(Plain, reports).ask(Render(), 90)
+    assert ("ends this process with code 13" in reports.records[0].msg) is is_entity
+
+
 async def test_the_log_counts_job_threads_and_recommends_no_further_thread(reports):
     async with ActorSystem(port=0, found=True, journal="memory:", blocked_after_s=0.01) as system:
         before = set(threading.enumerate())
