@@ -164,6 +164,13 @@ groups:
         annotations:
           summary: "An outbox message on {{ $labels.instance }} has waited for more than five minutes."
 
+      - alert: TenureSqlCallsWaiting
+        expr: tenure_sql_calls_stuck > 0 or tenure_sql_calls_oldest_seconds > 300
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Calls of SQL transactions wait in their table, as seen from {{ $labels.instance }}."
+
       - alert: TenureWorkStalled
         expr: tenure_work_stalled > 0
         for: 5m

@@ -102,7 +102,7 @@ class Environment:
     open_entity_store: Callable[[str], EntityStore] = open_entity_store
     open_journal: Callable[[str], Journal] = open_journal
     is_real_time: bool = False  # the loop may be watched from a thread
-    stand_in_database: Callable[[str], sqlite3.Connection] | None = None  # for a projection's store
+    stand_in_database: Callable[[str], sqlite3.Connection] | None = None  # the application's own
     # The actors' clocks, if they include the time that a simulation has skipped. The state
     # machines, the leases and the gate always use `clock` and `wall_clock`.
     actor_clock: Callable[[], float] | None = None

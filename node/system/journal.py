@@ -44,7 +44,14 @@ class LazyPersistence:
             except ValueError as error:
                 raise refused_store(self._settings.journal, error, "journal") from error
             self.opened = Persistence(
-                runtime, journal, self._settings, membership, stored_items, self._lease_store
+                runtime,
+                journal,
+                self._settings,
+                membership,
+                stored_items,
+                self._lease_store,
+                self.url,
+                self._environment.stand_in_database,
             )
             self.opened.is_simulated = not self._environment.is_real_time
         return self.opened

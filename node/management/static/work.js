@@ -25,8 +25,10 @@ export const awaits = (row) => [
   (row.awaits ?? []).map((place) => element("div", "", muted("awaits at "), code(place))),
 ];
 
-const subject = (row) =>
-  row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];
+function subject(row) {
+  if (row.kind === "sql") return [`${plural(row.pending, "call")} in the SQL table `, code(row.key)];
+  return row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];
+}
 
 function what(row) {
   const behind = row.kind === "job" && row.pending > 1 ? `, with ${count(row.pending - 1)} more behind it` : "";
@@ -116,7 +118,7 @@ export async function stuckWork(type, id = "") {
 function retryAll({ items, restricted }) {
   const failed = items.filter((row) => row.status === "failed");
   const types = [...new Set(failed.map((row) => row.name.split("/")[0]))];
-  const line = (type) => element("p", "", "To retry all failed jobs of ", bold(type), ": ", retryCommand([type], ["--status", "failed", "--all"]));
+  const line = (type) => element("p", "", type === "tenure.sql" ? "To retry all refused calls of " : "To retry all failed jobs of ", bold(type), ": ", retryCommand([type], ["--status", "failed", "--all"]));
   return !restricted && failed.length > 1 && types.map(line);
 }
 

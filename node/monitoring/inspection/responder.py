@@ -41,6 +41,7 @@ from node.monitoring.inspection.commanding import Order
 from node.monitoring.inspection.feeds import served_feeds, stored_feeds
 from node.monitoring.inspection.maps import stored_map
 from node.monitoring.inspection.preview import preview
+from node.monitoring.inspection.sql_calls import waiting_calls
 from node.monitoring.inspection.state_inquiries import STATES
 from node.monitoring.inspection.states import keeper_of
 from node.monitoring.inspection.steps import stored_steps
@@ -76,6 +77,7 @@ from node.persistence.work.commands import GONE
 from node.persistence.work.pending import WorkItem
 from node.projections.api import PREFIX as PROJECTION_PREFIX
 from node.serialization.instances import attributes
+from node.sql.tables import READER
 
 if TYPE_CHECKING:
     from gossip.membership import NodeId
@@ -317,7 +319,10 @@ class Responder:
         scopes = rest or local
         if not rest:
             projections = self._sources.cluster.projections
-            search.stopped_projections = [*stopped_projections(projections, is_private=is_private)]
+            search.others += stopped_projections(projections, is_private=is_private)
+            if wanted.type_name in ("", READER):
+                sql = persistence.sql
+                search.others += await waiting_calls(sql, wanted.long_s, is_private=is_private)
         if cursor is not None:
             list_name, after = cursor
             key = json.dumps([list_name, wanted._replace(limit=0), scopes])

@@ -17,6 +17,7 @@ from node.persistence.work.job import threads
 from node.persistence.work.job.ended import EndedEntry
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.queues import QueueEntry
+from node.persistence.work.kept_refusals import KeptRefusal
 from node.persistence.work.life_cycle import Phase, Status
 from node.persistence.work.outbox import OutboxEntry, RefusedEntry
 from node.persistence.work.pending import WorkItem, prefix_of
@@ -33,7 +34,7 @@ _RUNTIME = ("node.actors.", "node.persistence.")
 LISTS: dict[Literal["reminders", "jobs", "outbox"], tuple[bytes, ...]] = {
     "reminders": (ReminderEntry.PREFIX,),
     "jobs": (JobEntry.PREFIX, EndedEntry.PREFIX, QueueEntry.PREFIX),
-    "outbox": (RefusedEntry.PREFIX, OutboxEntry.PREFIX),
+    "outbox": (RefusedEntry.PREFIX, OutboxEntry.PREFIX, KeptRefusal.PREFIX),
 }
 
 
