@@ -150,9 +150,8 @@ class _Tables:
         page: list[Call] = []
         size = 0
         with contextlib.closing(held), contextlib.closing(new):
-            for row in filter(
-                None, itertools.chain.from_iterable(itertools.zip_longest(held, new))
-            ):
+            pairs = itertools.zip_longest(held, new)
+            for row in filter(None, itertools.chain.from_iterable(pairs)):
                 page.append(call := Call(*row))
                 size += len((call.recipient + call.name).encode()) + len(call.shape + call.data)
                 if size >= PAGE_BYTES:

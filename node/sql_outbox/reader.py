@@ -69,8 +69,6 @@ class SqlOutbox(Singleton[Taken], outbox.Forwarder, name=READER):
     docs/sql.md has the guarantees.
     """
 
-    _tenure_refusal = KeptRefusal.of
-
     def __init__(self, url: str | None = None) -> None:
         self._url = url
         self._intake = Intake(self._load_of)
@@ -85,6 +83,10 @@ class SqlOutbox(Singleton[Taken], outbox.Forwarder, name=READER):
         self.reminders.every("tend", TEND_EVERY_S, _Tend())
         self.context.create_task(self._read(tables), supervised=True)
         self.context.create_task(self._expire(tables), supervised=True)
+
+    @staticmethod
+    def _tenure_refusal(call: outbox.OutboxEntry, error: DomainError) -> KeptRefusal:
+        return KeptRefusal.of(call.work, call.path, call.kind, call.payload, error)
 
     def _tenure_emptied(self, path: str) -> None:
         self._intake.emptied(path)
