@@ -16,6 +16,7 @@ from pathlib import Path
 
 from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import check_sqlite_version, checked_place, inode_of
+from node.journal.store import KEY_BYTES_MAX
 from node.sql.tables import (
     CALL_BYTES_MAX,
     PAGE_BYTES,
@@ -45,7 +46,8 @@ CREATE TABLE IF NOT EXISTS "{{0}}_outbox" (
     id TEXT NOT NULL DEFAULT (lower(hex(randomblob(16)))) CHECK (typeof(id) = 'text'),
     recipient TEXT NOT NULL
         CHECK (recipient GLOB '/sharding/?*/?*' OR recipient GLOB '/singleton/?*'),
-    name TEXT NOT NULL CHECK (typeof(name) = 'text' AND typeof(recipient) = 'text'),
+    name TEXT NOT NULL CHECK (typeof(name) = 'text' AND typeof(recipient) = 'text'
+        AND length(CAST(name AS BLOB)) <= {KEY_BYTES_MAX} AND NOT instr(CAST(name AS BLOB), x'00')),
     shape BLOB NOT NULL CHECK (typeof(shape) = 'blob'),
     data BLOB NOT NULL CHECK (typeof(data) = 'blob'),
     at REAL NOT NULL DEFAULT ({_NOW}),
@@ -226,7 +228,9 @@ class SqliteTables(_Tables):
         """Return a connection to the file that is at the path now, as the application has."""
         if self._connection is None or inode_of(self._path) != self._inode:
             self._disconnect()
-            self._connection = sqlite3.connect(self._path, BUSY_TIMEOUT_S, isolation_level=None)
+            self._connection = sqlite3.connect(
+                self._path, timeout=BUSY_TIMEOUT_S, isolation_level=None
+            )
             self._inode = inode_of(self._path)
             self._connection.execute("PRAGMA synchronous = FULL")
         return self._connection
