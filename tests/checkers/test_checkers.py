@@ -12,7 +12,8 @@ from bench.harness import programs
 from tests.style.sources import ROOT
 
 PROGRAMS = [
-    Path(__file__).with_name(name) for name in ("program.py", "methods.py", "entry_points.py")
+    Path(__file__).with_name(name)
+    for name in ("program.py", "methods.py", "entry_points.py", "sql.py")
 ]
 EXPECTED = {
     f"{program.name}:{number}": line
