@@ -167,6 +167,11 @@ class PostgresqlTables:
         """See `Tables.name_of`."""
         return table_name("postgresql", self._cluster, table)
 
+    async def create(self) -> None:
+        """See `Tables.create`. The client does that when a procedure is missing."""
+        if await self._ask(f"to_regclass('{self.name_of('outbox')}')::text") is None:
+            await self.held_recipients()
+
     async def exchange(self, request: Exchange) -> list[Call] | None:
         """See `Tables.exchange`."""
         arguments = request._replace(

@@ -73,7 +73,7 @@ CREATE TABLE IF NOT EXISTS "{{0}}_steps" (
 CREATE INDEX IF NOT EXISTS "{{0}}_steps_due" ON "{{0}}_steps" (is_gone, due)"""
 
 
-def create_tables(connection: sqlite3.Connection, cluster: str) -> None:
+def _create_tables(connection: sqlite3.Connection, cluster: str) -> None:
     """Create what is missing, in the connection's transaction."""
     for statement in _TABLES.format(schema_of(cluster)).split(";"):
         connection.execute(statement)
@@ -95,6 +95,14 @@ class _Tables:
     def name_of(self, table: str) -> str:
         return table_name("sqlite", self._cluster, table)
 
+    async def create(self) -> None:
+        def create(connection: sqlite3.Connection) -> None:
+            if not self._exists(connection):
+                with _writing(connection):
+                    _create_tables(connection, self._cluster)
+
+        await self._run(create)
+
     async def exchange(self, request: Exchange) -> list[Call] | None:
         return await self._run(lambda connection: self._exchange(connection, request))
 
@@ -102,7 +110,7 @@ class _Tables:
         if self._is_idle(connection, request):
             return []
         with _writing(connection):
-            create_tables(connection, self._cluster)
+            _create_tables(connection, self._cluster)
             # `pages` makes this commit sync the file, and with it the commits of the page's calls.
             if not connection.execute(
                 f"INSERT INTO {self._reader} (one, mark) VALUES (1, ?2) ON CONFLICT (one) "

@@ -86,6 +86,9 @@ class Tables(Protocol):
     def name_of(self, table: str) -> str:
         """Return the name of a table as SQL needs it."""
 
+    async def create(self) -> None:
+        """Create the tables unless they exist."""
+
     async def exchange(self, request: Exchange) -> list[Call] | None:
         """Return the next page, or None if the table has another mark. Creates missing tables.
 

@@ -34,7 +34,7 @@ async def main(url, cluster):
         step = await billed(
             system, lambda run: run.transaction("a", transaction.atomic, write, "%")
         )
-        print(await values_of(system, "django"), step)
+        sys.stdout.write(f"{await values_of(system, 'django')} {step}\n")
 
 
 if __name__ == "__main__":

@@ -6,26 +6,27 @@ import contextlib
 import pytest
 
 from bench.harness.ports import free_port
-from node import ActorSystem, SqlOutbox
+from node import SqlOutbox, embed
 from tests.support.sql_app import Book, Order
 from tests.support.waiting import PATIENCE_S
 
 
 @contextlib.asynccontextmanager
 async def member(url=None, *, journal="memory:", hosts_reader=True, cluster="tenure"):
-    """Yield a member, once its reader has created the tables."""
-    port = free_port()
-    settings = {"journal": journal, "cluster_name": cluster}
-    async with ActorSystem(port=port, seeds=[f"127.0.0.1:{port}"], **settings) as system:
+    """Yield a member whose entities reply."""
+
+    def setup(system):
         system.host(Book)
         system.host(Order)
         if hosts_reader:
             system.host(SqlOutbox, url)
-            async with asyncio.timeout(PATIENCE_S):
-                while not system._sql_watch().waiting or system._sql_watch().waiting.problem:
-                    await asyncio.sleep(0.02)
-                    await system._sql_watch().look()
-        await system.entities(Book)["any"].values()
+
+    port = free_port()
+    settings = {"journal": journal, "cluster_name": cluster, "self_fencing": False}
+    async with embed(
+        setup, port=port, seeds=[f"127.0.0.1:{port}"], on_end=None, **settings
+    ) as system:
+        await system.entities(Book)["any"].values.options(timeout_s=PATIENCE_S)()
         yield system
 
 

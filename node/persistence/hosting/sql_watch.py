@@ -56,6 +56,8 @@ class SqlWatch:
         # While the reader runs here, this says why it is stuck, or is empty.
         self.reader_problem: str | None = None
         self._url: str | None = None  # once this member hosts the reader
+        self._uncreated: Tables | None = None
+        self._creating = asyncio.Lock()
         self._journal = journal
         self._journal_url = journal_url
         self._cluster = cluster
@@ -75,6 +77,23 @@ class SqlWatch:
             ) from None
         self._url = found
         return tables
+
+    def offer(self, url: str | None) -> None:
+        """Note that this member hosts the reader. Raises `SettingsError` for a wrong URL."""
+        self._uncreated = self.open(url)
+
+    async def create_tables(self) -> None:
+        """Try once, so that a call can be sent as soon as the member runs. The reader tries too."""
+        async with self._creating:
+            if (tables := self._uncreated) is None:
+                return
+            self._uncreated = None
+            try:
+                with contextlib.suppress(DatabaseError, TimeoutError):
+                    async with asyncio.timeout(LOOK_S):
+                        await tables.create()
+            finally:
+                await tables.close()
 
     def _tables_at(self, url: str) -> Tables:
         if (stand_in := self._stand_in) is not None:

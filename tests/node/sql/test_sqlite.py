@@ -205,6 +205,14 @@ async def test_a_misuse_is_refused_at_the_call(tables, database, client):
     assert (await tables.backlog()).calls == 0
 
 
+async def test_a_member_can_send_as_soon_as_it_hosts_the_reader(url, database):
+    async with member(hosts_reader=False) as system:
+        system.host(SqlOutbox, url)
+        with database:
+            await system.send_in(database, system.entities(Book)["a"].add.message(1))
+        assert await values_of(system, "a", 1) == [1]
+
+
 @pytest.mark.parametrize("wrong", [None, "mysql://u:secret@host/app", "sqlite:///missing/app.db"])
 async def test_a_database_that_cannot_be_used_stops_the_start(wrong):
     async with ActorSystem(journal="memory:") as system:

@@ -44,7 +44,6 @@ class Shop:
         self.database = world.database()
         self.client = world.until_all_up().client("web")
         self.books = self.client.entities(Book)
-        world.run_until(lambda: self.database.execute("SELECT 1 FROM sqlite_schema").fetchall())
 
     def send(self, *calls, end="COMMIT"):
         async def transact():

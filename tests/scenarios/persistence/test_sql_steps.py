@@ -52,7 +52,6 @@ class Books:
         self.database = world.until_all_up().database()
         self.after_commit = []
         self.is_down = False
-        world.run_until(lambda: self.database.execute("SELECT 1 FROM sqlite_schema").fetchall())
         self.database.execute("CREATE TABLE invoices (id INTEGER PRIMARY KEY)")
 
     @contextlib.contextmanager

@@ -175,7 +175,10 @@ class _Run:
         return f"SELECT outcome FROM {self._table(dialect)} WHERE key = %s"
 
     async def _transact(self, body: _Body) -> bytes | None:
-        """Run `body` in a transaction of the application, and return once that has ended."""
+        """Run `body` in a transaction of the application, and return once that has ended.
+
+        The result is None if the application's block suppresses an exception.
+        """
         if not self._is_async:
             return await self._in_thread(body)
         block = self._begin()
@@ -183,7 +186,6 @@ class _Run:
             raise TypeError(_mismatch(block, "an async", "`async with`", "a plain def"))
         async with block as connection:
             return await body(connection, functools.partial(drivers.execute_async, connection))
-        return None  # the block has suppressed an exception
 
     async def _in_thread(self, body: _Body) -> bytes | None:
         if self._attempt.work.persistence.is_simulated:  # a `World` has no threads
