@@ -6,7 +6,7 @@ import contextlib
 import pytest
 
 from bench.harness.ports import free_port
-from node import SqlOutbox, embed
+from node import Settings, SqlOutbox, embed
 from tests.support.sql_app import Book, Order
 from tests.support.waiting import PATIENCE_S
 
@@ -22,10 +22,14 @@ async def member(url=None, *, journal="memory:", hosts_reader=True, cluster="ten
             system.host(SqlOutbox, url)
 
     port = free_port()
-    settings = {"journal": journal, "cluster_name": cluster, "self_fencing": False}
-    async with embed(
-        setup, port=port, seeds=[f"127.0.0.1:{port}"], on_end=None, **settings
-    ) as system:
+    settings = Settings(
+        port=port,
+        seeds=[f"127.0.0.1:{port}"],
+        journal=journal,
+        cluster_name=cluster,
+        self_fencing=False,
+    )
+    async with embed(settings, setup=setup, on_end=None) as system:
         await system.entities(Book)["any"].values.options(timeout_s=PATIENCE_S)()
         yield system
 
