@@ -149,7 +149,7 @@ def test_no_earlier_run_commits_once_the_job_has_got_a_failure(books, monkeypatc
 
     monkeypatch.setattr(transactions._Run, "result", with_rival)
     assert books.run(compensating(books, function)) == f"undone after {error}"
-    rivals[0]._transact_blocking(rivals[0]._commit)
+    transactions._result_of(rivals[0]._decide())
     assert books.invoices() == []
 
 

@@ -14,7 +14,7 @@ from __future__ import annotations
 import asyncio
 import functools
 import inspect
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Coroutine
 from typing import TYPE_CHECKING, Any, NoReturn, cast
 
 from node.actors.calls.execution import EXECUTION
@@ -45,6 +45,7 @@ _DURABLY = (
 )
 
 type _Execute = Callable[..., Awaitable[Any]]
+type _Decided = tuple[bytes | None, Exception | None]
 type _Body = Callable[[Any, _Execute], Awaitable[bytes | None]]
 
 
@@ -86,16 +87,10 @@ class _Run:
 
     async def result(self) -> Any:
         """Return or raise the outcome that the database has."""
-        failure: Exception | None = None
-        try:
-            await self._transact(self._commit)
-        except Exception as error:  # noqa: BLE001 - raised below, unless a run has committed
-            failure = error
-        try:
-            found = await self._settle(failure)
-        except Exception as error:  # noqa: BLE001 - each driver has errors of its own
-            why = describe(failure or error)
-            await self._fail_attempt(f"cannot tell whether its SQL is committed: {why}")
+        found, failure = await (self._decide() if self._is_async else self._decide_in_thread())
+        if found is None:
+            assert failure is not None
+            await self._fail_attempt(f"cannot tell whether it is committed: {describe(failure)}")
         if not found.startswith(_TAGGED):
             return results.replay(found, self._schema, self._attempt.module)
         if found.startswith(_BEGUN):
@@ -109,6 +104,28 @@ class _Run:
                 "Session.begin, engine.begin or transaction.atomic"
             )
         raise failure
+
+    async def _decide(self) -> _Decided:
+        """Return what the row has in the end, or None if that is unknown, and the first failure."""
+        failure: Exception | None = None
+        try:
+            await self._transact(self._commit)
+        except Exception as error:  # noqa: BLE001 - the job gets it, unless a run has committed
+            failure = error
+        try:
+            return await self._settle(failure), failure
+        except Exception as error:  # noqa: BLE001 - each driver has errors of its own
+            return None, failure or error
+
+    async def _decide_in_thread(self) -> _Decided:
+        """Both transactions share one call, after which Django's connections are closed."""
+        if self._attempt.work.persistence.is_simulated:  # a `World` has no threads
+            return await self._decide()
+        try:
+            return await asyncio.to_thread(lambda: _result_of(self._decide()))
+        except asyncio.CancelledError:
+            self._is_cancelled = True
+            raise
 
     async def _commit(self, connection: Any, execute: _Execute) -> None:
         begun = _BEGUN + self._number
@@ -179,42 +196,35 @@ class _Run:
 
         The result is None if the application's block suppresses an exception.
         """
-        if not self._is_async:
-            return await self._in_thread(body)
         block = self._begin()
-        if not hasattr(block, "__aenter__"):
-            raise TypeError(_mismatch(block, "an async", "`async with`", "a plain def"))
-        async with block as connection:
-            return await body(connection, functools.partial(drivers.execute_async, connection))
-
-    async def _in_thread(self, body: _Body) -> bytes | None:
-        if self._attempt.work.persistence.is_simulated:  # a `World` has no threads
-            return self._transact_blocking(body)
-        try:
-            return await asyncio.to_thread(self._transact_blocking, body)
-        except asyncio.CancelledError:
-            self._is_cancelled = True
-            raise
-
-    def _transact_blocking(self, body: _Body) -> bytes | None:
-        async def execute(*arguments: Any) -> Any:
-            return drivers.execute(connection, *arguments)
-
-        block = self._begin()
-        if not hasattr(block, "__enter__"):
-            raise TypeError(_mismatch(block, "a plain", "`with`", "async def"))
-        result = None
-        with block as entered:
-            connection = drivers.connection_of(block, entered)
-            try:
-                body(connection, execute).__await__().send(None)
-            except StopIteration as stop:
-                result = stop.value
-        return result
+        if self._is_async:
+            if not hasattr(block, "__aenter__"):
+                raise TypeError(_mismatch(block, "an async", "`async with`", "a plain def"))
+            async with block as connection:
+                return await body(connection, functools.partial(drivers.execute_async, connection))
+        else:
+            if not hasattr(block, "__enter__"):
+                raise TypeError(_mismatch(block, "a plain", "`with`", "async def"))
+            with block as entered:
+                connection = drivers.connection_of(block, entered)
+                return await body(connection, functools.partial(_execute_blocking, connection))
 
     async def _fail_attempt(self, why: str) -> NoReturn:
         """The job's code must not catch this, because it would act as if nothing was committed."""
         await self._attempt.fail(PersistError(f"the step {self._step.label!r} {why}"))
+
+
+async def _execute_blocking(connection: Any, *arguments: Any) -> Any:
+    return drivers.execute(connection, *arguments)
+
+
+def _result_of[T](coroutine: Coroutine[Any, Any, T]) -> T:
+    """Run a coroutine that never suspends. Django refuses to work under an event loop."""
+    try:
+        coroutine.send(None)
+    except StopIteration as stop:
+        return cast(T, stop.value)
+    raise AssertionError("a blocking transaction has awaited something")
 
 
 def _mismatch(block: object, kind: str, statement: str, other: str) -> str:
