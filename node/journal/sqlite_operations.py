@@ -26,6 +26,8 @@ from node.journal.store import (
     PAGE_BYTES,
     PAGE_EVENTS,
     RECEIPT_TTL_S,
+    RECORDS,
+    REMINDERS_END,
     Claimed,
     ClaimRequest,
     Commit,
@@ -54,6 +56,8 @@ ROW_BYTES = 32
 
 class SqliteOperations(Journal):
     """The contract in SQL. A subclass decides where and when each transaction runs."""
+
+    _can_erase_reminders = True
 
     def __init__(self, database: Database) -> None:
         self._db = database
@@ -483,6 +487,10 @@ class SqliteOperations(Journal):
                 for statement in sql.ERASE_EVENTS:
                     db.execute(statement, stream)
                 first_step(Deletion(db).erase_events(stream))
+        for (stream,) in batch.reminder_erasures:
+            if stream not in skipped:
+                db.execute(sql.ERASE_REMINDERS, stream, REMINDERS_END)
+                db.execute(sql.ERASE_RECORDS, stream, *RECORDS)
         if not skipped:
             db.newest += len(batch.events)
 
@@ -503,14 +511,17 @@ class SqliteOperations(Journal):
         last = min(start.seq + span.limit, head.seq)
         events = self._page(sql.EVENTS, head.id, start.seq, last) if last > start.seq else []
         reminders = []
-        if span.reminders:
+        if span.reminders and span.reminders_from is not None:
+            selection = db.now_us(), head.id, span.reminders_from, PAGE_EVENTS
+            reminders = self._page(sql.REMINDER_PAGE, *selection, least=2)
+        elif span.reminders:
             reminders = db.execute(sql.REMINDERS, self._db.now_us(), head.id).fetchall()
         self._learn_kinds({row[1] for row in events}.union(row[3] for row in reminders))
         return rows.loaded(head, start, events, reminders, self._kinds)
 
-    def _page(self, statement: str, *parameters: object) -> list[rows.Row]:
+    def _page(self, statement: str, *parameters: object, least: int = 1) -> list[rows.Row]:
         with contextlib.closing(self._db.execute(statement, *parameters)) as cursor:
-            return rows.within_page(cursor)
+            return rows.within_page(cursor, least)
 
     def _learn_kinds(self, ids: Iterable[int]) -> None:
         for kind_id in ids:

@@ -64,6 +64,11 @@ EVENTS = """SELECT seq, kind, checksum, data FROM tenure_journal_events
     WHERE stream = ? AND seq > ? AND seq <= ? ORDER BY seq"""
 REMINDERS = """SELECT key, due_us - ?, shard, kind, checksum, data FROM tenure_journal_reminders
     WHERE stream = ? ORDER BY key"""
+REMINDER_PAGE = """SELECT key, due_us - ?, shard, kind, checksum, data
+    FROM tenure_journal_reminders WHERE stream = ? AND key >= ? ORDER BY key LIMIT ?"""
+ERASE_REMINDERS = "DELETE FROM tenure_journal_reminders WHERE stream = ? AND key < ?"
+ERASE_RECORDS = """DELETE FROM tenure_journal_receipts
+    WHERE stream = ? AND key >= ? AND key < ? AND length(digest) > 0"""
 COUNT_REMINDERS = """SELECT count(*) FROM tenure_journal_reminders
     WHERE stream = ? AND key >= ? AND key < ?"""
 FIRST_REMINDERS = """SELECT key, due_us - ?, shard, kind, checksum, data

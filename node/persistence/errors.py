@@ -17,6 +17,15 @@ class PersistError(TenureError):
     command has not taken effect.
     """
 
+    _is_over_limit = False
+
+
+def over_limit(text: str) -> PersistError:
+    """Return the refusal of a full actor. That is not restarted, which would only load it again."""
+    error = PersistError(text)
+    error._is_over_limit = True
+    return error
+
 
 class RecoveryError(TenureError):
     """A stream cannot be replayed: a record is damaged, or does not fit this version of the code.

@@ -21,7 +21,7 @@ ROWS = {
     "State": {
         "One message's commit": COMMIT,
         "One entity's migration": f"{MAPS}.contents:START_BYTES_MAX",
-        "Reminders": f"{WORK}.reminders:REMINDERS_MAX",
+        "Reminders": f"{WORK}.reminders:REMINDERS_MAX {WORK}.reminders:BYTES_MAX",
         "An idempotency key": "node.persistence.receipts.keys:KEY_MAX",
         "A reminder's key": f"{WORK}.pending:KEY_MAX",
         "A reminder's key, or the id": "node.persistence.service:ID_MAX",

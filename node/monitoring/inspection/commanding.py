@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from node.journal.errors import JournalError
 from node.journal.store import Name
-from node.monitoring.inspection.troubles import leading_items, loaded_work
+from node.monitoring.inspection.troubles import SLICE, leading_items, loaded_work
 from node.monitoring.inspection.work_inquiries import CommandReply
 from node.monitoring.texts import PATH_MAX, short
 from node.persistence.work.commands import DONE, GONE, GONE_TEXT, UNKNOWN, Command, has_id
@@ -64,14 +64,14 @@ class Order:
     async def _find(self, wanted: str) -> WorkItem | None:
         """Return the item with its stored status. A wrong name thus starts no entity."""
         if work := loaded_work(self._persistence, self._stream):
-            item = next((each for each in leading_items(work) if has_id(each, wanted)), None)
+            item = await _with_id(leading_items(work), wanted)
             if item is None or item.is_known:
                 return item
         await self._persistence.check_shared()
         journal = self._persistence.client.journal
         head = await journal.head(self._stream)
         items = [] if head is None else (await read_rows(journal, head, 0.0)).items
-        return next((each for each in items if has_id(each, wanted)), None)
+        return await _with_id(items, wanted)
 
     def _reporter(
         self, action: str, name: str, item: WorkItem, by: str
@@ -132,3 +132,12 @@ class Order:
             command.passivates = entity_id not in shard.remembered and not region.settings.daemons
             region.waking.start(entity_id)
         return True
+
+
+async def _with_id(items: list[WorkItem], wanted: str) -> WorkItem | None:
+    for count, item in enumerate(items, 1):
+        if has_id(item, wanted):
+            return item
+        if not count % SLICE:
+            await asyncio.sleep(0)
+    return None

@@ -13,7 +13,8 @@ from node.actors.supervision import describe
 from node.errors import MessageError
 from node.feeds.host.stored_items import StoredItems, stored_items
 from node.journal.errors import JournalDamagedError
-from node.journal.store import Head, Journal, Loaded, Range, Reminder, Span
+from node.journal.reminder_pages import OutdatedHeadError, reminder_pages, reminders_from
+from node.journal.store import REMINDERS_END, Head, Journal, Loaded, Range, Reminder
 from node.persistence.formats import migrating_reader, records
 from node.persistence.formats.class_versions import classes_of, histories, type_name_of
 from node.persistence.formats.migrating_reader import UnknownVersionError
@@ -33,7 +34,7 @@ Problems = dict[bytes, str]
 async def problems_of(journal: Journal, actor: type, heads: Sequence[Head]) -> Problems:
     """Try all work and feed items of some streams. Raises what the journal raises."""
     found: Problems = {}
-    pages = await journal.load([Span(head, head.seq) for head in heads])
+    pages = await journal.load([reminders_from(head) for head in heads])
     for head, page in zip(heads, pages, strict=True):
         if isinstance(page, JournalDamagedError):
             found[head.name.entity_id] = str(page)
@@ -48,11 +49,19 @@ async def problems_of(journal: Journal, actor: type, heads: Sequence[Head]) -> P
     return found
 
 
-async def _work_problem(journal: Journal, actor: type, head: Head, page: Loaded) -> str:
-    for key, row in page.reminders.items():
-        if why := _failure(partial(_read_row, actor, key, row)):
-            return f"its stored {why}"
-    async for what, why in job_values(journal, actor, head, page.reminders):
+async def _work_problem(journal: Journal, actor: type, head: Head, first: Loaded) -> str:
+    keys: list[bytes] = []
+    try:
+        async for page in reminder_pages(journal.load, head, first.reminders):
+            for key, row in page.items():
+                if why := _failure(partial(_read_row, actor, key, row)):
+                    return f"its stored {why}"
+            keys += [key for key in page if key >= REMINDERS_END]
+    except JournalDamagedError as error:
+        return str(error)
+    except OutdatedHeadError:
+        return ""
+    async for what, why in job_values(journal, actor, head, keys):
         if why:
             return f"a {what}: {why}"
     return ""

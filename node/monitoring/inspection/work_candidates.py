@@ -10,13 +10,12 @@ import asyncio
 from collections.abc import AsyncIterator, Iterable
 from typing import TYPE_CHECKING
 
-from node.journal.store import Name, WorkScan
+from node.journal.store import REMINDERS_END, Name, WorkScan
 from node.monitoring.inspection.work_inquiries import Scopes
 from node.persistence.work.due import wait_markers
 from node.persistence.work.job.entry import JobEntry
 from node.persistence.work.job.waits import REPLAY_S
 from node.persistence.work.life_cycle import POSTPONED_MAX_S
-from node.persistence.work.stored_rows import REMINDERS_END
 from sharding.settings import shard_of
 
 if TYPE_CHECKING:

@@ -34,6 +34,7 @@ class Extras:
     released: int = 0
     erases: bool = False  # no later change of its claim has events
     raises_erased: bool = False  # its erasure must raise `Head.erased`, even without a new event
+    erases_reminders: bool = False  # no later change of its claim sets one
 
     def clear(self, start: bytes, end: bytes) -> None:
         """Delete the values with `start <= key < end`, including those that were set before."""
@@ -49,6 +50,7 @@ class Extras:
         self.released = max(self.released, later.released)
         self.erases |= later.erases
         self.raises_erased |= later.raises_erased
+        self.erases_reminders |= later.erases_reminders
 
 
 class Change(Protocol):
@@ -277,6 +279,7 @@ def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
         commit.holds = extras.holds or None
         if extras.erases:
             commit.erases = True
+            commit._erases_reminders = extras.erases_reminders
             commit.snapshot = None
             commit.superseded = 0
             if extras.raises_erased and stream.seq + len(events) == head.erased:

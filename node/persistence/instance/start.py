@@ -12,6 +12,8 @@ from node.actors.mailbox import Delivery
 from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
 from node.errors import TenureError
+from node.journal.errors import JournalDamagedError
+from node.journal.reminder_pages import OutdatedHeadError, reminder_pages
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.formats.state_forms import DURABLE_CLASSES
@@ -25,8 +27,9 @@ from node.persistence.state.recovery import Recovered, StreamErasedError, recove
 from node.persistence.work.commands import apply_at_start
 from node.persistence.work.due.start_guard import StartGuard, record_due_attempts
 from node.persistence.work.orphans import review_schedules
+from node.persistence.work.pending import WorkItem
 from node.persistence.work.reminders import find_postponed
-from node.persistence.work.rows import load_work
+from node.persistence.work.rows import load_reminders
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
@@ -108,7 +111,8 @@ class Start:
         found = await self._claim_and_load(actor)
         if kept_for(type(actor)):
             executor.history = await Recorder.open(executor.persistence.client, found.head)
-        self._adopt(actor, found)
+        others = await self._load_reminders(found) if found.reminders else []
+        self._adopt(actor, found, others)
         executor.cell.runtime.count("journal: recoveries")
         await self._apply_operator_commands()
         await self._check_wanted(actor, has_rows=bool(found.reminders))
@@ -132,14 +136,26 @@ class Start:
                 keys=first_keys(executor.cell.mailbox or ()),
             )
 
-    def _adopt(self, actor: Any, found: Recovered) -> None:
+    async def _load_reminders(self, found: Recovered) -> list[WorkItem]:
+        """Read the pages of rows that follow the recovery's, and return what is no reminder."""
+        executor = self._executor
+        load = executor.persistence.client.loads.submit_all
+        pages = reminder_pages(load, found.head, found.reminders)
+        try:
+            return await load_reminders(executor.work, pages, found.loaded_at)
+        except OutdatedHeadError:
+            raise StreamErasedError from None
+        except JournalDamagedError as error:
+            raise RecoveryError(executor.name, error.seq, str(error)) from None
+
+    def _adopt(self, actor: Any, found: Recovered, others: list[WorkItem]) -> None:
         """Give the executor the claim, receipts, work and state that a recovery has found."""
         executor = self._executor
         executor.writer.open(found.head)
         if found.receipts:
             executor.admission.ensure_receipts().adopt(found.receipts)
         if found.reminders:
-            load_work(executor.work, found.reminders, found.loaded_at)
+            executor.work.load(others)
         executor.has_rows = True
         executor.is_unreliable = False
         executor.policy = found.state

@@ -6,6 +6,7 @@ A recovery, `tenure migrate` and `tenure state` all write through this.
 from __future__ import annotations
 
 import asyncio
+import contextlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, cast
@@ -13,7 +14,18 @@ from typing import Any, cast
 import msgpack
 
 from node.errors import MessageError
-from node.journal.store import PAGE_EVENTS, Event, Head, Loaded, Receipt, Reminder, Snapshot, Span
+from node.journal.errors import JournalDamagedError
+from node.journal.reminder_pages import OutdatedHeadError, reminder_pages, reminders_from, rows_of
+from node.journal.store import (
+    PAGE_EVENTS,
+    REMINDERS_END,
+    Event,
+    Head,
+    Receipt,
+    Reminder,
+    Snapshot,
+    Span,
+)
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.queue import Extras, Stream
 from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
@@ -171,8 +183,10 @@ async def commit(
         entries = sum(key.startswith(stored.ENTRIES) for key in rewrite.extras.values)
         rewrite.size += recorder.add(rewrite.extras, 1, origin, None, old, (), entries)
     # No job is running that could check its conditions against the new state.
-    if isinstance(page := await client.loads.submit(Span(claimed, claimed.seq)), Loaded):
-        rewrite.work_rows = job_rows.roused(page.reminders) or None
+    with contextlib.suppress(JournalDamagedError, OutdatedHeadError):
+        first = rows_of(await client.loads.submit(reminders_from(claimed, REMINDERS_END)))
+        async for page in reminder_pages(client.loads.submit_all, claimed, first):
+            rewrite.work_rows = (rewrite.work_rows or {}) | job_rows.roused(page) or None
     if after := await submit(client, claimed, rewrite):
         client.runtime.count("journal: states rewritten")
     return after

@@ -18,13 +18,13 @@ from typing import Any, NamedTuple, Protocol
 
 import msgpack
 
-from node.journal.store import Hold, Receipt
+from node.journal.store import RECORDS, Hold, Receipt
 from node.persistence.commits.client import JournalClient
 from node.persistence.commits.transaction import Transaction
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.work.life_cycle import NEW, Committed, Phase, Status
 
-RECORD_PREFIX = b"\xffA"
+RECORD_PREFIX = RECORDS[0]
 # With the other fields, these fit the 1,024 bytes of a digest.
 ERROR_BYTES_MAX, NAMED_KEY_BYTES_MAX = 600, 256
 _COUNTS = struct.Struct(">QIIQ")  # the working member's uid or 0, failed, lost, blamed

@@ -24,8 +24,9 @@ def is_orphan(item: WorkItem) -> bool:
 def review_schedules(work: PendingWork) -> None:
     """Store and report which schedules are orphaned, after `pre_start` has committed."""
     changed: dict[bytes, WorkItem | None] = {}
-    for key, entry in work.rows(ReminderEntry.PREFIX).items():
-        assert isinstance(entry, ReminderEntry)
+    for key in dict.fromkeys([*(work.unclaimed or ()), *work.mentioned]):
+        if not isinstance(entry := work.get(key, None), ReminderEntry):
+            continue
         is_adopted = entry.setter is Setter.UNKNOWN and entry.repeats and work.mentioned.get(key)
         if entry.setter not in (Setter.START, Setter.FORMER_START) and not is_adopted:
             continue

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import contextlib
+from itertools import batched
 from typing import NamedTuple, cast
 
-from node.journal.store import Head, Journal
+from node.journal.reminder_pages import OutdatedHeadError, reminder_pages, reminders_from, rows_of
+from node.journal.store import REMINDERS_END, Head, Journal, Reminder
 from node.persistence.work.attempts import read_record, record_key
+from node.persistence.work.life_cycle import POSTPONED_MAX_S
 from node.persistence.work.outbox import OutboxEntry
-from node.persistence.work.pending import PendingWork, WorkItem
+from node.persistence.work.pending import SLICE, PendingWork, WorkItem
 from node.persistence.work.rows import read_row
 
-PAGE, PAGES_MAX = 1000, 16
-REMINDERS_END, END = b"\xff", b"\xff\xff"  # these follow the keys of reminders, and all keys
+PAGES_MAX = 16  # of the rows that are not reminders
+END = b"\xff\xff"  # follows all keys
 
 
 class StoredRows(NamedTuple):
@@ -23,22 +27,48 @@ class StoredRows(NamedTuple):
 
 
 async def read_rows(journal: Journal, head: Head, now: float, end: bytes = END) -> StoredRows:
-    """Return a stream's work before the key `end`. Due times count from `now`."""
+    """Return a stream's work before the key `end`. Due times count from `now`.
+
+    It reads all reminders, and a limited number of other rows. Raises `JournalDamagedError`.
+    """
     items: list[WorkItem] = []
     queued: dict[str, int] = {}
-    start, is_complete = b"", False
-    for _ in range(PAGES_MAX):
-        ((count, rows),) = await journal.first_reminders(head, [(start, end)], PAGE)
-        for key in sorted(rows):
-            item = read_row(cast(PendingWork, None), key, rows[key], now + rows[key].delay_s)
-            if isinstance(item, OutboxEntry):
-                queued[item.path] = queued.get(item.path, 0) + 1
-            if not isinstance(item, OutboxEntry) or queued[item.path] == 1:
-                items.append(item)
-        if is_complete := count <= len(rows):
-            break
-        start = max(rows) + b"\0"
-    keys = [(head, record_key(item.key)) for item in items]
-    for item, record in zip(items, await journal.receipts(keys) if keys else (), strict=True):
+    others = 0
+    with contextlib.suppress(OutdatedHeadError):  # its actor has changed it meanwhile
+        first = rows_of((await journal.load([reminders_from(head)]))[0])
+        async with contextlib.aclosing(reminder_pages(journal.load, head, first)) as pages:
+            async for page in pages:
+                keys = sorted(key for key in page if key < end)
+                for some in batched(keys, SLICE, strict=False):
+                    found = _leading([_item(key, page[key], now) for key in some], queued)
+                    await _read_statuses(journal, head, found, now)
+                    items += found
+                if len(keys) < len(page):
+                    break
+                others += bool(keys) and keys[-1] >= REMINDERS_END
+                if others > PAGES_MAX:
+                    return StoredRows(items, queued, False)
+    return StoredRows(items, queued, True)
+
+
+def _item(key: bytes, row: Reminder, now: float) -> WorkItem:
+    return read_row(cast(PendingWork, None), key, row, now + row.delay_s)
+
+
+def _leading(items: list[WorkItem], queued: dict[str, int]) -> list[WorkItem]:
+    """Count the outbox entries in `queued`, and leave out those that wait behind another."""
+    leading = []
+    for item in items:
+        if isinstance(item, OutboxEntry):
+            queued[item.path] = queued.get(item.path, 0) + 1
+        if not isinstance(item, OutboxEntry) or queued[item.path] == 1:
+            leading.append(item)
+    return leading
+
+
+async def _read_statuses(journal: Journal, head: Head, items: list[WorkItem], now: float) -> None:
+    """A reminder that is further off than any postponement has had no attempt."""
+    tried = [e for e in items if e.key >= REMINDERS_END or e.due - now <= POSTPONED_MAX_S]
+    keys = [(head, record_key(item.key)) for item in tried]
+    for item, record in zip(tried, await journal.receipts(keys) if keys else (), strict=True):
         item.status = read_record(record).status
-    return StoredRows(items, queued, is_complete)

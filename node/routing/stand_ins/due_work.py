@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, cast
 
 from node.actors.runtime import Runtime
-from node.journal.store import Loaded, Name, Span
+from node.journal.errors import JournalDamagedError
+from node.journal.reminder_pages import OutdatedHeadError, reminder_pages, reminders_from
+from node.journal.store import Head, Loaded, Name, Reminder
 from node.persistence.work.due.due_queue import DueRow
 from node.persistence.work.due.poller import PolledType
 from node.persistence.work.job.declarations import is_exclusive_row
@@ -73,23 +76,26 @@ class DueWork:
         if not absences:
             return []
         found = await client.attempt("poll", lambda: client.journal.heads(list(absences)))
-        spans = [Span(head, head.seq) for head in found or () if head is not None]
+        spans = [reminders_from(head) for head in found or () if head is not None]
         now = self._runtime.loop.time()
         pages = await client.loads.submit_all(spans) if spans else []
 
-        def has_work(absence: HostAbsence, page: Loaded) -> bool:
-            due = ((key, row) for key, row in page.reminders.items() if row.delay_s <= 0)
-            return any(
-                may_stand_in(
-                    absence, now + row.delay_s, is_exclusive=is_exclusive_row(actor, key, row.kind)
-                )
-                for key, row in due
-            )
+        def may_attempt(absence: HostAbsence, key: bytes, row: Reminder) -> bool:
+            is_exclusive = is_exclusive_row(actor, key, row.kind)
+            return may_stand_in(absence, now + row.delay_s, is_exclusive=is_exclusive)
+
+        async def has_work(head: Head, first: Loaded) -> bool:
+            with contextlib.suppress(JournalDamagedError, OutdatedHeadError):
+                async for page in reminder_pages(client.loads.submit_all, head, first.reminders):
+                    due = ((key, row) for key, row in page.items() if row.delay_s <= 0)
+                    if any(may_attempt(absences[head.name], key, row) for key, row in due):
+                        return True
+            return False
 
         return [
             span.head.name
             for span, page in zip(spans, pages, strict=True)
-            if isinstance(page, Loaded) and has_work(absences[span.head.name], page)
+            if isinstance(page, Loaded) and await has_work(span.head, page)
         ]
 
     def make_room(self, wanted: int) -> int:

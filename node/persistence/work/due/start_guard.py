@@ -13,7 +13,8 @@ import logging
 from collections.abc import Callable
 
 from node.actors.parts import State
-from node.journal.store import Head, Loaded, Name, Span
+from node.journal.reminder_pages import reminders_from
+from node.journal.store import Head, Loaded, Name
 from node.persistence.commits.transaction import Transaction
 from node.persistence.commits.writer import StreamWriter
 from node.persistence.work.attempts import Attempts, Member, Record, read_record
@@ -86,7 +87,7 @@ class StartGuard:
         wait_s = 0.0
         if head.version:
             lookup = self._attempts.look_up([START_KEY])
-            page = await client.loads.submit(Span(head, head.seq))
+            page = await client.loads.submit(reminders_from(head))
             record = read_record((await lookup)[0])
             if isinstance(page, Loaded) and page.reminders:
                 wait_s = self._begin(record)
@@ -144,16 +145,16 @@ class StartGuard:
 
 
 async def record_due_attempts(work: PendingWork) -> bool:
-    """Make the records of the due rows durable. Return False if they are all postponed."""
+    """Make the records of the next due rows durable. Return False if they are all postponed."""
     now = work.now()
-    due = [entry for entry in work if entry.due <= now]
+    due, has_more = work.next_due()
     if not due:
         return True
-    armed = [entry for entry in due if entry.timer is not None]  # the others wait behind these
-    if unknown := [entry for entry in armed if entry.retry_at <= now]:
+    armed = [entry for entry in due if entry.has_timer]  # the others wait behind these
+    if unknown := [entry for entry in armed if entry.retry_at <= now and not entry.is_known]:
         await work.look_up(unknown)
     for entry in armed:
         if entry.status.phase is Phase.ENDED:
             entry.open()  # its end must be durable too
     await work.writer.settled()
-    return not all(entry.status.is_postponed for entry in armed)
+    return has_more or not all(entry.status.is_postponed for entry in armed)

@@ -127,7 +127,6 @@ def test_a_fenced_actor_claims_again_for_its_reminder(world):
         (lambda r: r.once("a", float("nan"), Ring("")), "invalid delay"),
         (lambda r: r.every("a", 0, Ring("")), "invalid delay"),
         (lambda r: r.once("a", 1, "text"), "not a registered message"),
-        (lambda r: [r.once(str(n), 1, Ring("")) for n in range(1001)], "1000 reminders"),
     ],
 )
 def test_an_invalid_reminder_fails_its_message(world, work, text):
