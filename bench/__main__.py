@@ -18,7 +18,7 @@ from bench.harness.processes import run_main
 from bench.messaging import command as messaging
 from bench.paths import command as paths
 from bench.persistence import command as persistence
-from bench.persistence import ended_jobs, job_check, table_import, timeouts
+from bench.persistence import ended_jobs, job_check, reminders, table_import, timeouts
 from bench.persistence.capacity import command as capacity
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing, write_cost
@@ -47,6 +47,7 @@ BENCHMARKS = {
     "table-import": (table_import, "the manual's import of a table, and the clean-up after it"),
     "ended-jobs": (ended_jobs, "a page of ended jobs, with 10,000 and with 100,000 of them"),
     "job-check": (job_check, "the time and memory in which `tenure check` replays 10,000 jobs"),
+    "reminders": (reminders, "one reminder among 1,000 and 100,000, and blocks of the event loop"),
     "timeouts": (timeouts, "how late 2,000 simultaneous timeouts around steps fire"),
     "step-rate": (step_rate, "first runs and replays of steps, beside the latest release"),
     "worker-cost": (worker_cost, "CPU time per call, memory and leaks of worker processes"),

@@ -12,8 +12,8 @@ from itertools import chain
 from math import inf
 from operator import itemgetter
 
-UNDER_WAY_MAX = 1000
-"""Further due reminders stay armed, so they fill neither the mailbox nor a commit."""
+UNDER_WAY_MAX = 100
+"""Further due reminders stay armed. Each takes a commit, for which a caller behind it waits."""
 CHUNK_MAX = 1024
 
 Alarm = tuple[float, int, bytes]  # the time, a serial number and the reminder's key
