@@ -187,7 +187,8 @@ async def _measure(url: str, many: int, calls: int, rounds: int) -> tuple[Sample
         show = system.host(Show)["large"]
         await _started(show)
         async with _watch(blocks["tenure work list"]):
-            request = Request("GET", "/work", "127.0.0.1", {}, b"", {"type": "bench-show"})
+            wanted = {"type": "bench-show", "id": "large"}
+            request = Request("GET", "/work", "127.0.0.1", {}, b"", wanted)
             assert (await Routes(system, None).answer(request)).status == 200
         close = show.close.options(timeout_s=PATIENCE_S)
         async with _watch(blocks["erasure"]):

@@ -43,7 +43,7 @@ async def main(journal, count, stage):
             refusal = await show.hold(count + stage, 1, 86_400)
         except ActorFailedError as error:
             refusal = error.type_name
-        print(json.dumps([held, fired, refusal]))
+        json.dump([held, fired, refusal], sys.stdout)
 
 
 if __name__ == "__main__":
