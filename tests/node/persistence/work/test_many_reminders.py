@@ -159,20 +159,25 @@ def test_a_burst_fires_each_reminder_once_in_order_and_lets_callers_in(how):
             until = world.wall_time + timedelta(seconds=20)
             world.settings = replace(world.settings, hold_timers_until=until.isoformat())
             world.deploy(lambda system: system.host(Show))
-        world.journal_faults().delay_s = 0.001  # so pages are read at different times
+        world.journal_faults().delay_s = 0.02  # so that due reminders pile up
         for first in range(2000, -1, -500):  # which is not the order of their keys
             world.call(show.hold(first, 500, 200 if how == "passivated" else 5))
         world.run_until(lambda: app.fired, within_s=300)
         assert how != "held" or world.wall_time >= until
-        world.run_for(s=0.5)
+        world.run_for(s=5)
         before = len(app.fired)
         world.call(show.buy(0))
         assert len(app.fired) - before < 2 * UNDER_WAY_MAX
-        world.run_for(s=30)
+        world.run_for(s=200)
         assert sorted(app.fired) == list(range(1, 2500))
         batches = [seat // 500 for seat in app.fired]
         assert batches == sorted(batches, reverse=True)
         assert stored(world) == {}
+
+
+def test_each_entry_of_a_map_may_have_a_reminder():
+    assert reminders.REMINDERS_MAX == contents.ENTRIES_MAX
+    assert reminders.BYTES_MAX == contents.BYTES_MAX
 
 
 @pytest.mark.parametrize("limit", ["reminders", "bytes", "entries"])
