@@ -60,6 +60,16 @@ class Show(Entity[int], name="many-show", shard_count=1):
         app.fired.append(seat)
 
     @command
+    def notify_all(self, count: int) -> None:
+        for seat in range(count):
+            self.reminders.once(f"notify/{seat}", 1, self.notify.message(seat))
+
+    @command(internal=True)
+    async def notify(self, seat: int) -> None:
+        await asyncio.sleep(0.02)
+        app.fired.append(seat)
+
+    @command
     def close(self) -> None:
         self.erase()
 
@@ -173,6 +183,17 @@ def test_a_burst_fires_each_reminder_once_in_order_and_lets_callers_in(how):
         batches = [seat // 500 for seat in app.fired]
         assert batches == sorted(batches, reverse=True)
         assert stored(world) == {}
+
+
+def test_a_caller_does_not_wait_for_a_whole_burst_of_slow_handlers():
+    with site(0) as (world, show):
+        world.call(show.notify_all(600))
+        world.run_for(s=4)
+        before = len(app.fired)
+        world.call(show.buy(0))
+        assert 0 < len(app.fired) - before <= UNDER_WAY_MAX + 1
+        world.run_for(s=20)
+        assert app.fired == list(range(600))
 
 
 def test_each_entry_of_a_map_may_have_a_reminder():
