@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from node.methods.annotations import Annotations
 from node.methods.decorators import Marked
-from node.methods.messages import Options
+from node.methods.messages import Generated, Options
+from node.persistence.formats.declared_runs import Declared
 
 
 class Declaration(NamedTuple):
@@ -31,6 +32,22 @@ def declarations_of(cls: type, attribute: str) -> list[Declaration]:
 def rules_of(declarations: list[Declaration]) -> dict[str, Any]:
     """Return the rules of a job. Each comes from the nearest declaration that states it."""
     return {k: v for each in reversed(declarations) for k, v in each.marked.rules.items()}
+
+
+def schedule_of(where: str, declarations: list[Declaration], method: Generated) -> Declared | None:
+    """Return the schedule of the nearest declaration that states one. Raises `TypeError`."""
+    timings = (each.marked.timing for each in declarations if each.marked.timing is not None)
+    timing = next(timings, None)
+    if timing is None or (timing.cron is None and timing.every_s is None):
+        return None
+    if required := [each.name for each in method.parameters if each.default is each.empty]:
+        raise TypeError(
+            f"{where} has a schedule, which passes no arguments: give {required[0]} a default, or "
+            f"set the schedule with self.reminders"
+        )
+    if method.options.key or method.options.inherited_key:
+        raise TypeError(f"{where} has a schedule and a key=, so it would run once: remove the key")
+    return Declared(method.cls, timing.cron, str(timing.zone), cast("float | None", timing.every_s))
 
 
 def options_of(declarations: list[Declaration]) -> Options:

@@ -41,6 +41,7 @@ from node.monitoring.inspection.commanding import Order
 from node.monitoring.inspection.feeds import served_feeds, stored_feeds
 from node.monitoring.inspection.maps import stored_map
 from node.monitoring.inspection.preview import preview
+from node.monitoring.inspection.rescheduling import RESCHEDULE, RescheduleReply, reschedule_page
 from node.monitoring.inspection.sql_calls import waiting_calls
 from node.monitoring.inspection.state_inquiries import STATES
 from node.monitoring.inspection.states import keeper_of
@@ -128,6 +129,7 @@ class Responder:
                 ENDED.served_by(self._on_ended),
                 COMMAND.served_by(lambda request: self._on_command(**request)),
                 DECISION.served_by(lambda request: self._on_decision(**request)),
+                RESCHEDULE.served_by(lambda request: self._on_reschedule(**request)),
                 STATES.served_by(lambda request: self._on_states(**request)),
                 STREAMS.served_by(lambda request: self._on_streams(**request)),
                 HEADS.served_by(lambda request: self._on_heads(**request)),
@@ -396,6 +398,18 @@ class Responder:
         if (persistence := self._sources.persistence()) is not None:
             persistence.decisions.add(stop, decision)
         return {}
+
+    async def _on_reschedule(
+        self, type_name: str, after: str, timeout_s: float, is_private: bool
+    ) -> RescheduleReply:
+        persistence = self._sources.persistence()
+        is_sharded = type_name in self._sources.regions.by_type
+        if persistence is None or not is_sharded or persistence.actor_of(type_name) is None:
+            return {"is_host": False}
+        if not timeout_s:
+            return {"is_host": True}
+        page = await reschedule_page(persistence, type_name, after, timeout_s)
+        return {"is_host": True, "page": page}
 
     # The journal
 

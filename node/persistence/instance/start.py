@@ -25,6 +25,7 @@ from node.persistence.state.ownership import own_state
 from node.persistence.state.policies import UNRECOVERED
 from node.persistence.state.recovery import Recovered, StreamErasedError, recover
 from node.persistence.work.commands import apply_at_start
+from node.persistence.work.declared import DeclaredSchedules, declared_by
 from node.persistence.work.due.start_guard import StartGuard, record_due_attempts
 from node.persistence.work.orphans import review_schedules
 from node.persistence.work.pending import WorkItem
@@ -114,6 +115,8 @@ class Start:
         others = await self._load_reminders(found) if found.reminders else []
         self._adopt(actor, found, others)
         executor.cell.runtime.count("journal: recoveries")
+        if executor.schedules is not None:
+            await executor.schedules.read_attempts()
         await self._apply_operator_commands()
         await self._check_wanted(actor, has_rows=bool(found.reminders))
 
@@ -164,6 +167,9 @@ class Start:
             executor.policy = found.state.beginning_with(actor, begun.initial)
         executor.sequence_number = found.head.seq
         cls: type = executor.cell.cls
+        keys = dict.fromkeys(executor.loaded_work.declared_keys if executor.loaded_work else ())
+        if declared_by(cls) or keys:
+            executor.schedules = DeclaredSchedules(lambda: executor.work, declared_by(cls), keys)
         if has_memory_reads(cls):
             executor.reads = MemoryReads(executor, executor.policy)
 
@@ -229,6 +235,9 @@ class Start:
         executor.transaction = transaction
 
         def gated() -> object:
+            if is_start and executor.schedules is not None:
+                is_singleton = not executor.name.entity_id
+                executor.schedules.update(transaction, exists=is_singleton or executor.life.exists)
             thread = cell.runtime.hold_output(transaction)
             try:
                 transaction.coroutine = hook()
