@@ -10,10 +10,7 @@ from node import Settings, Singleton, command, embed, query
 
 
 class Scheduler(Singleton[int], name="scheduler"):  # runs in the replica that holds the lease
-    def pre_start(self) -> None:
-        self.reminders.every("tick", 1, self.tick.message())
-
-    @command(internal=True)
+    @command(internal=True, every_s=1)
     def tick(self) -> None:
         self.state += 1  # start your periodic work here
 

@@ -136,11 +136,7 @@ class Mailer(Singleton[None], name="mailer"):
 class Nightly(Singleton[None], name="nightly"):
     """Charges every account at 02:00 in Berlin."""
 
-    def pre_start(self) -> None:
-        """The same arguments keep the schedule."""
-        self.reminders.cron("fees", "0 2 * * *", self.due.message(), zone="Europe/Berlin")
-
-    @command(internal=True)
+    @command(internal=True, cron="0 2 * * *", zone="Europe/Berlin")
     def due(self) -> None:
         """Each night has a job of its own."""
         self.charge.start(f"fees/{self.reminders.due_at:%F}")

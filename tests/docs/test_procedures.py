@@ -9,6 +9,7 @@ from node.testkit import World
 from node.transport.client_key import client_text
 from node.transport.cluster_key import ClusterKey, generate_file
 from tests.docs.pages import block, page, quoted
+from tests.docs.rentals import RENAMED, SCHEDULED
 from tests.docs.terminal import attempt
 from tests.docs.test_state_page import DAY_S, OWED
 from tests.node.journal.support import run_documented
@@ -118,7 +119,7 @@ def test_a_query_after_the_deploy_saves_a_renamed_schedules_run(tmp_path, is_que
         rental = world.deploy(file).Rental
         return world.system().entities(rental)["car"]
 
-    old = block("docs/state.md", "schedule") + OWED
+    old = SCHEDULED + OWED
     new = old.replace('cron("fee"', 'cancel("fee"); self.reminders.cron("bill"')
     with World(1, "a") as world:
         world.until_all_up()
@@ -139,8 +140,8 @@ def test_a_rename_in_the_handler_loses_no_run_and_adds_none(tmp_path, is_queried
 
     with World(1, "a") as world:
         world.until_all_up()
-        world.run(deploy("old.py", block("docs/state.md", "schedule"))["car"].begin())
-        rentals = deploy("new.py", block("docs/state.md", "rename-schedule"))
+        world.run(deploy("old.py", SCHEDULED)["car"].begin())
+        rentals = deploy("new.py", RENAMED)
         world.run(rentals["van"].begin())
         if is_queried:
             assert world.run(rentals["car"].active()) == ["fee"]

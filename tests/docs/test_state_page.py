@@ -14,6 +14,7 @@ from node.persistence.actor import StoredActor
 from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page, section, type_check
+from tests.docs.rentals import SCHEDULED
 
 PAGE = "docs/state.md"
 DAY_S = 86_400
@@ -44,7 +45,7 @@ def world():
 
 
 def test_every_example_is_covered():
-    expected = "auction schedule rename-schedule keys constraints new-fields board exists"
+    expected = "auction schedule keys constraints new-fields board exists"
     assert markers(PAGE, "python") == expected.split()
 
 
@@ -71,9 +72,20 @@ def test_a_renamed_field_survives_an_upgrade_and_a_rollback(world, deploy):
     assert world.run(deploy(old, "Auction")["x"].lot()).bidder == "bob"
 
 
+def test_a_rental_is_charged_until_its_declaration_is_deleted(world, deploy):
+    shown = block(PAGE, "schedule") + OWED
+    rentals = deploy(shown, "Rental")
+    world.run(rentals["car"].begin())
+    world.run(rentals["cra"].owed())
+    world.skip(2 * DAY_S)
+    rentals = deploy(shown.replace(', cron="0 2 * * *", zone="Europe/Berlin"', ""), "Rental")
+    world.skip(2 * DAY_S)
+    assert [world.run(rentals[each].owed()) for each in ("car", "cra")] == [700, 0]
+
+
 @pytest.mark.parametrize(("condition", "owed"), [("self.exists", 0), ("True", 200)])
 def test_a_mistyped_id_is_charged_only_without_the_check(world, deploy, condition, owed):
-    rentals = deploy(block(PAGE, "schedule").replace("self.exists", condition) + OWED, "Rental")
+    rentals = deploy(SCHEDULED.replace("self.exists", condition) + OWED, "Rental")
     world.run(rentals["car"].begin())
     world.run(rentals["cra"].owed())
     world.skip(2 * DAY_S)
@@ -90,7 +102,7 @@ def test_a_mistyped_id_is_charged_only_without_the_check(world, deploy, conditio
     ],
 )
 def test_only_the_same_key_gives_three_fees_in_three_days(world, deploy, call, fees):
-    shown = block(PAGE, "schedule") + OWED
+    shown = SCHEDULED + OWED
     world.run(deploy(shown, "Rental")["car"].begin())
     car = deploy(shown.replace('cron("fee", "0 2', call), "Rental")["car"]
     world.skip(3 * DAY_S)
@@ -165,5 +177,5 @@ def test_every_public_member_is_listed():
 @pytest.mark.slow
 def test_the_examples_are_typed(tmp_path):
     auction = "\n\n".join(block(PAGE, name) for name in ("auction", "keys", "exists"))
-    others = ("schedule", "rename-schedule", "constraints", "board")
+    others = ("schedule", "constraints", "board")
     type_check(tmp_path, auction, *(block(PAGE, name) for name in others))

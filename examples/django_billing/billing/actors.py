@@ -53,10 +53,7 @@ class Relay(Singleton[None], name="relay"):
 
 
 class Nightly(Singleton[None], name="nightly"):
-    def pre_start(self) -> None:
-        self.reminders.cron("report", "0 2 * * *", self.due.message(), zone="Europe/Berlin")
-
-    @command(internal=True)
+    @command(internal=True, cron="0 2 * * *", zone="Europe/Berlin")
     def due(self) -> None:
         self.report.enqueue("days", self.reminders.due_at.date() - timedelta(days=1))
 

@@ -82,7 +82,7 @@ class DeclaredSchedules:
     def _is_up_to_date(self, entry: ReminderEntry) -> bool:
         run = entry.declared_run
         declared = None if run is None or run.skipped_since else self._declared.get(run.command)
-        return declared is not None and _has_timing(entry, declared)
+        return declared is not None and _is_on_time(entry, declared)
 
     # The start, and the commit that creates the actor
 
@@ -150,7 +150,7 @@ class DeclaredSchedules:
         work = old.work
         run = DeclaredRun(name, None)
         now = work.runtime.wall_clock()
-        if _has_timing(old, declared) or self._statuses.get(old.key, NEW).run_id:
+        if _is_on_time(old, declared) or self._statuses.get(old.key, NEW).run_id:
             return changed_repetition(old, self._new(old.key, name, now), run, is_starting=True)
         at = now + (old.due - work.now()) if old.schedule is None else old.schedule.at
         if declared.cron is None:
@@ -250,6 +250,12 @@ def _has_timing(entry: ReminderEntry, declared: Declared) -> bool:
     if entry.schedule is None:
         return entry.interval_s == declared.every_s
     return (entry.schedule.expression, entry.schedule.zone) == (declared.cron, declared.zone)
+
+
+def _is_on_time(entry: ReminderEntry, declared: Declared) -> bool:
+    """`pre_start` may have changed the timing, and kept the next run at a former time."""
+    is_kept = entry.schedule is not None and entry.schedule.counts_as is not None
+    return _has_timing(entry, declared) and not is_kept
 
 
 def _has_no_arguments(call: object) -> bool:

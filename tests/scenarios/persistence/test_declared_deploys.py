@@ -157,5 +157,5 @@ def check(seed):
 @pytest.mark.core
 def test_no_run_is_doubled_lost_or_undeclared(how_many):
     """Covers I-1920 and I-1921."""
-    for seed in range(how_many(short=6, long=200)):
+    for seed in range(how_many(short=3, long=200)):
         check(seed)

@@ -159,6 +159,9 @@ def test_events_feed_items_and_singletons_without_state_have_it():
     ran = []
 
     class Ticks:
+        def __init__(self, _id=""):
+            self.state = 0
+
         @command(internal=True, every_s=timedelta(minutes=1))
         def tick(self) -> None:
             ran.append(type(self).__name__)
@@ -181,7 +184,7 @@ def test_events_feed_items_and_singletons_without_state_have_it():
         def use(self) -> None:
             self.news.publish(Used())
 
-    class Office(Ticks, Singleton[None], name="declared.office"):
+    class Office(Ticks, Singleton[int], name="declared.office"):
         pass
 
     with World(1, "a", setup=[Meter, Channel, Office]) as world:
