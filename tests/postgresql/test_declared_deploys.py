@@ -62,13 +62,7 @@ class Site:
 
     def runs(self, name):
         """It starts no entity."""
-        found = subprocess.run(
-            [sys.executable, "-m", "node", "state", "get", name, "--http", self.running["a"].http]
-            + ["--token-file", str(self.token)],
-            capture_output=True,
-            timeout=TIMEOUT_S,
-        )
-        return json.loads(found.stdout)["state"] if found.returncode == 0 else []
+        return json.loads(self.tenure("state", "get", name))["state"]
 
 
 @pytest.fixture

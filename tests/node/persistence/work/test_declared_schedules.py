@@ -258,6 +258,12 @@ def test_a_rollback_resumes_a_removed_schedule_and_a_week_deletes_it():
         assert not site.rows()
 
 
+def test_a_pre_start_with_another_time_takes_over_the_run_that_has_started_it():
+    with Site(code(cron="0 1 * * *")) as site:
+        site.change("01 13:00", code(pre_start=set_fee))
+        assert site.go_to("03 12:00") == ["x 02 01:00", "x 03 02:00"]
+
+
 def test_a_former_name_can_be_declared_again_beside_the_new_one():
     both = type(Rental)("Rental", (code(**LATER),), {"bill": vars(code("bill", **NIGHTLY))["bill"]})
     with Site(code(**NIGHTLY)) as site:
