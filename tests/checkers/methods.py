@@ -167,3 +167,19 @@ class Listed(Entity[int], name="typed-listed"):
     @query
     def exists(self) -> bool:
         return self.state > 0
+
+
+class Swept(Entity[int], name="typed-swept"):
+    @command(internal=True, cron="0 2 * * *", zone="Europe/Berlin")
+    def nightly(self) -> int:
+        return self.often.inline()
+
+    @command(every_s=timedelta(minutes=1))
+    def often(self) -> int:
+        return self.state
+
+
+async def a_declared_schedule(client: Client) -> None:
+    assert_type(await client.entities(Swept)["alice"].often(), int)
+    command(every_s="1")  # error
+    query(cron="0 2 * * *")  # error

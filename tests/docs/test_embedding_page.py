@@ -108,7 +108,9 @@ def test_the_reports_continue_under_a_higher_token(tmp_path):
     ids=["page", "app"],
 )
 def test_a_killed_sole_replica_restarts_within_two_ttls(advice):
-    timings = {key: int(value) for key, value in re.findall(r"(\w+_s) ?= ?(\d+)", advice)}
+    timings = {
+        key: int(value) for key, value in re.findall(r"(?!every_s)\b(\w+_s) ?= ?(\d+)", advice)
+    }
     ttl_s = timings.get("lease_ttl_s", Settings().lease_ttl_s)
     with Service(1, "a", **timings) as service:
         service.run_for(s=10)
