@@ -204,3 +204,12 @@ def test_a_migration_in_the_body_fails(flags_for, capsys):
 )
 def test_a_keyword_that_would_stop_a_member_fails(code, row, flags_for, capsys):
     assert shows(check(capsys, *flags_for(code))[row], "failed", "in the body of Order")
+
+
+@pytest.mark.core
+def test_a_method_with_a_declared_schedule_can_be_deleted(flags_for, tmp_path, capsys):
+    declared = '\n    @command(cron="0 2 * * *")\n    def sweep(self) -> None: ...\n'
+    deploy(tmp_path, OLD + declared, "second")
+    assert b"ledger.sweep" in b"".join(each.read_bytes() for each in tmp_path.glob("j.db*"))
+    rows = check(capsys, *flags_for(OLD))
+    assert "schedule" not in str(rows).lower(), rows
