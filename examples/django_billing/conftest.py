@@ -1,24 +1,42 @@
 """A real member for each test."""
 
 import asyncio
+import time
+import uuid
 
 import pytest
 from anyio.from_thread import start_blocking_portal
+from django.db import connection, transaction
 
-from node import BlockingClient, Settings, Workers, embed
+from billing.actors import Billing
+from node import BlockingClient, Settings, SettingsError, Workers, embed
 from proj import member
 
 
 @pytest.fixture
 def cluster(transactional_db, monkeypatch, tmp_path):
     lease = f"sqlite:{tmp_path}/leases.db"  # the source of fencing tokens
-    settings = Settings(port=0, found=True, journal="memory:", lease=lease)
+    name = uuid.uuid4().hex  # a fresh journal needs fresh tables, and each cluster has its own
+    settings = Settings(port=0, found=True, journal="memory:", lease=lease, cluster_name=name)
     monkeypatch.setattr(Workers, "run", staticmethod(asyncio.to_thread))  # for the test database
-    setup = [getattr(member, name) for name in member.__all__]
     with (
         start_blocking_portal() as portal,
-        portal.wrap_async_context_manager(embed(settings, setup=setup)) as system,
-        BlockingClient(seeds=[f"127.0.0.1:{system.cluster.self_id.port}"]) as client,
+        portal.wrap_async_context_manager(embed(settings, setup=member.setup)) as system,
+        BlockingClient(seeds=[system.cluster.self_id.address], cluster_name=name) as client,
     ):
         monkeypatch.setattr("proj.cluster.client", client)
+        wait_for_tables(client)
         yield client
+
+
+def wait_for_tables(client):
+    """`SqlOutbox` creates them soon after the member has started."""
+    for _ in range(1200):
+        try:
+            with transaction.atomic():
+                client.send_in(connection, client.entities(Billing)["0"].submit.message(0))
+                transaction.set_rollback(True)
+            return
+        except SettingsError:
+            time.sleep(0.05)
+    pytest.fail("SqlOutbox has not created its tables")

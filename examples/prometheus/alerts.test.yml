@@ -333,6 +333,29 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'tenure_sql_calls_stuck{instance="a"}'
+        values: 0 1 0x3 1x10
+      - series: 'tenure_sql_calls_oldest_seconds{instance="a"}'
+        values: 0x15
+      - series: 'tenure_sql_calls_stuck{instance="b"}'
+        values: 0x15
+      - series: 'tenure_sql_calls_oldest_seconds{instance="b"}'
+        values: 0x4 60+60x10
+    alert_rule_test:
+      - {alertname: TenureSqlCallsWaiting, eval_time: 3m}
+      - {alertname: TenureSqlCallsWaiting, eval_time: 7m}
+      - alertname: TenureSqlCallsWaiting
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "Calls of SQL transactions wait in their table, as seen from a."
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations:
+              summary: "Calls of SQL transactions wait in their table, as seen from b."
+
+  - interval: 1m
+    input_series:
       - series: 'tenure_method_calls_total{job="shop",type="cart",method="pay",kind="command",outcome="ok"}'
         values: 0+100x30
       - series: 'tenure_method_calls_total{job="shop",type="cart",method="pay",kind="command",outcome="refused"}'

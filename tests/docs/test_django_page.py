@@ -26,24 +26,29 @@ from proj.cluster import client
 client.entities(Forecast)["7"].begin("year", 7)
 print("forecast", client.entities(Forecast)["7"].simulate.result("year"))
 """
+SUBMIT = """
+from billing.actors import Billing
+from node import BlockingClient
+
+client = BlockingClient.from_environment(connect_timeout_s=60)
+client.entities(Billing)["7"].submit(41)
+"""
 TESTS_OF_THE_CHORD = """
 import time
 
 import pytest
 
-from billing import tasks
 from billing.actors import Statement
 from billing.audit import Audit
-from billing.models import Order
+from billing.models import Invoice, Order
 from node import ActorFailedError, JobNotFoundError
 from proj import member
 
-member.Audit = Audit
-member.__all__.append("Audit")
+member.ACTORS.append(Audit)
 
 def test_chord(cluster):
     for customer, cents in ((1, 10), (2, 30), (3, 20)):
-        tasks.bill(Order.objects.create(customer=customer, cents=cents).id)
+        Invoice.objects.create(order=Order.objects.create(customer=customer, cents=cents))
     audit = cluster.entities(Audit)["x"]
     audit.schedule([1, 2, 3], 0.1)
     for _ in range(600):
@@ -159,7 +164,7 @@ def test_one_command_runs_the_site_and_its_schedule(site):
     site.variables["TENURE_SEEDS"] = f"127.0.0.1:{port}"
     run = site.start("run", "run.py", site.web, "--port", port, "--http", f"127.0.0.1:{port + 3}")
     order, statement = block(PAGE, "requests").splitlines()
-    assert site.wait("the site", lambda: site.curl(order)) == '{"order": 1}'
+    site.wait("the site and its tables", lambda: site.curl(order) == '{"order": 1}')
     site.wait("the invoice", lambda: site.curl(statement) == '{"cents": 500}')
     assert "forecast 6000" in site.run("manage.py", "shell", "-c", FORECAST)
     has_report = ("manage.py", "shell", "-c", "print(Report.objects.exists())")
@@ -190,11 +195,11 @@ def test_a_members_worker_starts_a_task_with_the_variables_of_gunicorn(site):
 
 @pytest.mark.dev_extra
 def test_a_breakpoint_stops_a_job_of_a_single_member(site):
-    edit(site.project / "billing/actors.py", "tasks.bill(order_id)", "breakpoint(); pass")
+    task = "Invoice.objects.create(order_id=order_id)"
+    edit(site.project / "billing/tasks.py", task, "breakpoint(); pass")
     site.run("manage.py", "migrate")
-    place = "Due.objects.create(order=Order.objects.create(id=41, customer=7, cents=5))"
-    site.run("manage.py", "shell", "-c", place)
     port = str(free_port())
+    site.variables["TENURE_SEEDS"] = f"127.0.0.1:{port}"
     _, *flags = shlex.split(block(PAGE, "debugger").replace("25520", port))
     output = site.directory / "terminal"
     with (
@@ -210,6 +215,7 @@ def test_a_breakpoint_stops_a_job_of_a_single_member(site):
     ):
         try:
             member.stdin.write(b"p order_id + 1\n")
+            site.run("manage.py", "shell", "-c", SUBMIT)
             site.wait("the debugger's reply", lambda: "(Pdb) 42" in output.read_text())
         finally:
             member.kill()

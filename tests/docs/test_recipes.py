@@ -11,12 +11,10 @@ import pytest
 
 from examples.recipes.gift import Card, Gift
 from examples.recipes.tree import Part
-from node import ActorSystem, DomainError, JobCancelledError, Settings
+from node import DomainError, JobCancelledError
 from node.testkit import World
 from tests.scenarios.persistence.waits.rig import desks
 from tests.support.marks import slow_after_first, slow_after_first_row
-from tests.support.servers.postgresql import Postgresql
-from tests.support.waiting import PATIENCE_S, until
 
 
 def upset(world, setup):
@@ -26,47 +24,6 @@ def upset(world, setup):
         world.restart(member)
         world.until_all_up()
     world.deploy(setup, rolling=True)
-
-
-@pytest.mark.core
-@pytest.mark.postgresql
-async def test_the_relay_delivers_each_committed_row_once(caplog, expect_warning):
-    import asyncpg
-
-    from examples.recipes.relay import TABLE, Order, Relay
-
-    expect_warning("postponing payment")
-    insert = "INSERT INTO payments_due (order_id, cents) VALUES ($1, $2)"
-
-    async def drained():
-        while await pool.fetchval("SELECT count(*) FROM payments_due WHERE order_id = 'a'"):
-            await asyncio.sleep(0.05)
-
-    with Postgresql(tcp=True) as server:
-        async with (
-            asyncio.timeout(3 * PATIENCE_S),
-            asyncpg.create_pool(server.url(), min_size=1, max_size=4) as pool,
-            pool.acquire() as slow,
-            ActorSystem(Settings(port=0, found=True, journal="memory:")) as system,
-        ):
-            await pool.execute(TABLE)
-            await pool.execute("CREATE TABLE pins (id uuid REFERENCES payments_due)")
-            await slow.execute("BEGIN")
-            await slow.execute(insert, "a", 1000)
-            await pool.executemany(insert, [("refused", -1), ("", 1)] * 51)
-            await pool.executemany(insert, [("a", 1)] * 150)
-            # These references fail each DELETE, as would a crash after the call.
-            await pool.execute("INSERT INTO pins SELECT id FROM payments_due")
-            system.host(Order)
-            system.host(Relay, pool)
-            await until(lambda: "the database is unavailable" in caplog.text)
-            await pool.execute("DELETE FROM pins")
-            await drained()
-            assert await system.entities(Order)["a"].paid() == 150
-            await slow.execute("COMMIT")
-            await drained()
-            assert await system.entities(Order)["a"].paid() == 1150
-            assert await pool.fetchval("SELECT count(*) FROM payments_due") == 102
 
 
 @pytest.mark.parametrize("delay_s", slow_after_first([0.01, 0, 0.005, 0.02, 10]))

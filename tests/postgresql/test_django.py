@@ -38,10 +38,11 @@ SLOW_BILLING = """
 
 import time
 
-def bill(order_id, bill=bill):
-    bill(order_id)
-    time.sleep(0.1)
+def bill(connection, order_id, bill=bill):
+    bill(connection, order_id)
+    transaction.on_commit(lambda: time.sleep(0.1))
 """
+UNBILLED = "SELECT id FROM billing_order WHERE id NOT IN (SELECT order_id FROM billing_invoice)"
 
 
 @pytest.fixture
@@ -96,6 +97,13 @@ def test_a_host_that_is_paused_in_a_fenced_write_does_not_block_its_successor(da
     assert rows(database, "SELECT day FROM billing_report") == ["2030-01-02"]
 
 
+@pytest.mark.core
+def test_the_tests_of_the_example_pass(database, tmp_path):
+    database.ask("ALTER ROLE app CREATEDB")
+    with Site(tmp_path, **libpq_variables(database)) as site:
+        assert "8 passed" in site.run("-m", "pytest", "-p", "no:asyncio", "-p", "no:schemathesis")
+
+
 def test_orders_are_billed_once_and_in_order_through_faults(database, tmp_path):
     def start_member():
         port, http = free_ports(2)
@@ -120,7 +128,7 @@ def test_orders_are_billed_once_and_in_order_through_faults(database, tmp_path):
         """Wait until 60 more orders have been placed and billed."""
         wanted = len(accepted) + 60
         site.wait("more orders", lambda: len(accepted) >= wanted, PATIENCE_S)
-        unbilled = f"SELECT id FROM billing_order WHERE NOT is_billed AND id <= {accepted[-1]}"
+        unbilled = f"{UNBILLED} AND id <= {accepted[-1]}"
         site.wait("their invoices", lambda: not rows(database, unbilled), 3 * PATIENCE_S)
 
     accepted, stopped = [], threading.Event()
@@ -135,7 +143,7 @@ def test_orders_are_billed_once_and_in_order_through_faults(database, tmp_path):
         try:
             wait_for_billing()
             assert "cents" in site.curl("curl -L -d '' 127.0.0.1:8000/customers/1/statements")
-            members[0].signal(signal.SIGKILL)  # the oldest member hosts the relay
+            members[0].signal(signal.SIGKILL)  # the oldest member hosts SqlOutbox
             wait_for_billing()
             members[0] = start_member()
             for old in members:
@@ -149,8 +157,7 @@ def test_orders_are_billed_once_and_in_order_through_faults(database, tmp_path):
         finally:
             stopped.set()
         orders.result(PATIENCE_S)
-        left = "SELECT id FROM billing_order WHERE NOT is_billed UNION SELECT id FROM billing_due"
-        site.wait("the last invoices", lambda: not rows(database, left), 3 * PATIENCE_S)
+        site.wait("the last invoices", lambda: not rows(database, UNBILLED), 3 * PATIENCE_S)
     placed = rows(database, "SELECT id FROM billing_order ORDER BY customer, id")
     invoices = "billing_invoice i JOIN billing_order o ON o.id = order_id"
     assert rows(database, f"SELECT order_id FROM {invoices} ORDER BY customer, i.id") == placed

@@ -1,13 +1,12 @@
 """When, where and in which order the tasks run."""
 
 import asyncio
-import logging
 from datetime import date, timedelta
 
 import django
+from django.db import transaction
 
 from billing import tasks
-from billing.models import Due
 from node import Entity, Run, Singleton, Workers, command, job
 
 
@@ -27,29 +26,8 @@ class Billing(Entity[None], name="billing"):  # one per customer
         self.bill.enqueue("orders", order_id)
 
     @job(attempts=None, running_max=10)
-    def bill(self, run: Run, order_id: int) -> None:
-        tasks.bill(order_id)
-
-
-class Relay(Singleton[None], name="relay"):
-    def pre_start(self) -> None:
-        self.context.create_task(self.poll(), supervised=True)
-
-    async def poll(self) -> None:
-        while True:
-            try:
-                await self.submit_due()
-            except Exception:
-                logging.getLogger(__name__).exception("the relay will try again")
-            await asyncio.sleep(0.5)
-
-    async def submit_due(self) -> None:
-        due = Due.objects.select_related("order").order_by("id")
-        while rows := await asyncio.to_thread(list, due[:100]):
-            for row in rows:
-                billing = self.context.entities(Billing)[str(row.order.customer)]
-                await billing.submit.options(key=str(row.key))(row.order_id)
-            await asyncio.to_thread(Due.objects.filter(id__in=[row.id for row in rows]).delete)
+    async def bill(self, run: Run, order_id: int) -> None:
+        await run.transaction("bill", transaction.atomic, tasks.bill, order_id)
 
 
 class Nightly(Singleton[None], name="nightly"):

@@ -1,14 +1,11 @@
 """The application's own tables."""
 
-import uuid
-
 from django.db import models
 
 
 class Order(models.Model):
     customer = models.BigIntegerField(db_index=True)
     cents = models.PositiveIntegerField()
-    is_billed = models.BooleanField(default=False)
 
 
 class Invoice(models.Model):
@@ -19,11 +16,6 @@ class Invoice(models.Model):
 class Report(models.Model):
     day = models.DateField(primary_key=True)
     cents = models.BigIntegerField()
-
-
-class Due(models.Model):  # an order that the relay has yet to submit
-    order = models.ForeignKey(Order, models.CASCADE)
-    key = models.UUIDField(default=uuid.uuid4)
 
 
 class Fence(models.Model):

@@ -1,4 +1,4 @@
-"""The work itself: plain Django code, which is safe to run twice."""
+"""The work itself: plain Django code."""
 
 import random
 import statistics
@@ -14,10 +14,8 @@ def total(**filters):
     return invoices.aggregate(cents=Sum("order__cents", default=0))["cents"]
 
 
-@transaction.atomic
-def bill(order_id):
-    if Order.objects.filter(id=order_id, is_billed=False).update(is_billed=True):
-        Invoice.objects.create(order_id=order_id)
+def bill(connection, order_id):
+    Invoice.objects.create(order_id=order_id)
 
 
 @transaction.atomic

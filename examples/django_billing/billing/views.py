@@ -2,14 +2,14 @@
 
 import uuid
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.forms import modelform_factory
 from django.http import JsonResponse
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
-from billing.actors import Statement
-from billing.models import Due, Order
+from billing.actors import Billing, Statement
+from billing.models import Order
 from node import AskTimeoutError, JobNotFoundError
 from proj import cluster
 
@@ -21,9 +21,10 @@ def place_order(request, customer):
     form = OrderForm(request.POST, instance=Order(customer=customer))
     if not form.is_valid():
         return JsonResponse(form.errors, status=400)
+    billing = cluster.client.entities(Billing)[str(customer)]
     with transaction.atomic():
         order = form.save()
-        Due.objects.create(order=order)
+        cluster.client.send_in(connection, billing.submit.message(order.id))
     return JsonResponse({"order": order.id}, status=201)
 
 

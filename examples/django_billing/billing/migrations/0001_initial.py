@@ -1,5 +1,3 @@
-import uuid
-
 import django.db.models.deletion
 from django.db import migrations, models
 
@@ -28,7 +26,6 @@ class Migration(migrations.Migration):
                 ),
                 ("customer", models.BigIntegerField(db_index=True)),
                 ("cents", models.PositiveIntegerField()),
-                ("is_billed", models.BooleanField(default=False)),
             ],
         ),
         migrations.CreateModel(
@@ -52,24 +49,6 @@ class Migration(migrations.Migration):
                     "order",
                     models.ForeignKey(
                         on_delete=django.db.models.deletion.PROTECT, to="billing.order"
-                    ),
-                ),
-            ],
-        ),
-        migrations.CreateModel(
-            name="Due",
-            fields=[
-                (
-                    "id",
-                    models.BigAutoField(
-                        auto_created=True, primary_key=True, serialize=False, verbose_name="ID"
-                    ),
-                ),
-                ("key", models.UUIDField(default=uuid.uuid4)),
-                (
-                    "order",
-                    models.ForeignKey(
-                        on_delete=django.db.models.deletion.CASCADE, to="billing.order"
                     ),
                 ),
             ],
