@@ -1,15 +1,12 @@
 """A real member for each test."""
 
 import asyncio
-import time
 import uuid
 
 import pytest
 from anyio.from_thread import start_blocking_portal
-from django.db import connection, transaction
 
-from billing.actors import Billing
-from node import BlockingClient, Settings, SettingsError, Workers, embed
+from node import BlockingClient, Settings, Workers, embed
 from proj import member
 
 
@@ -25,18 +22,4 @@ def cluster(transactional_db, monkeypatch, tmp_path):
         BlockingClient(seeds=[system.cluster.self_id.address], cluster_name=name) as client,
     ):
         monkeypatch.setattr("proj.cluster.client", client)
-        wait_for_tables(client)
         yield client
-
-
-def wait_for_tables(client):
-    """`SqlOutbox` creates them soon after the member has started."""
-    for _ in range(1200):
-        try:
-            with transaction.atomic():
-                client.send_in(connection, client.entities(Billing)["0"].submit.message(0))
-                transaction.set_rollback(True)
-            return
-        except SettingsError:
-            time.sleep(0.05)
-    pytest.fail("SqlOutbox has not created its tables")

@@ -35,7 +35,7 @@ IN_A_WORLD = [
 ]  # fmt: skip
 ROUTER = pytest.param("web.router", marks=[pytest.mark.dev_extra, pytest.mark.core])
 MEMBERS = ["ActorSystem", "embed"]
-EXPLAINED = [*IN_A_WORLD, *MEMBERS, "BlockingClient", "testkit.World"]
+EXPLAINED = [*IN_A_WORLD, *MEMBERS, "BlockingClient", "SqlOutbox", "testkit.World"]
 SHARED = {"Account": "Entity", "Room": "Feed"}
 WARNINGS = {"ActorFailedError": "ZeroDivisionError", "IdempotencyKeyError": "already used"}
 IMPORTS = """
@@ -103,6 +103,22 @@ def test_example_runs(name, expect_warning):
         module.client = world.until_all_up().client("web")
         world.run(run(module, code), node="web")
         assert bool(world.failures) == (name == "ActorFailedError")
+
+
+def test_example_of_sql_outbox_runs():
+    async def deposit():
+        with world.database("sqlite:app.db") as db:
+            db.execute("BEGIN")
+            await client.send_in(db, account.deposit.message(500))
+
+    module, _ = declare("Entity")
+    exec(example("SqlOutbox"), vars(module))
+    with World(seed=1, nodes="a", setup=module.setup) as world:
+        client = world.until_all_up().client("web")
+        account = client.entities(module.Account)["ann"]
+        world.run(deposit(), node="web")
+        world.run_for(s=5)
+        assert world.run(account.balance(), node="web") == 500
 
 
 def test_example_of_world_runs(caplog):

@@ -98,7 +98,6 @@ def test_a_world_has_the_database(tmp_path, monkeypatch):
     world = World(1, "a", setup=app)
     with world:
         client = world.until_all_up().client("web")
-        world.run_for(s=5)
         for order_id in (1, 2, 3):
             world.run(place(order_id, order_id != 2), node="web")
         world.run_until(lambda: (3,) in invoices())
