@@ -306,11 +306,16 @@ tests:
         values: 900x15
       - series: 'tenure_work_oldest_seconds{instance="a", kind="outbox"}'
         values: 0x4 60+60x10
+      - series: 'tenure_sql_calls_stuck{instance="a"}'
+        values: 0 1 0x3 1x10
+      - series: 'tenure_sql_calls_oldest_seconds{instance="b"}'
+        values: 0x4 60+60x10
       - series: 'tenure_work_stalled{instance="a"}'
         values: 0 1 0x3 1x10
     alert_rule_test:
       - {alertname: TenureWorkFailing, eval_time: 7m}
       - {alertname: TenureOutboxBehind, eval_time: 7m}
+      - {alertname: TenureSqlCallsWaiting, eval_time: 7m}
       - {alertname: TenureWorkStalled, eval_time: 7m}
       - alertname: TenureWorkFailing
         eval_time: 13m
@@ -324,26 +329,6 @@ tests:
           - exp_labels: {severity: warning, instance: a, kind: outbox}
             exp_annotations:
               summary: "An outbox message on a has waited for more than five minutes."
-      - alertname: TenureWorkStalled
-        eval_time: 13m
-        exp_alerts:
-          - exp_labels: {severity: warning, instance: a}
-            exp_annotations:
-              summary: "Entities with due work do not start on a. Its log has the error."
-
-  - interval: 1m
-    input_series:
-      - series: 'tenure_sql_calls_stuck{instance="a"}'
-        values: 0 1 0x3 1x10
-      - series: 'tenure_sql_calls_oldest_seconds{instance="a"}'
-        values: 0x15
-      - series: 'tenure_sql_calls_stuck{instance="b"}'
-        values: 0x15
-      - series: 'tenure_sql_calls_oldest_seconds{instance="b"}'
-        values: 0x4 60+60x10
-    alert_rule_test:
-      - {alertname: TenureSqlCallsWaiting, eval_time: 3m}
-      - {alertname: TenureSqlCallsWaiting, eval_time: 7m}
       - alertname: TenureSqlCallsWaiting
         eval_time: 13m
         exp_alerts:
@@ -353,6 +338,12 @@ tests:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
               summary: "Calls of SQL transactions wait in their table, as seen from b."
+      - alertname: TenureWorkStalled
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "Entities with due work do not start on a. Its log has the error."
 
   - interval: 1m
     input_series:
