@@ -10,9 +10,22 @@ from prometheus_client.parser import text_string_to_metric_families
 from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from examples import carts, counter
-from node import Actor, BlockingClient, Entity, Limit, PersistentActor, Run, Settings, command, job
+from node import (
+    Actor,
+    BlockingClient,
+    Entity,
+    Limit,
+    PersistentActor,
+    Run,
+    Settings,
+    SqlOutbox,
+    command,
+    job,
+)
 from node.testkit import World
 from tests.api.surface import json_keys
+
+LATE_METRICS = ("method_calls_total", "method_duration_seconds_sum", "sql_calls_waiting")
 
 
 def setup(system):
@@ -22,9 +35,10 @@ def setup(system):
 
 
 def setup_with_journal(system):
-    """The same, and one persistent actor and a limit."""
+    """The same, and one persistent actor, a limit and the reader of SQL calls."""
     Limit("observed", running=1)
     setup(system)
+    system.host(SqlOutbox)
     system.spawn(_Persistent, persistence_id="observed", name="observed").tell("a first call")
     # No member has this role, so the projection adds its metrics but no instance.
     system.cluster.projections.start(name="view", source="observed", handler=len, role="absent")
@@ -52,6 +66,17 @@ def request(member, route):
         connection.close()
 
 
+def wait_for_metrics(members, member):
+    """Wait for the first call of `setup_with_journal`, and the first count of its SQL calls."""
+
+    def has_metrics():
+        request(member, "GET /work")  # this counts them at once
+        text = request(member, "GET /metrics")[1]
+        return all(f"\ntenure_{name}" in text for name in LATE_METRICS)
+
+    members.wait("the late metrics appear", has_metrics, 60)
+
+
 def observe_member(directory, routes, *flags, app="setup"):
     """Request `routes` in order from a real member. The last route must make it leave."""
     flags += ("--protection", "downing+lease", "--lease", f"sqlite://{directory}/leases.db")
@@ -65,11 +90,7 @@ def observe_member(directory, routes, *flags, app="setup"):
             60,
         )
         if app == setup_with_journal.__name__:
-            members.wait(
-                "the persistent actor handles its first call",
-                lambda: "tenure_method_duration_seconds_sum" in request(member, "GET /metrics")[1],
-                60,
-            )
+            wait_for_metrics(members, member)
         answers = {route: request(member, route) for route in routes}
         exit_code = members.wait_end(member)
     families = text_string_to_metric_families(answers["GET /metrics"][1])

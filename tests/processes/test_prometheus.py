@@ -26,12 +26,8 @@ def scraped(tmp_path_factory):
     with Members(directory) as members:
         member = members.start("a", port=free_port(), app=app, http=True, arguments=flags)
         members.wait("the coordinator starts", lambda: member.seen("term"), 60)
-
-        def scrape():
-            return observed.request(member, "GET /metrics")[1]
-
-        members.wait("the first call ends", lambda: "\ntenure_method_calls_total" in scrape(), 60)
-        return scrape()
+        observed.wait_for_metrics(members, member)
+        return observed.request(member, "GET /metrics")[1]
 
 
 def test_promtool_accepts_every_metric(scraped):
