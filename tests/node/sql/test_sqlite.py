@@ -180,6 +180,32 @@ async def test_a_thread_whose_step_has_timed_out_commits_nothing(url, path, data
     assert commit(database, "SELECT name FROM sqlite_schema WHERE name = 'invoices'") == []
 
 
+async def test_a_timeout_during_the_commit_of_a_thread_gives_the_result(url, path):
+    """Covers I-1965."""
+    has_timed_out = threading.Event()
+
+    async def script(run):
+        @contextlib.contextmanager
+        def begin():
+            with contextlib.closing(connect(path)) as opened, opened:
+                yield opened
+            if not has_timed_out.is_set():
+                loop.call_soon_threadsafe(time_out)
+                has_timed_out.wait(PATIENCE_S)
+
+        def time_out():
+            limit.reschedule(0)
+            loop.call_soon(loop.call_soon, has_timed_out.set)
+
+        loop = asyncio.get_running_loop()
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(None) as limit:
+                return await run.transaction("a", begin, lambda _: f"attempt {run.attempt}")
+
+    async with member(url) as system:
+        assert await billed(system, script) == "attempt 1"
+
+
 async def test_a_misuse_is_refused_at_the_call(tables, database, client):
     book = client.entities(Book)["a"]
     with pytest.raises(SettingsError, match=r"host\(SqlOutbox, DATABASE_URL\)"):

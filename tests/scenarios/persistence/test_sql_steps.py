@@ -177,6 +177,35 @@ def test_an_async_function_has_an_async_block(books):
     assert found == "[Invoice(number=1), Invoice(number=2)]"
 
 
+@pytest.mark.parametrize(
+    ("is_commit_slow", "result"), [(True, "Invoice(number=1)"), (False, "late")]
+)
+def test_a_job_catches_a_timeout_only_if_nothing_is_committed(books, is_commit_slow, result):
+    """Covers I-1965."""
+    delays_s = [0 if is_commit_slow else 60, 60]
+
+    @contextlib.asynccontextmanager
+    async def begin():
+        with books.begin() as connection:
+            yield connection
+        if is_commit_slow and delays_s:
+            await asyncio.sleep(delays_s.pop())
+
+    async def slow(connection):
+        await asyncio.sleep(delays_s.pop(0))
+        return write(connection)
+
+    async def script(run):
+        try:
+            async with asyncio.timeout(5):
+                return await run.transaction("invoice", begin, slow)
+        except TimeoutError:
+            return await run.step("give up", lambda: "late")
+
+    assert books.run(script) == result
+    assert books.invoices() == [1] * is_commit_slow
+
+
 def commit(connection):
     write(connection)
     connection.commit()

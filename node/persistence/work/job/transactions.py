@@ -12,6 +12,8 @@ ascend, like those of outbox messages.
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import contextvars
 import functools
 import inspect
 from collections.abc import Awaitable, Callable, Coroutine
@@ -32,6 +34,7 @@ from node.sql.tables import Dialect, table_name
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt
 
+CANCEL_S = 5.0  # for which a cancelled run tries to learn whether it is committed
 FIRST_CHECK_S = 3600.0  # after which the reader asks whether the step's job still exists
 # No msgpack data starts with 0xc1. Only a function that commits by itself leaves `_BEGUN` behind.
 _TAGGED = b"\xc1"
@@ -83,11 +86,20 @@ class _Run:
         self._schema = results.schema_of_result(function)
         self._number = next_number(attempt.work)
         self._due = attempt.work.runtime.wall_clock() + FIRST_CHECK_S
+        self._thread: asyncio.Future[_Decided] | None = None
+        # The loop sets one and then reads the other, and the thread does the reverse.
         self._is_cancelled = False
+        self._is_in_function = False
 
     async def result(self) -> Any:
         """Return or raise the outcome that the database has."""
-        found, failure = await (self._decide() if self._is_async else self._decide_in_thread())
+        try:
+            found, failure = await (self._decide() if self._is_async else self._decide_in_thread())
+        except asyncio.CancelledError:
+            self._is_cancelled = True
+            if self._attempt.is_running() and await self._may_be_committed():
+                await self._fail_attempt("was cancelled or timed out, but may be committed")
+            raise
         if found is None:
             assert failure is not None
             await self._fail_attempt(f"cannot tell whether it is committed: {describe(failure)}")
@@ -121,16 +133,28 @@ class _Run:
         """Both transactions share one call, after which Django's connections are closed."""
         if self._attempt.work.persistence.is_simulated:  # a `World` has no threads
             return await self._decide()
-        try:
-            return await asyncio.to_thread(lambda: _result_of(self._decide()))
-        except asyncio.CancelledError:
-            self._is_cancelled = True
-            raise
+        work = functools.partial(contextvars.copy_context().run, lambda: _result_of(self._decide()))
+        self._thread = asyncio.get_running_loop().run_in_executor(None, work)
+        return await asyncio.shield(self._thread)
+
+    async def _may_be_committed(self) -> bool:
+        """Settle a run that the job's own code has cancelled, because that code goes on."""
+        if self._thread is not None and self._is_in_function:
+            return False  # it has the row's lock, and will see `_is_cancelled` before it commits
+        found = None
+        with contextlib.suppress(Exception):  # each driver has errors of its own
+            async with asyncio.timeout(CANCEL_S):
+                if self._thread is None:
+                    found = await self._settle(PersistError("the step was cancelled"))
+                else:
+                    found, _ = await asyncio.shield(self._thread)
+        return found is None or not found.startswith(_FENCE)
 
     async def _commit(self, connection: Any, execute: _Execute) -> None:
         begun = _BEGUN + self._number
         if await self._offer(execute, begun) != begun:
             return
+        self._is_in_function = True
         value = self._call(connection)
         if self._is_async:
             value = await value
@@ -143,6 +167,7 @@ class _Run:
                 f"the function of the step {self._step.label!r} has rolled back its transaction: "
                 f"raise an exception instead, or use a savepoint"
             )
+        self._is_in_function = False
         if self._is_cancelled:  # a thread cannot be stopped, but it can be kept from committing
             raise PersistError("the step was cancelled")
 
