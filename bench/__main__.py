@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import argparse
 
-from bench import smoke
+from bench import restart, smoke
 from bench.failover import command as failover
 from bench.failover.contest import command as failover_peers
 from bench.failover.wrappers import command as one_instance
@@ -32,6 +32,7 @@ from bench.workers import fencing_faults, guard_faults
 # Each module defines `add_arguments(parser)` and `run(arguments) -> exit code`.
 BENCHMARKS = {
     "smoke": (smoke, "startup, join, failover and memory"),
+    "restart": (restart, "a start after kill -9 of all members, beside one after a clean stop"),
     "messaging": (messaging, "local and remote message throughput and latency"),
     "gossip": (gossip, "membership and failure detection in large simulated clusters"),
     "failover": (failover, "failover time for each protection level and fault"),

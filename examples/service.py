@@ -26,7 +26,6 @@ async def lifespan(app: FastAPI) -> AsyncIterator[None]:
         store="sqlite:leases.db",
         journal="sqlite:scheduler.db",
         lease_ttl_s=5,  # a quicker failover, but a block of 3 s can end the process
-        run_without_store_s=5,  # the TTL, for a quick restart; remove it once you host entities
     )
     async with embed(settings, setup=Scheduler) as system:
         app.state.scheduler = system.singleton(Scheduler)

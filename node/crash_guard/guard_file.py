@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING
 
 from node.crash_guard import proof
 from node.crash_guard.exit_report import ExitReport, parse_exit_report
+from node.crash_guard.location import store_file
 from node.crash_guard.releases import Reported
 from node.crash_guard.reporting import reporting_key
 
@@ -50,7 +51,10 @@ class Contents:
 def prefix_of(settings: Settings) -> str:
     """Return how the names of the files of this cluster and lease store begin."""
     scope = json.dumps([settings.cluster_name, settings.lease_identity()])
-    return f"{hashlib.sha256(scope.encode()).hexdigest()[:16]}-"
+    prefix = f"{hashlib.sha256(scope.encode()).hexdigest()[:16]}-"
+    if settings.crash_guard_dir is None:  # like SQLite's own files, so that `FILE*` matches it
+        return f"{store_file(settings).name}-{prefix}"
+    return prefix
 
 
 def read_claimed(descriptor: int, url: str | None) -> Contents | None:
@@ -82,7 +86,9 @@ class GuardFile:
     def __init__(self, directory: Path, settings: Settings) -> None:
         self.path = directory / f"{prefix_of(settings)}{os.urandom(8).hex()}{SUFFIX}"
         self._url = settings.lease
+        self._is_default = settings.crash_guard_dir is None
         self._key = reporting_key(settings)
+        self._identity = ""
         self._leases: list[Lease] = []
         self._exit_report = ""
         self._has_ended = False
@@ -108,8 +114,10 @@ class GuardFile:
                 return _describe(error)
         return self._problem
 
-    def add(self, url: str, lease: Lease) -> None:
+    def add(self, url: str, lease: Lease, *, is_coordinator: bool = False) -> None:
         """Record a lease before it is acquired. A guard knows only the system's store."""
+        if self._is_default and not is_coordinator:
+            return
         kept = [each for each in self._leases if not each.closed]
         if url == self._url and len(kept) < LEASES_MAX:
             self._leases = [*kept, lease]
@@ -134,9 +142,18 @@ class GuardFile:
         self._update()
 
     def withdraw(self, why: str) -> None:
-        """Delete the file. Its lock stays, and proves nothing any more."""
+        """Delete the file, so that it proves nothing any more."""
         self._problem = self._problem or why
         proof.delete(self.path)
+
+    def close(self, why: str) -> None:
+        """Withdraw the file of a member that has ended, and free its lock if no guard can find it.
+
+        A running member keeps the lock, in case its file was only moved.
+        """
+        self._problem = self._problem or why
+        if proof.delete(self.path):
+            proof.unlock(self._identity)
 
     @property
     def _is_kept(self) -> bool:
@@ -151,7 +168,8 @@ class GuardFile:
 
     def _give_up(self, error: OSError) -> None:
         self.withdraw(_describe(error))
-        logger.warning(
+        logger.log(
+            logging.DEBUG if self._is_default else logging.WARNING,
             "cannot use the guard directory; after a crash, this member's leases must expire",
             extra={"crash_guard_dir": str(self.path.parent), "error": self._problem},
         )

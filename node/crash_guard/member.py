@@ -23,10 +23,11 @@ _failed: list[GuardFile] = []  # the files of this process whose members have en
 class GuardedMember:
     """`supervisor` shares the file's lock, so that no other guard acts before it."""
 
-    def __init__(self, directory: str, settings: Settings, supervisor: Report | None) -> None:
+    def __init__(self, directory: Path, settings: Settings, supervisor: Report | None) -> None:
         while _failed:  # otherwise a process that starts members again would pile up files
-            _failed.pop().withdraw("the member has ended")
-        self.directory = Path(directory).absolute()
+            _failed.pop().close("the member has ended")
+        self.directory = directory
+        self.is_default = settings.crash_guard_dir is None
         self.file = GuardFile(self.directory, settings)
         self._settings = settings
         self._strategy = settings.strategy()
@@ -45,7 +46,8 @@ class GuardedMember:
     def start_guarding(self, open_store: Callable[[str], LeaseStore]) -> None:
         """Act for siblings and predecessors, over the member's own connections to the store."""
         if self.is_usable:
-            self._exits = Exits(self._settings, open_store)
+            # Without the setting, a crash must not make the member open its store before its setup.
+            self._exits = Exits(self._settings, None if self.is_default else open_store)
             self._others = DirectoryGuard(self.directory, self._settings, self._exits)
             self._others.watch()
 
@@ -62,7 +64,12 @@ class GuardedMember:
             await self._exits.close()
 
     def view_changed(self, view: MembershipView) -> None:
-        """Record whether the cluster can take a report."""
+        """Record whether the cluster can take a report, or stop polling the default directory."""
+        if self.is_default:
+            # A running cluster needs no proof, and its next start needs the files of all members.
+            if self._others is not None:
+                self._others.close()
+            return
         is_wanted = self._settings.crash_evidence != "never"
         is_allowed = is_wanted and rule.allows_report(self._strategy, view.members)
         self.file.allow_report(is_allowed=is_allowed)
@@ -75,6 +82,6 @@ class GuardedMember:
     def close(self, *, has_stopped_actors: bool) -> None:
         """After a graceful leave nothing is left to do. Otherwise the file waits for the exit."""
         if has_stopped_actors and not self._has_failed:
-            self.file.withdraw("the member has left")
+            self.file.close("the member has left")
         else:
             _failed.append(self.file)

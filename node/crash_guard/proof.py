@@ -31,10 +31,11 @@ _PROT_NONE, _MAP_SHARED = 0, 1
 
 own_paths: set[Path] = set()
 """The guard files that this process holds."""
+_mappings: dict[str, int] = {}  # their addresses, by identity
 
 
 def create_locked(path: Path) -> str:
-    """Create a file, lock it for the life of this address space, and return its identity.
+    """Create a file, lock it until `unlock` or the address space ends, and return its identity.
 
     Raises `OSError` if that lock could give no proof. The caller then deletes the file.
     """
@@ -44,7 +45,7 @@ def create_locked(path: Path) -> str:
         os.fchmod(descriptor, _MODE)  # whatever the umask
         identity = identity_of(descriptor)
         _lock(descriptor, is_shared=True)
-        _map_forever(map_file, descriptor)
+        _mappings[identity] = _map_forever(map_file, descriptor)
     finally:
         os.close(descriptor)
     try:
@@ -54,18 +55,38 @@ def create_locked(path: Path) -> str:
     raise OSError("a mapping does not keep a lock on its file system")
 
 
+def unlock(identity: str) -> None:
+    """Free the mapping of a file that has been deleted. A process can have only so many."""
+    import ctypes
+
+    if (address := _mappings.pop(identity, None)) is not None:
+        _libc().munmap(ctypes.c_void_p(address), ctypes.c_size_t(1))
+
+
 def check_directory(directory: Path) -> None:
     """Raise `OSError` unless a file in this existing directory can prove an exit."""
     path = directory / f"{os.urandom(8).hex()}.new"
     try:
-        create_locked(path)
+        identity = create_locked(path)
     finally:
         delete(path)
+    unlock(identity)
 
 
 def make_directory(directory: Path) -> None:
     """Create the directory if it is missing. Raises `OSError`."""
     directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+
+
+@contextlib.contextmanager
+def locked_directory(directory: Path) -> Iterator[None]:
+    """Hold a lock that proves nothing. Raises `BlockingIOError` if it is held, or `OSError`."""
+    descriptor = os.open(directory, os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+    try:
+        _lock(descriptor, is_shared=False)
+        yield
+    finally:
+        os.close(descriptor)
 
 
 def claim(path: Path) -> int:
@@ -163,12 +184,14 @@ def _libc() -> Any:
     return load_libc()
 
 
-def _map_forever(map_file: Any, descriptor: int) -> None:
+def _map_forever(map_file: Any, descriptor: int) -> int:
     """Python's `mmap` would keep a descriptor, and unmap at the interpreter's exit."""
     import ctypes
 
     map_file.restype = ctypes.c_ssize_t
     # Without access to the page, a truncation of the file cannot cause SIGBUS.
     length, offset = ctypes.c_size_t(1), ctypes.c_long(0)
-    if map_file(None, length, _PROT_NONE, _MAP_SHARED, descriptor, offset) == -1:
+    address: int = map_file(None, length, _PROT_NONE, _MAP_SHARED, descriptor, offset)
+    if address == -1:
         raise OSError("a file in it cannot be mapped")
+    return address

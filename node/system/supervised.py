@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from gossip.events import PromotionsSuspended
 from gossip.evidence import SUPERVISED
 from gossip.membership import MembershipView
 from node.control.core import LabelChanged
@@ -20,20 +21,32 @@ def inform_supervisor(system: ActorSystem, write: Callable[[bytes], bool]) -> No
 
     Call it before the system joins. `write` returns whether the line was delivered.
     """
-    written: ExitReport | None = None
-
-    def view_changed(view: MembershipView) -> None:
-        nonlocal written
-        if view.self_id in view.by_id:
-            report = exit_report(view)
-            if report != written and write(report.line()):
-                written = report
 
     def shutdown_progressed(_event: object) -> None:
         write(SHUTDOWN_LINE)
 
     # The label makes all members keep grants, which they need to continue after a proven crash.
     system.daemon.feed(LabelChanged("the supervisor", SUPERVISED))
-    system.events.subscribe(MembershipView, view_changed)
+    follow_views(system, write)
     system.events.subscribe(ShutdownStarted, shutdown_progressed)
     system.events.subscribe(ShutdownPostponed, shutdown_progressed)
+
+
+def follow_views(system: ActorSystem, write: Callable[[bytes], bool]) -> None:
+    """Like `inform_supervisor`, for a guard that tells no peer of the exit."""
+    latest: ExitReport | None = None
+    written: ExitReport | None = None
+
+    def update(_event: object) -> None:
+        nonlocal latest, written
+        view = system.cluster.view
+        if view is None or view.self_id not in view.by_id:
+            return
+        # Crashed members may have downed this one, and have successors that it does not know.
+        may_be_downed = system.cluster._core.downing.may_be_downed
+        latest = exit_report(view, latest.known if latest and may_be_downed else ())
+        if latest != written:
+            written = latest if write(latest.line()) else None
+
+    system.events.subscribe(MembershipView, update)
+    system.events.subscribe(PromotionsSuspended, update)

@@ -49,6 +49,7 @@ async def test_every_value_is_what_the_release_read(data, left_file):
     expected = recorded(data, "expected-guard-file")
     assert all([expected["leases"], expected["exit_report"]["peers"], expected["allows_report"]])
     found = read_guard_file(left_file)
+    assert found["exit_report"].pop("known") is None  # these files do not list the last view
     assert {field: found[field] for field in expected} == expected
     # A guard reports the exit only if it names its own key as the member did.
     assert reporting_key(Settings(keys=data / "keys" / "a")) == expected["key"]

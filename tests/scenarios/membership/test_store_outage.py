@@ -5,8 +5,8 @@ import math
 import pytest
 
 from node import Settings, SettingsError
+from node.discovery.crashed_cluster import record_crash
 from node.discovery.record import decode
-from node.discovery.sole_member import record_crash
 from node.settings.loader import load_settings
 from tests.scenarios.membership.test_store_discovery import (
     OUTAGE_S,
@@ -177,12 +177,12 @@ def test_crash_report_stops_the_record_only_if_it_names_no_other_member(nodes, i
     with Replicas(nodes=nodes) as world:
         world.settle()
         view, store = world["a"].view, world.lease_store.store
-        world.run(record_crash(store, "tenure", view.cluster_id + 1, view.self_id))
+        world.run(record_crash(store, "tenure", view.cluster_id + 1, [view.self_id]))
         assert not decode(store.peek(RECORD)).is_stopped
         predecessor = view.self_id._replace(uid=view.self_id.uid ^ 1)
-        world.run(record_crash(store, "tenure", view.cluster_id, predecessor))
+        world.run(record_crash(store, "tenure", view.cluster_id, [predecessor]))
         assert not decode(store.peek(RECORD)).is_stopped
-        world.run(record_crash(store, "tenure", view.cluster_id, view.self_id))
+        world.run(record_crash(store, "tenure", view.cluster_id, [view.self_id]))
         assert decode(store.peek(RECORD)).is_stopped is is_stopped
 
 

@@ -1,0 +1,103 @@
+"""The rule for a stopped cluster, the reports that it needs, and the default directory."""
+
+import json
+import logging
+import os
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from gossip.membership import NodeId
+from node import ActorSystem
+from node.crash_guard import proof
+from node.crash_guard.exit_report import OUTDATED_LINE, ExitReport, parse_exit_report
+from node.crash_guard.last_views import LastViews
+from node.crash_guard.pipe import Report
+
+pytestmark = pytest.mark.linux("the lock gives the proof")
+
+
+def report(name, view, cluster_id=1):
+    known = None if view is None else tuple(map(ord, view))
+    return ExitReport(NodeId("127.0.0.1", ord(name), ord(name)), 0, cluster_id, (), known)
+
+
+@pytest.mark.parametrize(
+    ("views", "stopped"),
+    [
+        ({"a": "a"}, "a"),
+        ({"a": "ab"}, ""),
+        ({"a": "ab", "b": "ab"}, "ab"),
+        ({"a": "abc", "b": "ab"}, ""),  # only a has seen the joiner
+        ({"a": "ab", "b": "bc", "c": "cd", "e": "ea"}, ""),
+        ({"a": "ax", "b": "bc", "c": "bc"}, "bc"),  # a and x were removed earlier
+        ({"b": "bc", "c": "bc", "a": "ax"}, ""),
+        ({"a": None, "b": "ab"}, ""),
+    ],
+)
+def test_cluster_has_stopped_once_the_last_views_name_only_exited_members(views, stopped):
+    """Covers I-2000."""
+    last_views = LastViews()
+    reports = [report(name, view) for name, view in views.items()]
+    for each in reports:
+        last_views.add(each)
+    assert {chr(member.uid) for member in last_views.stopped_with(reports[-1])} == set(stopped)
+
+
+def test_exit_in_another_cluster_does_not_count():
+    last_views = LastViews()
+    last_views.add(report("a", "ab", cluster_id=2))
+    last_views.add(last := report("b", "ab"))
+    assert not last_views.stopped_with(last)
+
+
+@pytest.mark.parametrize("has_peer", [False, True])
+def test_report_without_a_list_counts_only_for_a_sole_member(has_peer):
+    peers = ((NodeId("127.0.0.1", 1, 1), b""),) * has_peer
+    fields = json.loads(replace(report("a", "a"), peers=peers).line())
+    del fields["known"]
+    assert parse_exit_report(json.dumps(fields).encode()).known == (None if has_peer else ())
+
+
+def test_member_voids_its_report_before_the_pipe_is_full():
+    """Covers I-2000."""
+    reads, writes = os.pipe()
+    with open(reads, "rb", buffering=0) as pipe, open(writes, "wb"):
+        member, line = Report(writes), report("a", "ab").line()
+        assert not all([member.offer(line) for _ in range(2000)])
+        assert pipe.read(1 << 20).endswith(line + OUTDATED_LINE)
+        assert member.offer(line)
+        assert pipe.read(1 << 20) == line
+
+
+@pytest.mark.slow
+async def test_guards_that_start_together_leave_the_first_poll_to_one(machine):
+    machine.kill(await machine.holder())
+    guard, exits = machine.guard()
+    with proof.locked_directory(machine.guard_dir):
+        guard.poll_first()
+    assert exits.count == 0
+    guard.poll_first()
+    assert exits.count == 1
+
+
+async def test_graceful_leave_frees_the_default_file_and_its_mapping(machine):
+    async with ActorSystem(lease=machine.url, port=0, found=True) as system:
+        system.lease("job")
+        (file,) = machine.directory.glob("leases.db-*.guard")
+        assert json.loads(file.read_text())["leases"] == []
+        assert file.name in Path("/proc/self/maps").read_text()
+    assert not file.exists()
+    assert file.name not in Path("/proc/self/maps").read_text()
+
+
+@pytest.mark.parametrize("is_usable", [True, False])
+async def test_default_directory_causes_no_warning(machine, is_usable, caplog, monkeypatch):
+    (machine.directory / "of-another-cluster.guard").touch()
+    if not is_usable:
+        monkeypatch.setattr(proof, "FILE_SYSTEMS", {})
+    async with ActorSystem(lease=machine.url, port=0, found=True) as system:
+        await system.cluster.up()
+        assert len(list(machine.directory.glob("leases.db-*.guard"))) == is_usable
+    assert [r for r in caplog.records if r.levelno > logging.INFO and "guard" in r.message] == []
