@@ -17,6 +17,7 @@ from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, page, quoted
 from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
 from tests.scenarios.days.test_scheduler import RESTART_S, Service
+from tests.scenarios.downing.restarts import SharedGuards
 
 PAGE = "docs/client.md"
 FAILOVER = """
@@ -102,15 +103,19 @@ def test_the_reports_continue_under_a_higher_token(tmp_path):
     assert tokens["a"] < tokens["b"]
 
 
-@pytest.mark.parametrize(
-    "advice",
-    [quoted(PAGE, "run_without_store_s ="), page("examples/service.py")],
-    ids=["page", "app"],
-)
-def test_a_killed_sole_replica_restarts_within_two_ttls(advice):
-    timings = {
-        key: int(value) for key, value in re.findall(r"(?!every_s)\b(\w+_s) ?= ?(\d+)", advice)
-    }
+def timings_in(advice):
+    return {key: int(value) for key, value in re.findall(r"(?!every_s)\b(\w+_s) ?= ?(\d+)", advice)}
+
+
+def test_the_readmes_killed_service_restarts_within_two_ttls():
+    timings = timings_in(page("examples/service.py"))
+    with SharedGuards(count=1, protection="downing+lease", **timings) as world:
+        world.restart("a", after_s=RESTART_S)
+        world.until_acting(within_s=RESTART_S + 2 * timings["lease_ttl_s"])
+
+
+def test_a_killed_sole_replica_restarts_within_two_ttls():
+    timings = timings_in(quoted(PAGE, "run_without_store_s ="))
     ttl_s = timings.get("lease_ttl_s", Settings().lease_ttl_s)
     with Service(1, "a", **timings) as service:
         service.run_for(s=10)

@@ -64,8 +64,10 @@ def test_member_voids_its_report_before_the_pipe_is_full():
     """Covers I-2000."""
     reads, writes = os.pipe()
     with open(reads, "rb", buffering=0) as pipe, open(writes, "wb"):
-        member, line = Report(writes), report("a", "ab").line()
-        assert not all([member.offer(line) for _ in range(2000)])
+        member = Report(writes)
+        line = report("a", "ab").line()
+        written = [member.offer(line) for _ in range(2000)]
+        assert not written[-1]
         assert pipe.read(1 << 20).endswith(line + OUTDATED_LINE)
         assert member.offer(line)
         assert pipe.read(1 << 20) == line
@@ -82,14 +84,18 @@ async def test_guards_that_start_together_leave_the_first_poll_to_one(machine):
     assert exits.count == 1
 
 
+def is_mapped(file):
+    return file.name in Path("/proc/self/maps").read_text()
+
+
 async def test_graceful_leave_frees_the_default_file_and_its_mapping(machine):
     async with ActorSystem(lease=machine.url, port=0, found=True) as system:
         system.lease("job")
         (file,) = machine.directory.glob("leases.db-*.guard")
         assert json.loads(file.read_text())["leases"] == []
-        assert file.name in Path("/proc/self/maps").read_text()
+        assert is_mapped(file)
     assert not file.exists()
-    assert file.name not in Path("/proc/self/maps").read_text()
+    assert not is_mapped(file)
 
 
 @pytest.mark.parametrize("is_usable", [True, False])

@@ -158,6 +158,6 @@ if __name__ == "__main__":
             stops[play(number)] += 1
         except AssertionError as error:
             stops["failed"] += 1
-            print(number, str(error).partition("\n")[0], flush=True)
-    print("runs by their number of stops:", dict(stops))
+            print(number, str(error).partition("\n")[0], flush=True)  # noqa: T201
+    print("runs by their number of stops:", dict(stops))  # noqa: T201
     sys.exit("failed" in stops)

@@ -15,8 +15,16 @@ QUICK_S = 1.0
 @pytest.mark.parametrize(
     ("guard", "count", "gap_s"),
     slow_after_first_row(
-        [("default", 3, 0.0), ("default", 3, 0.001), ("default", 3, 1.0), ("default", 1, 0.0)]
-        + [("restart", 3, 0.0), ("restart", 3, 1.0), ("sidecar", 4, 0.0), ("sidecar", 3, 0.05)]
+        [
+            ("default", 3, 0.0),
+            ("default", 3, 0.001),
+            ("default", 3, 1.0),
+            ("default", 1, 0.0),
+            ("restart", 3, 0.0),
+            ("restart", 3, 1.0),
+            ("sidecar", 4, 0.0),
+            ("sidecar", 3, 0.05),
+        ]
     ),
 )
 def test_killed_cluster_starts_again_at_once(guard, count, gap_s):
@@ -89,5 +97,12 @@ def test_member_that_may_have_been_downed_keeps_naming_the_crashed(downing):
 @pytest.mark.parametrize("part", range(2))
 def test_campaign(part, how_many):
     """Covers I-2000."""
-    seeds = range(part, how_many(short=6, long=600), 2)
+    seeds = range(part, how_many(short=16, long=600), 2)
     assert sum(map(play, seeds)) > 0
+
+
+@pytest.mark.slow
+def test_campaign_finds_a_guard_that_ignores_the_views(monkeypatch):
+    monkeypatch.setattr(last_views, "_naming_others", lambda known: set())
+    with pytest.raises(CheckFailedError, match="marked its cluster as stopped"):
+        sum(map(play, range(60)))
