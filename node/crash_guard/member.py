@@ -51,6 +51,11 @@ class GuardedMember:
             self._others = DirectoryGuard(self.directory, self._settings, self._exits)
             self._others.watch()
 
+    async def stop_recorded(self) -> None:
+        """Call it before the join, so that discovery's first read finds the predecessors' stop."""
+        if self._exits is not None:
+            await self._exits.stop_recorded()
+
     async def finish(self) -> None:
         """Give the releases some time after a failed start, which has used up their proof."""
         if self._exits is not None:
