@@ -123,9 +123,19 @@ _EXCHANGE = f"""{_BY_INDEX}
         ) page
     ) page WHERE before < {PAGE_BYTES};"""
 
-_HELD = """
-    SELECT coalesce(json_agg(DISTINCT recipient), '[]') INTO reply
-    FROM {schema}.tenure_outbox WHERE is_held;"""
+# It reads one index entry for each recipient, however many calls that has. Of two recipients with
+# the same 64-bit hash, it finds the one with the older call.
+_HELD = f"""{_BY_INDEX}
+    WITH RECURSIVE found AS (
+        (SELECT recipient FROM {{schema}}.tenure_outbox WHERE is_held
+            ORDER BY hashtextextended(recipient, 0), number LIMIT 1)
+        UNION ALL
+        SELECT n.recipient FROM found, LATERAL (
+            SELECT recipient FROM {{schema}}.tenure_outbox h WHERE is_held
+                AND hashtextextended(h.recipient, 0) > hashtextextended(found.recipient, 0)
+            ORDER BY hashtextextended(h.recipient, 0), number LIMIT 1) n
+    )
+    SELECT coalesce(json_agg(recipient ORDER BY recipient), '[]') INTO reply FROM found;"""
 
 # A row that a step has locked is left for later, because a wait would hold up the reader.
 _EXPIRE = f"""{_BY_INDEX}

@@ -39,6 +39,12 @@ async def check_exchange(tables, insert):
     page = await tables.exchange(Exchange("3", "4", resumed=[A], share=5))
     assert [call.recipient for call in page] == [A, B]
 
+    others = [f"/sharding/book/{number}" for number in range(5)]
+    for path in others * 2:
+        insert(path, 1)
+    await tables.exchange(Exchange("3", "4", to_hold=[*range(100)]))
+    assert sorted(await tables.held_recipients()) == [*others, A, B]
+
 
 async def check_expiry(tables, add_step, keys):
     await tables.exchange(Exchange("", "1"))
