@@ -107,6 +107,22 @@ _EXCHANGE = f"""{_BY_INDEX}
     IF cardinality(to_hold) > 0 THEN
         UPDATE {{schema}}.tenure_outbox SET is_held = true WHERE number = ANY (to_hold::bigint[]);
     END IF;
+    -- Most polls find nothing, and this query takes less time to set up than the next.
+    IF cardinality(resumed) = 0
+        AND NOT EXISTS (SELECT FROM {{schema}}.tenure_outbox WHERE NOT is_held) THEN
+        reply := '[]';
+        COMMIT;
+        RETURN;
+    END IF;
+    WITH fresh AS (
+        SELECT * FROM {{schema}}.tenure_outbox WHERE NOT is_held
+        ORDER BY number LIMIT {PAGE_CALLS} FOR KEY SHARE
+    ), behind AS (
+        -- Until a vacuum, the index has a recipient's deleted rows before its held ones.
+        SELECT path FROM (SELECT DISTINCT recipient AS path FROM fresh) paths, LATERAL (
+            SELECT FROM {_HELD_FOR.format("path")}
+            ORDER BY hashtextextended(h.recipient, 0) DESC, h.number DESC LIMIT 1) h
+    )
     SELECT coalesce(json_agg(json_build_array({_FIELDS}, is_held, is_behind) ORDER BY number), '[]')
     INTO reply FROM (
         SELECT *, sum({_SIZE}) OVER (ORDER BY place, NOT is_held) - ({_SIZE}) AS before FROM (
@@ -115,11 +131,8 @@ _EXCHANGE = f"""{_BY_INDEX}
                 SELECT * FROM {_HELD_FOR.format("path")}
                 ORDER BY hashtextextended(h.recipient, 0), h.number LIMIT each_max FOR KEY SHARE) h
             UNION ALL
-            SELECT n.*, coalesce((SELECT true FROM {_HELD_FOR.format("n.recipient")}
-                    ORDER BY hashtextextended(h.recipient, 0), h.number LIMIT 1), false),
-                row_number() OVER (ORDER BY n.number)
-            FROM (SELECT * FROM {{schema}}.tenure_outbox WHERE NOT is_held
-                ORDER BY number LIMIT {PAGE_CALLS} FOR KEY SHARE) n
+            SELECT *, recipient IN (SELECT path FROM behind), row_number() OVER (ORDER BY number)
+            FROM fresh
         ) page
     ) page WHERE before < {PAGE_BYTES};"""
 
