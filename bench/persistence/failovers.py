@@ -44,9 +44,9 @@ class Servers:
         self._stack = ExitStack()
 
     def __enter__(self) -> Self:
-        self._primary = self._new_server(None, free_port())
-        ports = f"{self._primary.port},{self._spare_port}"
-        self.url = self._primary.url(
+        self.primary = self._new_server(None, free_port())
+        ports = f"{self.primary.port},{self._spare_port}"
+        self.url = self.primary.url(
             f"host=127.0.0.1,127.0.0.1&port={ports}&schema={SCHEMA}&sslmode=disable"
         )
         return self
@@ -63,7 +63,7 @@ class Servers:
 
     def fail_over(self, wait: Wait, write_more: Callable[[], None]) -> None:
         """Replace the primary. `write_more` returns once every member has written again."""
-        old = self._primary
+        old = self.primary
         if self.kind == RESTORED:
             new = self._restore(write_more)
         else:
@@ -73,11 +73,11 @@ class Servers:
             else:
                 self._crash_without_standby(new, wait, write_more)
             new.ask("SELECT pg_promote()")
-        self._primary, self._spare_port = new, old.port
+        self.primary, self._spare_port = new, old.port
         old.__exit__()
 
     def _crash_with_standby(self, wait: Wait, write_more: Callable[[], None]) -> None:
-        old = self._primary
+        old = self.primary
         old.ask("ALTER SYSTEM SET synchronous_standby_names = '*'; SELECT pg_reload_conf()")
         state = "SELECT sync_state FROM pg_stat_replication"
         wait("the standby is synchronous", lambda: old.ask(state) == ["sync"])
@@ -87,7 +87,7 @@ class Servers:
     def _crash_without_standby(
         self, standby: Postgresql, wait: Wait, write_more: Callable[[], None]
     ) -> None:
-        old, began_s = self._primary, boottime_s()
+        old, began_s = self.primary, boottime_s()
         (mark,) = old.ask("SELECT pg_current_wal_flush_lsn()")
         has_mark = f"SELECT flush_lsn >= '{mark}' FROM pg_stat_replication"
         wait("the standby has caught up", lambda: old.ask(has_mark) == ["t"])
@@ -100,10 +100,10 @@ class Servers:
     def _restore(self, write_more: Callable[[], None]) -> Postgresql:
         new = self._new_server(None, free_port())  # out of the members' reach until it is complete
         began_s = boottime_s()
-        new.ask(f"\\connect app\n{self._primary.dump(SCHEMA)}")
+        new.ask(f"\\connect app\n{self.primary.dump(SCHEMA)}")
         new.crash()
         write_more()
-        self._primary.crash()
+        self.primary.crash()
         self.gaps.append(Gap(began_s, boottime_s()))
         new.port = self._spare_port
         new.start()
