@@ -22,6 +22,7 @@ from bench.persistence import ended_jobs, job_check, reminders, table_import, ti
 from bench.persistence.capacity import command as capacity
 from bench.persistence.database import command as database
 from bench.persistence.database import sizing, write_cost
+from bench.persistence.sql_calls import command as sql_calls
 from bench.persistence.step_rate import command as step_rate
 from bench.recovery import command as recovery
 from bench.size import command as size
@@ -44,6 +45,7 @@ BENCHMARKS = {
     "database": (database, "calls and jobs beside asyncpg, DBOS and the latest release"),
     "sizing": (sizing, "CPU time, storage and WAL per call, memory per entity, and connections"),
     "capacity": (capacity, "a sustained load on a large journal, and a cluster's ceilings"),
+    "sql": (sql_calls, "calls and steps in SQL transactions, beside DBOS and Procrastinate"),
     "write-cost": (write_cost, "bytecodes and rows per write, against their budget"),
     "table-import": (table_import, "the manual's import of a table, and the clean-up after it"),
     "ended-jobs": (ended_jobs, "a page of ended jobs, with 10,000 and with 100,000 of them"),

@@ -31,7 +31,7 @@ TENURE, CELERY, PROCRASTINATE = "tenure", "celery", "procrastinate"
 QUEUES = {
     CELERY: Peer(name=CELERY, requirement="celery[redis]>=5.7,<5.8 hiredis"),
     PROCRASTINATE: Peer(
-        name=PROCRASTINATE, requirement="procrastinate>=3.10,<3.11 psycopg[binary]>=3.3,<4"
+        name=PROCRASTINATE, requirement="procrastinate>=3.12,<3.13 psycopg[binary]>=3.3,<4"
     ),
 }
 POOLS = {TENURE: ("threads", "processes"), CELERY: ("processes",), PROCRASTINATE: ("threads",)}
