@@ -108,8 +108,11 @@ async def _values(
 async def _last_pages(
     journal: Journal, heads: Sequence[Head]
 ) -> list[Loaded | JournalDamagedError | None]:
-    """Load the reminders, with the last event unless a retention policy has released that."""
-    spans = [ClaimRequest(head.name).span(head) for head in heads]
+    """Load the reminders, with the last event unless a retention policy has released that.
+
+    All come in one reply, because pages of a stream that is in use would not fit together.
+    """
+    spans = [ClaimRequest(head.name).span(head)._replace(reminders_from=None) for head in heads]
     pages = await journal.load(spans) if spans else []
     if trimmed := [at for at, page in enumerate(pages) if isinstance(page, JournalTrimmedError)]:
         again = await journal.load([Span(heads[at], heads[at].seq) for at in trimmed])

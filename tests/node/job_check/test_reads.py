@@ -73,6 +73,15 @@ async def test_only_the_entities_with_jobs_are_read():
     assert journal.read_ids == {b"waiting", b"new"}
 
 
+async def test_job_behind_a_page_of_reminders_is_replayed():
+    """Covers I-2040."""
+    journal = Watched()
+    await journal.commit(b"show", reminders={b"%d" % n: ROW for n in range(PAGE_EVENTS)})
+    head = await journal.start_job(b"show", steps=2)
+    assert await review(journal) == ("ok", "1 of 1 job with stored steps would keep to them")
+    assert len((await copy_streams(journal, [head.name]))[head.name].reminders) == PAGE_EVENTS + 1
+
+
 async def test_job_that_ends_between_two_pages_is_not_judged_by_half_of_its_steps():
     journal = Watched()
     head = await journal.start_job(b"ending", steps=PAGE_EVENTS + 1)
