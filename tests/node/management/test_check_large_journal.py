@@ -11,7 +11,7 @@ from node import Entity, command
 from node.journal.memory import MemoryJournal
 from node.journal.store import Commit, Name, Reminder
 from node.journal.urls import journal_from_url
-from node.management.checklist import id_blocks
+from node.management.checklist import id_blocks, stored_data
 from node.management.checklist.stored_data import Code, StoredType, check_stored_data
 from node.persistence.formats.records import encode_reminder
 from node.persistence.formats.state_forms import form_of
@@ -91,6 +91,34 @@ async def test_the_work_of_a_journal_that_cannot_list_it_is_read_with_its_entiti
     found, _ = await check_stored_data(journal, "tenure", CODE, 600)
     assert found.status == "ok"
     assert "read 140 reminders" in found.explain
+
+
+@pytest.mark.parametrize("has_pages", [True, False])
+async def test_a_trial_can_end_among_the_reminders_of_one_entity(monkeypatch, has_pages):
+    """Covers I-2041."""
+
+    class Unpaged(MemoryJournal):
+        async def load(self, spans):
+            return await super().load([each._replace(reminders_from=None) for each in spans])
+
+    journal = MemoryJournal() if has_pages else Unpaged()
+    await store(journal, ["show"])
+    (head,) = await journal.claim([Name("tenure", TYPE, b"show")])
+    row = Reminder(*encode_reminder(Order._tenure_methods["expire"].cls(), None), 60)
+    rows = {b"%04d" % number: row for number in range(3500)}
+    await journal.append([Commit(head.id, head.epoch, head.version, head.seq, reminders=rows)])
+    found, _ = await check_stored_data(journal, "tenure", CODE, 600)
+    assert (found.status, "read 3500 reminders" in found.explain) == ("ok", True)
+    journal.damage_reminder(head.name, b"3499")
+    assert (await check_stored_data(journal, "tenure", CODE, 600))[0].status == "failed"
+
+    monkeypatch.setattr(stored_data, "WORK_S_MIN", 0)
+    head = await journal.head(head.name)
+    repair = Commit(head.id, head.epoch, head.version, head.seq, reminders={b"3499": row})
+    await journal.append([repair])
+    found, _ = await check_stored_data(journal, "tenure", CODE, 1e-9)
+    assert found.status == "skipped"
+    assert re.search(r"read 2000 reminders.*only a part of the stored work", found.explain)
 
 
 def short_trial(unreadable, duration_s):
