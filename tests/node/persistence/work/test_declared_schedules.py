@@ -264,6 +264,31 @@ def test_a_pre_start_with_another_time_takes_over_the_run_that_has_started_it():
         assert site.go_to("03 12:00") == ["x 02 01:00", "x 03 02:00"]
 
 
+def set_daily(self):
+    self.reminders.every("fee", DAY_S, self.charge.message())
+
+
+def set_afternoon(self):
+    self.reminders.cron("fee", "0 13 * * *", self.charge.message())
+
+
+@pytest.mark.parametrize(
+    ("declared", "when", "pre_start", "runs"),
+    [
+        (DAILY, "02 12:30", set_afternoon, "02 12:00, 03 13:00"),
+        (DAILY, "02 03:00", set_fee, "02 03:00, 03 02:00, 04 02:00"),
+        (NIGHTLY, "03 01:00", set_daily, "02 02:00, 03 02:00, 04 02:00"),
+    ],
+)
+def test_a_rollback_between_an_interval_and_a_cron_keeps_one_run_in_a_period(
+    declared, when, pre_start, runs
+):
+    """Covers I-1921."""
+    with Site(code(**declared)) as site:
+        site.change(when, code(pre_start=pre_start), "x")
+        assert site.go_to("04 11:00") == [f"x {each}" for each in runs.split(", ")]
+
+
 def test_a_former_name_can_be_declared_again_beside_the_new_one():
     both = type(Rental)("Rental", (code(**LATER),), {"bill": vars(code("bill", **NIGHTLY))["bill"]})
     with Site(code(**NIGHTLY)) as site:
