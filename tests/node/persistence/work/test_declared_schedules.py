@@ -311,6 +311,32 @@ def test_the_key_of_a_schedule_that_was_taken_over_is_free():
         assert site.go_to("05 12:00") == ["x 02 02:00", "x 02 13:00", "x 03 02:00"]
 
 
+def test_a_declaration_takes_over_only_the_schedules_without_arguments_and_runs_once():
+    """Covers I-2042."""
+    runs = []
+
+    def release(**timing):
+        class Plan(Entity[int], name="declared.plan"):
+            @command
+            def begin(self) -> None:
+                self.reminders.cron("fee", "0 2 * * *", self.charge.message())
+                self.reminders.cron("renamed fee", "0 2 * * *", self.charge.message())
+                self.reminders.cron("extra", "0 4 * * *", self.charge.message(5))
+                self.reminders.at("late fee", time("02 06:00"), self.charge.message())
+
+            @command(internal=True, **timing)
+            def charge(self, cents: int = 100) -> None:
+                runs.append(f"{self.context.wall_time():%d %H} {cents}")
+
+        return Plan
+
+    with World(1, "a", setup=[old := release()], wall_time=time("01 12:00")) as world:
+        world.run(world.until_all_up().system().entities(old)["x"].begin())
+        world.deploy([release(**NIGHTLY)])
+        world.skip(2 * DAY_S)
+    assert runs == ["02 02 100", "02 04 5", "02 06 100", "03 02 100", "03 04 5"]
+
+
 def test_a_pre_start_that_awaits_and_cancels_the_old_key_loses_no_run():
     async def cancel(self):
         await asyncio.sleep(1)

@@ -265,6 +265,17 @@ def test_an_operator_finds_one_failing_reminder_among_many(monkeypatch, tmp_path
         assert (operator.items(), len(stored(world))) == ([], 17_999)
 
 
+def test_an_erasure_that_shares_its_commit_leaves_no_reminder():
+    with site(1100) as (world, show):
+        world.journal_faults().delay_s = 0.1  # the calls behind the first are committed together
+
+        async def calls():
+            await asyncio.gather(*(show.hold(2000 + n, 1, 900) for n in range(9)), show.close())
+
+        world.call(calls())
+        assert stored(world) == {}
+
+
 def test_damage_on_a_later_page_stops_the_start():
     with site(1100) as (world, show):
         world.run_for(s=90)
