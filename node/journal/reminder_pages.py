@@ -30,7 +30,7 @@ async def reminder_pages(load: Load, head: Head, first: Rows) -> AsyncGenerator[
     page = first
     elapsed_s = 0.0
     yield first
-    while _is_full(page):
+    while is_full(page):
         # Pages overlap by one row, whose two delays tell the time between them on the store's
         # clock. An estimate would reorder reminders that are due close together.
         last = max(page)
@@ -57,8 +57,8 @@ def rows_of(result: Result) -> Rows:
     return result.reminders
 
 
-def _is_full(page: Rows) -> bool:
-    """A store that has returned more than a page has returned all."""
+def is_full(page: Rows) -> bool:
+    """Return whether another page follows. A store that exceeds a page has returned all."""
     if len(page) >= PAGE_EVENTS:
         return len(page) == PAGE_EVENTS
     return sum([len(row.data) for row in page.values()]) >= PAGE_BYTES

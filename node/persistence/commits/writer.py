@@ -45,6 +45,7 @@ class StreamWriter:
     repeats: Repeats | None = None  # from the first fence, with `has_stand_ins`
     # The messages that have returned to the mailbox, each with the execution that it had.
     returned: list[tuple[object, Any]] | None = None
+    _checked: list[object] | None = None  # the queries of `open` that have not run, newest first
     _yielding: list[Callable[[], None]] | None = None  # see `in_turn`
     _is_doubted: bool = False
     _is_paused: bool = False  # the next message waits, and the cell is owed a turn
@@ -53,8 +54,13 @@ class StreamWriter:
     _timer: asyncio.TimerHandle | None = None  # set by the first `limit_waits`, and never cleared
     _fences: tuple[int, float] = (0, 0.0)  # their number in this contest, and the last one's time
 
-    def open(self, head: Head) -> None:
-        """Start writing under a new claim."""
+    def open(self, head: Head, queries: Sequence[object] = ()) -> None:
+        """Start writing under a new claim.
+
+        `queries` led the mailbox when the claim was sent. The state was current at the claim, which
+        lies between their arrival and their replies, so those need no further check.
+        """
+        self._checked = list(reversed(queries)) or None
         self.claim = Stream(head, self)
         self.must_end = ""
 
@@ -85,7 +91,7 @@ class StreamWriter:
 
     def submit(self, transaction: Transaction) -> None:
         """Queue a transaction, or abandon it if the claim is known to be lost."""
-        if transaction.is_from_memory:
+        if (self._checked and self._was_checked(transaction)) or transaction.is_from_memory:
             transaction.release()
             return
         claim, tracer, asker = self.claim, transaction.runtime.tracer, transaction.asker
@@ -102,6 +108,19 @@ class StreamWriter:
         if not (claim.waiting or claim.sent):
             self._progress_at = self._client.runtime.looked_at
         self._client.commit(claim, transaction)
+
+    def _was_checked(self, transaction: Transaction) -> bool:
+        """Return whether this only replies to the next of `_checked`. Anything else ends those."""
+        checked, self._checked = self._checked, None
+        claim = self.claim
+        if not checked or transaction.item is not checked.pop():
+            return False
+        if claim is None or claim.is_fenced or not claim.is_settled:
+            return False
+        if transaction.size or transaction.actions:
+            return False
+        self._checked = checked or None
+        return True
 
     def in_turn(self, write: Callable[[], None], yields: int = YIELDS_MAX) -> None:
         """Call `write` soon, but after the turn of a message that waits for all commits.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import functools
 from collections.abc import Callable
 from dataclasses import dataclass
+from itertools import takewhile
 from typing import TYPE_CHECKING, Any
 
 from node.actors.actor import Actor
@@ -13,7 +14,7 @@ from node.actors.parts import AfterHook, Cancellable, Hook, State
 from node.actors.supervision import StopCause, StopReason, describe, failure_for_asker
 from node.errors import TenureError
 from node.journal.errors import JournalDamagedError
-from node.journal.reminder_pages import OutdatedHeadError, reminder_pages
+from node.journal.reminder_pages import OutdatedHeadError, is_full, reminder_pages
 from node.persistence.commits.transaction import Transaction
 from node.persistence.errors import PersistError, RecoveryError
 from node.persistence.formats.state_forms import DURABLE_CLASSES
@@ -31,6 +32,7 @@ from node.persistence.work.orphans import review_schedules
 from node.persistence.work.pending import WorkItem
 from node.persistence.work.reminders import find_postponed
 from node.persistence.work.rows import load_reminders
+from node.serialization.messages import READ_ONLY
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
@@ -109,10 +111,11 @@ class Start:
     async def _replay(self, actor: Any) -> None:
         """Recover an instance. Raises `UnwantedError` if it has no reason to run its hooks."""
         executor = self._executor
-        found = await self._claim_and_load(actor)
+        found, queries = await self._claim_and_load(actor)
         if kept_for(type(actor)):
             executor.history = await Recorder.open(executor.persistence.client, found.head)
         others = await self._load_reminders(found) if found.reminders else []
+        executor.writer.open(found.head, queries)
         self._adopt(actor, found, others)
         executor.cell.runtime.count("journal: recoveries")
         if executor.schedules is not None:
@@ -120,7 +123,8 @@ class Start:
         await self._apply_operator_commands()
         await self._check_wanted(actor, has_rows=bool(found.reminders))
 
-    async def _claim_and_load(self, actor: Any) -> Recovered:
+    async def _claim_and_load(self, actor: Any) -> tuple[Recovered, list[object]]:
+        """Also return the queries for which the claim serves as the check."""
         executor = self._executor
         persistence = executor.persistence
         if not persistence.start_checks.has_passed:
@@ -129,15 +133,21 @@ class Start:
         async with persistence.recoveries:
             if type(actor) not in DURABLE_CLASSES:
                 self._own_state(actor, keeps_aliases=True)
-            return await recover(
+            claimed = None if self._guard is None else self._guard.head
+            # Only a claim that is sent after a query's arrival proves that its state is current.
+            mailbox = executor.cell.mailbox or ()
+            queries = list(takewhile(_is_query, mailbox)) if claimed is None else []
+            found = await recover(
                 persistence.client,
                 executor.name,
                 actor,
                 executor,
                 is_simulated=persistence.is_simulated,
-                claimed=None if self._guard is None else self._guard.head,
-                keys=first_keys(executor.cell.mailbox or ()),
+                claimed=claimed,
+                keys=first_keys(mailbox),
             )
+        reads_later = found.has_read_later or is_full(found.reminders)
+        return found, [] if reads_later else queries
 
     async def _load_reminders(self, found: Recovered) -> list[WorkItem]:
         """Read the pages of rows that follow the recovery's, and return what is no reminder."""
@@ -152,9 +162,8 @@ class Start:
             raise RecoveryError(executor.name, error.seq, str(error)) from None
 
     def _adopt(self, actor: Any, found: Recovered, others: list[WorkItem]) -> None:
-        """Give the executor the claim, receipts, work and state that a recovery has found."""
+        """Give the executor the receipts, work and state that a recovery has found."""
         executor = self._executor
-        executor.writer.open(found.head)
         if found.receipts:
             executor.admission.ensure_receipts().adopt(found.receipts)
         if found.reminders:
@@ -304,3 +313,7 @@ class Start:
         """Record that this member has survived a start that did not finish."""
         if self._guard is not None:
             self._guard.end(has_started=False)
+
+
+def _is_query(item: object) -> bool:
+    return type(item) is Delivery and type(item.message) in READ_ONLY

@@ -25,6 +25,10 @@ class Tally(Entity[int], name="cold-tally"):
         self.state += 1
         return self.state
 
+    @query
+    def count(self) -> int:
+        return self.state
+
 
 class Board(Entity[int], name="cold-board"):
     lines = Feed[str](keep=10)
@@ -34,6 +38,10 @@ class Board(Entity[int], name="cold-board"):
     def add(self) -> int:
         self.notes[len(self.notes)] = "note"
         self.lines.publish("line")
+        return len(self.notes)
+
+    @query
+    def count(self) -> int:
         return len(self.notes)
 
 
@@ -52,6 +60,10 @@ class Log(PersistentEntity[int], name="cold-log"):
     @command
     def add(self) -> int:
         self.persist(Added())
+        return self.state
+
+    @query
+    def count(self) -> int:
         return self.state
 
 
@@ -111,6 +123,28 @@ async def test_a_cold_write_takes_two_requests(journal, requests, cls):
     async with hosted(journal, cls) as entities:
         assert await fewest_requests("a", None, 2) == 2
         assert await fewest_requests("b", "first", 1) == 2
+
+
+@pytest.mark.parametrize("cls", [Tally, Board, Log])
+async def test_a_cold_query_takes_one_request(journal, requests, cls):
+    """Covers I-2021. A query to an entity in memory still checks the claim."""
+
+    async def fewest_requests(prefix, reply, callers=1):
+        counts = []
+        for number in range(8):
+            requests.clear()
+            calls = [entities[f"{prefix}{number}"].count() for _ in range(callers)]
+            assert await asyncio.gather(*calls) == [reply] * callers
+            counts.append(sum(each.startswith(OF_ACTORS) for each in requests))
+        return min(counts)
+
+    async with hosted(journal, cls) as entities:
+        await asyncio.gather(*(entities[f"{p}{n}"].add() for p in "ab" for n in range(8)))
+    async with hosted(journal, cls) as entities:
+        assert await fewest_requests("a", 1) == 1
+        assert await fewest_requests("a", 1) == 1
+        assert await fewest_requests("b", 1, callers=5) == 1
+        assert await fewest_requests("new", 0) == 1
 
 
 async def test_what_does_not_fit_into_the_reply_is_read_separately(journal):
