@@ -58,7 +58,7 @@ BENCHMARKS = {
     "guard-faults": (guard_faults, "acts beside a successor with the crash guard, under faults"),
     "fencing-faults": (fencing_faults, "late acts and needless exits with self-fencing"),
     "feeds": (feeds, "feeds under faults"),
-    "paths": (paths, "the CPU time of awaits in jobs, pydantic models and starts of jobs"),
+    "paths": (paths, "the cost of awaits, models, starts of jobs, imports and cold queries"),
 }
 
 

@@ -18,9 +18,9 @@ from node import ActorSystem
 PAGE = Page(
     "paths.md",
     "Common paths",
-    "CPU time of one member's event loop, as a ratio to a baseline that is measured in turns.",
+    "Counts, and one event loop's CPU time as a ratio to a baseline that is measured in turns.",
 )
-PARTS = ("awaits", "models", "starts")
+PARTS = ("awaits", "counts", "models", "starts")
 SIZES = {"rounds": (7, 1, "rounds")}
 TIMEOUT_S = 900.0
 

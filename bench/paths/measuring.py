@@ -31,6 +31,17 @@ class Ratio:
     collects: bool = False  # the garbage collector stays on
 
 
+@dataclass(frozen=True)
+class Count:
+    """A row that does not depend on the machine, so one round suffices."""
+
+    name: str
+    note: str
+    count: Callable[[], Awaitable[float]]
+    _: KW_ONLY
+    guard: float
+
+
 def cpu_time(work: Callable[[], Awaitable[object]], units: int = 1) -> Cost:
     """Return the cost of `work` on the event loop's thread, which leaves out the journal's."""
 
@@ -42,8 +53,11 @@ def cpu_time(work: Callable[[], Awaitable[object]], units: int = 1) -> Cost:
     return cost
 
 
-async def measure(ratio: Ratio, rounds: int) -> Row:
-    """Return the row of a ratio. A first round warms up, and is not counted."""
+async def measure(ratio: Ratio | Count, rounds: int) -> Row:
+    """Return the row of a ratio or count. A ratio's first round warms up, and is not counted."""
+    if isinstance(ratio, Count):
+        metric = Metric(ratio.name, note=ratio.note, target=ratio.guard, is_guard=True)
+        return metric.row([await ratio.count()], 1)
     await _round(ratio)
     gc.collect()
     gc.freeze()  # the collector's pauses would depend on the rows before this one

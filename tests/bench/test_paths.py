@@ -8,6 +8,7 @@ import sys
 import pytest
 
 from bench.harness.processes import spawn
+from bench.paths import counts
 from bench.paths.command import PARTS
 from bench.paths.measuring import Ratio, measure
 from bench.reporting.report import exit_code
@@ -25,6 +26,16 @@ def test_a_row_is_the_median_ratio_of_its_rounds_without_the_first(guard, code):
     row = asyncio.run(measure(ratio, 3))
     assert (row.min, row.median, row.max, exit_code([row])) == (2, 3, 9, code)
     assert gc.isenabled()
+
+
+@pytest.mark.core
+@pytest.mark.slow
+async def test_the_counts_meet_their_guards():
+    rows = [await measure(each, 1) async for each in counts.ratios(None)]
+    assert {row.metric: row.met and row.median > 0 for row in rows} == {
+        "client_modules": True,
+        "cold_query_requests": True,
+    }
 
 
 @pytest.mark.slow
