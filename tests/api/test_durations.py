@@ -45,8 +45,8 @@ OTHERS = (
     "node.methods.subscribing._Options",
     "node.settings.options.ClientOptions",
     "node.settings.options.SettingsOptions",
-    "node.system.actor_system._HostedEntity",
-    "node.system.actor_system._HostedSingleton",
+    "node.system.host_options.HostedEntity",
+    "node.system.host_options.HostedSingleton",
 )
 # These convert their fields, whose annotations describe what they keep.
 CONVERTING = {
@@ -102,7 +102,7 @@ def test_each_public_duration_is_declared_to_take_a_timedelta():
         )
         if DURATION.fullmatch(name)
     }
-    assert {("BoundMethod.options", "timeout_s"), ("_HostedEntity", "idle_s")} <= durations.keys()
+    assert {("BoundMethod.options", "timeout_s"), ("HostedEntity", "idle_s")} <= durations.keys()
     refusing = {key[0] for key, text in durations.items() if not re.search("Delay|timedelta", text)}
     assert refusing == NOT_FOR_APPLICATIONS
 

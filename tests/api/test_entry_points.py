@@ -17,7 +17,7 @@ from node.actors.option_places import OPTIONS
 from node.client.settings import ClientSettings
 from node.journal import errors as journal_errors
 from node.settings.options import ClientOptions, SettingsOptions
-from node.system.actor_system import _HostedEntity, _HostedSingleton
+from node.system.host_options import HostedEntity, HostedSingleton
 from tests.style.sources import ROOT
 
 MODULES = [node, lease, journal_errors, importlib.import_module("node.testkit")]
@@ -51,7 +51,7 @@ def test_type_checkers_know_each_setting(options, settings):
 
 
 def test_type_checkers_know_each_option_of_host():
-    typed = _HostedEntity.__optional_keys__ | _HostedSingleton.__optional_keys__
+    typed = HostedEntity.__optional_keys__ | HostedSingleton.__optional_keys__
     assert typed == {name for name, option in OPTIONS.items() if option.place == "host"}
 
 

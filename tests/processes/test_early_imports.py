@@ -51,13 +51,13 @@ asyncio.run(main())
 """
 
 
-def imports_in_functions(path):
+def deferred_imports(path):
     text = Path(path).read_text()
-    if not re.search(r"\n +(from \S+ )?import ", text.partition("def ")[2]):
+    if not ("\nlazy " in text or re.search(r"\n +(from \S+ )?import ", text.partition("def ")[2])):
         return  # parsing every file takes seconds
-    for function in ast.walk(ast.parse(text)):
-        if isinstance(function, ast.FunctionDef | ast.AsyncFunctionDef):
-            for each in ast.walk(function):
+    for part in ast.walk(ast.parse(text)):
+        if isinstance(part, ast.FunctionDef | ast.AsyncFunctionDef) or getattr(part, "is_lazy", 0):
+            for each in ast.walk(part):
                 if isinstance(each, ast.Import):
                     yield from (alias.name for alias in each.names)
                 elif isinstance(each, ast.ImportFrom):
@@ -72,7 +72,7 @@ def test_a_member_has_loaded_what_its_functions_import_and_the_public_names(has_
     command = [sys.executable, "-c", LOADING, address]
     loaded = json.loads(subprocess.check_output(command, cwd=ROOT, timeout=2 * PATIENCE_S))
     files = [path for name, path in loaded.items() if path and name.partition(".")[0] in OURS]
-    wanted = {name for path in files for name in imports_in_functions(path)}
+    wanted = {name for path in files for name in deferred_imports(path)}
     wanted |= {*node._HOME_OF.values(), *lease._HOME_OF.values()}
 
     missing = sorted(name for name in wanted - loaded.keys() if not CHOSEN.match(name))

@@ -1,0 +1,18 @@
+"""The keyword arguments of `ActorSystem.host`. Their bases load a member's parts."""
+
+from __future__ import annotations
+
+from node.entities.api import EntityOptions
+from node.singletons.api import SingletonOptions
+
+
+class HostedEntity(EntityOptions, total=False):
+    """The options of an `Entity` class."""
+
+    table: str | None
+
+
+class HostedSingleton(SingletonOptions, total=False):
+    """The options of a `Singleton` class."""
+
+    table: str | None
