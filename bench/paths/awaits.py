@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
+import random
+import socket
 from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Any
 
@@ -12,6 +15,10 @@ from node import Actor, ActorSystem, Ask, Entity, Run, command, job, message, on
 AWAITS = 6000  # of one round, shared by its entities
 TIMEOUT_S = 600
 TARGET = 4
+CHUNK = bytes(100)
+CHUNKS = 15_000  # of one round, as in a hundred streamed replies
+PAUSE_MAX_S = 0.05  # 40 chunks a second for each reply, which leaves the event loop idle at times
+PAUSES = random.Random(1)
 FEW, MANY = 32, 3000
 
 
@@ -43,8 +50,41 @@ async def in_tasks(count: int, depth: int) -> None:
         await asyncio.gather(*(without_timeout(count // 4, depth) for _ in range(4)))
 
 
+async def read_chunk(reader: asyncio.StreamReader, depth: int) -> bytes:
+    """Like `request`, but the event loop wakes it for a socket."""
+    method, url, retries = "GET", "/", 0
+    headers, body, trace = {"accept": "*/*"}, b"", [depth]
+    chunk = await (read_chunk(reader, depth - 1) if depth else reader.readexactly(len(CHUNK)))
+    del method, url, headers, body, retries, trace
+    return chunk
+
+
+async def from_socket(count: int, depth: int, pause_s: float = 0.0) -> None:
+    """Read chunks that arrive up to `pause_s` apart. Every read has to wait."""
+    loop = asyncio.get_running_loop()
+    near, far = socket.socketpair()
+    reader, writer = await asyncio.open_connection(sock=near)
+    with far, contextlib.closing(writer):
+        async with asyncio.timeout(TIMEOUT_S):
+            for _ in range(count):
+                loop.call_later(pause_s * PAUSES.random(), far.sendall, CHUNK)
+                assert await read_chunk(reader, depth) == CHUNK
+
+
+async def from_slow_socket(count: int, depth: int) -> None:
+    await from_socket(count, depth, PAUSE_MAX_S)
+
+
 SHAPES = {
-    each.__name__: each for each in (without_timeout, in_one_timeout, in_own_timeouts, in_tasks)
+    each.__name__: each
+    for each in (
+        from_socket,
+        from_slow_socket,
+        without_timeout,
+        in_one_timeout,
+        in_own_timeouts,
+        in_tasks,
+    )
 }
 
 
@@ -96,16 +136,18 @@ async def _in_command(crawler: Any, *arguments: object) -> object:
     return await crawler.now(*arguments)
 
 
-def _crawls(crawlers: Any, jobs: int, shape: str, depth: int) -> tuple[Cost, Cost]:
+def _crawls(
+    crawlers: Any, jobs: int, shape: str, depth: int, awaits: int = AWAITS
+) -> tuple[Cost, Cost]:
     """Return the cost of an await in concurrent jobs, and in as many commands."""
-    count = AWAITS // jobs
+    count = awaits // jobs
 
     def cost(how: Callable[..., Awaitable[object]]) -> Cost:
         async def work() -> None:
             calls = (how(crawlers[str(each)], shape, count, depth) for each in range(jobs))
             assert await asyncio.gather(*calls) == [count] * jobs
 
-        return cpu_time(work, AWAITS)
+        return cpu_time(work, awaits)
 
     return cost(_in_job), cost(_in_command)
 
@@ -124,6 +166,13 @@ def _handlers(entities: Any, count: int) -> Cost:
 async def ratios(system: ActorSystem) -> AsyncIterator[Ratio]:
     """Yield the rows of this part."""
     crawlers = system.host(Crawler)
+    for name, note, shape, guard in (
+        ("await_of_socket_in_jobs", "40 a second each", "from_slow_socket", 4.0),
+        ("await_of_busy_socket_in_jobs", "without pauses", "from_socket", 8.5),
+    ):
+        costs = _crawls(crawlers, 100, shape, 10, CHUNKS)
+        text = f"100 jobs against commands, chunks from sockets, {note}, 10 calls deep in a timeout"
+        yield Ratio(name, text, *costs, guard=guard)
     for name, note, jobs, shape, depth, guard in (
         ("await_in_jobs", "10 calls deep in a timeout", 100, "in_one_timeout", 10, 8.5),
         ("await_in_jobs_untimed", "10 calls deep", 100, "without_timeout", 10, 7),
