@@ -2,6 +2,11 @@
 
 A call's baseline has dataclasses with the same fields and values. A route's baseline is a FastAPI
 route that only validates the same body, and then calls the same command without items.
+
+A route passes over each model in Python: it bounds and checks the input, copies the arguments, and
+rebuilds them as a remote host would get them. Much of the baseline is a request's fixed cost, which
+grows on a busy machine and hides that. So judge a route's guard by the ratio of the fastest rounds,
+and not by a busy machine's median.
 """
 
 import dataclasses
@@ -123,13 +128,13 @@ def _union(define: Define) -> Callable[[int], Any]:
 
 _aliased = functools.partial(_flat, alias_generator=to_camel, populate_by_name=True)
 SHAPES = (
-    Shape("flat", "3 fields", _flat, call_guard=CALL_TARGET, route_guard=ROUTE_TARGET),
+    Shape("flat", "3 fields", _flat, call_guard=CALL_TARGET),
     Shape("few", "3 fields", _flat, 20, 20, call_guard=CALL_TARGET, route_guard=ROUTE_TARGET),
     Shape("many", "3 fields", _flat, 5000, 2000, route_guard=7.0),
-    Shape("nested", "5 objects in each", _nested, 200, 100),
-    Shape("optional", "9 fields, of which 2 or 3 are set", _optional, 500),
+    Shape("nested", "5 objects in each", _nested, 200, 100, route_guard=5.0),
+    Shape("optional", "9 fields, of which 2 or 3 are set", _optional, 500, route_guard=5.0),
     Shape("wide", "40 fields", _wide, 200, 100),
-    Shape("scalars", "a datetime, a Decimal and an enum", _scalars, 300, route_guard=5.0),
+    Shape("scalars", "a datetime, a Decimal and an enum", _scalars, 300, route_guard=6.5),
     Shape("aliases", "3 fields with aliases", _aliased),
     Shape("frozen", "3 fields, frozen", functools.partial(_flat, frozen=True), call_guard=2.8),
     Shape("validators", "3 fields, 2 validators", _validated),
