@@ -50,7 +50,8 @@ async def hold(gate):
 
 
 def hold_blocking(gate):
-    for pause_s in holds(gate):
+    pauses = holds(gate)
+    while pause_s := next(pauses, 0):
         time.sleep(pause_s)
 
 

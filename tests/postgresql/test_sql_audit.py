@@ -6,7 +6,6 @@ import json
 import os
 import random
 import signal
-import time
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from threading import Event
@@ -127,7 +126,7 @@ def write_entries(office, writer, is_done):
                 connection = psycopg.connect(office.database, autocommit=True)
             with connection.transaction():
                 office.client.send_in(connection, books[book].enter.message(value))
-                time.sleep(rng.uniform(0, PAUSE_S))
+                connection.execute("SELECT pg_sleep(%s)", [rng.uniform(0, PAUSE_S)])
                 connection.execute(
                     "WITH b AS (INSERT INTO books VALUES (%s) ON CONFLICT (book) DO UPDATE "
                     "SET count = books.count + 1 RETURNING *) "
