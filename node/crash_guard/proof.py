@@ -143,11 +143,19 @@ def share_lock(path: Path) -> int | None:
 
 @contextlib.contextmanager
 def shared_locks(paths: Iterable[Path]) -> Iterator[list[int]]:
-    """Yield the descriptors of `share_lock`, to be passed to a child."""
+    """Yield the descriptors of `share_lock`, to be passed to a child.
+
+    A file that this process may no longer open, as after `setuid`, is deleted instead.
+    """
     with contextlib.ExitStack() as stack:
         descriptors = []
         for path in paths:
-            if (descriptor := share_lock(path)) is not None:
+            try:
+                descriptor = share_lock(path)
+            except PermissionError:
+                delete(path)
+                continue
+            if descriptor is not None:
                 stack.callback(os.close, descriptor)
                 descriptors.append(descriptor)
         yield descriptors

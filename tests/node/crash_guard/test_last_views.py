@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from gossip.membership import NodeId
-from node import ActorSystem
+from node import ActorSystem, Workers
 from node.crash_guard import proof
 from node.crash_guard.exit_report import OUTDATED_LINE, ExitReport, parse_exit_report
 from node.crash_guard.last_views import LastViews
@@ -107,3 +107,20 @@ async def test_default_directory_causes_no_warning(machine, is_usable, caplog, m
         await system.cluster.up()
         assert len(list(machine.directory.glob("leases.db-*.guard"))) == is_usable
     assert [r for r in caplog.records if r.levelno > logging.INFO and "guard" in r.message] == []
+
+
+@pytest.mark.slow
+async def test_workers_start_although_the_member_can_no_longer_open_its_file(machine, monkeypatch):
+    """That happens when a service drops its privileges. A test that runs as root opens any file."""
+
+    def open_file(path, _access):
+        raise PermissionError(path)
+
+    async with ActorSystem(lease=machine.url, port=0, found=True) as system:
+        await system.cluster.up()
+        (file,) = machine.directory.glob("leases.db-*.guard")
+        file.chmod(0)
+        if os.geteuid() == 0:
+            monkeypatch.setattr(proof, "open_file", open_file)
+        assert await Workers(1).run(abs, -2) == 2
+        assert not file.exists()
