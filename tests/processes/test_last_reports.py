@@ -9,7 +9,7 @@ from lease import from_url
 from node import Settings
 from node.cli import supervisor
 from node.crash_guard import exits
-from node.crash_guard.exit_report import STARTED_LINE
+from node.crash_guard.exit_report import OUTDATED_LINE, STARTED_LINE
 from node.discovery.record import ClusterRecord, decode, encode, record_name
 from tests.node.crash_guard.machine import machine as machine
 from tests.node.crash_guard.test_last_views import report
@@ -65,3 +65,18 @@ async def test_a_crash_and_a_leave_stop_the_cluster_in_either_order(machine, fir
     a = writes(report("a", "ab").line()) + first
     b = writes(report("b", "ab").line()) + waits_for(machine.directory / "first") + second
     assert await is_stopped_after(machine, a, b)
+
+
+@pytest.mark.parametrize("lines", [(), (OUTDATED_LINE,)])
+async def test_a_voided_report_stops_no_cluster(machine, lines):
+    """Covers I-2000."""
+    script = writes(report("a", "a").line(), *lines) + CRASH
+    assert await is_stopped_after(machine, script) == (not lines)
+
+
+async def test_a_report_stops_no_cluster_while_its_pipe_is_open(machine):
+    """Covers I-2000. A newer report may be unread."""
+    escaped, done = (machine.directory / name for name in ("escaped", "first"))
+    fork = f"setsid sh -c {shlex.quote(f'touch {escaped}; {waits_for(done)}')} & "
+    script = writes(report("a", "a").line()) + fork + waits_for(escaped) + CRASH
+    assert not await is_stopped_after(machine, script)

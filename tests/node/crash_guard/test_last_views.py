@@ -1,5 +1,6 @@
 """The rule for a stopped cluster, the reports that it needs, and the default directory."""
 
+import asyncio
 import json
 import logging
 import os
@@ -8,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from gossip.membership import NodeId
+from gossip.membership import Member, MembershipView, NodeId
 from node import ActorSystem, Workers
-from node.crash_guard import proof
-from node.crash_guard.exit_report import OUTDATED_LINE, ExitReport, parse_exit_report
+from node.crash_guard import directory, proof
+from node.crash_guard.exit_report import OUTDATED_LINE, ExitReport, exit_report, parse_exit_report
 from node.crash_guard.last_views import LastViews
 from node.crash_guard.pipe import Report
 
@@ -60,6 +61,14 @@ def test_report_without_a_list_counts_only_for_a_sole_member(has_peer):
     assert parse_exit_report(json.dumps(fields).encode()).known == (None if has_peer else ())
 
 
+@pytest.mark.parametrize(("count", "known"), [(32, tuple(range(32))), (33, None)])
+def test_report_names_all_members_or_none(count, known):
+    """Covers I-2000."""
+    members = tuple(Member(NodeId("127.0.0.1", 1 + uid, uid)) for uid in range(count))
+    view = MembershipView(members[0].id, 1, members)
+    assert parse_exit_report(exit_report(view).line()).known == known
+
+
 def test_member_voids_its_report_before_the_pipe_is_full():
     """Covers I-2000."""
     reads, writes = os.pipe()
@@ -96,6 +105,21 @@ async def test_graceful_leave_frees_the_default_file_and_its_mapping(machine):
         assert is_mapped(file)
     assert not file.exists()
     assert not is_mapped(file)
+
+
+async def test_joined_member_leaves_the_default_files_to_the_next_start(machine, monkeypatch):
+    """Covers I-2001. Proofs that it took would end with it."""
+    monkeypatch.setattr(directory, "POLL_S", 0)
+    async with ActorSystem(lease=machine.url, port=0, found=True) as system:
+        await system.cluster.up()
+        (own,) = machine.directory.glob("leases.db-*.guard")
+        unlocked = own.with_stem(f"{own.stem}0")
+        unlocked.touch(0o600)
+        for _ in range(10):
+            await asyncio.sleep(0)
+        assert unlocked.exists()
+    async with ActorSystem(lease=machine.url, port=0, found=True):
+        assert not unlocked.exists()
 
 
 @pytest.mark.parametrize("is_usable", [True, False])

@@ -182,7 +182,8 @@ def test_crash_report_stops_the_record_only_if_it_names_no_other_member(nodes, i
         predecessor = view.self_id._replace(uid=view.self_id.uid ^ 1)
         world.run(record_crash(store, "tenure", view.cluster_id, [predecessor]))
         assert not decode(store.peek(RECORD)).is_stopped
-        world.run(record_crash(store, "tenure", view.cluster_id, [view.self_id]))
+        for name in nodes.split():  # one of them has written the record last
+            world.run(record_crash(store, "tenure", view.cluster_id, [world[name].view.self_id]))
         assert decode(store.peek(RECORD)).is_stopped is is_stopped
 
 
