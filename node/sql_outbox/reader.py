@@ -69,6 +69,8 @@ class SqlOutbox(Singleton[Taken], outbox.Forwarder, name=READER):
     docs/sql.md has the guarantees.
     """
 
+    __transient__ = ("_has_news", "_intake", "_is_matched", "_must_tend", "_page")
+
     def __init__(self, url: str | None = None) -> None:
         self._url = url
         self._intake = Intake(self._load_of)

@@ -152,6 +152,15 @@ def test_a_call_after_a_long_pause_is_handled_within_a_quarter_of_a_second(shop)
         assert shop.values("x")[-1] == number
 
 
+def test_the_reader_causes_no_warning_of_a_mistake(caplog):
+    caplog.set_level(logging.WARNING)
+    with World(seed=1, nodes="a", setup=setup) as world:
+        shop = Shop(world)
+        shop.send(("x", 1))
+        world.run_for(s=61)
+    assert [each.getMessage() for each in caplog.records if "mistakes" in each.name] == []
+
+
 def test_an_idle_reader_polls_five_times_a_second(shop):
     shop.world.run_for(s=15)
     statements = []
