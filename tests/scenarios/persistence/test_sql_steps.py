@@ -134,6 +134,34 @@ def test_a_job_cannot_catch_a_failure_after_which_the_outcome_is_unknown(books):
     assert books.invoices() == [1]
 
 
+def test_a_committed_result_that_a_release_cannot_read_parks_the_job(books):
+    """Covers I-1965."""
+
+    def as_text(connection) -> str:
+        return str(write(connection))
+
+    def crash():
+        books.is_down = True
+        lose_reply()
+
+    async def script(run):
+        books.is_down = False
+        return await compensating(books, write if run.attempt == 1 else as_text)(run)
+
+    books.after_commit = [crash]
+    app.script = script
+    world = books.world
+    world.run(world.system().entities(Order)["1"].begin())
+    world.run_for(s=5)
+    assert world.system()._work()["totals"]["job"]["pending"] == 1
+
+    app.script = compensating(books, write)
+    world.deploy(setup)
+    order = world.system().entities(Order)["1"]
+    assert world.run(order.bill.result("bill", timeout_s=90)) == "Invoice(number=1)"
+    assert books.invoices() == [1]
+
+
 @pytest.mark.parametrize(("function", "error"), [(refuse, "SoldOutError"), (fail, "KeyError")])
 def test_no_earlier_run_commits_once_the_job_has_got_a_failure(books, monkeypatch, function, error):
     """Covers I-1965."""

@@ -21,6 +21,7 @@ from typing import TYPE_CHECKING, Any, NoReturn, cast
 
 from node.actors.calls.execution import EXECUTION
 from node.actors.supervision import describe
+from node.errors import MessageError
 from node.persistence.errors import PersistError
 from node.persistence.work import payloads
 from node.persistence.work.job import results
@@ -104,7 +105,11 @@ class _Run:
             assert failure is not None
             await self._fail_attempt(f"cannot tell whether it is committed: {describe(failure)}")
         if not found.startswith(_TAGGED):
-            return results.replay(found, self._schema, self._attempt.module)
+            try:
+                return results.replay(found, self._schema, self._attempt.module)
+            except MessageError as error:
+                label = self._step.label
+                await self._attempt.park(f"the stored step {label!r} cannot be read: {error}")
         if found.startswith(_BEGUN):
             await self._fail_attempt(
                 "has a function that committed by itself, so its result is lost and it does not "
