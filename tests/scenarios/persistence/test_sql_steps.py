@@ -234,6 +234,97 @@ def test_a_job_catches_a_timeout_only_if_nothing_is_committed(books, is_commit_s
     assert books.invoices() == [1] * is_commit_slow
 
 
+def slow_to_confirm(books, *delays_s):
+    """Return a `begin` whose first commits are confirmed after these delays."""
+    delays_s = [*delays_s]
+
+    @contextlib.asynccontextmanager
+    async def begin():
+        with books.begin() as connection:
+            yield connection
+        await asyncio.sleep(delays_s.pop(0) if delays_s else 0.01)
+
+    return begin
+
+
+async def within_5_s(run, begin):
+    try:
+        async with asyncio.timeout(5):
+            return await run.transaction("invoice", begin, awaiting)
+    except TimeoutError:
+        return await run.step("give up", lambda: "late")
+
+
+@pytest.mark.parametrize("trouble", ["other steps", "crash", "slow journal"])
+def test_no_timeout_is_stored_for_a_step_that_has_committed(books, trouble):
+    """Covers I-1965."""
+    world = books.world
+    begin = slow_to_confirm(books, *([4] if trouble == "slow journal" else [20, 2]))
+
+    async def others(run):
+        for number in range(10 if trouble == "other steps" else 0):
+            await run.step(str(number), asyncio.sleep, 1)
+
+    async def script(run):
+        return (await run.gather(within_5_s(run, begin), others(run)))[0]
+
+    app.script = script
+    world.run(world.system().entities(Order)["1"].begin())
+    world.run_for(s=3)
+    world.journal_faults("a").unavailable = trouble == "slow journal"
+    world.run_for(s=3)
+    world.journal_faults("a").unavailable = False
+    if trouble == "crash":
+        world.crash("a")
+        world.restart("a")
+    order = world.until_all_up().system().entities(Order)["1"]
+    assert world.run(order.bill.result("bill", timeout_s=60)) == "Invoice(number=1)"
+    assert books.invoices() == [1]
+
+
+def test_a_timeout_ends_a_series_of_steps_between_two_of_them(books):
+    begin = slow_to_confirm(books, *[2, 0] * 10)
+
+    async def script(run):
+        done = 0
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(5):
+                while done < 10:
+                    await run.transaction(str(done), begin, awaiting)
+                    done += 1
+        await run.sleep("replay", 30)
+        return done
+
+    app.script = script
+    world = books.world
+    world.run(world.system().entities(Order)["1"].begin())
+    world.run_for(s=15)
+    world.deploy(setup)
+    assert world.run(world.system().entities(Order)["1"].bill.result("bill", timeout_s=60)) == "3"
+    assert books.invoices() == [1, 2, 3]
+
+
+def test_a_function_that_ends_while_its_timeout_is_stored_commits_nothing(books):
+    """Covers I-1965."""
+    faults = books.world.journal_faults("a")
+
+    async def slow(connection):
+        faults.unavailable = True
+        await asyncio.sleep(6)
+        faults.unavailable = False
+        return write(connection)
+
+    async def script(run):
+        try:
+            async with asyncio.timeout(5):
+                return await run.transaction("invoice", slow_to_confirm(books), slow)
+        except TimeoutError:
+            return "late"
+
+    assert books.run(script) == "late"
+    assert books.invoices() == []
+
+
 def commit(connection):
     write(connection)
     connection.commit()
@@ -247,7 +338,7 @@ def roll_back(connection):
     return write(connection)
 
 
-async def awaiting(connection):
+async def awaiting(connection) -> Invoice:
     return write(connection)
 
 

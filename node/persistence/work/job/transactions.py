@@ -35,7 +35,7 @@ from node.sql.tables import Dialect, table_name
 if TYPE_CHECKING:
     from node.persistence.work.job.executions import Attempt
 
-CANCEL_S = 5.0  # for which a cancelled run tries to learn whether it is committed
+CANCEL_S = 5.0  # for which a cancelled or late run tries to learn whether it is committed
 FIRST_CHECK_S = 3600.0  # after which the reader asks whether the step's job still exists
 # No msgpack data starts with 0xc1. Only a function that commits by itself leaves `_BEGUN` behind.
 _TAGGED = b"\xc1"
@@ -89,8 +89,27 @@ class _Run:
         self._due = attempt.work.runtime.wall_clock() + FIRST_CHECK_S
         self._thread: asyncio.Future[_Decided] | None = None
         # The loop sets one and then reads the other, and the thread does the reverse.
-        self._is_cancelled = False
+        self._is_cancelled = attempt.timers.is_expiring(self._step.label)
         self._is_in_function = False
+        self._late_since: float | None = None  # while a timeout waits for the database's answer
+        self._is_decided = False
+        self._step.admits_timeout = self._admits_timeout
+
+    def _admits_timeout(self) -> bool:
+        """Give up the commit if the function runs, which shows that no earlier run has committed.
+
+        At any other time the timeout has to wait: once it is stored, each attempt gets it.
+        """
+        if self._is_in_function:
+            self._is_cancelled = True
+        if self._is_cancelled and self._is_in_function:
+            return True
+        now = self._attempt.work.now()
+        self._late_since = self._late_since or now
+        if now - self._late_since >= CANCEL_S and not self._is_decided:
+            why = f"the step {self._step.label!r} has timed out, but may be committed"
+            self._attempt.fail_now(PersistError(why))
+        return False
 
     async def result(self) -> Any:
         """Return or raise the outcome that the database has."""
@@ -101,6 +120,7 @@ class _Run:
             if self._attempt.is_running() and await self._may_be_committed():
                 await self._fail_attempt("was cancelled or timed out, but may be committed")
             raise
+        self._is_decided = True
         if found is None:
             assert failure is not None
             await self._fail_attempt(f"cannot tell whether it is committed: {describe(failure)}")
@@ -128,6 +148,7 @@ class _Run:
         try:
             await self._transact(self._commit)
         except Exception as error:  # noqa: BLE001 - the job gets it, unless a run has committed
+            self._is_in_function = False
             failure = error
         try:
             return await self._settle(failure), failure
@@ -159,6 +180,7 @@ class _Run:
         begun = _BEGUN + self._number
         if await self._offer(execute, begun) != begun:
             return
+        self._check_in_time()
         self._is_in_function = True
         value = self._call(connection)
         if self._is_async:
@@ -173,8 +195,11 @@ class _Run:
                 f"raise an exception instead, or use a savepoint"
             )
         self._is_in_function = False
+        self._check_in_time()
+
+    def _check_in_time(self) -> None:
         if self._is_cancelled:  # a thread cannot be stopped, but it can be kept from committing
-            raise PersistError("the step was cancelled")
+            raise TimeoutError("the step was cancelled or timed out")
 
     async def _settle(self, failure: Exception | None) -> bytes:
         async def read(_connection: Any, execute: _Execute) -> bytes | None:
