@@ -26,6 +26,7 @@ export const awaits = (row) => [
 ];
 
 function subject(row) {
+  if (row.kind === "sql" && !row.key) return "an unknown number of calls in an SQL table";
   if (row.kind === "sql") return [`${plural(row.pending, "call")} in the SQL table `, code(row.key)];
   return row.kind === "outbox" ? [`${plural(row.pending, "message")} for `, actor(row.key)] : [`${row.kind} `, code(row.key)];
 }

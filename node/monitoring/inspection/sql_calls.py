@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from node.monitoring.inspection.work_inquiries import Trouble
 from node.monitoring.texts import PATH_MAX, short
-from node.persistence.hosting.sql_watch import NO_READER, SqlWatch
+from node.persistence.hosting.sql_watch import FORMER_READER, NO_READER, SqlWatch
 from node.singletons import PREFIX
 from node.sql.tables import READER
 
@@ -20,7 +20,7 @@ async def waiting_calls(watch: SqlWatch, long_s: float, *, is_private: bool) -> 
     table, backlog, problem = found
     if not (problem or (backlog.calls and backlog.age_s >= long_s)):
         return []
-    is_shown = is_private or problem in ("", NO_READER)
+    is_shown = is_private or problem in ("", NO_READER, FORMER_READER)
     row: Trouble = {
         "name": READER,
         "path": PREFIX + READER,

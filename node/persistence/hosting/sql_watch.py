@@ -27,6 +27,10 @@ NO_READER = (
     "no member hosts SqlOutbox, which delivers these calls: add `system.host(SqlOutbox)` to the "
     "members' setup"
 )
+FORMER_READER = (
+    "no member hosts SqlOutbox any more, so the calls in its database are neither counted nor "
+    f"delivered: host it again, or if nothing needs it, run `tenure journal erase-type {READER}`"
+)
 
 
 class Waiting(NamedTuple):
@@ -41,6 +45,7 @@ class SqlWatch:
     """`journal_url` is None for a journal that was given as an object. `stand_in` is a `World`'s.
 
     `is_hosted` tells whether any member offers a type, and `is_leader` whether this member leads.
+    `is_overdue` tells whether the latest sweep has found a type's due work without a host.
     """
 
     def __init__(
@@ -51,6 +56,7 @@ class SqlWatch:
         stand_in: Callable[[str], sqlite3.Connection] | None,
         is_hosted: Callable[[str], bool],
         is_leader: Callable[[], bool],
+        is_overdue: Callable[[str], bool],
     ) -> None:
         self._latest: Waiting | None = None
         # While the reader runs here, this says why it is stuck, or is empty.
@@ -64,6 +70,7 @@ class SqlWatch:
         self._stand_in = stand_in
         self._is_hosted = is_hosted
         self._is_leader = is_leader
+        self._is_overdue = is_overdue
 
     def open(self, url: str | None) -> Tables:
         """Return the tables at a URL or beside the journal, unconnected. Raises `SettingsError`."""
@@ -114,6 +121,10 @@ class SqlWatch:
             async with asyncio.timeout(LOOK_S):
                 url = is_responsible and (self._url or await self._url_beside_journal())
                 self._latest = await self._read(url) if url else None
+        # Only the reader's hosts know the URL of another database, but its reminder remains.
+        is_missed = self._is_overdue(READER) and not self._is_hosted(READER)
+        if is_responsible and is_missed and self._latest is None:
+            self._latest = Waiting("", Backlog(), FORMER_READER)
 
     async def _url_beside_journal(self) -> str | None:
         """Ask on the journal's own connection, so that most clusters need no other."""

@@ -280,6 +280,28 @@ def test_a_missing_reader_is_reported_as_an_unhosted_type(shop):
     assert shop.world.system("a").journal_state()["unhosted"] == {"tenure.sql": 1}
 
 
+def test_a_missing_reader_of_another_database_is_shown(tmp_path, monkeypatch, capsys):
+    """Covers I-1964."""
+
+    def apart(system):
+        without_reader(system)
+        system.host(SqlOutbox, "sqlite:shop.db")
+
+    with World(seed=1, nodes="a", setup=apart) as world:
+        world.until_all_up().run_for(s=1)
+        world.deploy(without_reader)
+        world.run_for(s=160)
+        operator = Operator(world, "a", tmp_path, monkeypatch, capsys)
+        (row,) = operator.items()
+        assert (row["kind"], row["status"]) == ("sql", "failing")
+        assert "no member hosts SqlOutbox" in row["error"]
+        assert "an unknown number of calls" in operator.run("work", "list")
+
+        world.deploy(apart)
+        reconnect(operator)
+        assert operator.items("--kind", "sql") == []
+
+
 def test_a_singleton_gets_its_calls_from_a_reader_that_does_not_host_it():
     def apart(system):
         system.host(SqlOutbox if system.settings.name == "a" else Tally)
