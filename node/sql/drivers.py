@@ -132,6 +132,8 @@ def _through_sqlalchemy(connection: Any, statement: Statement, values: tuple[obj
     dialect = connection.dialect
     sql = statement(_dialect(dialect.name))
     if dialect.name == "sqlite":
+        if not connection.in_transaction():  # as a statement would; an event may then send BEGIN
+            connection.begin()
         _require(_begins_in_sqlite(connection.connection.driver_connection))
         sql = sql.replace("%s", "?")
     else:

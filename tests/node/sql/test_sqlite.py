@@ -141,6 +141,22 @@ async def test_sqlalchemy(url, path, client):
 
 @pytest.mark.core
 @pytest.mark.dev_extra
+@pytest.mark.core
+@pytest.mark.dev_extra
+async def test_a_connection_of_sqlalchemy_that_begins_by_its_event(tables, path, database, client):
+    import sqlalchemy
+
+    await tables.create()
+    engine = sqlalchemy.create_engine(f"sqlite:///{path}", connect_args={"isolation_level": None})
+    sqlalchemy.event.listen(engine, "begin", lambda connection: connection.exec_driver_sql("BEGIN"))
+    with engine.connect() as connection:
+        for end in (connection.rollback, connection.commit):
+            client.send_in(connection, client.entities(Book)["a"].add.message(1))
+            end()
+    engine.dispose()
+    assert commit(database, "SELECT count(*) FROM tenure_tenure_outbox") == [(1,)]
+
+
 def test_django(url, path):
     """Covers I-1960."""
     settings = json.dumps({"ENGINE": "django.db.backends.sqlite3", "NAME": str(path)})
