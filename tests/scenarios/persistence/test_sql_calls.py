@@ -12,6 +12,8 @@ from node import SqlOutbox
 from node.management.routes import Routes
 from node.persistence.formats.records import encode_message
 from node.persistence.work import outbox
+from node.sql.sqlite import StandInTables
+from node.sql.tables import DatabaseError
 from node.sql_outbox import intake
 from node.testkit import World
 from tests.support.sql_app import FAILING, REFUSED, Book, Tally, app
@@ -132,6 +134,29 @@ def reader_host(world):
 
     world.run_until(hosts)
     return hosts()[0]
+
+
+@pytest.mark.parametrize("crashes", [False, True])
+def test_a_page_that_is_stored_but_not_deleted_is_not_taken_again(shop, monkeypatch, crashes):
+    """Covers I-1960."""
+    exchange = StandInTables.exchange
+    refused = []
+
+    async def without_deletion(self, request):
+        if request.taken_numbers:
+            refused.append(request)
+            raise DatabaseError("the connection was lost")
+        return await exchange(self, request)
+
+    with monkeypatch.context() as patch:
+        patch.setattr(StandInTables, "exchange", without_deletion)
+        shop.send(("x", 1))
+        shop.world.run_until(lambda: refused)
+    if crashes:
+        shop.world.crash("a")
+        shop.world.restart("a")
+    shop.send(("x", 2))
+    shop.expect({"x": [1, 2]}, within_s=30)
 
 
 def test_calls_wait_while_no_member_runs(shop):

@@ -407,3 +407,24 @@ def test_the_row_of_a_step_lasts_until_a_day_after_its_job(books, monkeypatch):
     assert books.steps() == 1
     world.run_for(s=200)
     assert books.steps() == 0
+
+
+def test_no_row_expires_while_the_tables_belong_to_another_journal(books, monkeypatch):
+    """Covers I-1963."""
+    monkeypatch.setattr(transactions, "FIRST_CHECK_S", 1)
+    monkeypatch.setattr(sqlite, "STEP_KEPT_S", 1)
+    books.run(lambda run: run.transaction("invoice", books.begin, write))
+    books.database.execute("UPDATE tenure_tenure_outbox_reader SET mark = 'another'")
+    books.world.run_for(s=130)
+    assert books.steps() == 1
+
+
+def test_a_refusal_outlasts_the_attempt_that_has_not_stored_it(books):
+    """Covers I-1965."""
+
+    async def script(run):
+        return await compensating(books, refuse if run.attempt == 1 else write)(run)
+
+    books.after_commit = [lose_reply]
+    assert books.run(script) == "undone after SoldOutError"
+    assert books.invoices() == []
