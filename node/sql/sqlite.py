@@ -272,6 +272,14 @@ class StandInTables(_Tables):
             await asyncio.sleep(BUSY_POLL_S)
         raise DatabaseError("database is locked")
 
+    def has_new_calls(self) -> bool:
+        """Return whether a poll might find a call."""
+        query = f"SELECT 1 FROM {self._outbox} WHERE NOT is_held LIMIT 1"
+        try:
+            return bool(self._connect().execute(query).fetchall())
+        except sqlite3.Error:  # another process writes
+            return True
+
     async def close(self) -> None:
         """The world closes its connections."""
 

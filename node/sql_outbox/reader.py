@@ -33,6 +33,7 @@ REST_PER_IDLE_S = 0.02  # so the pause between two polls reaches its maximum aft
 REST_PER_POLL_S = 5  # behind an old snapshot, each poll passes all rows that were ever deleted
 RETRY_S = 1.0
 TEND_EVERY_S = 60.0
+SIMULATED_TEND_EVERY_S = 6 * 3600.0  # `World.skip` has to stop for each
 _TAKE_TIMEOUT_S = 3600.0
 
 
@@ -81,8 +82,10 @@ class SqlOutbox(Singleton[Taken], outbox.Forwarder, name=READER):
 
     def pre_start(self) -> None:
         """Start reading."""
-        tables = self._tenure_executor.persistence.sql.open(self._url)
-        self.reminders.every("tend", TEND_EVERY_S, _Tend())
+        persistence = self._tenure_executor.persistence
+        tables = persistence.sql.open(self._url)
+        every_s = SIMULATED_TEND_EVERY_S if persistence.is_simulated else TEND_EVERY_S
+        self.reminders.every("tend", every_s, _Tend())
         self.context.create_task(self._read(tables), supervised=True)
         self.context.create_task(self._expire(tables), supervised=True)
 

@@ -15,13 +15,14 @@ import enum
 import functools
 import math
 from collections.abc import Callable, Iterator
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from node import interpreter
 from node.entities.passivation import Passivation
 from node.journal import rows
 from node.journal.memory import MemoryDatabase, MemoryJournal
 from node.projections.runner import Runner
+from node.sql.sqlite import StandInTables
 from node.testkit.loop import SimLoop
 from singleton.state import State
 
@@ -72,6 +73,7 @@ _HOUSEKEEPING = {
     "node.routing.stand_ins.lookout.": Timer.FROZEN,
     "node.testkit.transport.": Timer.FROZEN,
 }
+_SQL_REST = "node.sql_outbox.reader.SqlOutbox._rest"
 _LIBRARIES = ("asyncio.", "contextlib.", "lease.", "node.")
 
 
@@ -147,7 +149,8 @@ class Skipper:
             self._waiting = waiting
             self._waiting_since = now
         is_waiting = any(waiting) and now < self._waiting_since + PATIENCE_S
-        return now + STEP_S if is_waiting or self._next_wake() <= now else now
+        is_busy = is_waiting or self._next_wake() <= now or self._has_sql_calls()
+        return now + STEP_S if is_busy else now
 
     def _has_fault(self) -> bool:
         world = self._world
@@ -175,6 +178,11 @@ class Skipper:
             count += sum(region.buffer.count for region in regions)
             count += sum(proxy.buffer.count for proxy in proxies)
         return count
+
+    def _has_sql_calls(self) -> bool:
+        """Return whether a running `SqlOutbox` has yet to poll for a call."""
+        watches = (each.sql for each in self._persistences() if each.sql.reader_problem is not None)
+        return any(cast(StandInTables, each.open(each._url)).has_new_calls() for each in watches)
 
     def _persistences(self) -> list[Persistence]:
         holders = (system._persistence for system in self._systems())
@@ -236,6 +244,8 @@ def _classify(timer: asyncio.TimerHandle) -> Timer:
     names = [f"{at.module}.{at.function}" for at in interpreter.suspended_at(task.get_coro())]
     if not all(name.startswith(_LIBRARIES) for name in names):
         return Timer.EXACT  # the application waits, even if that is for a lease
+    if _SQL_REST in names:
+        return Timer.LATE
     return _by_name(names[0]) if names else Timer.EXACT
 
 

@@ -14,7 +14,7 @@ from node.persistence.formats.records import encode_message
 from node.persistence.work import outbox
 from node.sql.sqlite import StandInTables
 from node.sql.tables import DatabaseError
-from node.sql_outbox import intake
+from node.sql_outbox import intake, reader
 from node.testkit import World
 from tests.support.sql_app import FAILING, REFUSED, Book, Tally, app
 from tests.support.work_commands import Operator
@@ -26,6 +26,11 @@ TABLE = "tenure_tenure_outbox"
 def _uncured(caplog):
     app.is_cured = False
     caplog.set_level(logging.ERROR)
+
+
+@pytest.fixture(autouse=True)
+def _tended_as_in_production(monkeypatch):
+    monkeypatch.setattr(reader, "SIMULATED_TEND_EVERY_S", reader.TEND_EVERY_S)
 
 
 def without_reader(system):

@@ -12,6 +12,7 @@ import pytest
 from node import ActorFailedError, DomainError, SqlOutbox
 from node.persistence.work.job import transactions
 from node.sql import sqlite
+from node.sql_outbox import reader
 from node.testkit import World
 from tests.support.sql_app import Order, app, billed
 
@@ -23,6 +24,11 @@ class Invoice:
 
 class SoldOutError(DomainError, name="sql.sold-out"):
     pass
+
+
+@pytest.fixture(autouse=True)
+def _tended_as_in_production(monkeypatch):
+    monkeypatch.setattr(reader, "SIMULATED_TEND_EVERY_S", reader.TEND_EVERY_S)
 
 
 def setup(system):
