@@ -1,5 +1,6 @@
 """`World.skip` leaves out the polls of an idle `SqlOutbox`."""
 
+import asyncio
 from datetime import timedelta
 
 from node import SqlOutbox
@@ -20,15 +21,16 @@ def test_days_take_few_polls_and_a_call_in_between_is_on_time(monkeypatch):
         return await exchange(self, request)
 
     async def send():
+        await asyncio.sleep(0.05)  # so the poll that follows each jump has ended
         database.execute("BEGIN")
         await system.send_in(database, book.add.message(1))
         database.commit()
+        await asyncio.sleep(10)
+        return await book.values()
 
     async def script(run):
         await run.sleep("rest", DAY_S + 100)
-        await run.step("send", send)
-        await run.sleep("arrival", 1)
-        return await run.step("read", book.values)
+        return await run.step("send", send)
 
     monkeypatch.setattr(StandInTables, "exchange", counted)
     monkeypatch.setattr(app, "script", script)
