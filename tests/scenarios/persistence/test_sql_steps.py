@@ -310,6 +310,25 @@ def test_a_timeout_ends_a_series_of_steps_between_two_of_them(books):
     assert books.invoices() == [1, 2, 3]
 
 
+def test_overlapping_steps_do_not_put_off_a_timeout(books):
+    begin = slow_to_confirm(books, *[1] * 80)
+    got = []
+
+    async def series(run, name, delay_s):
+        await run.sleep(name, delay_s)
+        for number in range(20):
+            got.append(await run.transaction(f"{name} {number}", begin, awaiting))
+
+    async def script(run):
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(5):
+                await run.gather(series(run, "a", 0.1), series(run, "b", 0.8))
+        return len(got)
+
+    assert books.run(script) == "6"
+    assert books.invoices() == [1, 2, 3, 4, 5, 6]
+
+
 def test_a_function_that_ends_while_its_timeout_is_stored_commits_nothing(books):
     """Covers I-1965."""
     faults = books.world.journal_faults("a")

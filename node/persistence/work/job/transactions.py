@@ -27,6 +27,7 @@ from node.persistence.work import payloads
 from node.persistence.work.job import results
 from node.persistence.work.job.refusals import needing_class
 from node.persistence.work.job.steps import Step, sole_refusal
+from node.persistence.work.job.timers import LATE_S
 from node.persistence.work.outbox import next_number
 from node.serialization.domain_errors import DomainError
 from node.sql import drivers
@@ -60,7 +61,15 @@ def step_function(
     call = functools.partial(function)  # this flattens a partial
 
     async def step() -> Any:
-        return await _Run(attempt, begin, call, args, kwargs).result()
+        running = cast(Step, EXECUTION.get())
+        while attempt.timers.is_expiring(running.label):  # or steps could put it off for ever
+            await asyncio.sleep(LATE_S)
+        run = _Run(attempt, begin, call, args, kwargs)
+        running.admits_timeout = run.admits_timeout
+        try:
+            return await run.result()
+        finally:
+            running.admits_timeout = lambda: False  # until the outcome is stored
 
     cast(Any, step).__wrapped__ = call.func
     return step
@@ -89,13 +98,11 @@ class _Run:
         self._due = attempt.work.runtime.wall_clock() + FIRST_CHECK_S
         self._thread: asyncio.Future[_Decided] | None = None
         # The loop sets one and then reads the other, and the thread does the reverse.
-        self._is_cancelled = attempt.timers.is_expiring(self._step.label)
+        self._is_cancelled = False
         self._is_in_function = False
         self._late_since: float | None = None  # while a timeout waits for the database's answer
-        self._is_decided = False
-        self._step.admits_timeout = self._admits_timeout
 
-    def _admits_timeout(self) -> bool:
+    def admits_timeout(self) -> bool:
         """Give up the commit if the function runs, which shows that no earlier run has committed.
 
         At any other time the timeout has to wait: once it is stored, each attempt gets it.
@@ -106,7 +113,7 @@ class _Run:
             return True
         now = self._attempt.work.now()
         self._late_since = self._late_since or now
-        if now - self._late_since >= CANCEL_S and not self._is_decided:
+        if now - self._late_since >= CANCEL_S:
             why = f"the step {self._step.label!r} has timed out, but may be committed"
             self._attempt.fail_now(PersistError(why))
         return False
@@ -120,7 +127,6 @@ class _Run:
             if self._attempt.is_running() and await self._may_be_committed():
                 await self._fail_attempt("was cancelled or timed out, but may be committed")
             raise
-        self._is_decided = True
         if found is None:
             assert failure is not None
             await self._fail_attempt(f"cannot tell whether it is committed: {describe(failure)}")
@@ -180,7 +186,6 @@ class _Run:
         begun = _BEGUN + self._number
         if await self._offer(execute, begun) != begun:
             return
-        self._check_in_time()
         self._is_in_function = True
         value = self._call(connection)
         if self._is_async:
@@ -195,9 +200,6 @@ class _Run:
                 f"raise an exception instead, or use a savepoint"
             )
         self._is_in_function = False
-        self._check_in_time()
-
-    def _check_in_time(self) -> None:
         if self._is_cancelled:  # a thread cannot be stopped, but it can be kept from committing
             raise TimeoutError("the step was cancelled or timed out")
 
