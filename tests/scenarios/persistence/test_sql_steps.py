@@ -317,7 +317,8 @@ def test_overlapping_steps_do_not_put_off_a_timeout(books):
     async def series(run, name, delay_s):
         await run.sleep(name, delay_s)
         for number in range(20):
-            got.append(await run.transaction(f"{name} {number}", begin, awaiting))
+            invoice = await run.transaction(f"{name} {number}", begin, awaiting)
+            got.append(invoice)
 
     async def script(run):
         with contextlib.suppress(TimeoutError):

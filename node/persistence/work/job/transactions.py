@@ -62,7 +62,8 @@ def step_function(
 
     async def step() -> Any:
         running = cast(Step, EXECUTION.get())
-        while attempt.timers.is_expiring(running.label):  # or steps could put it off for ever
+        # New steps could put off an expired timeout for ever.
+        while attempt.timers.is_expiring(running.label):  # noqa: ASYNC110 - it cancels this wait
             await asyncio.sleep(LATE_S)
         run = _Run(attempt, begin, call, args, kwargs)
         running.admits_timeout = run.admits_timeout
