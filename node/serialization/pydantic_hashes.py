@@ -46,7 +46,8 @@ def _key_readers(whole: Any) -> dict[type, list[Validate]]:
     """Return the validators of a type's keys that may collide, by the class of their JSON."""
     from pydantic_core import SchemaValidator
 
-    seen, readers = [], collections.defaultdict[type, list[Validate]](list)
+    seen = []
+    readers = collections.defaultdict[type, list[Validate]](list)
     for schema in nodes_of(whole):
         match schema:
             case {"type": "set" | "frozenset"}:

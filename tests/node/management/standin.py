@@ -208,6 +208,9 @@ class StandInSystem:
     def _work(self) -> None:
         return None
 
+    def _sql_watch(self) -> None:
+        return None
+
     def journal_state(self) -> None:
         return None
 
