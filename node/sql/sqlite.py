@@ -16,6 +16,7 @@ from pathlib import Path
 
 from lease.connections.store_thread import StoreThread
 from lease.sqlite_file import check_sqlite_version, checked_place, inode_of
+from node.journal.sqlite_opening import size_of
 from node.journal.store import KEY_BYTES_MAX
 from node.sql.tables import (
     CALL_BYTES_MAX,
@@ -224,7 +225,8 @@ class SqliteTables(_Tables):
 
     async def backlog(self) -> Backlog | None:
         """See `Tables.backlog`."""
-        return await super().backlog() if self._path.exists() else None
+        # SQLite would delete a log that it finds beside an empty file, which may be a journal's.
+        return await super().backlog() if size_of(self._path) else None
 
     async def _run[T](self, work: Callable[[sqlite3.Connection], T]) -> T:
         try:

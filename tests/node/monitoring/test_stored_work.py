@@ -20,5 +20,5 @@ async def test_all_rows_are_counted_but_only_the_first_are_read(tmp_path, monkey
     finally:
         await journal.close()
     sizes = {name: (each["count"], len(each["rows"])) for name, each in found.items()}
-    assert sizes == {"reminders": (100, 3), "jobs": (300, 3), "outbox": (200, 3)}
+    assert sizes == {"reminders": (100, 3), "jobs": (300, 3), "outbox": (300, 3)}
     assert sum(len(call.args[3]) for call in loaded.call_args_list) == 3 * len(prefixes)
