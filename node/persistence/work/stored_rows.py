@@ -9,7 +9,6 @@ from typing import NamedTuple, cast
 from node.journal.reminder_pages import OutdatedHeadError, reminder_pages, reminders_from, rows_of
 from node.journal.store import REMINDERS_END, Head, Journal, Reminder
 from node.persistence.work.attempts import read_record, record_key
-from node.persistence.work.life_cycle import POSTPONED_MAX_S
 from node.persistence.work.outbox import OutboxEntry
 from node.persistence.work.pending import SLICE, PendingWork, WorkItem
 from node.persistence.work.rows import read_row
@@ -41,7 +40,7 @@ async def read_rows(journal: Journal, head: Head, now: float, end: bytes = END) 
                 keys = sorted(key for key in page if key < end)
                 for some in batched(keys, SLICE, strict=False):
                     found = _leading([_item(key, page[key], now) for key in some], queued)
-                    await _read_statuses(journal, head, found, now)
+                    await _read_statuses(journal, head, found)
                     items += found
                 if len(keys) < len(page):
                     break
@@ -66,9 +65,7 @@ def _leading(items: list[WorkItem], queued: dict[str, int]) -> list[WorkItem]:
     return leading
 
 
-async def _read_statuses(journal: Journal, head: Head, items: list[WorkItem], now: float) -> None:
-    """A reminder that is further off than any postponement has had no attempt."""
-    tried = [e for e in items if e.key >= REMINDERS_END or e.due - now <= POSTPONED_MAX_S]
-    keys = [(head, record_key(item.key)) for item in tried]
-    for item, record in zip(tried, await journal.receipts(keys) if keys else (), strict=True):
+async def _read_statuses(journal: Journal, head: Head, items: list[WorkItem]) -> None:
+    keys = [(head, record_key(item.key)) for item in items]
+    for item, record in zip(items, await journal.receipts(keys) if keys else (), strict=True):
         item.status = read_record(record).status

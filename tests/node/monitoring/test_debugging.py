@@ -122,7 +122,7 @@ def test_stored_work_and_state_are_shown_when_no_member_runs_them(start, monkeyp
     (job,) = found["jobs"]["rows"]
     assert (job["key"], job["data"]["cents"], job["failures"] > 0) == ("move", 200, True)
     assert "state" not in operator.inspect("transfer/1", token=False)
-    assert "fees: due in" in operator.run("inspect", "nightly")
+    assert "due: due in" in operator.run("inspect", "nightly")
 
 
 @pytest.mark.slow
