@@ -78,25 +78,25 @@ async def test_the_same_job_of_another_cluster_or_type_is_not_wanted(connect):
     assert wanted == [True, False, False]
 
 
-async def test_the_first_list_upgrades_a_journal_of_0_13(connect, sql, install):
+async def test_the_first_writer_upgrades_a_journal_of_0_13(connect, sql, install):
     install("0.13")
     journal = connect()
-    await end_a_job(journal)
     assert sql(INDEXES) == ["0"]
-    assert await answers(journal) == [b"outcome"]
+    await end_a_job(journal)
     assert sql(INDEXES) == ["2"]
+    assert await answers(journal) == [b"outcome"]
 
 
 async def test_role_that_may_not_upgrade_works_and_lists_after_the_owners_script(
     connect, server, schema, sql, install
 ):
     install("0.13")
-    journal = connect(add_member(sql, server, schema))
-    await end_a_job(journal)
-    with pytest.raises(errors.JournalUnavailableError, match="run the setup script as their owner"):
-        await answers(journal)
-    await end_a_job(journal)
+    journal = connect(member := add_member(sql, server, schema))
+    with pytest.raises(errors.JournalFormatError, match="setup script"):
+        await end_a_job(journal)
     sql(f"SET ROLE app; {SCHEMA.script(schema)}")
+    journal = connect(member)
+    await end_a_job(journal)
     assert await answers(journal) == [b"outcome"]
 
 
@@ -106,6 +106,7 @@ async def test_a_large_table_is_not_locked_and_gets_the_documented_indexes(
     install("0.13")
     journal = connect()
     await end_a_job(journal)
+    sql("DROP INDEX tenure_journal_outcomes, tenure_journal_outcomes_of")
     sql(SCHEMA.script(schema).replace(str(postgresql_outcomes.LOCKED_BYTES_MAX), "0"))
     assert sql(INDEXES) == ["0"]
     with pytest.raises(errors.JournalUnavailableError, match="indexes-of-ended-jobs"):

@@ -109,6 +109,6 @@ def test_no_process_outlives_a_killed_member_even_beside_its_fork(tmp_path):
 
 
 def test_a_member_without_workers_loads_only_their_counters():
-    program = "import sys; from node import ActorSystem; print(*sys.modules)"
+    program = "import sys; from node import ActorSystem; ActorSystem(); print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", program], text=True).split()
     assert [name for name in loaded if "node.workers." in name] == ["node.workers.counters"]
