@@ -235,6 +235,8 @@ async def main(words):
         assert not await is_anyio_eager()
     assert not system.counters()["abandoned coroutines"]
     ticks.clear()
+    survivors = {kind for kind in expected if kind[1] == "shared"}
+    await until(lambda: survivors <= ticks.keys(), "a turn of each shared task")
     await until(lambda: ticks[shared("detached")] > 3, "the other tasks' turns")
     mistreated = {kind for kind in expected if (kind in ticks) != (kind[1] == "shared")}
     assert not mistreated, sorted(mistreated)
