@@ -2,7 +2,7 @@
 
 A restarted process must not bootstrap while its previous cluster may still run. Any remembered
 member may have admitted new members before it stopped, so each of them has to be accounted for
-with its own last member list. `gossip.bootstrap` applies this rule; `node.discovery.state_dir`
+with its own last member list. `gossip.bootstrap` applies this rule; `node.control.discovery.state_dir`
 stores the lists.
 """
 

@@ -16,8 +16,8 @@ from typing import Any, ClassVar, TextIO
 
 from lease.connections.redaction import redact_store_urls
 from lease.terminal import printable, printable_lines, printable_traceback
-from node.log_writer import BackgroundHandler
-from node.member_names import LOGGED
+from node.base.log_writer import BackgroundHandler
+from node.base.member_names import LOGGED
 
 LEVELS = ("debug", "info", "warning", "error")
 TEXT_CHARACTERS_MAX = 10_000  # of an exception's text, and of each field of tenure's own records

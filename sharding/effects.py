@@ -1,6 +1,6 @@
 """Effects of the sharding machines, besides `Send` and `Publish` from `gossip.effects`.
 
-`node.entities.region` performs them, except `Evacuated`, which `node.control.core` handles, and
+`node.placement.entities.region` performs them, except `Evacuated`, which `node.control.core` handles, and
 `DrainJobs`, which `node.system.job_moves` performs.
 """
 

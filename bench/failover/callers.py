@@ -26,7 +26,7 @@ from bench.harness.namespaces import NotPossibleError
 from bench.reporting import report
 from bench.reporting.report import Metric, Row, Samples, percentile
 from node.settings.model import Settings
-from node.simulation.failover import SETTLE_PROBES
+from node.testkit.campaigns.failover import SETTLE_PROBES
 
 SIZES: flags.Sizes = {
     "rate": (2000, 100, "load: asks per second"),

@@ -10,8 +10,8 @@ from typing import Any
 from node.errors import SettingsError
 from node.settings.loader import flag_name, load_values
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings
-from node.simulation.failover import settings_at, takeover_limit_s
-from node.simulation.urls import STORE_URL
+from node.testkit.campaigns.failover import settings_at, takeover_limit_s
+from node.testkit.campaigns.urls import STORE_URL
 
 
 @dataclass(frozen=True)

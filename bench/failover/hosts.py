@@ -30,8 +30,8 @@ from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, Samples
 from downing.strategies import StoreDecides, Strategy, WitnessMajority
-from node.simulation.failover import SETTLE_PROBES
-from node.transport.cluster_key import generate_file
+from node.network.transport.cluster_key import generate_file
+from node.testkit.campaigns.failover import SETTLE_PROBES
 
 FAULTS = {
     "supervised": "Process killed under the supervisor",

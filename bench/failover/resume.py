@@ -25,7 +25,7 @@ from bench.harness.facts import boottime_s
 from bench.harness.processes import NotSeenError
 from bench.reporting.report import Metric, Row, Samples
 from node.settings.model import Settings
-from node.simulation.failover import SETTLE_PROBES
+from node.testkit.campaigns.failover import SETTLE_PROBES
 
 HOSTS = 4  # the client has that of `m3`
 ENTITIES = 60

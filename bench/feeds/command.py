@@ -19,7 +19,7 @@ from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric
 from node.errors import TenureError
-from node.simulation.feeds_sabotage import SABOTAGES
+from node.testkit.campaigns.feeds_sabotage import SABOTAGES
 
 PAGE = Page(
     "feeds.md",

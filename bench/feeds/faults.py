@@ -25,12 +25,12 @@ from bench.harness.facts import boottime_s
 from bench.harness.processes import NotSeenError, Process, Tail
 from bench.harness.proxies import open_network
 from bench.reporting.report import Metric, Row
-from node.feeds.feed import KEEP_MAX
 from node.journal.store import Loaded, Span
 from node.journal.urls import journal_from_url
-from node.persistence.formats import records
-from node.simulation.feeds_checker import Received, Session, check
-from node.simulation.feeds_workload import ASK_S
+from node.services.feeds.feed import KEEP_MAX
+from node.storage.formats import records
+from node.testkit.campaigns.feeds_checker import Received, Session, check
+from node.testkit.campaigns.feeds_workload import ASK_S
 
 MEMBERS, CLIENTS = 3, 2
 WRITERS = 8  # per process

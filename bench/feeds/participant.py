@@ -21,10 +21,10 @@ import uvloop
 
 from bench.harness.facts import exit_with_parent
 from node import Actor, ActorRef, ActorSystem, Client, Feed
-from node.feeds.feed import KEEP_MAX
-from node.simulation import feeds_workload as workload
-from node.simulation.feeds_sabotage import SABOTAGES
-from node.simulation.persistence_workload import RESUME
+from node.services.feeds.feed import KEEP_MAX
+from node.testkit.campaigns import feeds_workload as workload
+from node.testkit.campaigns.feeds_sabotage import SABOTAGES
+from node.testkit.campaigns.persistence_workload import RESUME
 
 DIRECTORY, SABOTAGE, WRITERS = "BENCH_DIRECTORY", "BENCH_SABOTAGE", "BENCH_WRITERS"
 """Environment variables. The last is the number of writers in each process."""

@@ -30,7 +30,7 @@ from gossip.machine import GossipMachine
 from gossip.membership import Member, NodeId, Status
 from gossip.messages import Gossip, Head, JoinChallenge, Welcome
 from gossip.settings import GossipSettings
-from node.transport import wire
+from node.network.transport import wire
 
 PORT = 25520
 DELAY_S = (0.0002, 0.001)

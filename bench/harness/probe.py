@@ -18,9 +18,9 @@ from bench.harness.session import serve
 from gossip.membership import NodeId
 from gossip.messages import Ack, Ping
 from node import ActorSystem
-from node.environment.real import real_environment
-from node.transport import wire
-from node.transport.interface import Inbox, Transport
+from node.control.environment.real import real_environment
+from node.network.transport import wire
+from node.network.transport.interface import Inbox, Transport
 
 INTERVAL_S = 0.005
 LATE_S = 2.0

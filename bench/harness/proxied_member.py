@@ -14,10 +14,10 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from node import addresses
+from node.base import addresses
 from node.cli import entry as cli
 from node.cli import supervisor as processes
-from node.transport.zeromq import dialer, probe
+from node.network.zeromq import dialer, probe
 
 
 def go_by(

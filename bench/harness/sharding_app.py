@@ -17,7 +17,7 @@ from bench.harness.step_writer import STOP, StepWriter
 from gossip.membership import Status
 from node import Actor, ActorRef, ActorSystem, Ask, message, on
 from node.actors.supervision import StopReason
-from node.entities.handle import Entities
+from node.placement.entities.handle import Entities
 from node.system.history import boottime_s
 
 TICK_S = 0.005

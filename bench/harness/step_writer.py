@@ -12,7 +12,7 @@ import os
 import secrets
 
 from bench.harness.facts import boottime_s
-from node.actors.authority import Authority
+from node.actors.gating.authority import Authority
 
 STEPS = "BENCH_STEPS"  # The environment variable that names the file.
 

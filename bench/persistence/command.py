@@ -17,8 +17,8 @@ from bench.persistence import failovers, faults
 from bench.reporting import report
 from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row
-from node.simulation.persistence_checker import ANOMALIES
-from node.simulation.persistence_sabotage import SABOTAGES
+from node.testkit.campaigns.persistence_checker import ANOMALIES
+from node.testkit.campaigns.persistence_sabotage import SABOTAGES
 
 PAGE = Page(
     "persistence.md",

@@ -21,7 +21,7 @@ from node.journal.store import Commit, Name, Receipt
 from node.journal.urls import journal_from_url
 from node.management.messages import Request
 from node.management.routes import Routes
-from node.persistence.work.payloads import encode_result
+from node.storage.work.payloads import encode_result
 
 SIZES = {
     "jobs": (100_000, 2_000, "ended jobs in the large journal; the small one has a tenth"),

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Self
 
 from bench.harness.facts import boottime_s
 from bench.harness.ports import free_port
-from node.simulation.persistence_checker import Call, Event, checksum_after
+from node.testkit.campaigns.persistence_checker import Call, Event, checksum_after
 
 if TYPE_CHECKING:
     from tests.support.servers.postgresql import Postgresql

@@ -22,10 +22,10 @@ from bench.persistence import failovers, member
 from node.errors import TenureError
 from node.journal.store import Journal
 from node.journal.urls import journal_from_url
-from node.simulation import persistence_checker as checker
-from node.simulation.persistence_transfer_checker import check_transfers
-from node.simulation.persistence_transfers import stored_steps
-from node.simulation.persistence_workload import stored_events
+from node.testkit.campaigns import persistence_checker as checker
+from node.testkit.campaigns.persistence_transfer_checker import check_transfers
+from node.testkit.campaigns.persistence_transfers import stored_steps
+from node.testkit.campaigns.persistence_workload import stored_events
 
 HOSTS = range(3)
 READERS = ("h0.pages", "h1.pages")  # by host

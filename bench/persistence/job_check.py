@@ -22,11 +22,11 @@ from bench.harness.processes import ROOT
 from bench.persistence import job_check_app
 from bench.reporting.report import Metric, draw, publish
 from node import ActorSystem
+from node.jobs.entry import JobEntry
 from node.journal.store import Commit, Loaded, Name, Span
 from node.journal.urls import journal_from_url
-from node.persistence.formats.job_rows import JOB_PREFIX
 from node.persistence.service import Persistence
-from node.persistence.work.job.entry import JobEntry
+from node.storage.formats.job_rows import JOB_PREFIX
 
 SIZES = {
     "jobs": (10_000, 100, "waiting jobs, each in an entity of its own"),

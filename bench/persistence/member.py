@@ -19,11 +19,11 @@ from node import ActorRef, ActorSystem
 from node.journal.errors import JournalWentBackError
 from node.persistence.hosting.losses import WENT_BACK
 from node.persistence.reader import EventPage, JournalReader
-from node.routing.stand_ins.events import StandInStarted
-from node.simulation import persistence_workload as workload
-from node.simulation.persistence_checker import Call, Event
-from node.simulation.persistence_sabotage import SABOTAGES
-from node.simulation.persistence_transfers import Payer, Purse, Tally, start_transfers
+from node.placement.stand_ins.events import StandInStarted
+from node.testkit.campaigns import persistence_workload as workload
+from node.testkit.campaigns.persistence_checker import Call, Event
+from node.testkit.campaigns.persistence_sabotage import SABOTAGES
+from node.testkit.campaigns.persistence_transfers import Payer, Purse, Tally, start_transfers
 
 DIRECTORY, NAME, SABOTAGE, READER, PAYERS = (
     "BENCH_DIRECTORY",

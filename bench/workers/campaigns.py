@@ -25,7 +25,7 @@ from bench.reporting.pages import Page
 from bench.reporting.report import Metric, Row, draw, publish
 from bench.workers.containers import STORE_HOST, ContainerCluster, Containers
 from bench.workers.faults import PRESETS
-from node.transport.cluster_key import generate_file
+from node.network.transport.cluster_key import generate_file
 
 SIZES = {
     "rounds": (4, 1, "times that each cluster meets each fault"),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import signal
 
-from node.exit_codes import DOWNED_BY_STRATEGY, OK, REMOVED, SELF_FENCED
+from node.base.exit_codes import DOWNED_BY_STRATEGY, OK, REMOVED, SELF_FENCED
 
 NEEDLESS, UNEXPECTED = "needless exits", "unexpected outcomes"
 KILLED = 128 + signal.SIGKILL  # as a container's init and a supervisor report it

@@ -18,9 +18,9 @@ from pathlib import Path
 NOT_EXPORTED = {
     "BoundJob": "node.methods.calls",
     "BoundMethod": "node.methods.calls",
-    "Cluster": "node.cluster.api",
-    "Sharding": "node.entities.api",
-    "Singletons": "node.singletons.api",
+    "Cluster": "node.services.cluster.api",
+    "Sharding": "node.placement.entities.api",
+    "Singletons": "node.placement.singletons.api",
 }
 SHOWN = tomllib.loads(Path(__file__).with_name("members.toml").read_text())
 ERRORS = "\n## Errors\n"

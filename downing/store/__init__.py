@@ -11,5 +11,5 @@ The *membership record* changes only by compare-and-swap. No singleton or entity
 
 Start at `registration`, which keeps these rules. `pings` finds silent members and `marking` chooses
 those to mark; a wrong choice costs only availability. `stalls` ends a member that never gets to
-act. `machine` connects them, and `node.leases.membership_record` performs their requests.
+act. `machine` connects them, and `node.control.leases.membership_record` performs their requests.
 """

@@ -14,7 +14,6 @@ from typing import Any
 
 from node.actors.calls.ask import Asker
 from node.actors.cell import Cell
-from node.actors.diagnostics import ask_error
 from node.actors.events import Why
 from node.actors.flow.credits import cost_of
 from node.actors.gating.guard import Guard
@@ -22,6 +21,7 @@ from node.actors.mailbox import Delivery, message_of
 from node.actors.parts import State
 from node.actors.pipe import Pipe
 from node.actors.ref import ActorRef
+from node.actors.reporting.diagnostics import ask_error
 from node.actors.supervision import StopCause, StopMode, StopReason, failure_for_asker
 from node.errors import MAY_BE_DONE, ActorFailedError, AuthorityLostError, MessageError, TenureError
 from node.serialization.domain_errors import DomainError

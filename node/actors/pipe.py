@@ -8,7 +8,6 @@ import inspect
 from collections.abc import Awaitable, Callable, Generator
 from typing import Any, cast
 
-from node.actors.authority import Authority, is_loss
 from node.actors.calls.execution import EXECUTION
 from node.actors.cell import Cell
 from node.actors.context_vars import start_task
@@ -21,6 +20,7 @@ from node.actors.driving import (
     drive,
     in_run_queue,
 )
+from node.actors.gating.authority import Authority, is_loss
 from node.actors.gating.guard import Guard, runs_tasks
 from node.actors.gating.scope import LOST_AUTHORITY
 from node.actors.mailbox import Signal

@@ -1,11 +1,11 @@
-"""How feeds attach to the actors of a runtime. `node.feeds.host.hook` implements it."""
+"""How feeds attach to the actors of a runtime. `node.services.feeds.host.hook` implements it."""
 
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Protocol, TypeVar
 
-from node.actors.handlers import Handler
+from node.actors.declaring.handlers import Handler
 from node.actors.mailbox import Delivery
 
 if TYPE_CHECKING:

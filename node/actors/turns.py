@@ -18,8 +18,8 @@ from collections import OrderedDict, deque
 from collections.abc import Callable
 from threading import get_ident
 
-from node.actors.diagnostics import Diagnostics
 from node.actors.parts import OutputGate
+from node.actors.reporting.diagnostics import Diagnostics
 from node.errors import WrongProcessError, WrongThreadError
 
 PUMP_S = 0.001  # how long actors may run before the event loop gets control back

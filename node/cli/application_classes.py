@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from node.actors.spawning import is_persistent
+from node.actors.declaring.spawning import is_persistent
 from node.cli.application import import_application, load_application
-from node.entities.declaration import EntityType
 from node.errors import SettingsError
 from node.management.checklist.stored_data import StoredType
 from node.methods.hosting import classes_of, imported_classes
+from node.placement.entities.declaration import EntityType
 
 
 def load_classes(spec: str, actors: Sequence[str]) -> tuple[dict[StoredType, type], bool]:

@@ -11,7 +11,7 @@ import sys
 import uuid
 from collections.abc import Mapping, Sequence
 
-from node import exit_codes
+from node.base import exit_codes
 from node.cli.dev_files import dev_settings, wait_for_dev
 from node.cli.parser import ASK, ASK_TEXT
 from node.cli.usage import Parser, fail

@@ -12,12 +12,12 @@ from multiprocessing.connection import Connection
 from lease.terminal import note
 from node.cli.application import load_application
 from node.cli.application_classes import load_classes
-from node.job_check.confinement import Confinement
-from node.job_check.placeholders import Placeholders
-from node.job_check.process import Parent, ReplayProcess, serve
-from node.job_check.replayer import Code, Replayer
-from node.job_check.review import review_jobs
-from node.job_check.verdicts import Optional
+from node.cli.job_check.confinement import Confinement
+from node.cli.job_check.placeholders import Placeholders
+from node.cli.job_check.process import Parent, ReplayProcess, serve
+from node.cli.job_check.replayer import Code, Replayer
+from node.cli.job_check.review import review_jobs
+from node.cli.job_check.verdicts import Optional
 from node.journal.urls import journal_from_url
 from node.management.checklist.rules import Finding, observe
 from node.settings.model import Settings

@@ -8,15 +8,15 @@ import signal
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
+from node.base.exit_codes import OK, USAGE
 from node.cli.member_settings import guard_settings
 from node.cli.parser import CRASH_GUARD, member_parser, unknown_flag
 from node.cli.usage import Parser, fail
-from node.crash_guard import proof
-from node.crash_guard.directory import DirectoryGuard
-from node.crash_guard.exits import Exits
-from node.crash_guard.releases import Reported
+from node.control.crash_guard import proof
+from node.control.crash_guard.directory import DirectoryGuard
+from node.control.crash_guard.exits import Exits
+from node.control.crash_guard.releases import Reported
 from node.errors import SettingsError
-from node.exit_codes import OK, USAGE
 from node.logs import configure_logging
 from node.settings.model import Settings
 

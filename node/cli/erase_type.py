@@ -10,10 +10,10 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from lease.terminal import note
+from node.base.exit_codes import OK
 from node.cli import admin
 from node.cli.journal_access import named_target
 from node.errors import SettingsError
-from node.exit_codes import OK
 
 PROGRESS_EVERY_S = 2.0
 

@@ -17,14 +17,14 @@ from collections.abc import Generator, Mapping, Sequence
 from typing import Any
 
 from lease.terminal import show
+from node.base.exit_codes import FAILED, INTERRUPTED, OK, OUTPUT_CLOSED, USAGE
 from node.cli import admin
 from node.cli.parser import FAILOVER, FAILOVER_TEXT, member_parser, unknown_flag
 from node.cli.usage import Parser, fail
 from node.errors import SettingsError
-from node.exit_codes import FAILED, INTERRUPTED, OK, OUTPUT_CLOSED, USAGE
 from node.settings.loader import load_values
 from node.settings.model import LEASED_LEVEL, LEVELS, Settings, setting_types
-from node.simulation.failover import (
+from node.testkit.campaigns.failover import (
     FAULTS,
     OUTLASTS_S,
     PHASES,
@@ -33,7 +33,7 @@ from node.simulation.failover import (
     measure,
     settings_at,
 )
-from node.simulation.urls import STORE_URL
+from node.testkit.campaigns.urls import STORE_URL
 from node.testkit.timeline import WorldError
 
 MEMBERS_MAX = 100

@@ -6,7 +6,7 @@ import contextlib
 
 from node.journal.copying.tables import RowStore
 from node.persistence.hosting import catalog
-from node.projections.api import PREFIX as PROJECTION
+from node.services.projections.api import PREFIX as PROJECTION
 
 
 async def has_actor_data(store: RowStore) -> bool:

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from lease.shell import shell_command, shell_option
-from node.cli.usage import Parser, fail
-from node.errors import SettingsError
-from node.exit_codes import (
+from node.base.exit_codes import (
     USAGE,
 )
+from node.cli.usage import Parser, fail
+from node.errors import SettingsError
 
 KEYGEN = "keygen"
 KEYGEN_TEXT = "create a cluster key, a client key or a member's key directory"
@@ -53,7 +53,7 @@ def make_keys(argv: Sequence[str]) -> int:
         if parsed.client_key is not None:
             return _make_client_key(parsed.client_key, parsed.cluster_key)
         return _make_cluster_key(parsed.cluster_key)
-    from node.transport import keys
+    from node.network.transport import keys
 
     try:
         line = keys.generate(parsed.directory, address=parsed.address, name=parsed.name)
@@ -76,7 +76,7 @@ def make_keys(argv: Sequence[str]) -> int:
 
 
 def _make_cluster_key(path: str) -> int:
-    from node.transport import cluster_key
+    from node.network.transport import cluster_key
 
     if path == "-":
         print(cluster_key.new_secret())
@@ -95,8 +95,8 @@ def _make_cluster_key(path: str) -> int:
 
 
 def _make_client_key(path: str, cluster_key_path: str) -> int:
-    from node.transport.client_key import client_text, write_client_key
-    from node.transport.cluster_key import ClusterKey, fingerprints
+    from node.network.transport.client_key import client_text, write_client_key
+    from node.network.transport.cluster_key import ClusterKey, fingerprints
 
     try:
         keys = ClusterKey(cluster_key_path).keys

@@ -6,10 +6,10 @@ import argparse
 import json
 
 from lease.terminal import note, printable
+from node.base.exit_codes import FAILED, OK, USAGE
 from node.cli.inspection import Get, gaps, span
 from node.cli.usage import fail
 from node.cli.work import COMMAND_S, Json, Post
-from node.exit_codes import FAILED, OK, USAGE
 
 ACTIONS = ("list", "set", "reset", "pause", "resume")
 _BOUNDS = ("running", "running_per_tenant", "per_second")

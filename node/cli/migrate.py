@@ -16,7 +16,7 @@ from typing import Any
 
 from lease.shell import shell_word
 from lease.terminal import note, printable
-from node.exit_codes import FAILED, OK
+from node.base.exit_codes import FAILED, OK
 
 PROGRESS_EVERY_S = 2.0
 PAUSE_MAX_S = 1.0

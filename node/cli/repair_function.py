@@ -12,17 +12,17 @@ from node.actors.supervision import describe
 from node.cli.application import ApplicationError, import_application
 from node.errors import MessageError, SettingsError
 from node.journal.store import Kind
-from node.monitoring.inspection.differences import differences, first_of
-from node.monitoring.inspection.state_inquiries import Difference
-from node.persistence.formats import records
-from node.persistence.formats.migrating_reader import message_from
-from node.persistence.formats.state_forms import CHANGED, StateForm
-from node.persistence.formats.upgrades import Upgrades
+from node.operations.states.differences import differences, first_of
+from node.operations.states.state_inquiries import Difference
 from node.serialization.messages import message_class
 from node.serialization.shape_format import Definition
 from node.serialization.shape_reader import concrete
 from node.serialization.shapes import strict_shape
 from node.serialization.signatures import signature_of
+from node.storage.formats import records
+from node.storage.formats.migrating_reader import message_from
+from node.storage.formats.state_forms import CHANGED, StateForm
+from node.storage.formats.upgrades import Upgrades
 
 Json = dict[str, Any]
 _FORMS = (

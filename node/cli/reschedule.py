@@ -7,8 +7,8 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
+from node.base.exit_codes import FAILED, OK
 from node.cli.migrate import paced, print_line
-from node.exit_codes import FAILED, OK
 
 
 def add_reschedule_arguments(parser: argparse.ArgumentParser) -> None:

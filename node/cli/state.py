@@ -8,13 +8,13 @@ import sys
 from typing import Any
 
 from lease.terminal import note, printable
+from node.base.exit_codes import OK, USAGE
+from node.base.times import parse_time
 from node.cli.inspection import Get, route
 from node.cli.state_history import print_history
 from node.cli.usage import fail
 from node.cli.work import COMMAND_S, Post
 from node.errors import MessageError
-from node.exit_codes import OK, USAGE
-from node.times import parse_time
 
 FILE_BYTES_MAX = 64 << 20  # with its indentation
 _EXPORT = frozenset({"name", "seq", "version"})

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from lease.terminal import note, printable
+from node.base.exit_codes import OK
 from node.cli.inspection import Get, route
 from node.cli.work import COMMAND_S
-from node.exit_codes import OK
 
 PAGE = 100
 

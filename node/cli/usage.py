@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import NoReturn
 
 from lease.connections.redaction import redact_store_urls, redact_text
-from node.exit_codes import (
+from node.base.exit_codes import (
     USAGE,
 )
 from node.logs import print_error

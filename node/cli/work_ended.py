@@ -10,9 +10,9 @@ from typing import Any
 
 from lease.shell import shell_option
 from lease.terminal import note, printable
+from node.base.exit_codes import OK, USAGE
 from node.cli.inspection import Get, route, span
 from node.cli.usage import fail
-from node.exit_codes import OK, USAGE
 
 ENDED = "ended"
 PAGE_S = 20.0  # a member may have to find another that hosts the type

@@ -6,16 +6,16 @@ import asyncio
 
 from gossip.membership import NodeId
 from lease.connections.redaction import redact_text
-from node.addresses import resolve
+from node.base.addresses import resolve
 from node.client.channels import SeedsFound, Target
 from node.client.settings import ClientSettings
-from node.environment.interface import ClientEnvironment
+from node.control.environment.interface import ClientEnvironment
+from node.network.transport.client_key import ClientKey, ClientSecret
+from node.network.transport.cluster_key import ClusterKey
+from node.network.transport.key_book import KeyBook
+from node.network.transport.keys import KeyDirectory
+from node.network.transport.shared_keys import DialKeys
 from node.settings.model import split_seed
-from node.transport.client_key import ClientKey, ClientSecret
-from node.transport.cluster_key import ClusterKey
-from node.transport.key_book import KeyBook
-from node.transport.keys import KeyDirectory
-from node.transport.shared_keys import DialKeys
 
 LOOKUP_TIMEOUT_S = 5.0
 
@@ -55,7 +55,9 @@ class Locator:
         store, name = self._settings.store, self._settings.cluster_name
         if store is None:
             return ""
-        from node.discovery.lookup import recorded_members  # lazy: most clients have no store
+        from node.control.discovery.lookup import (
+            recorded_members,  # lazy: most clients have no store
+        )
 
         try:
             async with asyncio.timeout(LOOKUP_TIMEOUT_S):

@@ -8,9 +8,9 @@ from node.actors.calls.ask import LocalAsk
 from node.actors.calls.pending_call import PendingCall
 from node.client.payloads import SentClass
 from node.client.watch import Watch
-from node.feeds.protocol import PREFIX as FEEDS
-from node.remote.codec import Extras
+from node.network.remote.codec import Extras
 from node.serialization.schema import CHECKS
+from node.services.feeds.protocol import PREFIX as FEEDS
 
 if TYPE_CHECKING:
     from node.client.connection import Connection

@@ -6,11 +6,11 @@ from node.actors.calls.addressed import check_work
 from node.client.permissions import forbidden_in, refusal_of
 from node.errors import MessageError
 from node.serialization.messages import READ_ONLY
-from node.sql.drivers import Statement
-from node.sql.tables import CALL_BYTES_MAX, Dialect, table_name
+from node.storage.sql.drivers import Statement
+from node.storage.sql.tables import CALL_BYTES_MAX, Dialect, table_name
 
 # Most clients never need it, and it loads the journal's contract.
-lazy from node.persistence.formats import records
+lazy from node.storage.formats import records
 
 
 def insertion(cluster: str, message: object) -> tuple[Statement, str, str, bytes, bytes]:

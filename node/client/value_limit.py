@@ -15,7 +15,6 @@ from typing import Any, get_origin
 import msgpack
 
 from node.errors import MessageError
-from node.feeds import topics
 from node.serialization.class_fields import is_pydantic_dataclass
 from node.serialization.collisions import may_collide
 from node.serialization.fields import FieldKind
@@ -24,6 +23,7 @@ from node.serialization.models import is_model
 from node.serialization.plain_types import kinds_within
 from node.serialization.schema import schema_of
 from node.serialization.shapes import Shape
+from node.services.feeds import topics
 
 VALUES_MAX = 1_200_000
 # The weights follow the time that a member needs for a value.

@@ -1,7 +1,7 @@
 """List the receipts that hold the outcomes of jobs, newest first. Only the runtime uses this.
 
 Two partial indexes cover these receipts and no others. A journal is complete without them, so a
-store may create them for its first list. `node.persistence.work.job.outcomes` writes the receipts.
+store may create them for its first list. `node.jobs.awaiting.outcomes` writes the receipts.
 """
 
 from __future__ import annotations

@@ -11,7 +11,7 @@ import contextlib
 from collections.abc import Callable, Iterator
 from typing import cast
 
-from node.descriptors import share_of_descriptors
+from node.base.descriptors import share_of_descriptors
 
 CONNECTIONS_MAX = 128  # and at most an eighth of the process's file descriptors
 REQUEST_BYTES_MAX = 64 * 1024

@@ -6,8 +6,8 @@ import logging
 from typing import TYPE_CHECKING, Any
 
 from node.errors import TenureError
-from node.limits.bounds import DECLARED, Bounds, check_text
 from node.management.messages import Request, RequestError, parse_body
+from node.services.limits.bounds import DECLARED, Bounds, check_text
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem
@@ -30,7 +30,7 @@ def list_limits(overview: dict[str, Any]) -> dict[str, Any]:
 
 async def change_limit(system: ActorSystem, request: Request) -> dict[str, Any]:
     """Handle `POST /limits/set`, `/limits/reset`, `/limits/pause` and `/limits/resume`."""
-    from node.limits.ledger import Ledger
+    from node.services.limits.ledger import Ledger
 
     action = request.path.rpartition("/")[2]
     body = parse_body(request, _USAGE, "name", unchecked=vars(Bounds()))

@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 from lease.shell import shell_command
 from node.errors import TenureError
 from node.management.messages import Answer, Request, RequestError, json_answer, parse_body
-from node.projections.errors import ProjectionError
+from node.services.projections.errors import ProjectionError
 from node.settings.model import is_unicode
 
 if TYPE_CHECKING:
-    from node.projections.handle import Projection
+    from node.services.projections.handle import Projection
     from node.system.actor_system import ActorSystem
 
 logger = logging.getLogger(__name__)

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
+from node.base.times import EXPECTED, parse_time
 from node.errors import MessageError
 from node.management.messages import (
     DOWN_TIMEOUT_S,
@@ -15,11 +16,10 @@ from node.management.messages import (
     parse_count,
     parse_query,
 )
-from node.times import EXPECTED, parse_time
 
 if TYPE_CHECKING:
-    from node.monitoring.inspection.state_desk import StateDesk
-    from node.monitoring.inspection.state_inquiries import (
+    from node.operations.states.state_desk import StateDesk
+    from node.operations.states.state_inquiries import (
         BeganRequest,
         ChangedRequest,
         PeriodFields,
@@ -121,7 +121,7 @@ def _check_batch(order: Json) -> None:
 
 def _step(desk: OpenDesk, body: Json, order: Json, by: str) -> Awaitable[Json]:
     """Turn the checked fields `order` of a step into a request for the members."""
-    from node.monitoring.inspection.state_inquiries import BEGAN, CHANGED_IDS, PERIOD
+    from node.operations.states.state_inquiries import BEGAN, CHANGED_IDS, PERIOD
 
     type_name = body["type"]
     timeout_s = body["timeout_s"]
@@ -232,7 +232,7 @@ async def migrate(desk: OpenDesk, request: Request) -> Json:
 
 
 async def _answer(name: str, reply: Awaitable[Json], hints: dict[int, str]) -> Json:
-    from node.monitoring.inspection.state_desk import RefusedError
+    from node.operations.states.state_desk import RefusedError
 
     try:
         return await reply

@@ -22,9 +22,9 @@ from node.serialization.registry import wire_name
 if TYPE_CHECKING:
     from opentelemetry.trace import Span, SpanKind, TracerProvider
 
-    from node.actors.handlers import Handler
+    from node.actors.declaring.handlers import Handler
+    from node.actors.reporting.tracer import EndSpan
     from node.actors.runtime import Runtime
-    from node.actors.tracer import EndSpan
 
 
 class _HasRuntime(Protocol):
@@ -45,7 +45,7 @@ def enable_tracing(system: _HasRuntime, tracer_provider: TracerProvider | None =
 
 
 class _Spans:
-    """Implements `node.actors.tracer.Tracer`. A failing span processor never fails a message."""
+    """Implements `node.actors.reporting.tracer.Tracer`. A failing span processor never fails a message."""
 
     def __init__(self, runtime: Runtime, provider: TracerProvider | None) -> None:
         try:

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple, cast
 from node.methods.annotations import Annotations
 from node.methods.decorators import Marked
 from node.methods.messages import Generated, Options
-from node.persistence.formats.declared_runs import Declared
+from node.storage.formats.declared_runs import Declared
 
 
 class Declaration(NamedTuple):

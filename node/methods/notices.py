@@ -11,9 +11,9 @@ import inspect
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from node.jobs.api import JobEnded
 from node.methods.decorators import JobMethod
 from node.methods.messages import is_async
-from node.persistence.work.job.runs import JobEnded
 from node.serialization.registry import wire_name
 
 _CALLED = "_tenure_called"  # on an actor that handles a `JobEnded`: the handlers that have had it

@@ -41,7 +41,7 @@ class Timing(NamedTuple):
         return Timing(None, None, None if every_s is None else float(every_s))
 
     def _checked_cron(self, where: str, cron: str) -> Timing:
-        from node.persistence.work.schedules import recurring
+        from node.storage.work.schedules import recurring
 
         try:
             schedule = recurring(cron, "UTC" if self.zone is None else self.zone, now=0.0)

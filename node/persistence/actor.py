@@ -9,11 +9,11 @@ from datetime import timedelta
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar, cast
 
 from node.actors.actor import Actor
-from node.persistence.errors import ASYNC_QUERY
-from node.persistence.formats.state_forms import DURABLE_CLASSES
-from node.persistence.state.maps.declaration import collect_map
-from node.persistence.work.job.runs import Declared, collect_jobs
+from node.jobs.api import Declared, collect_jobs
 from node.serialization.messages import READ_ONLY
+from node.storage.errors import ASYNC_QUERY
+from node.storage.formats.state_forms import DURABLE_CLASSES
+from node.storage.maps.declaration import collect_map
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
@@ -92,7 +92,7 @@ class StoredActor(Actor, Generic[S]):
         except TypeError as error:
             if not kwargs:
                 raise
-            from node.actors.option_places import advice
+            from node.actors.declaring.option_places import advice
 
             remedies = (advice(cls, key, f"{value!r:.40}") for key, value in kwargs.items())
             raise TypeError(f"{error}. {'; '.join(remedies)}") from error

@@ -17,7 +17,7 @@ from typing import (
     dataclass_transform,
 )
 
-from node import interpreter
+from node.base import interpreter
 from node.errors import MessageError, TenureError
 from node.serialization import definitions
 from node.serialization.definitions import qualified

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from node.entities.api import EntityOptions
-from node.singletons.api import SingletonOptions
+from node.placement.entities.api import EntityOptions
+from node.placement.singletons.api import SingletonOptions
 
 
 class HostedEntity(EntityOptions, total=False):

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
 
-from node.entities.router import Regions
+from node.placement.entities.router import Regions
 from node.system.journal import LazyPersistence
 from sharding.effects import DrainJobs
 from sharding.events import JobsDrained

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from node.environment.interface import Environment
+from node.control.environment.interface import Environment
 from node.settings.model import Settings, refused_store
 
 if TYPE_CHECKING:
@@ -35,8 +35,8 @@ class LazyPersistence:
     def get(self) -> Persistence:
         """Return the system's persistence."""
         if self.opened is None:
-            from node.feeds.host.stored_items import stored_items
             from node.persistence.service import Persistence
+            from node.services.feeds.host.stored_items import stored_items
 
             runtime, membership = self._owners()
             try:

@@ -12,8 +12,8 @@ from node.actors.calls.execution import EXECUTION
 from node.actors.gating.hook import DETACHED, GATED_CELL
 from node.actors.mailbox import message_of
 from node.actors.parts import State
-from node.monitoring.inspection.target import parse_target
-from node.routing.stand_ins.context import PREFIX as STAND_IN
+from node.operations.reports.target import parse_target
+from node.placement.stand_ins.context import PREFIX as STAND_IN
 
 
 def running_entity() -> tuple[str, str]:

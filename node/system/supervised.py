@@ -9,7 +9,7 @@ from gossip.events import PromotionsSuspended
 from gossip.evidence import SUPERVISED
 from gossip.membership import MembershipView
 from node.control.core import LabelChanged
-from node.crash_guard.exit_report import SHUTDOWN_LINE, ExitReport, exit_report
+from node.control.crash_guard.exit_report import SHUTDOWN_LINE, ExitReport, exit_report
 from node.system.shutdown import ShutdownPostponed, ShutdownStarted
 
 if TYPE_CHECKING:

@@ -14,7 +14,7 @@ error. A set of tasks or futures iterates by memory address: sort it first.
 To read the code, start at `world.py`, then `stage.py` and `loop.py`.
 """
 
-from node.shadowing import check_packages
+from node.base.shadowing import check_packages
 
 check_packages()
 

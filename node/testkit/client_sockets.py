@@ -9,13 +9,13 @@ from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
+from node.network.transport.client_links import CLIENT_DATA, CLIENT_HELLO, ClientSession
 from node.testkit.network import SimNetwork
-from node.transport.client_links import CLIENT_DATA, CLIENT_HELLO, ClientSession
 
 if TYPE_CHECKING:
+    from node.network.transport.shared_keys import DialKeys
     from node.testkit.link import Endpoint
     from node.testkit.transport import SimTransport
-    from node.transport.shared_keys import DialKeys
 
 RETRANSMIT_S = 0.2
 RETRANSMISSIONS_MAX = 4500  # Linux gives up after about 15 minutes

@@ -10,11 +10,11 @@ import math
 from typing import TYPE_CHECKING, Literal
 
 from gossip.membership import MembershipView
-from node.crash_guard import rule
-from node.crash_guard.directory import POLL_S
-from node.crash_guard.last_views import LastViews
-from node.crash_guard.releases import Guard, Reported
-from node.crash_guard.reporting import record_stop
+from node.control.crash_guard import rule
+from node.control.crash_guard.directory import POLL_S
+from node.control.crash_guard.last_views import LastViews
+from node.control.crash_guard.releases import Guard, Reported
+from node.control.crash_guard.reporting import record_stop
 from node.system.actor_system import ActorSystem
 from node.system.supervised import follow_views, inform_supervisor
 from node.testkit.loop import SimLoop

@@ -7,8 +7,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from gossip.membership import NodeId
-from node.discovery.state_dir import MemoryStateStore
-from node.environment.interface import HostFacts
+from node.control.discovery.state_dir import MemoryStateStore
+from node.control.environment.interface import HostFacts
 from node.testkit.loop import SimClock, SimLoop
 from node.testkit.timeline import Timeline
 

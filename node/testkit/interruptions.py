@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Callable
 from itertools import accumulate, takewhile
 
-from node import interpreter
 from node.actors.calls.execution import EXECUTION
+from node.base import interpreter
 
 # The effects between two interruptions of a job. Its first ones are all tried.
 GAPS_MAX = (1, 1, 4, 16)

@@ -8,13 +8,13 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Protocol
 
 from gossip.membership import NodeId
-from node.transport.interface import LinkMemory
-from node.transport.lanes import Lane
-from node.transport.outbox import ControlOutbox, DataOutbox
+from node.network.transport.interface import LinkMemory
+from node.network.transport.lanes import Lane
+from node.network.transport.outbox import ControlOutbox, DataOutbox
 
 if TYPE_CHECKING:
+    from node.network.transport.client_links import AcceptClient
     from node.testkit.processor import Processor
-    from node.transport.client_links import AcceptClient
 
 DELAY_S = (0.0002, 0.001)
 

@@ -14,9 +14,9 @@ from typing import Literal
 
 from gossip.events import DialOutcome
 from node.errors import AddressInUseError
+from node.network.transport.lanes import Lane
 from node.testkit.link import Endpoint, Link, Path, Place
 from node.testkit.timeline import Timeline
-from node.transport.lanes import Lane
 
 IntoCut = Literal["held", "lost"]
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from gossip.membership import MembershipView
-from node.environment.interface import Environment
+from node.control.environment.interface import Environment
 from node.errors import TenureError
 from node.testkit.host import SimHost, SimStateStore
 from node.testkit.loop import SimLoop

@@ -17,12 +17,12 @@ import math
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any, cast
 
-from node import interpreter
-from node.entities.passivation import Passivation
+from node.base import interpreter
 from node.journal import rows
 from node.journal.memory import MemoryDatabase, MemoryJournal
-from node.projections.runner import Runner
-from node.sql.sqlite import StandInTables
+from node.placement.entities.passivation import Passivation
+from node.services.projections.runner import Runner
+from node.storage.sql.sqlite import StandInTables
 from node.testkit.loop import SimLoop
 from singleton.state import State
 
@@ -57,23 +57,23 @@ _HOUSEKEEPING = {
     "node.actors.gating.scope.": Timer.FROZEN,
     "node.client.": Timer.FROZEN,
     "node.control.": Timer.FROZEN,
-    "node.discovery.": Timer.FROZEN,
-    "node.entities.remembering.": Timer.FROZEN,
-    "node.entities.passivation.Passivation._sweep": Timer.SWEEP,
-    "node.feeds.host.markers.": Timer.POLL,
-    "node.leases.": Timer.FROZEN,
-    "node.monitoring.stalls.": Timer.FROZEN,
-    "node.persistence.commits.cleaning.": Timer.POLL,
+    "node.control.discovery.": Timer.FROZEN,
+    "node.placement.entities.remembering.": Timer.FROZEN,
+    "node.placement.entities.passivation.Passivation._sweep": Timer.SWEEP,
+    "node.services.feeds.host.markers.": Timer.POLL,
+    "node.control.leases.": Timer.FROZEN,
+    "node.operations.reports.stalls.": Timer.FROZEN,
+    "node.storage.commits.cleaning.": Timer.POLL,
     "node.persistence.hosting.database_watch.": Timer.FROZEN,
     "node.persistence.hosting.fitness_watch.": Timer.FROZEN,
     "node.persistence.hosting.hosted_types.": Timer.FROZEN,
     "node.persistence.service.": Timer.FROZEN,
-    "node.persistence.work.attempts.Attempts.confirm": Timer.FROZEN,
-    "node.persistence.work.due.poller.DuePoller.run": Timer.POLL,
-    "node.routing.stand_ins.lookout.": Timer.FROZEN,
+    "node.storage.work.attempts.Attempts.confirm": Timer.FROZEN,
+    "node.storage.due.poller.DuePoller.run": Timer.POLL,
+    "node.placement.stand_ins.lookout.": Timer.FROZEN,
     "node.testkit.transport.": Timer.FROZEN,
 }
-_SQL_REST = "node.sql_outbox.reader.SqlOutbox._rest"
+_SQL_REST = "node.client.sql_outbox.reader.SqlOutbox._rest"
 _LIBRARIES = ("asyncio.", "contextlib.", "lease.", "node.")
 
 

@@ -16,8 +16,8 @@ from typing import Any, Self, TypeVar
 from gossip.membership import MembershipView
 from lease import LeaseStore
 from lease.delays import Delay, seconds
-from node.actors.keywords import by_keyword
-from node.environment.interface import ClientEnvironment, Environment
+from node.actors.declaring.keywords import by_keyword
+from node.control.environment.interface import ClientEnvironment, Environment
 from node.errors import TenureError, WrongThreadError
 from node.testkit.client_sockets import SimClientSockets
 from node.testkit.dns import SimDns

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from gossip.membership import NodeId
-from node.crash_guard.exit_report import ExitReport, parse_exit_report
+from node.control.crash_guard.exit_report import ExitReport, parse_exit_report
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import Stage
 

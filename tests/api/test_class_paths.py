@@ -27,7 +27,7 @@ def released():
     """Pairs of a class and the path that it had in the latest release."""
     reachable = observed.reachable_classes()
     paths = promised.released()["class_paths"]
-    assert paths["node.WorkerError"] == "node.workers.errors:WorkerError"
+    assert paths["node.WorkerError"] == "node.services.workers.errors:WorkerError"
     return [
         (reachable.get(name) or surface.resolve(name), path)
         for name, path in paths.items()

@@ -40,7 +40,7 @@ OTHERS = (
     "node.entity_stores.etcd.EtcdEntityStore",
     "node.entity_stores.sqlite.SqliteEntityStore",
     "node.journal.postgresql.PostgresJournal",
-    "node.leases.registry.Leases",
+    "node.control.leases.registry.Leases",
     "node.methods.decorators._JobOptions",
     "node.methods.subscribing._Options",
     "node.settings.options.ClientOptions",

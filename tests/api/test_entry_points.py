@@ -13,7 +13,7 @@ import lease
 import node
 from gossip import NodeId
 from lease.version import VERSION
-from node.actors.option_places import OPTIONS
+from node.actors.declaring.option_places import OPTIONS
 from node.client.settings import ClientSettings
 from node.journal import errors as journal_errors
 from node.settings.options import ClientOptions, SettingsOptions

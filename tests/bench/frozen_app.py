@@ -7,7 +7,7 @@ import signal
 
 from bench.harness import subject
 from bench.harness.step_writer import StepWriter
-from node.actors.authority import Gate
+from node.actors.gating.authority import Gate
 
 write = StepWriter.write
 

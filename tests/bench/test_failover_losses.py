@@ -1,7 +1,7 @@
 """The fault benchmark excuses only the losses that a failover explains."""
 
 from bench.persistence.failovers import Gap, excuse, unreported
-from node.simulation.persistence_checker import Call, Event, check, checksum_after
+from node.testkit.campaigns.persistence_checker import Call, Event, check, checksum_after
 
 GAP = Gap(10.0, 20.0)
 KEPT = checksum_after(0, "kept")

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from bench.harness.processes import spawn
-from node.simulation.persistence_checker import ANOMALIES
+from node.testkit.campaigns.persistence_checker import ANOMALIES
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("the benchmarks read /proc")]
 

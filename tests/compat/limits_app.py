@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 from node import Entity, Limit, Run, command, job
-from node.limits import ledger
+from node.services.limits import ledger
 
 RUNNING = 3
 POOL = Limit("pool", running=RUNNING)

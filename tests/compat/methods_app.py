@@ -15,7 +15,7 @@ import uuid
 from unittest import mock
 
 from node import DurableMap, Entity, Feed, JobEnded, Run, Singleton, command, job, on, query
-from node.transport.zeromq.limits import LinkTiming
+from node.network.zeromq.limits import LinkTiming
 from tests.compat import app, durable_app, persistent_app
 from tests.compat.durable_app import ROUND_INTERVAL_S, WORK_S, Progress, report
 

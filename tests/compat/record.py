@@ -25,12 +25,12 @@ from bench.harness.etcd import EtcdCluster
 from bench.harness.processes import Members
 from lease import LeaseRecord, from_url
 from node import ActorSystem, cli
-from node.crash_guard import guard_file, proof
-from node.discovery import record as discovery
+from node.control.crash_guard import guard_file, proof
+from node.control.discovery import record as discovery
+from node.control.leases import membership_record
 from node.entity_stores.urls import entity_store_of
-from node.leases import membership_record
+from node.network.transport.cluster_key import ClusterKey, fingerprints
 from node.persistence.hosting import last_journal
-from node.transport.cluster_key import ClusterKey, fingerprints
 from tests.compat import billing_app, record_journal, record_work, release
 from tests.support.servers.fake_apiserver import FakeApiServer
 from tests.support.servers.postgresql import Postgresql

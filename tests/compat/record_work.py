@@ -97,7 +97,7 @@ async def write_work(offices, tills):
     await asyncio.sleep(2)  # for the refusal, the ends of the jobs, and the deletion of rows
 
     # The sender's row outlives the delivery, as in a crash between the two commits.
-    with mock.patch("node.persistence.work.pending.DELETE_AFTER_S", 3600):
+    with mock.patch("node.storage.work.pending.DELETE_AFTER_S", 3600):
         await offices["repeat"].ask(Pay("once", Add(8)), 60)
         await ask_until(tills["once"], Count(), bool)
         await asyncio.sleep(1)

@@ -13,10 +13,7 @@ from tests.compat.journals import journal
 
 __all__ = ["journal"]
 
-PRINT_DEFAULTS = (
-    "import json; from node.persistence.work.job.runs import job; "
-    "print(json.dumps(job.__kwdefaults__))"
-)
+PRINT_DEFAULTS = "import json; from node.jobs.api import job; print(json.dumps(job.__kwdefaults__))"
 
 
 def output(source, *arguments):

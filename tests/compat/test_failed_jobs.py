@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from node.cli import main
-from node.persistence.work.due.wait_markers import TYPE_PREFIX
+from node.persistence.work.wait_markers import TYPE_PREFIX
 from tests.compat import release
 from tests.node.journal.copies import opened
 from tests.support.checklist import check

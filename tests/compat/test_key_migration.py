@@ -7,9 +7,9 @@ from collections import Counter
 import pytest
 
 from bench.harness.processes import Members
-from node.transport.cluster_key import derive, fingerprints
+from node.network.transport.cluster_key import derive, fingerprints
 from tests.compat.release import UNPROTECTED
-from tests.node.transport.zeromq.secure_stage import (
+from tests.node.network.zeromq.secure_stage import (
     NEW,
     OLD,
     key_directory,

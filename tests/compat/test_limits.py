@@ -11,7 +11,7 @@ from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from node import BlockingClient
 from node.cli.entry import main
-from node.limits.line import ASKING_MAX
+from node.services.limits.line import ASKING_MAX
 from tests.compat import limits_app, release
 from tests.support.browser import chromium
 from tests.support.dashboard import Shop

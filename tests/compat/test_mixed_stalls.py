@@ -6,7 +6,7 @@ from signal import SIGKILL, SIGTERM
 import pytest
 
 from bench.harness.facts import boottime_s
-from node.exit_codes import DOWNED_BY_STRATEGY, OK, SELF_FENCED
+from node.base.exit_codes import DOWNED_BY_STRATEGY, OK, SELF_FENCED
 from tests.compat import release
 from tests.support.rolling_upgrade import old_source
 from tests.support.stalls import StallingCluster

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from node.errors import MessageError
-from node.persistence.work.job import results
+from node.jobs.forms import results
 from tests.compat import release
 from tests.node.serialization.model_cases import CASES, content, load, restored, stored
 
@@ -68,11 +68,11 @@ def check_states(rows, undecidable=()):
 
 
 def test_the_release_reads_a_step_that_returned_the_values_of_libraries(run_release):
-    from tests.node.persistence.work.job.library_values import response, row
+    from tests.node.jobs.library_values import response, row
 
     script = (
-        "import sys; import tests.node.persistence.work.job.library_values as v;"
-        "from node.persistence.work.job.results import replay;"
+        "import sys; import tests.node.jobs.library_values as v;"
+        "from node.jobs.forms.results import replay;"
         "print(replay(bytes.fromhex(sys.argv[1]), None) == [v.response(), v.row()])"
     )
     data = results.encode_step([response(), row()], None)

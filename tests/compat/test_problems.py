@@ -11,7 +11,7 @@ import pytest
 
 from bench.harness.facts import boottime_s
 from bench.harness.processes import Members
-from node.monitoring.absences import ABSENT_S
+from node.operations.reports.absences import ABSENT_S
 from tests.compat import leaders_app, release
 from tests.support.dashboard import WAIT_S, get, text_page
 from tests.support.rolling_upgrade import Deployment, old_source, version_of

@@ -12,7 +12,7 @@ from collections import Counter, defaultdict
 import pytest
 
 from bench.harness.processes import Members
-from node.transport.cluster_key import generate_file
+from node.network.transport.cluster_key import generate_file
 from tests.compat import (
     killed_app,
     loans_app,

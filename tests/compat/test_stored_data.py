@@ -18,11 +18,11 @@ from bench.harness.processes import Line
 from examples.counter import Add, Counter
 from lease import from_url
 from node import ActorSystem, Client
-from node.discovery import record as discovery
+from node.control.discovery import record as discovery
+from node.control.leases import membership_record
 from node.entity_stores.urls import entity_store_of
-from node.leases import membership_record
-from node.transport.cluster_key import ClusterKey, fingerprints
-from node.transport.keys import KeyDirectory
+from node.network.transport.cluster_key import ClusterKey, fingerprints
+from node.network.transport.keys import KeyDirectory
 from sharding.settings import shard_of
 from tests.compat.record import ENTITIES, FOLDERS, PORTS, SCHEMA, etcd_call, read_lease
 from tests.compat.record_journal import restore

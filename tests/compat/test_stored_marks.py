@@ -14,7 +14,7 @@ import pytest
 from node import ActorFailedError
 from node.persistence.hosting import history_upkeep
 from node.persistence.hosting.event_samples import Samples
-from node.projections.entities import EntityReader
+from node.services.projections.entities import EntityReader
 from tests.compat import rentals_app as app
 from tests.compat.auctions_app import PAST
 from tests.compat.claims_app import member, tenure

@@ -11,7 +11,7 @@ import pytest
 import pytest_asyncio
 
 from node import ActorFailedError, ActorSystem, JobCancelledError, JobNotFoundError
-from node.persistence.receipts import early_expiry
+from node.storage.receipts import early_expiry
 from tests.compat import billing_app as app
 from tests.compat.billing_app import Account, Notebook, Tenant, Worker
 from tests.compat.journal_app import SAMPLE, Noted

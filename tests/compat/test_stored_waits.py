@@ -40,7 +40,7 @@ def clock_after_sleep(folder):
 @pytest.fixture
 def any_date(monkeypatch):
     """Let commands name the recorded times, which can be ahead of the database's clock."""
-    monkeypatch.setattr("node.monitoring.inspection.states.AHEAD_US", math.inf)
+    monkeypatch.setattr("node.operations.states.states.AHEAD_US", math.inf)
 
 
 @pytest_asyncio.fixture

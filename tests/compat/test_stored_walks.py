@@ -10,7 +10,7 @@ import pytest
 
 from node.cli.entry import main
 from node.journal.store import Name, Range
-from node.persistence.formats.history import Record
+from node.storage.formats.history import Record
 from tests.compat import release
 from tests.compat.test_tables import schema, url
 from tests.scenarios.persistence.orders import TYPE, change, count_reads, hosting, ids

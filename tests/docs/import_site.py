@@ -10,7 +10,7 @@ from unittest import mock
 
 from bench.harness.ports import free_port
 from bench.harness.processes import Member, Members
-from node.transport.cluster_key import generate_file
+from node.network.transport.cluster_key import generate_file
 from tests.docs.pages import block, page
 from tests.docs.terminal import paste
 from tests.support.servers.postgresql import PASSWORD, Postgresql

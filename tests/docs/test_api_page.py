@@ -11,10 +11,10 @@ import pytest
 
 from docs.site import reference
 from node import Actor, ActorRef, ActorSystem, Context, Entities
-from node.cluster.api import Cluster
-from node.entities.api import Sharding
 from node.methods.calls import BoundMethod
-from node.singletons.api import Singletons
+from node.placement.entities.api import Sharding
+from node.placement.singletons.api import Singletons
+from node.services.cluster.api import Cluster
 from tests.docs.pages import page, section
 
 # The members that have no leading underscore only because other packages of tenure use them.

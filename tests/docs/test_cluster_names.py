@@ -4,8 +4,8 @@ import pytest
 import zmq
 
 from node import Settings
+from node.network.transport.dial_faults import broken_off, handshake_fault
 from node.testkit import World
-from node.transport.dial_faults import broken_off, handshake_fault
 
 
 @pytest.mark.parametrize(("key", "fingerprints"), [(b"", ""), (b"own", ""), (b"own", "1a2b")])

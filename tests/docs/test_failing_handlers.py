@@ -10,8 +10,8 @@ from tests.compat.release import ROOT
 FILES = [
     "tests/docs/test_recipes.py",
     "tests/docs/test_stream_example.py",
-    "tests/node/feeds/test_agent_example.py",
-    "tests/node/feeds/test_chat_example.py",
+    "tests/node/services/feeds/test_agent_example.py",
+    "tests/node/services/feeds/test_chat_example.py",
     "tests/scenarios/persistence/test_bank_example.py",
     "tests/scenarios/persistence/test_examples.py",
     "tests/scenarios/persistence/test_webhooks_example.py",

@@ -11,21 +11,21 @@ from tests.docs.pages import page, section
 
 PAGE = "docs/configuration.md"
 UNITS = {"": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "days": 86_400}
-COMMIT = "node.persistence.commits.transaction:COMMIT_BYTES_MAX"
-MAPS = "node.persistence.state.maps"
-WORK = "node.persistence.work"
-QUEUE = "node.persistence.commits.queue"
-KEYS = "node.persistence.receipts.known_keys"
+COMMIT = "node.storage.commits.transaction:COMMIT_BYTES_MAX"
+MAPS = "node.storage.maps"
+WORK = "node.storage.work"
+QUEUE = "node.storage.commits.queue"
+KEYS = "node.storage.receipts.known_keys"
 # For each section: how an item begins, and the constants with which its value begins.
 ROWS = {
     "State": {
         "One message's commit": COMMIT,
         "One entity's migration": f"{MAPS}.contents:START_BYTES_MAX",
         "Reminders": f"{WORK}.reminders:REMINDERS_MAX {WORK}.reminders:BYTES_MAX",
-        "An idempotency key": "node.persistence.receipts.keys:KEY_MAX",
+        "An idempotency key": "node.storage.receipts.keys:KEY_MAX",
         "A reminder's key": f"{WORK}.pending:KEY_MAX",
         "A reminder's key, or the id": "node.persistence.service:ID_MAX",
-        "A snapshot": "node.persistence.state.snapshots:SNAPSHOT_BYTES_MAX",
+        "A snapshot": "node.storage.state.snapshots:SNAPSHOT_BYTES_MAX",
     },
     "Persistent actors of a member": {
         "Unconfirmed": (
@@ -49,22 +49,22 @@ ROWS = {
         "Steps of one": f"{WORK}.job.step_log:ENTRIES_MAX {WORK}.job.step_log:BYTES_MAX",
         "Steps of other": f"{WORK}.job.run_result:WATCHERS_MAX",
         "Threads": f"{WORK}.job.threads:THREADS_MAX",
-        "Steps that hold": "node.limits.queue:TICKETS_MAX node.limits.ledger:ROWS_BYTES_MAX",
-        "Waiting steps": "node.limits.queue:TENANT_WAITING_MAX",
-        "The `tenant`": "node.limits.bounds:TEXT_MAX",
+        "Steps that hold": "node.services.limits.queue:TICKETS_MAX node.limits.ledger:ROWS_BYTES_MAX",
+        "Waiting steps": "node.services.limits.queue:TENANT_WAITING_MAX",
+        "The `tenant`": "node.services.limits.bounds:TEXT_MAX",
         "Outbox messages for": f"{WORK}.outbox:QUEUE_MESSAGES_MAX {WORK}.outbox:QUEUE_BYTES_MAX",
         "Outbox messages of": f"{WORK}.outbox:MESSAGES_MAX {WORK}.outbox:BYTES_MAX",
     },
     "Feeds": {
-        "Items that a topic": "node.feeds.topics:KEEP",
-        "Named": "node.feeds.host.publisher:NAMES_MAX",
-        "A subscriber's": "node.feeds.declaration:NAME_MAX",
-        "Items of": "node.feeds.host.kept:FEED_BYTES_MAX node.feeds.host.kept:MEMBER_BYTES_MAX",
-        "Feeds": "node.feeds.subscriber.service:FEEDS_MAX",
-        "Subscriptions": "node.feeds.host.service:SUBSCRIPTIONS_MAX",
+        "Items that a topic": "node.services.feeds.topics:KEEP",
+        "Named": "node.services.feeds.host.publisher:NAMES_MAX",
+        "A subscriber's": "node.services.feeds.declaration:NAME_MAX",
+        "Items of": "node.services.feeds.host.kept:FEED_BYTES_MAX node.feeds.host.kept:MEMBER_BYTES_MAX",
+        "Feeds": "node.services.feeds.subscriber.service:FEEDS_MAX",
+        "Subscriptions": "node.services.feeds.host.service:SUBSCRIPTIONS_MAX",
     },
     "Messages": {
-        "Items": "node.remote.codec:ITEMS_MAX",
+        "Items": "node.network.remote.codec:ITEMS_MAX",
         "Nesting": "node.serialization.fields:DEPTH_MAX",
         "The fields": "node.serialization.domain_errors:ENCODED_BYTES_MAX",
         "An actor's path": "node.serialization.payloads:PATH_MAX node.remote.codec:REF_BYTES_MAX",
@@ -79,28 +79,28 @@ ROWS = {
         "The state": "singleton.instance:STATE_BYTES_MAX",
     },
     "Sharding": {
-        "An entity's id": "node.entities.entity:ID_MAX",
+        "An entity's id": "node.placement.entities.entity:ID_MAX",
         "The `shard_count`": "sharding.settings:SHARDS_MAX",
-        "Entities in": "node.entities.lifecycle:SHARD_ENTITIES_MAX",
-        "Entities of": "node.entities.lifecycle:MEMBER_ENTITIES_MAX",
+        "Entities in": "node.placement.entities.lifecycle:SHARD_ENTITIES_MAX",
+        "Entities of": "node.placement.entities.lifecycle:MEMBER_ENTITIES_MAX",
         "Remembered": "node.entity_stores.store:IDS_MAX",
-        "Stand-ins": "node.routing.stand_ins.instances:RUNNING_MAX",
-        "Members": "node.routing.stand_ins.offers:DEPUTIES_MAX",
+        "Stand-ins": "node.placement.stand_ins.instances:RUNNING_MAX",
+        "Members": "node.placement.stand_ins.offers:DEPUTIES_MAX",
     },
     "Admission": {
         "Calls": "node.actors.overload.limit:BURST",
-        "A member's": "node.remote.endpoint:ASKS_MAX",
+        "A member's": "node.network.remote.endpoint:ASKS_MAX",
     },
     "Clients": {"Client connections": "node.client.gateway:SESSIONS_MAX"},
     "Router": {"JSON": "node.web.costs:VALUES_MAX", "A `Decimal`": "node.web.costs:DIGITS_MAX"},
     "Projections": {
-        "Entries": "node.projections.api:PAGE_SIZE_MAX",
-        "Map": "node.projections.entities:PAGE_ENTRIES node.projections.entities:PAGE_BYTES",
+        "Entries": "node.services.projections.api:PAGE_SIZE_MAX",
+        "Map": "node.services.projections.entities:PAGE_ENTRIES node.projections.entities:PAGE_BYTES",
     },
     "History": {
         "The arguments": "node.persistence.instance.history:CALL_BYTES_MAX",
-        "States": "node.monitoring.inspection.periods:BYTES_MAX",
-        "Differences": "node.monitoring.inspection.differences:SHOWN_MAX",
+        "States": "node.operations.states.periods:BYTES_MAX",
+        "Differences": "node.operations.states.differences:SHOWN_MAX",
     },
     "Journal": {
         "The name": "node.journal.store:NAME_BYTES_MAX",
@@ -109,12 +109,12 @@ ROWS = {
     },
     "Leases": {
         "A lease's TTL": "lease.settings:MIN_TTL_S lease.record:MAX_TTL_S",
-        "Leases of a member": "node.crash_guard.guard_file:LEASES_MAX",
+        "Leases of a member": "node.control.crash_guard.guard_file:LEASES_MAX",
     },
     "Cluster": {
         "Members under": "node.cli.supervisor:PROCESSES_MAX",
         "A size": "node.settings.model:COUNT_MAX",
-        "Log lines": "node.log_writer:PENDING_BYTES_MAX",
+        "Log lines": "node.base.log_writer:PENDING_BYTES_MAX",
     },
     "HTTP API": {
         "Open": "node.management.connections:CONNECTIONS_MAX",

@@ -8,12 +8,12 @@ from dataclasses import make_dataclass
 import pytest
 
 import node
-from node.actors.option_places import OPTIONS
+from node.actors.declaring.option_places import OPTIONS
 from node.actors.supervision import DEFAULT_SUPERVISION
-from node.entities.api import EntityOptions, Sharding
+from node.placement.entities.api import EntityOptions, Sharding
+from node.placement.singletons.api import SingletonOptions, Singletons
 from node.serialization.shapes import Shape, describe
 from node.settings.loader import flag_name
-from node.singletons.api import SingletonOptions, Singletons
 from node.testkit import World
 from tests.docs.pages import blocks, load, markers, page, section, type_check
 

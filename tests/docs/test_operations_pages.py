@@ -12,8 +12,8 @@ import pytest
 from node import Settings
 from node.cli.parser import member_parser
 from node.cli.supervisor import KILL_AFTER_S, UNNAMED_SEEDS
+from node.jobs.api import job
 from node.methods.calls import TIMEOUT_S
-from node.persistence.work.job.runs import job
 from node.settings.loader import load_settings
 from node.settings.model import DEFAULT_PORT
 from node.settings.one_cluster import check_one_cluster

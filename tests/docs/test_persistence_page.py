@@ -7,7 +7,7 @@ import re
 import pytest
 
 from node import PersistentActor
-from node.persistence.state import policies, snapshots
+from node.storage.state import policies, snapshots
 from node.testkit import World
 from tests.docs import pages
 from tests.docs.pages import block, load, markers, section, type_check

@@ -5,9 +5,9 @@ import re
 import pytest
 
 from bench.harness.ports import free_port
+from node.network.transport.client_key import client_text
+from node.network.transport.cluster_key import ClusterKey, generate_file
 from node.testkit import World
-from node.transport.client_key import client_text
-from node.transport.cluster_key import ClusterKey, generate_file
 from tests.docs.pages import block, page, quoted
 from tests.docs.rentals import RENAMED, SCHEDULED
 from tests.docs.terminal import attempt

@@ -5,7 +5,7 @@ import sqlite3
 import pytest
 
 from node import DurableMap, Entity, command
-from node.projections import api, runner
+from node.services.projections import api, runner
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page, type_check
 

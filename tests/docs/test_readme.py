@@ -8,8 +8,8 @@ from itertools import groupby
 import pytest
 
 from bench.harness.ports import ports_in_a_row
-from node.simulation.failover import FAULTS
 from node.testkit import World
+from node.testkit.campaigns.failover import FAULTS
 from tests.docs.pages import block, load, markers, page
 from tests.docs.terminal import ACCEPT_SIGTERM, in_foreground, on_free_ports, paste
 from tests.support.waiting import PATIENCE_S, block_until

@@ -13,7 +13,7 @@ from examples.recipes.gift import Card, Gift
 from examples.recipes.tree import Part
 from node import DomainError, JobCancelledError
 from node.testkit import World
-from tests.scenarios.persistence.waits.rig import desks
+from tests.scenarios.jobs.waits.rig import desks
 from tests.support.marks import slow_after_first, slow_after_first_row
 
 

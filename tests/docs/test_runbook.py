@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from node.monitoring.problems import Kind
+from node.operations.reports.problems import Kind
 from tests.docs.pages import page, section
 from tests.style.sources import WHEEL_PACKAGES, files, tree
 

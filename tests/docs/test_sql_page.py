@@ -9,8 +9,8 @@ import pytest
 
 from bench.harness.ports import ports_in_a_row
 from node import Client, Run, Settings, SqlOutbox, embed, job
-from node.persistence.work import kept_refusals, outbox
-from node.sql.tables import CALL_BYTES_MAX
+from node.storage.sql.tables import CALL_BYTES_MAX
+from node.storage.work import kept_refusals, outbox
 from node.testkit import World
 from tests.docs.django_site import EXAMPLE, libpq_variables
 from tests.docs.pages import block, load, markers, page, quoted, type_check

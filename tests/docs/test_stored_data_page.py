@@ -11,10 +11,10 @@ import pytest
 from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, Members
 from node import Entity, command, query
-from node.persistence.formats.state_forms import StateForm
+from node.storage.formats.state_forms import StateForm
 from node.testkit import World
 from tests.docs.pages import block, load, page, type_check
-from tests.node.monitoring.parcels import Depot
+from tests.node.operations.parcels import Depot
 
 PAGE = "docs/stored-data.md"
 

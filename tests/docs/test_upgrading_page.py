@@ -5,10 +5,10 @@ import re
 from lease import membership, sqlite_tables
 from lease.version import VERSION
 from node.client import protocol
-from node.crash_guard import guard_file
-from node.discovery import record, state_file
+from node.control.crash_guard import guard_file
+from node.control.discovery import record, state_file
 from node.journal import store
-from node.transport import wire
+from node.network.transport import wire
 from tests.compat.release import COMMITS
 from tests.docs.pages import page, section
 from tests.style.sources import ROOT

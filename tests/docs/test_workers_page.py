@@ -15,7 +15,7 @@ from bench.harness.processes import ProcessGroup
 from node import ActorSystem, WorkerError, Workers
 from tests.docs.pages import block, output_of, type_check
 from tests.docs.terminal import in_foreground
-from tests.node.workers import functions
+from tests.node.services.workers import functions
 from tests.support.waiting import block_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("workers need Linux")]

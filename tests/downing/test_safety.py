@@ -21,7 +21,7 @@ from downing.messages import ContactAck
 from downing.peers import Peers
 from downing.state import DowningState
 from gossip.membership import NodeId
-from node.simulation.sabotage import sabotage
+from node.testkit.campaigns.sabotage import sabotage
 from tests.conftest import HowMany
 from tests.downing.net import Net
 from tests.support.marks import slow

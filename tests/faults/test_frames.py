@@ -16,10 +16,10 @@ import zmq
 from gossip import messages as g
 from gossip.membership import NodeId
 from node import ActorSystem, DeadLetter
+from node.network.transport import wire as w
+from node.network.transport.handshake import Hello, pack_hello
+from node.network.transport.lanes import Lane
 from node.serialization.shapes import MESSAGE_SHAPES
-from node.transport import wire as w
-from node.transport.handshake import Hello, pack_hello
-from node.transport.lanes import Lane
 from tests.api.snippets import Add, Counter
 from tests.support.waiting import PATIENCE_S, until
 

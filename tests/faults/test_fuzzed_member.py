@@ -17,10 +17,10 @@ from gossip import messages as g
 from gossip.membership import Cause, Member, NodeId, Status, Tombstone
 from node import ActorSystem
 from node.control.driver import Driver
+from node.network.transport import wire as w
+from node.network.transport.handshake import Hello, pack_hello
+from node.network.transport.lanes import Lane
 from node.serialization.shapes import MESSAGE_SHAPES
-from node.transport import wire as w
-from node.transport.handshake import Hello, pack_hello
-from node.transport.lanes import Lane
 from tests.api.snippets import Add, Counter
 from tests.support.runtimes import definitions_of
 from tests.support.waiting import PATIENCE_S, until

@@ -28,9 +28,9 @@ from node import (
     message,
     on,
 )
+from node.network.transport import wire
 from node.serialization.schema import schema_of
 from node.testkit import World
-from node.transport import wire
 from tests.conftest import HowMany
 
 NODES = "a b c"

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from downing.store.record import EVICTED_KEPT, MembershipRecord, RequestRecord
 from lease.record import freed
-from node.leases.membership_record import RecordRequests
+from node.control.leases.membership_record import RecordRequests
 from tests.support.waiting import PATIENCE_S, until
 
 FIRST = MembershipRecord(revision=1, cluster_id=2**64 - 1, wait_s=3.5, members=(2**64 - 1,))

@@ -12,8 +12,8 @@ from bench.harness.ports import free_ports
 from gossip.agreement import Agreement
 from lease import from_url
 from node import Actor, ActorSystem, Ask, message, on
+from node.control.leases.store_names import same_store
 from node.entity_stores.urls import entity_store_of
-from node.leases.store_names import same_store
 
 
 def member(hosts, prefix="tenure", downing="none"):

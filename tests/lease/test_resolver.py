@@ -9,8 +9,8 @@ from aiohttp import test_utils, web
 
 from lease.connections.http_pool import HttpPool
 from lease.connections.resolver import look_up
-from node import addresses
-from node.discovery import seeds
+from node.base import addresses
+from node.control.discovery import seeds
 from tests.support.executors import run_with_full_executor
 
 

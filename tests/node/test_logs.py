@@ -15,7 +15,7 @@ import pytest
 
 from lease.shell import shell_command
 from node import Actor, ActorSystem, Ask, message, on
-from node.log_writer import PENDING_BYTES_MAX
+from node.base.log_writer import PENDING_BYTES_MAX
 from node.logs import configure_logging, dropped_lines, print_error, show_fields
 from tests.support.task_limits import task_shortage
 from tests.support.waiting import PATIENCE_S

@@ -11,7 +11,7 @@ from node.cli import main
 from node.cli.application import ApplicationError, load_application
 from node.entity_stores.sqlite import SqliteEntityStore
 from node.journal.sqlite import SqliteJournal
-from node.projections.sqlite import SqliteFileDatabase
+from node.services.projections.sqlite import SqliteFileDatabase
 
 
 @pytest.mark.parametrize(

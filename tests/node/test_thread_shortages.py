@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from lease import LeaseUnavailableError, from_url
-from node.actors import default_executor
+from node.actors.gating import default_executor
 from node.journal.errors import JournalUnavailableError
 from node.journal.sqlite import SqliteJournal
 from tests.support.task_limits import task_shortage

@@ -3,7 +3,7 @@
 import asyncio
 
 from node import Entity, Singleton, command, query
-from node.monitoring import report
+from node.operations.reports import report
 from node.persistence.instance import slow_handlers
 
 

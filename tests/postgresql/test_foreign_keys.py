@@ -10,7 +10,7 @@ import pytest_asyncio
 
 from node import Entity, command
 from node.management.checklist.report import run_checks, running
-from node.projections.errors import ProjectionError
+from node.services.projections.errors import ProjectionError
 from tests.docs.pages import block
 from tests.scenarios.persistence.tenants import Account, Tenant, with_table
 from tests.support.checklist import check_store, shows

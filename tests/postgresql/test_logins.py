@@ -15,8 +15,8 @@ from lease import LeaseUnavailableError, from_url
 from lease.connections import postgresql_client
 from lease.connections.postgresql_tls import tls_context
 from node import ActorSystem, Client
-from node.discovery.lookup import recorded_members
-from tests.node.transport.zeromq.stage import on_both_loops
+from node.control.discovery.lookup import recorded_members
+from tests.node.network.zeromq.stage import on_both_loops
 from tests.postgresql.requests import acquire
 from tests.postgresql.test_failover import Relay
 from tests.support.executors import run_with_full_executor

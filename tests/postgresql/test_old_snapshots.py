@@ -5,7 +5,7 @@ import pytest
 
 from node import ActorSystem
 from node.management.metrics import families
-from node.persistence.commits import old_snapshots
+from node.storage.commits import old_snapshots
 from tests.node.persistence.accounts import Account, Deposit
 from tests.support.servers.postgresql import PASSWORD, Postgresql
 from tests.support.waiting import PATIENCE_S, until

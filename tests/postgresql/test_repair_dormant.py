@@ -4,8 +4,8 @@ import msgpack
 import pytest
 
 from node.journal.conformance import NAME, claim_all, commit, names
-from node.monitoring.inspection.touched import touched_since
-from node.persistence.formats.history import Record, key_at, mark
+from node.operations.states.touched import touched_since
+from node.storage.formats.history import Record, key_at, mark
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 

@@ -16,7 +16,7 @@ import pytest
 from bench.harness.ports import free_port
 from bench.persistence.failovers import SCHEMA, SYNCHRONOUS, Servers
 from node import BlockingClient
-from node.sql.tables import READER, table_name
+from node.storage.sql.tables import READER, table_name
 from tests.postgresql.invoices_app import BILL_EVERY, TABLES, Book, Contest, is_refused
 from tests.postgresql.production_site import child_of
 from tests.processes.conftest import members

@@ -13,8 +13,8 @@ import pytest
 
 from bench.harness.processes import ROOT
 from node import ActorFailedError, BlockingClient, Client, DomainError, SettingsError
-from node.sql.postgresql import PostgresqlTables
-from node.sql.tables import Exchange
+from node.storage.sql.postgresql import PostgresqlTables
+from node.storage.sql.tables import Exchange
 from tests.support import sql_contract
 from tests.support.sql_app import Book, billed
 from tests.support.sql_drivers import member, send_async, send_blocking, values_of

@@ -24,7 +24,7 @@ CREATE TRIGGER refuse BEFORE INSERT OR UPDATE ON tenure_leases
 async def test_the_status_names_the_error_without_its_text_or_the_password(
     url, sql, capsys, monkeypatch
 ):
-    monkeypatch.setattr("node.monitoring.absences._allowed_s", lambda _rows: 1.0)
+    monkeypatch.setattr("node.operations.reports.absences._allowed_s", lambda _rows: 1.0)
     printed = []
 
     def status(*flags):

@@ -19,7 +19,7 @@ import asyncpg
 import pytest
 
 from node import DurableMap, Entity, command
-from node.projections.errors import ProjectionError
+from node.services.projections.errors import ProjectionError
 from tests.support.servers.pgpool import Pgpool
 from tests.support.servers.postgresql import Postgresql
 from tests.support.tables import member

@@ -12,7 +12,7 @@ from pathlib import Path
 from bench.harness.facts import boottime_s
 from bench.harness.ports import free_ports
 from bench.harness.processes import ROOT, Member, NotSeenError
-from node.transport.cluster_key import derive, fingerprints
+from node.network.transport.cluster_key import derive, fingerprints
 from tests.support.task_limits import family, task_shortage
 
 RECOVERY_S = 60.0

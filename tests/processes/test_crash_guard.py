@@ -16,11 +16,11 @@ import pytest
 from bench.harness.ports import free_port
 from lease import from_url
 from node import ActorSystem
-from node.crash_guard import rule
-from node.discovery.record import decode, record_name
-from node.transport import cluster_key
-from tests.node.crash_guard import holder
-from tests.node.crash_guard.machine import machine as machine
+from node.control.crash_guard import rule
+from node.control.discovery.record import decode, record_name
+from node.network.transport import cluster_key
+from tests.node.control.crash_guard import holder
+from tests.node.control.crash_guard.machine import machine as machine
 from tests.support.guard_directory import local_tmp_path as local_tmp_path
 from tests.support.servers.lease_stores import url as url
 from tests.support.waiting import PATIENCE_S, until
@@ -136,7 +136,9 @@ async def test_sidecar_warns_of_a_store_that_it_cannot_read(machine):
 LATE_SIDECAR = """
 import asyncio, dataclasses, sys
 from node.cli import entry
-from node.crash_guard import directory, exits, releases
+from node.control.crash_guard import directory
+from node.control.crash_guard import exits
+from node.control.crash_guard import releases
 async def slowly(guard, lease, give_back=releases.Guard.give_back):
     await asyncio.sleep(0.2)
     await give_back(guard, dataclasses.replace(lease, ttl_s=0))
@@ -177,7 +179,7 @@ def why_not_reported(caplog):
 
 @pytest.mark.parametrize("killed", ["lease-majority", "witness-majority"])
 async def test_no_report_while_the_cluster_follows_lease_majority(machine, killed, caplog):
-    caplog.set_level("INFO", "node.crash_guard")
+    caplog.set_level("INFO", "node.control.crash_guard")
     level = LEASED | {"downing": killed}
     process, peer, pid = await pair(machine, peer={"downing": "lease-majority"}, **level)
     await witness(machine, process, pid)
@@ -188,7 +190,7 @@ async def test_no_report_while_the_cluster_follows_lease_majority(machine, kille
 
 @pytest.mark.parametrize("guard", ["restart", "stalled", "without the key"])
 async def test_guard_that_cannot_report_only_releases(machine, guard, caplog, monkeypatch):
-    caplog.set_level("INFO", "node.crash_guard")
+    caplog.set_level("INFO", "node.control.crash_guard")
     cluster_key.generate_file(key := machine.directory / "key")
     process, peer, pid = await pair(machine, cluster_key=key, **LEASED)
     if guard == "restart":

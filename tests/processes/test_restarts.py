@@ -14,7 +14,7 @@ import pytest
 from lease.child_process import ChildProcess
 from node import Actor
 from node.cli import supervisor
-from node.crash_guard.exit_report import FINAL_LINE, STARTED_LINE
+from node.control.crash_guard.exit_report import FINAL_LINE, STARTED_LINE
 from node.settings.model import Settings
 from tests.processes.test_processes import supervised  # noqa: F401
 from tests.support.task_limits import family, task_shortage

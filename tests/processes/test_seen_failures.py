@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from bench.harness.processes import free_ports
-from node.exit_codes import APPLICATION_FAILED, BUG, OK
+from node.base.exit_codes import APPLICATION_FAILED, BUG, OK
 from tests.conftest import loop_name
 from tests.docs.pages import block
 from tests.style.sources import ROOT

@@ -16,9 +16,9 @@ import pytest
 from bench.harness.namespaces import Hosts
 from bench.harness.ports import free_port, free_ports, ports_in_a_row
 from node import ActorSystem
-from node.crash_guard import rule
-from node.exit_codes import SELF_FENCED
-from tests.node.crash_guard.machine import machine as machine
+from node.base.exit_codes import SELF_FENCED
+from node.control.crash_guard import rule
+from tests.node.control.crash_guard.machine import machine as machine
 from tests.processes import blocking_leader
 from tests.processes.blocking_leader import acts
 from tests.support.guard_directory import local_tmp_path as local_tmp_path

@@ -10,7 +10,7 @@ import pytest
 
 from bench.harness.facts import boottime_s
 from gossip.watching import FLAP_WINDOW_S
-from node.exit_codes import DOWNED_BY_STRATEGY, REMOVED, SELF_FENCED
+from node.base.exit_codes import DOWNED_BY_STRATEGY, REMOVED, SELF_FENCED
 from tests.support.stalls import StallingCluster
 
 pytestmark = [pytest.mark.namespaces, pytest.mark.linux("the kernel's timers fence")]

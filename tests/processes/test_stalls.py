@@ -12,7 +12,7 @@ from signal import SIGKILL, SIGTERM
 import pytest
 
 from bench.harness.facts import boottime_s
-from node.exit_codes import DOWNED_BY_STRATEGY, OK, SELF_FENCED
+from node.base.exit_codes import DOWNED_BY_STRATEGY, OK, SELF_FENCED
 from tests.support.stalls import ACTS, Event, StallingCluster, late_acts
 
 pytestmark = [pytest.mark.namespaces, pytest.mark.linux("the kernel's timers fence")]

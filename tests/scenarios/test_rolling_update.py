@@ -11,10 +11,10 @@ import pytest
 from downing.events import ContactChanged
 from node import Actor, ActorSystem, Ask, DeadActorError, DomainError, on
 from node.logs import TextFormatter
+from node.network.transport.lanes import Lane
+from node.placement.singletons.proxy import DrainMark
 from node.settings.model import Settings
-from node.singletons.proxy import DrainMark
 from node.testkit import World
-from node.transport.lanes import Lane
 from tests.deployment.ledger import Account, Add, Echo
 from tests.support.marks import long_after
 

@@ -26,9 +26,9 @@ PURE = (
     "node/client/channels.py",
     "node/client/watch.py",
     "node/control/core.py",
-    "node/discovery/machine.py",
-    "node/discovery/record.py",
-    "node/persistence/work/life_cycle.py",
+    "node/control/discovery/machine.py",
+    "node/control/discovery/record.py",
+    "node/storage/work/life_cycle.py",
 )
 
 

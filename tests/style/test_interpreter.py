@@ -1,4 +1,4 @@
-"""Only `node/interpreter.py` reads frames, the collector's graph and the private state of tasks."""
+"""Only `node/base/interpreter.py` reads frames, the collector's graph and the private state of tasks."""
 
 import ast
 import re
@@ -18,7 +18,7 @@ ALLOWED = {
     "node/persistence/instance/running.py": {"cr_frame"},  # None once a coroutine has ended
     "node/cli/application.py": {"f_code"},  # the file names in a traceback
     "node/cli/dev.py": {"f_code"},
-    "node/monitoring/failures.py": {"f_code"},
+    "node/operations/reports/failures.py": {"f_code"},
 }
 
 
@@ -36,7 +36,7 @@ def internals_in(module):
 
 def test_one_module_reads_the_interpreters_internals():
     found = {str(path): internals_in(tree(path)) for path in files(*WHEEL_PACKAGES)}
-    assert found.pop("node/interpreter.py")
+    assert found.pop("node/base/interpreter.py")
     assert {path: names for path, names in found.items() if names} == ALLOWED
 
 

@@ -6,7 +6,7 @@ import re
 
 from node.actors.flow import deadlocks
 from node.client import permissions
-from node.monitoring.inspection import work
+from node.operations.work import work
 from node.testkit import skipping
 from tests.style.sources import ROOT, WHEEL_PACKAGES, files, tree
 

@@ -4,8 +4,8 @@ import pytest
 
 from node.actors.calls.execution import EXECUTION
 from node.actors.runtime import Runtime
-from node.persistence.work.job.executions import Attempt
-from node.persistence.work.job.steps import Step
+from node.jobs.attempt import Attempt
+from node.jobs.steps.step import Step
 from node.testkit import World
 
 

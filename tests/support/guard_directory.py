@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from node.crash_guard.proof import check_directory
+from node.control.crash_guard.proof import check_directory
 
 
 @pytest.fixture

@@ -16,9 +16,9 @@ from lease.kubernetes import KubernetesStore
 from lease.sqlite import SqliteStore
 from node.entity_stores.etcd import EtcdEntityStore
 from node.entity_stores.sqlite import SqliteEntityStore
-from node.transport.zeromq.client_socket import ClientSockets
-from node.transport.zeromq.limits import LinkTiming, TransportLimits
-from node.transport.zeromq.transport import ZmqTransport
+from node.network.zeromq.client_socket import ClientSockets
+from node.network.zeromq.limits import LinkTiming, TransportLimits
+from node.network.zeromq.transport import ZmqTransport
 from tests.support.waiting import PATIENCE_S
 
 NEVER_S = 10 * PATIENCE_S
@@ -64,8 +64,8 @@ def _member_transport(*arguments, limits, **options):
 def patient_members():
     """Members and clients in the test's own process keep their links through its stalls."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("node.environment.real.ZmqTransport", _member_transport)
+        patch.setattr("node.control.environment.real.ZmqTransport", _member_transport)
         sockets = partial(ClientSockets, timing=PATIENT_TIMING)
-        patch.setattr("node.environment.client.ClientSockets", sockets)
+        patch.setattr("node.control.environment.client.ClientSockets", sockets)
         open_urls_patiently(patch)
         yield

@@ -1,6 +1,6 @@
 """What the tables do on both databases. `insert(recipient, size)` commits one call."""
 
-from node.sql.tables import PAGE_BYTES, STEP_KEPT_S, Backlog, Exchange, StepRow
+from node.storage.sql.tables import PAGE_BYTES, STEP_KEPT_S, Backlog, Exchange, StepRow
 
 A, B = "/sharding/book/a", "/sharding/book/b"
 

@@ -15,7 +15,7 @@ from bench.harness.etcd import EtcdServer
 from bench.harness.facts import boottime_s
 from bench.harness.namespaces import Hosts
 from bench.harness.processes import Process, ProcessGroup, Tail, spawn
-from node.transport.cluster_key import generate_file
+from node.network.transport.cluster_key import generate_file
 from tests.compat import release
 from tests.support import stalling_app
 from tests.support.servers.apiserver import ApiServer

@@ -4,7 +4,7 @@ import contextlib
 from types import SimpleNamespace
 
 from node import ActorSystem
-from node.projections.positions import open_database
+from node.services.projections.positions import open_database
 from tests.scenarios.persistence.tenants import maps_in
 from tests.support.waiting import PATIENCE_S
 

@@ -35,7 +35,7 @@ def run_pytest(folder: Path, source: str, *words: str, **environment: str) -> tu
 LOOP_USERS = """
 import pytest
 from tests.conftest import loop_name
-from tests.node.transport.zeromq.stage import on_both_loops
+from tests.node.network.zeromq.stage import on_both_loops
 
 def helper(): return loop_name()
 TABLE = {"a": helper}

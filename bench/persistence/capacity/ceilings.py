@@ -15,7 +15,7 @@ from bench.persistence.database.orders import STATE_ITEMS
 from bench.persistence.timing import KEYS, TIMEOUT_S, rate_of, require
 from bench.reporting.report import Metric
 from node.journal.postgresql import PostgresJournal
-from node.persistence.commits.cleaning import ROWS_MAX
+from node.storage.commits.cleaning import ROWS_MAX
 
 FILLED_AT_ONCE = 256
 

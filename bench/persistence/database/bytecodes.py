@@ -25,7 +25,7 @@ from node import Actor, ActorSystem, Ask, Client, message, on
 PROBE = "bench-bytecodes"
 CALLERS = WORKLOADS["write_many"].callers
 COUNTED = tuple(f"{ROOT}/{folder}/" for folder in ("node", "lease", "singleton"))
-PERIODIC = ("gossip", "downing", "sharding", "node/control", "node/persistence/work/due")
+PERIODIC = ("gossip", "downing", "sharding", "node/control", "node/storage/due")
 LEFT_OUT = tuple(f"{ROOT}/{folder}/" for folder in ("bench", *PERIODIC))
 # On a busy machine, these constants would end batches early and make callers repeat their calls.
 TIME_LIMITS = {

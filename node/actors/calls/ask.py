@@ -46,7 +46,7 @@ class Presence(enum.Enum):
 
 
 class Replying(Protocol):
-    """Replies to other members; `node.remote.replies` implements and documents it."""
+    """Replies to other members; `node.network.remote.replies` implements and documents it."""
 
     def send_reply(self, node: NodeId, corr: int, cls: type, value: object) -> None: ...
     def send_failure(self, node: NodeId, corr: int, error: TenureError, cls: type) -> None: ...

@@ -17,7 +17,7 @@ from typing import Any
 import msgpack
 
 from node.actors.calls.ask import Asker
-from node.actors.handlers import Handler
+from node.actors.declaring.handlers import Handler
 from node.errors import ActorFailedError, MessageError
 from node.serialization.messages import message, message_class
 from node.serialization.payloads import message_from

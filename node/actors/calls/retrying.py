@@ -23,9 +23,9 @@ from node.actors.calls import dated_keys
 from node.actors.calls.ask import COPY_BYTES, WITHDRAWN, LocalAsk, Presence, request_id
 from node.actors.calls.copies import Copy
 from node.actors.calls.dated_keys import new_key
+from node.actors.gating.threads import awaits_caller
 from node.actors.overload.limit import STALL_S
 from node.actors.overload.tickets import FIRST_SERIES, UNORDERED, NotAdmittedError
-from node.actors.threads import awaits_caller
 from node.errors import (
     ActorFailedError,
     AskTimeoutError,

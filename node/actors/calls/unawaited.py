@@ -12,7 +12,7 @@ from collections.abc import Coroutine
 from inspect import CORO_CREATED, getcoroutinestate
 from typing import Any
 
-from node import interpreter
+from node.base import interpreter
 
 _Entry = tuple[Any, str]  # a coroutine, and the name of its method
 

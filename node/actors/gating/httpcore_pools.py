@@ -16,7 +16,7 @@ import contextlib
 import contextvars
 from typing import Any
 
-from node import interpreter
+from node.base import interpreter
 
 _MODULE = "httpcore._async.connection_pool"
 

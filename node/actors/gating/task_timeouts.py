@@ -10,7 +10,7 @@ import math
 from collections.abc import Callable
 from typing import Any
 
-from node import interpreter
+from node.base import interpreter
 
 Restart = Callable[[], None]
 """Starts a paused timeout again, with the time that it had left."""

@@ -16,6 +16,7 @@ from gossip.membership import NodeId
 from node.actors.calls.ask import WITHDRAWN, Asker, RemoteAsk, time_left_s
 from node.actors.calls.pending_call import outer_call
 from node.actors.cell import Cell
+from node.actors.declaring.spawning import is_persistent
 from node.actors.mailbox import Delivery
 from node.actors.overload.chains import QUEUED_MIN, MethodLimit
 from node.actors.overload.limit import BURST, CALLS_MIN, ConcurrencyLimit
@@ -27,7 +28,6 @@ from node.actors.overload.tickets import (
     NotAdmittedError,
     Recipient,
 )
-from node.actors.spawning import is_persistent
 from node.serialization.messages import FROM_MEMORY, READ_ONLY
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ import re
 from dataclasses import dataclass
 from functools import lru_cache
 
-from node.monitoring.texts import unquoted
+from node.operations.reports.texts import unquoted
 
 REASONS_MAX = 1_000
 TEXTS_MAX = 5

@@ -9,8 +9,8 @@ from typing import Any
 
 from lease.connections.postgresql_routing import on_primary
 from node.management.checklist.rules import TIMEOUT_S, Finding
-from node.projections.foreign_keys import read_keys, why_unsafe
-from node.projections.postgresql import PostgresqlDatabase
+from node.services.projections.foreign_keys import read_keys, why_unsafe
+from node.services.projections.postgresql import PostgresqlDatabase
 
 _TABLES = """
 SELECT kept FROM {}, substring(name, '^table[.]([a-z0-9_]+)$') kept

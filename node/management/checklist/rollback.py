@@ -8,26 +8,26 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from node.feeds.declaration import feeds_of
 from node.journal.store import Kind
 from node.management.checklist.rules import Finding
 from node.management.checklist.step_results import StepResults
-from node.persistence.formats.state_forms import (
+from node.serialization.messages import message_class
+from node.serialization.registry import REGISTRATIONS
+from node.serialization.shape_additions import additions
+from node.serialization.shape_format import WrittenType
+from node.serialization.shapes import SHAPES, strict_shape
+from node.services.feeds.declaration import feeds_of
+from node.storage.formats.state_forms import (
     CHANGED,
     DURABLE_CLASSES,
     StateForm,
     known_form,
     version_of,
 )
-from node.persistence.state import retention
-from node.persistence.state.maps.declaration import map_form
-from node.persistence.state.maps.stored import Format
-from node.persistence.state.recovery import accepted_events
-from node.serialization.messages import message_class
-from node.serialization.registry import REGISTRATIONS
-from node.serialization.shape_additions import additions
-from node.serialization.shape_format import WrittenType
-from node.serialization.shapes import SHAPES, strict_shape
+from node.storage.maps.declaration import map_form
+from node.storage.maps.stored import Format
+from node.storage.state import retention
+from node.storage.state.recovery import accepted_events
 
 
 class StoredClasses:

@@ -11,9 +11,9 @@ from node.journal.store import Kind
 from node.management.checklist.rules import TIMEOUT_S, Deployment, Finding
 from node.management.checklist.stored_data import Code, type_at
 from node.persistence.hosting.sql_watch import NO_READER, Waiting
-from node.persistence.work import payloads
-from node.sql.tables import READER, Backlog, DatabaseError, Tables
-from node.sql.urls import tables_at
+from node.storage.sql.tables import READER, Backlog, DatabaseError, Tables
+from node.storage.sql.urls import tables_at
+from node.storage.work import payloads
 
 OVERDUE_S = 60.0
 

@@ -11,13 +11,13 @@ from collections.abc import Iterator
 from typing import Any
 
 from node.errors import MessageError
-from node.persistence.formats import records
-from node.persistence.work.job import step_log
-from node.persistence.work.job.result_trees import class_named, schema_if_any
+from node.jobs.forms.result_trees import class_named, schema_if_any
+from node.jobs.steps import log as step_log
 from node.serialization.messages import message_class
 from node.serialization.shape_additions import additions
 from node.serialization.shape_format import Definition
 from node.serialization.shapes import SHAPES, Shape
+from node.storage.formats import records
 
 
 class StepResults:

@@ -12,10 +12,10 @@ from lease.connections.postgresql_dsn import parse_dsn
 from lease.urls import from_url, store_kind
 from node.client.api import Client
 from node.client.protocol import OTHER_DATABASE
+from node.control.leases.store_names import is_postgresql
 from node.errors import ConnectError, SettingsError
 from node.journal.errors import JournalNotFoundError
 from node.journal.store import Journal
-from node.leases.store_names import is_postgresql
 from node.management.checklist import postgresql, sqlite
 from node.management.checklist.rules import TIMEOUT_S, Finding
 from node.persistence.hosting import deployment, last_journal

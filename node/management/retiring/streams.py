@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from node.feeds.host import markers
 from node.journal.errors import JournalDamagedError
 from node.journal.store import KEPT_PREFIX, Commit, Head, Journal, Name, Outcome, Range
-from node.persistence.formats.cuts import cut_values
 from node.persistence.hosting import catalog
 from node.persistence.hosting.event_samples import record_key
 from node.persistence.reader import ERASE_COMPACT_ROWS, erase_stream
-from node.persistence.work.due import wait_markers
+from node.persistence.work import wait_markers
 from node.persistence.work.stored_rows import END
+from node.services.feeds.host import markers
+from node.storage.formats.cuts import cut_values
 
 _ERASABLE_VALUES = (b"", KEPT_PREFIX), (bytes([KEPT_PREFIX[0] + 1]), END)
 

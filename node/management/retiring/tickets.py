@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 from node.journal.store import Head, Journal
-from node.limits.ledger import Ledger
-from node.monitoring.inspection.target import parse_target
-from node.persistence.state.maps.stored import Scan
+from node.operations.reports.target import parse_target
+from node.services.limits.ledger import Ledger
+from node.storage.maps.stored import Scan
 
 if TYPE_CHECKING:
     from node.system.actor_system import ActorSystem

@@ -10,10 +10,10 @@ from gossip.membership import MembershipView
 from node.actors.supervision import describe
 from node.journal.errors import JournalError
 from node.journal.store import REQUEST_TIMEOUT_S, Commit, Name, Outcome
-from node.persistence.commits.client import JournalClient
 from node.persistence.hosting.catalog import TYPE_NAME
 from node.persistence.hosting.fitness import Fitness
 from node.persistence.hosting.hosted_types import Membership
+from node.storage.commits.client import JournalClient
 
 logger = logging.getLogger(__name__)
 

@@ -15,19 +15,19 @@ from typing import Any
 
 from node.journal.errors import JournalUnavailableError
 from node.journal.store import PAGE_EVENTS, Head, Name, Range
-from node.persistence.commits.client import JournalClient
-from node.persistence.commits.queue import Extras
-from node.persistence.commits.transaction import Transaction
-from node.persistence.formats import history
-from node.persistence.formats.history import RECORDS, RECORDS_END, Record
 from node.persistence.hosting.catalog import Catalog
 from node.persistence.hosting.history_walks import Walk, due, walks_in, with_walks
 from node.persistence.hosting.seals import HISTORY, Seals
 from node.persistence.instance.executor import PersistentExecutor
-from node.persistence.state import rewriting
-from node.persistence.state.history import Recorder, kept_for, now_us
-from node.persistence.state.stored_states import STATES_TOGETHER
-from node.persistence.work.due.poller import PolledType
+from node.storage.commits.client import JournalClient
+from node.storage.commits.queue import Extras
+from node.storage.commits.transaction import Transaction
+from node.storage.due.poller import PolledType
+from node.storage.formats import history
+from node.storage.formats.history import RECORDS, RECORDS_END, Record
+from node.storage.state import rewriting
+from node.storage.state.history import Recorder, kept_for, now_us
+from node.storage.state.stored_states import STATES_TOGETHER
 from sharding.settings import shard_of
 
 CATALOG_KEY = "history"  # the seconds that each type keeps, which outlast its option

@@ -8,11 +8,11 @@ from __future__ import annotations
 import inspect
 from typing import Any
 
-from node.actors.option_places import advice
-from node.persistence.formats.class_versions import classes_of
-from node.persistence.formats.state_forms import DURABLE_CLASSES, known_form
-from node.persistence.formats.upgrades import ValueUpgrade
+from node.actors.declaring.option_places import advice
 from node.serialization.signatures import signature_of
+from node.storage.formats.class_versions import classes_of
+from node.storage.formats.state_forms import DURABLE_CLASSES, known_form
+from node.storage.formats.upgrades import ValueUpgrade
 
 
 def why_unmigrated(actor: Any) -> str:

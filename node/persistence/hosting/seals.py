@@ -17,9 +17,9 @@ from collections.abc import Callable, Container
 from dataclasses import dataclass, field
 
 from gossip.membership import Member, MembershipView, Status
-from node.persistence.commits.client import JournalClient
 from node.persistence.hosting.catalog import Catalog, Record
 from node.persistence.hosting.event_samples import NOWHERE, SEAL, record_key
+from node.storage.commits.client import JournalClient
 from sharding.settings import COORDINATOR_PREFIX
 from singleton.election import hosted
 

@@ -16,8 +16,8 @@ from typing import TYPE_CHECKING
 
 from gossip.membership import MembershipView, Status
 from node.journal.store import Name
-from node.persistence.errors import RecoveryError
 from node.persistence.hosting.agreement import PROPOSED, cluster_identity
+from node.storage.errors import RecoveryError
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor

@@ -16,9 +16,9 @@ from lease.urls import store_kind
 from node.errors import SettingsError
 from node.journal.errors import JournalError
 from node.journal.store import Journal
-from node.sql.sqlite import StandInTables
-from node.sql.tables import READER, Backlog, DatabaseError, Tables, table_name
-from node.sql.urls import tables_at
+from node.storage.sql.sqlite import StandInTables
+from node.storage.sql.tables import READER, Backlog, DatabaseError, Tables, table_name
+from node.storage.sql.urls import tables_at
 
 logger = logging.getLogger(__name__)
 

@@ -6,9 +6,9 @@ import logging
 from collections.abc import Callable
 
 from node.journal.store import Name
-from node.persistence.commits.client import JournalClient
 from node.persistence.hosting.catalog import TYPE_NAME, Catalog
 from node.persistence.hosting.event_samples import record_key
+from node.storage.commits.client import JournalClient
 
 logger = logging.getLogger(__name__)
 

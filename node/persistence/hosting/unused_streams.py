@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 
 from node.journal.store import Journal, Name
 from node.journal.streams import LIMITS_TYPE
-from node.persistence.work.due.poller import PolledType
+from node.storage.due.poller import PolledType
 from sharding.settings import shard_of
 
 PAGE = 1000

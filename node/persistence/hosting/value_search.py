@@ -14,10 +14,10 @@ from dataclasses import dataclass
 
 from gossip.membership import MembershipView, Status
 from node.errors import MessageError
-from node.persistence.commits.client import JournalClient
 from node.persistence.hosting.catalog import Catalog
 from node.persistence.hosting.event_samples import Samples
 from node.persistence.hosting.seals import CLASSES, Seals, is_host
+from node.storage.commits.client import JournalClient
 
 
 @dataclass(slots=True, eq=False, repr=False)

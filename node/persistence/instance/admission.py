@@ -30,21 +30,21 @@ from node.actors.mailbox import (
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, StopReason
 from node.actors.turns import BackgroundKey
-from node.persistence.commits.client import Claim
-from node.persistence.commits.transaction import StoredMessage
+from node.jobs.api import JobEnded
+from node.jobs.entry import JobEntry
+from node.jobs.mistakes.state_watch import JobPipe, WatchedPipe
+from node.jobs.queues import Promotion
+from node.jobs.steps.progress import Progress
+from node.jobs.waiting.resting_row import replay_jobs
 from node.persistence.instance.queries import OvertakingQueries
-from node.persistence.receipts.keys import Receipts, valid_key_of
-from node.persistence.work.begun import BegunEntry
-from node.persistence.work.inbox import Inbox, keyed_content
-from node.persistence.work.job.entry import JobEntry
-from node.persistence.work.job.progress import Progress
-from node.persistence.work.job.queues import Promotion
-from node.persistence.work.job.resting_row import replay_jobs
-from node.persistence.work.job.runs import JobEnded
-from node.persistence.work.job.state_watch import JobPipe, WatchedPipe
-from node.persistence.work.pending import MessageEntry, PendingWork
-from node.persistence.work.reminders import ReminderEntry
 from node.serialization.messages import KEYED, READ_ONLY
+from node.storage.commits.client import Claim
+from node.storage.commits.transaction import StoredMessage
+from node.storage.receipts.keys import Receipts, valid_key_of
+from node.storage.work.begun import BegunEntry
+from node.storage.work.inbox import Inbox, keyed_content
+from node.storage.work.pending import MessageEntry, PendingWork
+from node.storage.work.reminders import ReminderEntry
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor

@@ -11,8 +11,8 @@ from node.serialization.registry import CALLS
 
 if TYPE_CHECKING:
     from node.actors.cell import Cell
-    from node.actors.diagnostics import Diagnostics
     from node.actors.mailbox import Delivery
+    from node.actors.reporting.diagnostics import Diagnostics
 
 # The warnings of each method are limited, because callers choose the names in them.
 WARNINGS_MAX = 16

@@ -5,17 +5,17 @@ from __future__ import annotations
 from node.actors.calls.job_requests import is_from_job
 from node.actors.mailbox import TimerTick
 from node.errors import MessageError
+from node.jobs.ended import EndedEntry
+from node.jobs.steps.progress import Progress
 from node.journal.store import Event
-from node.persistence.commits.transaction import COMMIT_BYTES_MAX, Transaction
-from node.persistence.formats import records
-from node.persistence.state.history import Recorder
-from node.persistence.state.maps.stored import SUMMARY
-from node.persistence.work.inbox import Arrival
-from node.persistence.work.job.ended import EndedEntry
-from node.persistence.work.job.progress import Progress
-from node.persistence.work.outbox import RefusedEntry
-from node.persistence.work.pending import WorkItem
-from node.persistence.work.reminders import ReminderEntry
+from node.storage.commits.transaction import COMMIT_BYTES_MAX, Transaction
+from node.storage.formats import records
+from node.storage.maps.stored import SUMMARY
+from node.storage.state.history import Recorder
+from node.storage.work.inbox import Arrival
+from node.storage.work.outbox import RefusedEntry
+from node.storage.work.pending import WorkItem
+from node.storage.work.reminders import ReminderEntry
 
 # A change of a map has the entry's key, its old value and its new value.
 _EntryChange = tuple[bytes, bytes | None, bytes | None]

@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Hold, Receipt
-from node.persistence.commits.transaction import Transaction
 from node.persistence.instance.call_log import (
     CallLog,
     Header,
@@ -20,7 +19,8 @@ from node.persistence.instance.call_log import (
     read_header,
     read_slots,
 )
-from node.persistence.receipts.keys import Found
+from node.storage.commits.transaction import Transaction
+from node.storage.receipts.keys import Found
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor

@@ -10,14 +10,14 @@ import functools
 import logging
 from typing import TYPE_CHECKING
 
-from node.actors.handlers import handlers_of
+from node.actors.declaring.handlers import handlers_of
 from node.actors.mailbox import Delivery
 from node.actors.supervision import describe
 from node.journal.store import Event
-from node.persistence.commits.transaction import Transaction
-from node.persistence.state.confirmed import Confirmed, confirmed_copy
-from node.persistence.state.policies import StatePolicy
 from node.serialization.messages import FROM_MEMORY
+from node.storage.commits.transaction import Transaction
+from node.storage.state.confirmed import Confirmed, confirmed_copy
+from node.storage.state.policies import StatePolicy
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor

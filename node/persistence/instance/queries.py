@@ -13,10 +13,10 @@ from typing import TYPE_CHECKING
 from node.actors.cell import Cell
 from node.actors.mailbox import BATCH, Delivery
 from node.actors.parts import State
-from node.persistence.commits.transaction import Transaction
-from node.persistence.errors import PersistError
-from node.persistence.state.policies import CHANGED_ELSEWHERE
 from node.serialization.messages import FROM_MEMORY, READ_ONLY
+from node.storage.commits.transaction import Transaction
+from node.storage.errors import PersistError
+from node.storage.state.policies import CHANGED_ELSEWHERE
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor

@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, NamedTuple
 if TYPE_CHECKING:
     from node.actors.cell import Cell
     from node.actors.runtime import Runtime
-    from node.persistence.commits.transaction import Transaction
     from node.persistence.instance.executor import PersistentExecutor
+    from node.storage.commits.transaction import Transaction
 
 LIMIT_S = 3600.0
 PRECISION_S = 1.0

@@ -15,24 +15,24 @@ from node.actors.supervision import StopCause, StopReason, describe, failure_for
 from node.errors import TenureError
 from node.journal.errors import JournalDamagedError
 from node.journal.reminder_pages import OutdatedHeadError, is_full, reminder_pages
-from node.persistence.commits.transaction import Transaction
-from node.persistence.errors import PersistError, RecoveryError
-from node.persistence.formats.state_forms import DURABLE_CLASSES
 from node.persistence.instance import erasure
 from node.persistence.instance.memory_reads import MemoryReads, has_memory_reads
-from node.persistence.receipts.keys import first_keys
-from node.persistence.state.history import Recorder, kept_for
-from node.persistence.state.ownership import own_state
-from node.persistence.state.policies import UNRECOVERED
-from node.persistence.state.recovery import Recovered, StreamErasedError, recover
 from node.persistence.work.commands import apply_at_start
-from node.persistence.work.declared import DeclaredSchedules, declared_by
-from node.persistence.work.due.start_guard import StartGuard, record_due_attempts
-from node.persistence.work.orphans import review_schedules
-from node.persistence.work.pending import WorkItem
-from node.persistence.work.reminders import find_postponed
 from node.persistence.work.rows import load_reminders
 from node.serialization.messages import READ_ONLY
+from node.storage.commits.transaction import Transaction
+from node.storage.due.start_guard import StartGuard, record_due_attempts
+from node.storage.errors import PersistError, RecoveryError
+from node.storage.formats.state_forms import DURABLE_CLASSES
+from node.storage.receipts.keys import first_keys
+from node.storage.state.history import Recorder, kept_for
+from node.storage.state.ownership import own_state
+from node.storage.state.policies import UNRECOVERED
+from node.storage.state.recovery import Recovered, StreamErasedError, recover
+from node.storage.work.declared import DeclaredSchedules, declared_by
+from node.storage.work.orphans import review_schedules
+from node.storage.work.pending import WorkItem
+from node.storage.work.reminders import find_postponed
 
 if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor

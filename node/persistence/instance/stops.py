@@ -1,6 +1,6 @@
 """What a stopped handler tells its author and its operator, and how the operator answers.
 
-An operator's decision names the stop by the id in that text (`node.persistence.stop_marks`). It
+An operator's decision names the stop by the id in that text (`node.storage.stop_marks`). It
 goes to all members, and the handler's next run stores it in its log.
 """
 
@@ -13,7 +13,7 @@ from node.actors.calls.execution import hash_of
 from node.actors.supervision import failure_text
 from node.errors import ActorFailedError, ChangedCallError
 from node.persistence.instance.call_log import CallLog, Cause, Header, Slot, StoppedError
-from node.persistence.stop_marks import mark_of, stop_in
+from node.storage.stop_marks import mark_of, stop_in
 
 Decision = Literal["skip", "repeat"]
 

@@ -14,14 +14,14 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from node.actors.calls.execution import EXECUTION
-from node.persistence.work.job.executions import Attempt
-from node.persistence.work.job.labels import steps_around
-from node.persistence.work.job.step_log import StepLog
-from node.persistence.work.job.steps import Step
-from node.persistence.work.pending import MessageEntry, WorkItem
+from node.jobs.attempt import Attempt
+from node.jobs.steps.labels import steps_around
+from node.jobs.steps.log import StepLog
+from node.jobs.steps.step import Step
+from node.storage.work.pending import MessageEntry, WorkItem
 
 if TYPE_CHECKING:
-    from node.persistence.commits.transaction import Transaction
+    from node.storage.commits.transaction import Transaction
 
 BLOCKERS_MAX = 1000  # the number of blamed items that a member remembers
 

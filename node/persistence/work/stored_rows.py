@@ -8,10 +8,10 @@ from typing import NamedTuple, cast
 
 from node.journal.reminder_pages import OutdatedHeadError, reminder_pages, reminders_from, rows_of
 from node.journal.store import REMINDERS_END, Head, Journal, Reminder
-from node.persistence.work.attempts import read_record, record_key
-from node.persistence.work.outbox import OutboxEntry
-from node.persistence.work.pending import SLICE, PendingWork, WorkItem
 from node.persistence.work.rows import read_row
+from node.storage.work.attempts import read_record, record_key
+from node.storage.work.outbox import OutboxEntry
+from node.storage.work.pending import SLICE, PendingWork, WorkItem
 
 PAGES_MAX = 16  # of the rows that are not reminders
 END = b"\xff\xff"  # follows all keys

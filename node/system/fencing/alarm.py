@@ -16,7 +16,7 @@ from collections.abc import Callable
 from types import FrameType
 
 from lease.host_clock import boot_time_s
-from node.singletons.exit_timer import KernelTimers
+from node.placement.singletons.exit_timer import KernelTimers
 
 _SIGEV_THREAD_ID = 4
 _OFF = 0.0

@@ -10,7 +10,7 @@ from downing.block_deadline import CHECK_S, BlockDeadline
 from node.system.fencing.renewer import Renewer, StartRequest
 
 if TYPE_CHECKING:
-    from node.environment.interface import Environment
+    from node.control.environment.interface import Environment
     from node.settings.model import Settings
     from node.system.assembly import ClusterNode
 

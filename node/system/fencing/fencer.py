@@ -26,18 +26,18 @@ from typing import TYPE_CHECKING, Any
 from downing.block_deadline import CHECK_S, HURRIED_S
 from downing.labels import GRANTS_LABEL, THREADED_LABEL, UNTIMED_LABEL
 from downing.renewal import peers_of
-from node import interpreter
 from node.actors.cell import Cell
 from node.actors.gating.hook import GATED_CELL
-from node.actors.threads import root_of
-from node.singletons import PREFIX
-from node.singletons.fenced_exit import exit_fenced, is_unfenced
+from node.actors.gating.threads import root_of
+from node.base import interpreter
+from node.placement.singletons import PREFIX
+from node.placement.singletons.fenced_exit import exit_fenced, is_unfenced
 from node.system.fencing.alarm import Alarm
 from node.system.fencing.blocks import BlockWatch
 from node.system.running_actor import running_cell
 
 if TYPE_CHECKING:
-    from node.environment.interface import Environment
+    from node.control.environment.interface import Environment
     from node.settings.model import Settings
     from node.system.assembly import ClusterNode
 

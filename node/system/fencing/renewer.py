@@ -3,7 +3,7 @@
 This is the only module that shares the state machines with the loop. **It uses them only under the
 driver's lock, which the loop holds for each step and for nothing else.** So the loop may resume at
 any moment, and no actor's code runs under that lock. The thread waits only briefly for it, and
-never for a peer or the store. `node.transport.zeromq.sharing` does the same for the sockets.
+never for a peer or the store. `node.network.zeromq.sharing` does the same for the sockets.
 """
 
 from __future__ import annotations
@@ -21,13 +21,13 @@ from gossip.membership import NodeId
 from gossip.messages import Relay, Relayed
 from gossip.suspicion import suspicion_min_s
 from lease.membership import NAME_SUFFIX
-from node.discovery import record as discovery
-from node.leases import membership_record
-from node.transport import wire
+from node.control.discovery import record as discovery
+from node.control.leases import membership_record
+from node.network.transport import wire
 
 if TYPE_CHECKING:
     from lease.store import LeaseStore
-    from node.environment.interface import Environment
+    from node.control.environment.interface import Environment
     from node.settings.model import Settings
     from node.system.assembly import ClusterNode
 

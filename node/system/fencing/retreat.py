@@ -9,11 +9,11 @@ from __future__ import annotations
 
 from node.actors.actor import Actor
 from node.actors.cell import Cell
+from node.actors.gating.threads import root_of
 from node.actors.runtime import Runtime
-from node.actors.threads import root_of
-from node.singletons import PREFIX
-from node.singletons.fenced_exit import is_unfenced
-from node.singletons.leases import SingletonLeases
+from node.placement.singletons import PREFIX
+from node.placement.singletons.fenced_exit import is_unfenced
+from node.placement.singletons.leases import SingletonLeases
 
 
 def retreat(runtime: Runtime, leases: SingletonLeases) -> None:

@@ -12,7 +12,7 @@ from bench.harness.processes import ROOT
 from node import message
 from node.cli import check_application, main
 from node.journal.store import Commit, Name, Reminder
-from node.persistence.formats.records import encode_reminder
+from node.storage.formats.records import encode_reminder
 from tests.node.journal.copies import opened
 from tests.support.checklist import check, shows
 from tests.support.waiting import PATIENCE_S

@@ -7,9 +7,9 @@ import pytest
 
 from bench.harness.processes import ROOT
 from lease import from_url, sqlite_file
+from node.base.exit_codes import USAGE
 from node.cli import main
 from node.entity_stores.urls import entity_store_of
-from node.exit_codes import USAGE
 from node.journal.urls import journal_from_url
 from tests.support.waiting import PATIENCE_S
 

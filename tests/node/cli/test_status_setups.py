@@ -13,7 +13,7 @@ from node import ActorSystem
 from node.cli import main
 from node.journal.memory import MemoryJournal
 from node.management.server import reserve, start_management
-from node.monitoring.overview import Overview
+from node.operations.reports.overview import Overview
 from tests.node.journal.starts import Page
 from tests.support.waiting import PATIENCE_S, until
 

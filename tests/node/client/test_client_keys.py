@@ -11,19 +11,19 @@ import node
 from gossip.membership import NodeId
 from node import ActorSystem, Client
 from node.cli import entry
+from node.network.transport import keys
+from node.network.transport.client_key import ClientKey
+from node.network.transport.cluster_key import derive
+from node.network.transport.handshake import Hello, pack_hello
+from node.network.transport.lanes import Lane
+from node.network.transport.wire import DATA_VERSION_MAX
 from node.settings.loader import load_settings
-from node.transport import keys
-from node.transport.client_key import ClientKey
-from node.transport.cluster_key import derive
-from node.transport.handshake import Hello, pack_hello
-from node.transport.lanes import Lane
-from node.transport.wire import DATA_VERSION_MAX
 from tests.node.client import app
 from tests.node.client.app import Add, Where
 from tests.node.client.support import LONG_S, address, gateway
 from tests.node.client.test_connecting import refusal, trust
 from tests.node.client.test_gateway import HELLO, request, under_load
-from tests.node.transport.zeromq.secure_stage import NEW, OLD, KeyedStage, say
+from tests.node.network.zeromq.secure_stage import NEW, OLD, KeyedStage, say
 from tests.support.waiting import until
 
 
@@ -92,7 +92,7 @@ async def test_a_client_key_cannot_act_as_a_member(cluster, files, tmp_path):
 async def test_a_client_key_cannot_continue_the_connection_of_a_member(
     cluster, files, tmp_path, monkeypatch
 ):
-    monkeypatch.setattr("node.transport.zeromq.listener._FORGET_AFTER_S", LONG_S)
+    monkeypatch.setattr("node.network.zeromq.listener._FORGET_AFTER_S", LONG_S)
     member = await cluster.member(cluster_key=files.cluster)
     lane, port, server = next(ports(member))
     listener = member._node.transport._listeners[lane]

@@ -13,10 +13,10 @@ from pydantic import BaseModel, HttpUrl
 
 from node import Entity, MessageError, UnhandledMessageError, command, message, query
 from node.client.permissions import forbidden_in
-from node.feeds import topics
 from node.serialization.collisions import read_from_outside
 from node.serialization.payloads import message_from, message_parts
 from node.serialization.shapes import MESSAGE_SHAPES, Shape
+from node.services.feeds import topics
 from node.testkit import World
 from tests.support.work_commands import Operator
 

@@ -7,7 +7,7 @@ import pytest
 import node
 from bench.harness.ports import free_port
 from node import BlockingClient, Client
-from node.transport import cluster_key, keys
+from node.network.transport import cluster_key, keys
 from tests.node.client.app import Add, KeyedWhere, Where
 from tests.node.client.support import LONG_S, address, gateway
 from tests.support.waiting import until

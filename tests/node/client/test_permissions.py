@@ -15,11 +15,11 @@ from node import Ask, DurableActor, EntityType, UnhandledMessageError, message, 
 from node.actors.calls.posts import Post
 from node.client.permissions import CLIENT_MESSAGES, forbidden_in
 from node.client.protocol import JsonAsk
-from node.feeds.events import Joined, Left, Reset
-from node.feeds.topics import Publish, publication
 from node.serialization import messages
 from node.serialization.instances import blank
 from node.serialization.shapes import SHAPES
+from node.services.feeds.events import Joined, Left, Reset
+from node.services.feeds.topics import Publish, publication
 from node.testkit import World
 
 ACCOUNT = EntityType("account")
@@ -135,8 +135,8 @@ def test_forged_post_is_refused_on_every_path_and_real_ones_arrive(cluster):
 
 
 def test_every_other_message_of_the_runtime_is_forbidden():
-    import node.monitoring.report
-    import node.projections.messages  # noqa: F401
+    import node.operations.reports.report
+    import node.services.projections.messages  # noqa: F401
 
     own = {n: c for n, c in messages._by_name.items() if c.__module__.startswith("node.")}
     applications = "demo.", "tenure.testkit.", "tenure-testkit-"

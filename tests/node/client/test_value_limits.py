@@ -15,11 +15,11 @@ from pydantic import BaseModel
 from node import Entity, MessageError, UnhandledMessageError, message, query
 from node.client import value_limit
 from node.client.protocol import JsonCall
-from node.feeds import topics
 from node.serialization.json_limits import has_more_values
 from node.serialization.json_messages import message_from_json
 from node.serialization.payloads import message_parts
 from node.serialization.shapes import MESSAGE_SHAPES, Shape
+from node.services.feeds import topics
 from node.testkit import World
 
 BUILT = []

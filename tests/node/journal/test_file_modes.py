@@ -10,7 +10,7 @@ from lease import from_url
 from node.cli import entry
 from node.entity_stores.urls import entity_store_of
 from node.journal.conformance import claim, write
-from node.projections.sqlite import SqliteFileDatabase
+from node.services.projections.sqlite import SqliteFileDatabase
 from tests.node.journal.copies import closing, opened
 
 

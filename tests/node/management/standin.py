@@ -7,8 +7,8 @@ from types import SimpleNamespace
 from typing import Any, ClassVar
 
 from gossip.membership import NodeId
-from node.actors.figures import Figures
-from node.actors.meters import Meters
+from node.actors.reporting.figures import Figures
+from node.actors.reporting.meters import Meters
 
 MEMBERS: list[dict[str, Any]] = [
     {

@@ -13,8 +13,8 @@ from node.journal.store import Commit, Name, Reminder
 from node.journal.urls import journal_from_url
 from node.management.checklist import id_blocks, stored_data
 from node.management.checklist.stored_data import Code, StoredType, check_stored_data
-from node.persistence.formats.records import encode_reminder
-from node.persistence.formats.state_forms import form_of
+from node.storage.formats.records import encode_reminder
+from node.storage.formats.state_forms import form_of
 from node.testkit import World
 from tests.node.journal.copies import closing
 

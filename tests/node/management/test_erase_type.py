@@ -9,11 +9,11 @@ import pytest
 from node import DurableMap, Entity, Limit, Run, Singleton, command, job, query
 from node.cli import admin, journal
 from node.journal.store import Name
-from node.limits.bounds import DECLARED
-from node.limits.ledger import Ledger
 from node.management.retiring import route
 from node.persistence.hosting import deployment
 from node.persistence.hosting.catalog import Catalog
+from node.services.limits.bounds import DECLARED
+from node.services.limits.ledger import Ledger
 from node.testkit import World
 from tests.support.work_commands import Operator
 

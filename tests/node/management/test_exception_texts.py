@@ -11,7 +11,7 @@ from node.cli.admin import run_command
 from node.management.messages import Request
 from node.management.routes import ROUTES, Routes
 from node.management.server import start_management
-from node.monitoring.texts import unquoted, unquoted_document
+from node.operations.reports.texts import unquoted, unquoted_document
 from node.testkit import World
 
 SECRET = "hunter2"

@@ -20,7 +20,7 @@ from node import (
 )
 from node.client.permissions import forbidden_in, needs_search
 from node.client.protocol import JsonAsk, JsonCall
-from node.feeds.topics import publication
+from node.services.feeds.topics import publication
 from node.testkit import World
 from tests.support.marks import slow_after_first
 

@@ -9,9 +9,9 @@ from datetime import timedelta
 import pytest
 
 from node import DurableActor, DurableMap, Entity, PersistentEntity, Restart, Singleton, query
-from node.actors.option_places import OPTIONS
-from node.entities.api import Sharding
-from node.singletons.api import Singletons
+from node.actors.declaring.option_places import OPTIONS
+from node.placement.entities.api import Sharding
+from node.placement.singletons.api import Singletons
 from node.testkit import World
 
 

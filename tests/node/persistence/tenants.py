@@ -3,7 +3,7 @@
 import textwrap
 
 from node.journal.store import Name, Span
-from node.persistence.formats.state_forms import version_of
+from node.storage.formats.state_forms import version_of
 
 HEAD = """
 from dataclasses import dataclass, field

@@ -17,7 +17,7 @@ from pydantic import BaseModel
 from node.errors import MessageError
 
 try:
-    from node.persistence.formats.state_forms import StateForm
+    from node.storage.formats.state_forms import StateForm
 except ImportError:  # release 0.5
     from node.persistence.state_forms import StateForm
 

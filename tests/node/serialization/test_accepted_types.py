@@ -12,8 +12,8 @@ from pydantic import MISSING, BaseModel, model_validator
 
 from node import DomainError, Entity, MessageError, PersistentEntity, command, message, query
 from node.actors.calls.digests import digest_of
-from node.persistence.receipts.fingerprints import fingerprint_of
 from node.serialization.freezing import frozen
+from node.storage.receipts.fingerprints import fingerprint_of
 from node.testkit import World
 from tests.node.methods.hosted import hosted
 

@@ -12,11 +12,11 @@ import pytest
 from pydantic import BaseModel
 
 from node.errors import MessageError
-from node.feeds import items
-from node.persistence.state.maps.form import MapForm
-from node.persistence.work.job import results
+from node.jobs.forms import results
 from node.serialization.schema import schema_of, value_schema
 from node.serialization.shapes import Shape, describe
+from node.services.feeds import items
+from node.storage.maps.form import MapForm
 from tests.node.serialization.model_cases import load, restored, stored
 from tests.support.marks import slow_after_first
 

@@ -14,10 +14,10 @@ from pydantic import BaseModel, Field
 
 from node import message
 from node.errors import MessageError
-from node.persistence.formats.records import unpack
-from node.persistence.formats.state_forms import StateForm
 from node.serialization.json_edits import is_surely_larger, packed_from_json
 from node.serialization.shapes import strict_shape
+from node.storage.formats.records import unpack
+from node.storage.formats.state_forms import StateForm
 
 
 class Plan(enum.Enum):

@@ -8,9 +8,9 @@ import uuid
 import pytest
 
 from node import DomainError
-from node.persistence.work import payloads
-from node.remote.replies import failure_body, read_failure
+from node.network.remote.replies import failure_body, read_failure
 from node.serialization import domain_errors, messages
+from node.storage.work import payloads
 from node.testkit import World
 
 FILES = {

@@ -10,7 +10,7 @@ import pytest
 
 from node import Actor, ActorFailedError, Ask, PersistentActor, message
 from node.client.payloads import encode_reply
-from node.remote.codec import Codec
+from node.network.remote.codec import Codec
 from node.serialization.schema import ANSWERS
 from node.testkit import World
 

@@ -7,9 +7,9 @@ import types
 import pytest
 
 from node.errors import MessageError
-from node.persistence.formats.state_forms import StateForm
 from node.serialization.shape_additions import additions
 from node.serialization.shapes import strict_shape
+from node.storage.formats.state_forms import StateForm
 
 HEAD = """
 from collections.abc import Sequence

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from node import MessageError, message
 from node.serialization.schema import schema_of
 from node.serialization.shapes import Shape, describe
-from tests.node.remote.releases import releases
+from tests.node.network.remote.releases import releases
 
 
 class Refused(str):

@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 import pytest
 from pydantic import AfterValidator, Field, create_model
 
-from node.persistence.formats.state_forms import StateForm
+from node.storage.formats.state_forms import StateForm
 
 
 def calls_per_part(classes, text):

@@ -8,8 +8,8 @@ from pydantic import AwareDatetime, BaseModel
 lazy import pendulum
 lazy from dateutil import parser, tz
 
-from node.persistence.work import schedules
 from node.serialization.schema import value_schema
+from node.storage.work import schedules
 
 pytestmark = [pytest.mark.dev_extra, pytest.mark.core]
 

@@ -18,9 +18,9 @@ from typing_extensions import TypeAliasType
 
 from node import MessageError, message
 from node.actors.calls.digests import digest_of
-from node.persistence.formats.state_forms import StateForm
-from node.persistence.receipts.fingerprints import fingerprint_of
 from node.serialization.schema import value_schema
+from node.storage.formats.state_forms import StateForm
+from node.storage.receipts.fingerprints import fingerprint_of
 from tests.node.serialization.test_json_edits import read
 from tests.node.serialization.test_values import sent
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from node.addresses import is_host, parse_address
+from node.base.addresses import is_host, parse_address
 from node.errors import SettingsError
 from node.settings.model import Settings, setting_types, settings_from, split_seed
 

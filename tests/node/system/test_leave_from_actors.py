@@ -6,7 +6,8 @@ import signal
 
 import pytest
 
-from node import DurableMap, Entity, Feed, command, exit_codes
+from node import DurableMap, Entity, Feed, command
+from node.base import exit_codes
 from node.cli.signals import Signals
 from node.testkit import World, WorldError
 

@@ -7,8 +7,8 @@ from contextlib import AsyncExitStack
 import pytest
 
 from node import ActorSystem
-from node.transport.zeromq import security
-from tests.node.transport.zeromq.secure_stage import NEW, OLD, mount_secret
+from node.network.zeromq import security
+from tests.node.network.zeromq.secure_stage import NEW, OLD, mount_secret
 from tests.support.waiting import until
 
 DIFFERS = "cluster key differs"

@@ -8,13 +8,13 @@ import sys
 from collections.abc import Iterable
 
 from gossip.membership import NodeId
+from node.network.transport.chunking import Whole
+from node.network.transport.interface import LinkMemory, Transport
+from node.network.transport.lanes import Lane
 from node.testkit.network import IntoCut
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import Stage
 from node.testkit.transport import SimTransport
-from node.transport.chunking import Whole
-from node.transport.interface import LinkMemory, Transport
-from node.transport.lanes import Lane
 
 
 class Recorder:

@@ -10,11 +10,11 @@ import pytest
 from gossip.events import DialOutcome
 from gossip.membership import NodeId
 from node.errors import AddressInUseError
+from node.network.transport.lanes import Lane
+from node.network.transport.outbox import ITEM_BYTES
 from node.testkit.sim_node import SimNode
 from node.testkit.stage import Stage
 from node.testkit.transport import CONTROL_LINKS_MAX, SimTransport
-from node.transport.lanes import Lane
-from node.transport.outbox import ITEM_BYTES
 from tests.node.testkit.bare import Bare, Recorder, send_data
 
 

@@ -4,7 +4,7 @@ import asyncio
 from datetime import timedelta
 
 from node import SqlOutbox
-from node.sql.sqlite import StandInTables
+from node.storage.sql.sqlite import StandInTables
 from node.testkit import World
 from tests.support.sql_app import Book, Order, app
 

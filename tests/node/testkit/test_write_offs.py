@@ -7,9 +7,9 @@ import pytest
 from gossip.events import MembersDowned
 from gossip.membership import Cause
 from node import Actor, Settings
-from node.simulation.partition import run_partition
-from node.simulation.sabotage import sabotage
 from node.testkit import CheckFailedError, World
+from node.testkit.campaigns.partition import run_partition
+from node.testkit.campaigns.sabotage import sabotage
 from tests.support.marks import slow_after_first
 
 VIOLATION = "a has contact although . has written it off"

@@ -12,7 +12,7 @@ import sys
 from collections import Counter
 
 from node import Settings
-from node.discovery.record import decode, record_name
+from node.control.discovery.record import decode, record_name
 from node.testkit import CheckFailedError
 from tests.scenarios.subject import LedgerWorld
 

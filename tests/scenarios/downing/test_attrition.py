@@ -3,7 +3,7 @@
 import pytest
 
 from node import Settings
-from node.simulation.sharded import ShardedWorld
+from node.testkit.campaigns.sharded import ShardedWorld
 from tests.scenarios.membership.test_store_discovery import Replicas
 from tests.support.marks import slow_after_first_row
 
@@ -107,7 +107,9 @@ def test_shards_run_again_during_a_crash_loop():
 
 @pytest.mark.parametrize("recorded_s", [12.0, 30.0])
 def test_the_youngest_member_alone_keeps_the_record_renewed(recorded_s, monkeypatch):
-    monkeypatch.setattr("node.discovery.machine.FULL_RATE_READERS", 0.1)  # c is like the 80th
+    monkeypatch.setattr(
+        "node.control.discovery.machine.FULL_RATE_READERS", 0.1
+    )  # c is like the 80th
     with Replicas(settings={"run_without_store_s": recorded_s}, hosts=True) as world:
         world.settle()
         youngest = max(world[0].view.members, key=lambda member: member.age_key).name

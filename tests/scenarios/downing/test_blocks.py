@@ -4,7 +4,7 @@ import pytest
 
 from downing.events import ContactWanted
 from node import Settings
-from node.exit_codes import SELF_FENCED
+from node.base.exit_codes import SELF_FENCED
 from node.testkit import World, WorldError
 from tests.scenarios.downing.meters import STORE, Meter, Meters
 from tests.support.marks import slow_after_first, slow_after_first_row

@@ -7,8 +7,8 @@ from itertools import pairwise
 
 import pytest
 
-from node.crash_guard import rule
-from node.exit_codes import DOWNED_BY_STRATEGY
+from node.base.exit_codes import DOWNED_BY_STRATEGY
+from node.control.crash_guard import rule
 from node.settings.model import Settings
 from tests.scenarios.subject import LedgerWorld
 from tests.support.marks import slow_after_first, slow_after_first_row

@@ -17,7 +17,7 @@ from downing.events import ContactChanged, DowningDecided, DowningUnsettled
 from gossip.membership import Status
 from node import Actor, ActorSystem
 from node.settings.model import Settings
-from node.simulation.sabotage import sabotage
+from node.testkit.campaigns.sabotage import sabotage
 from node.testkit.sim_node import Where
 from node.testkit.timeline import WorldError
 from node.testkit.world import World

@@ -11,7 +11,7 @@ import dataclasses
 import pytest
 
 from node import Settings
-from node.simulation.partition import PartitionWorld
+from node.testkit.campaigns.partition import PartitionWorld
 from node.testkit.checkers import overlaps
 from node.testkit.stores import SimStore
 from node.testkit.subject import Subject, Work

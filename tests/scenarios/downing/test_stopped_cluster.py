@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from node.crash_guard import last_views
+from node.control.crash_guard import last_views
 from node.testkit import CheckFailedError, WorldError
 from tests.scenarios.downing.restarts import SharedGuards, play
 from tests.support.marks import slow_after_first, slow_after_first_row

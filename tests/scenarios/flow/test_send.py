@@ -225,7 +225,7 @@ def test_credits_whose_reports_were_lost_are_recovered(monkeypatch):
     with Jobs("a b", settings=SMALL) as world:
         name, ref_on = world.target("plain")
         with monkeypatch.context() as patch:
-            patch.setattr("node.remote.links.Links.notify", lambda *_: False)
+            patch.setattr("node.network.remote.links.Links.notify", lambda *_: False)
             producer = Producer(world, "b", ref_on("b"), 200)
             world.run_for(s=0.5)
             assert producer.sent <= WINDOW

@@ -3,7 +3,7 @@
 import pytest
 
 from gossip.agreement import Agreement
-from node.leases.store_names import same_store
+from node.control.leases.store_names import same_store
 from tests.scenarios.membership.test_store_discovery import Replicas
 
 OTHER = "sqlite:other.db"

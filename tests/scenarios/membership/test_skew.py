@@ -3,8 +3,8 @@
 import pytest
 
 from node import Settings
+from node.network.transport.wire import DATA_VERSION_MIN
 from node.testkit import World
-from node.transport.wire import DATA_VERSION_MIN
 
 
 class Mixed(World):

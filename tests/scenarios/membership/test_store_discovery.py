@@ -9,8 +9,8 @@ import pytest
 from gossip.events import ClusterFounded
 from gossip.membership import Status
 from node import Settings
-from node.discovery.lookup import recorded_members
-from node.discovery.record import decode
+from node.control.discovery.lookup import recorded_members
+from node.control.discovery.record import decode
 from node.testkit import StepLog, World
 from node.testkit.checkers import view_differences
 from node.testkit.subject import Subject

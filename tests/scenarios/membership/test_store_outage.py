@@ -5,8 +5,8 @@ import math
 import pytest
 
 from node import Settings, SettingsError
-from node.discovery.crashed_cluster import record_crash
-from node.discovery.record import decode
+from node.control.discovery.crashed_cluster import record_crash
+from node.control.discovery.record import decode
 from node.settings.loader import load_settings
 from tests.scenarios.membership.test_store_discovery import (
     OUTAGE_S,

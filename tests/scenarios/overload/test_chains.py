@@ -7,7 +7,7 @@ import random
 import pytest
 
 from node import Entity, command
-from node.remote.codec import LATE_CALL
+from node.network.remote.codec import LATE_CALL
 from node.testkit import World
 from tests.scenarios.overload.kit import SEEN, bulk, burn, hurried, play
 from tests.scenarios.overload.loops import open_loop

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node import Entity, Limit, Run, command, job
-from node.limits.queue import Queue
+from node.services.limits.queue import Queue
 from node.testkit import World
 from tests.scenarios.overload.kit import burn
 

@@ -5,7 +5,7 @@ from collections import Counter
 from datetime import timedelta
 
 from node import Ask, DurableActor, DurableMap, message, on
-from node.projections import sweeps, upkeep
+from node.services.projections import sweeps, upkeep
 
 TYPE = "walks.order"
 

@@ -6,8 +6,8 @@ from collections import Counter
 import pytest
 
 from node import Ask, DurableActor, JobEnded, Settings, job, message, on
-from node.entities import waking
-from node.persistence.work.due import poller, turns
+from node.placement.entities import waking
+from node.storage.due import poller, turns
 from node.testkit import World
 from tests.support.marks import slow_after_first
 

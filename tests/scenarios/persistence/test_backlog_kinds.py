@@ -8,7 +8,7 @@ import pytest
 from node import Entity, Run, command, job
 from node.journal.memory import MemoryJournal
 from node.journal.store import Journal
-from node.persistence.work.due import poller, turns
+from node.storage.due import poller, turns
 from node.testkit import World
 from tests.scenarios.persistence.stand_ins.site import Site
 

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node.journal.store import Name
-from node.persistence.work.due import poller, turns
+from node.storage.due import poller, turns
 from tests.scenarios.persistence.test_backlog import Herd, Subscription
 
 WINDOW, PAGE = 4, 10

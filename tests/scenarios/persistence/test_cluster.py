@@ -8,7 +8,7 @@ import pytest
 from node import ActorFailedError, Ask, AskTimeoutError, AuthorityLostError, Settings, message, on
 from node.journal.errors import JournalError
 from node.journal.store import Commit, Name, Reminder
-from node.persistence.formats.records import encode_reminder
+from node.storage.formats.records import encode_reminder
 from node.testkit import World
 from tests.node.persistence.accounts import (
     Account,

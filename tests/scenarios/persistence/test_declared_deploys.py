@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from node import Entity, Settings, Singleton, command, query
-from node.monitoring.inspection.rescheduling import reschedule_page
+from node.operations.work.rescheduling import reschedule_page
 from node.testkit import World
 from tests.support.schedule_deploys import Code, deploys
 

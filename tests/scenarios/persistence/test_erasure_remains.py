@@ -7,7 +7,7 @@ import pytest
 
 from node import DurableMap, Entity, Feed, Limit, Run, command, job
 from node.journal.rows import STREAM_TABLES
-from node.limits.bounds import DECLARED, TYPE_NAME
+from node.services.limits.bounds import DECLARED, TYPE_NAME
 from node.testkit import World
 
 pytestmark = pytest.mark.slow

@@ -6,7 +6,7 @@ import dataclasses
 import pytest
 
 from node import Actor, ActorSystem, BlockingClient, JournalError, JournalUnavailableError, Settings
-from node.entities import id_pages
+from node.placement.entities import id_pages
 from node.testkit import World
 from tests.node.persistence.accounts import Account, Balance, Deposit, Remind, RunAsync
 

@@ -8,9 +8,9 @@ import pytest
 
 from node import ActorFailedError, AskTimeoutError, PersistentActor, Settings, message, on
 from node.journal.store import Commit, Kind, Name
-from node.persistence.formats.records import encode_event
 from node.persistence.hosting import deployment, event_samples
 from node.persistence.hosting.catalog import Catalog
+from node.storage.formats.records import encode_event
 from node.testkit import World
 from tests.node.persistence.accounts import Balance, Deposit, Deposited, ask
 

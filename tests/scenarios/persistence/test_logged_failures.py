@@ -7,7 +7,7 @@ import logging
 import pytest
 
 from node import ActorFailedError, DomainError, Entity, JobEnded, Run, command, job, on, query
-from node.actors.log_limiter import PATHS_MAX
+from node.actors.reporting.log_limiter import PATHS_MAX
 from node.testkit import World
 
 

@@ -18,8 +18,8 @@ from node import (
 )
 from node.entity_stores.store import MemoryEntityStore
 from node.testkit import World
-from tests.node.feeds.rooms import Listener
 from tests.node.persistence.accounts import Account, Deposit, Run, account, ask, restart
+from tests.node.services.feeds.rooms import Listener
 from tests.scenarios.persistence.customers import Customer, Eager, Shop, UnknownError
 from tests.support.marks import slow_after_first
 

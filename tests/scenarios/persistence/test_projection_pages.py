@@ -13,8 +13,8 @@ from node.cli import admin
 from node.journal.store import Name
 from node.management.messages import Request
 from node.management.routes import Routes
-from node.projections import crashes
-from tests.node.projections import views
+from node.services.projections import crashes
+from tests.node.services.projections import views
 from tests.scenarios.persistence.test_projections import STORE, Bank
 
 POISON = 666

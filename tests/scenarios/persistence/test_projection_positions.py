@@ -2,8 +2,8 @@
 
 import asyncio
 
-from node.projections.source import Source
-from tests.node.projections import views
+from node.services.projections.source import Source
+from tests.node.services.projections import views
 from tests.scenarios.persistence.test_projection_pages import erase
 from tests.scenarios.persistence.test_projections import Bank
 

@@ -1,6 +1,6 @@
 """Retention keeps every event that a projection has not stored."""
 
-from tests.node.projections import views
+from tests.node.services.projections import views
 from tests.scenarios.persistence.test_projections import Bank, Forgetting
 
 

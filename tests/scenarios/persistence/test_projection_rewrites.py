@@ -9,8 +9,8 @@ import pytest
 
 from node import Ask, DurableActor, DurableMap, message, on
 from node.journal.store import Name, Range
-from node.monitoring.inspection.states import keeper_of
-from node.projections import handled
+from node.operations.states.states import keeper_of
+from node.services.projections import handled
 from node.testkit import World
 from tests.support.marks import slow_after_first
 

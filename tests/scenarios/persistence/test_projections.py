@@ -20,10 +20,10 @@ from node import (
 )
 from node.journal.store import Name
 from node.management.metrics import exposition
-from node.projections import runner
+from node.services.projections import runner
 from node.testkit import World
 from tests.node.persistence.accounts import Account, Deposit, Ledger, Pay
-from tests.node.projections import views
+from tests.node.services.projections import views
 from tests.support.marks import slow_after_first_row
 
 STORE = "postgresql://app@db.invalid/views"

@@ -12,10 +12,10 @@ import pytest
 from node import Ask, DurableActor, Feed, PersistentActor, message, on
 from node.journal.store import PAGE_EVENTS
 from node.persistence.hosting import event_samples
-from node.persistence.state import stored_events
 from node.serialization.schema import value_schema
 from node.serialization.shape_coverage import reads_all
 from node.serialization.shapes import describe, strict_shape
+from node.storage.state import stored_events
 from node.testkit import World
 
 

@@ -9,12 +9,12 @@ from datetime import timedelta
 import pytest
 
 from node import SqlOutbox
+from node.client.sql_outbox import intake, reader
 from node.management.routes import Routes
-from node.persistence.formats.records import encode_message
-from node.persistence.work import outbox
-from node.sql.sqlite import StandInTables
-from node.sql.tables import DatabaseError
-from node.sql_outbox import intake, reader
+from node.storage.formats.records import encode_message
+from node.storage.sql.sqlite import StandInTables
+from node.storage.sql.tables import DatabaseError
+from node.storage.work import outbox
 from node.testkit import World
 from tests.support.sql_app import FAILING, REFUSED, Book, Tally, app
 from tests.support.work_commands import Operator
@@ -241,7 +241,7 @@ def test_an_operator_retries_and_discards_refused_and_failing_calls(shop, operat
 
 def test_a_refused_call_expires_after_seven_days(shop, operator, monkeypatch):
     """Covers I-1963."""
-    monkeypatch.setattr("node.persistence.work.kept_refusals.KEPT_S", 100)
+    monkeypatch.setattr("node.storage.work.kept_refusals.KEPT_S", 100)
     shop.send(("x", REFUSED))
     shop.world.run_for(s=95)
     assert [row["status"] for row in operator.items()] == ["failed"]

@@ -27,7 +27,7 @@ from node import (
     on,
     query,
 )
-from node.routing.stand_ins import instances
+from node.placement.stand_ins import instances
 from node.testkit import World
 from tests.docs.pages import load
 

@@ -7,9 +7,9 @@ import pytest
 
 from node.journal.memory import MemoryJournal
 from node.journal.store import Name, Range
-from node.persistence.formats.history import Record
 from node.persistence.hosting import history_upkeep
-from node.projections import sweeps, upkeep
+from node.services.projections import sweeps, upkeep
+from node.storage.formats.history import Record
 from node.testkit import World
 from tests.scenarios.persistence.orders import TYPE, Order, Plain, change, count_reads, hosting, ids
 
@@ -79,7 +79,7 @@ def test_a_restart_reads_no_dormant_entity(how, reads):
 
 
 def test_a_map_without_entries_is_searched_once(reads, monkeypatch):
-    monkeypatch.setattr("node.persistence.state.maps.samples.SCANS_PER_READ", 5)
+    monkeypatch.setattr("node.storage.maps.samples.SCANS_PER_READ", 5)
     with Shop(hosting(Plain, None), note="") as world:
         for expected in (len(IDS), 0):
             reads.clear()

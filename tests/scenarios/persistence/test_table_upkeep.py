@@ -6,8 +6,8 @@ import pytest
 
 from node.management.metrics import exposition
 from node.persistence.reader import erase_stream
-from node.projections import entities, sweeps
-from node.projections.source import Source
+from node.services.projections import entities, sweeps
+from node.services.projections.source import Source
 from tests.scenarios.persistence.tenants import Tenant, with_table
 from tests.scenarios.persistence.test_tables import FILL, Billing, migrated, name_of
 from tests.support.marks import slow_after_first

@@ -8,7 +8,7 @@ import pytest
 
 from node import Ask, DurableActor, DurableMap, SettingsError, message, on
 from node.journal.store import Name, Range
-from node.projections import entities
+from node.services.projections import entities
 from node.testkit import World
 from tests.scenarios.persistence.tenants import Account, Tenant, maps_in, with_table
 from tests.scenarios.persistence.test_own_erasure import Board, Tally
@@ -156,7 +156,7 @@ def test_a_row_has_an_error_whenever_a_recovery_cannot_migrate_its_entity(limit,
     with Billing() as world:
         world.do("a", f"self.state.old[{'x' if limit else '0'!r}] = 'due';" + FILL % 1)
         if limit:
-            monkeypatch.setattr(f"node.persistence.state.rewriting.{limit}", 1)
+            monkeypatch.setattr(f"node.storage.state.rewriting.{limit}", 1)
         world.deploy(migrated)
         ((error,),) = world.rows("SELECT error FROM tenants")
         assert re.search("exceed 1 |limit is 1;" if limit else "exists already", error)

@@ -228,7 +228,7 @@ def test_the_rows_of_running_jobs_are_not_read_at_every_poll(monkeypatch):
         await asyncio.Event().wait()
 
     monkeypatch.setattr(MemoryJournal, "due", counted)
-    monkeypatch.setattr("node.persistence.work.due.poller.RESCAN_ROWS_PER_S", 1.0)
+    monkeypatch.setattr("node.storage.due.poller.RESCAN_ROWS_PER_S", 1.0)
     notes = []
     script = Script(work, lambda _, note: notes.append(note), {"many": start_many, "r": remind})
     with cluster(script, "a") as world:

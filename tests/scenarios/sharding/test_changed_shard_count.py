@@ -6,8 +6,8 @@ import pytest
 
 import node.entity_stores.store
 from node import Settings
-from node.entities.resharding import COUNTS_SHARD
 from node.entity_stores.store import MemoryEntityStore
+from node.placement.entities.resharding import COUNTS_SHARD
 from node.testkit import World
 from sharding.settings import shard_of
 from tests.scenarios.sharding.test_remembered_entities import TYPE, Meter, Read, Retire

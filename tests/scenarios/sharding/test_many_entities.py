@@ -9,8 +9,8 @@ import pytest
 
 from node import Actor, Ask, Settings, message, on
 from node.actors.cell import Cell
-from node.entities import lifecycle, pacing, remembering
 from node.entity_stores.store import MemoryEntityStore
+from node.placement.entities import lifecycle, pacing, remembering
 from node.system.shutdown import STOP_ALLOWANCE_S, ShutdownPostponed
 from node.testkit import World
 from sharding.settings import shard_of

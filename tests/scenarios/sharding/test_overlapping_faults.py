@@ -9,8 +9,8 @@ from __future__ import annotations
 import pytest
 
 from node.settings.model import Settings
-from node.simulation.partition import PartitionWorld
-from node.simulation.scenarios import SCENARIOS
+from node.testkit.campaigns.partition import PartitionWorld
+from node.testkit.campaigns.scenarios import SCENARIOS
 from tests.conftest import HowMany
 
 

@@ -11,8 +11,8 @@ from gossip.effects import PeerMessage, Send
 from gossip.membership import Member, MembershipView, NodeId, Status
 from node import Actor, ActorSystem, Ask, message, on
 from node.actors.supervision import StopReason
-from node.entities.handle import Entities
-from node.remote.links import Links
+from node.network.remote.links import Links
+from node.placement.entities.handle import Entities
 from node.settings.model import Settings
 from node.testkit import StepLog, World
 from node.testkit.checkers import overlaps

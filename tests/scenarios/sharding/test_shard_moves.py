@@ -13,12 +13,12 @@ import pytest
 from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
 from node.actors.events import Terminated
 from node.actors.supervision import StopReason
-from node.entities.handle import Entities
 from node.entity_stores.store import MemoryEntityStore
 from node.errors import DeadActorError, EntityStoreUnavailableError, SettingsError
+from node.placement.entities.handle import Entities
 from node.testkit import World
 from sharding.settings import shard_of
-from tests.node.entities.carts import COUNT, TYPE, Carts, an_id, start
+from tests.node.placement.entities.carts import COUNT, TYPE, Carts, an_id, start
 from tests.scenarios.sharding.test_remembered_entities import SHARDS, Meters, Read
 from tests.support.marks import slow_after_first
 

@@ -9,7 +9,7 @@ import itertools
 import pytest
 
 from node import Actor, Ask, Settings, message, on
-from node.routing.table import RETRY_S
+from node.placement.routing.table import RETRY_S
 from node.testkit import World
 
 STORE = "sqlite:leases.db"

@@ -8,8 +8,8 @@ import pytest
 
 from node import Actor, ActorRef, ActorSystem, message, on
 from node.actors.mailbox import Delivery
-from node.singletons import PREFIX
-from node.singletons.proxy import HOPS_MAX
+from node.placement.singletons import PREFIX
+from node.placement.singletons.proxy import HOPS_MAX
 from node.testkit import World
 from singleton.events import SingletonStateChanged
 from tests.support.marks import long_after

@@ -16,7 +16,7 @@ from bench.failover.contest.deployment import Deployment
 from bench.failover.hosts_cluster import CrashGuard
 from bench.harness.environments import Peer
 from node import BlockingClient, Singleton, command
-from node.simulation.failover import SETTLE_PROBES
+from node.testkit.campaigns.failover import SETTLE_PROBES
 
 CLUSTER_NAME = "scheduler"
 HTTP_PORT = 8550

@@ -20,7 +20,7 @@ from node import (
     message,
     on,
 )
-from node.actors.authority import ALWAYS, Authority, Gate, LeasedAuthority
+from node.actors.gating.authority import ALWAYS, Authority, Gate, LeasedAuthority
 from node.settings.model import Settings
 from node.testkit import World
 

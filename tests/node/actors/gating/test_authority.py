@@ -23,8 +23,8 @@ from hypothesis import strategies as st
 
 from node import AuthorityLost, AuthorityLostError, DeadActorError
 from node.actors.actor import Actor, on
-from node.actors.authority import Gate
 from node.actors.events import Terminated
+from node.actors.gating.authority import Gate
 from node.actors.gating.guard import CANCELS_MAX
 from node.actors.handler_task import HandlerTask
 from node.actors.ref import ActorRef
@@ -40,8 +40,8 @@ from node.actors.supervision import (
     StopReason,
     Supervision,
 )
-from node.simulation.sabotage import sabotage
 from node.testkit import World
+from node.testkit.campaigns.sabotage import sabotage
 from tests.conftest import loop_name
 from tests.support.runtimes import Add, Greet, Pair, Stage
 

@@ -11,10 +11,10 @@ import anyio
 import pytest
 
 from node import Actor, AuthorityLost, AuthorityLostError, Settings, message, on
-from node.actors.authority import GRACE_S
+from node.actors.gating.authority import GRACE_S
 from node.actors.gating.scope import PARKED_SHARE
-from node.simulation.sabotage import sabotage
 from node.testkit import World
+from node.testkit.campaigns.sabotage import sabotage
 from node.testkit.stores import SimStore
 from tests.node.actors.gating.test_authority import Do, Doer, DoLater, Gated, letters
 from tests.support.marks import slow_after_first

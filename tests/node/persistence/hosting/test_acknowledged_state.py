@@ -56,7 +56,7 @@ def test_a_new_random_field_keeps_its_first_value(releases, place):
 def test_a_field_that_varies_slowly_keeps_its_first_value(
     releases, monkeypatch, place, new, method
 ):
-    monkeypatch.setattr("node.persistence.state.rewriting.START_BYTES_MAX", 400)  # several commits
+    monkeypatch.setattr("node.storage.state.rewriting.START_BYTES_MAX", 400)  # several commits
     releases.deploy(APP.format(USED))
     releases.call("a", "do", "self.lines.update({n: [Account()] for n in range(9)})")
     for day in (1, 2):

@@ -6,10 +6,10 @@ import pytest
 
 from node import Actor, ActorFailedError, Ask, Feed, MessageError, message, on
 from node.journal.store import Name
-from node.persistence.commits.queue import STREAM_CHANGES_MAX
-from node.persistence.formats.state_forms import StateForm
 from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.persistence.reader import erase_stream
+from node.storage.commits.queue import STREAM_CHANGES_MAX
+from node.storage.formats.state_forms import StateForm
 from tests.node.persistence.accounts import (
     Account,
     Deposit,

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from node.leases.membership_record import decode
+from node.control.leases.membership_record import decode
 from node.testkit.subject import Subject
 from tests.scenarios.downing.changing import Changing
 

@@ -15,7 +15,7 @@ from types import SimpleNamespace
 import pytest
 
 from node import FeedGapError, Limit, TenureError
-from node.persistence.state.history import time_text
+from node.storage.state.history import time_text
 from tests.scenarios.persistence.model.app import IDS, OPERATIONS, WORK_OPERATIONS, Log, Step
 from tests.scenarios.persistence.model.cluster import FAULTS, MEMBERS, Cluster, check, check_work
 from tests.scenarios.persistence.model.features import FEATURES, Extras, FullBox, release

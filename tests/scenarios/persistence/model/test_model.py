@@ -3,8 +3,8 @@
 import pytest
 
 from node import Settings
-from node.persistence.state.maps.contents import Contents
-from node.simulation.sabotage import sabotage
+from node.storage.maps.contents import Contents
+from node.testkit.campaigns.sabotage import sabotage
 from tests.scenarios.persistence.model.app import OPERATIONS, Box
 from tests.scenarios.persistence.model.cluster import FAULTS, Cluster, check
 

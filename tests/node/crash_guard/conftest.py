@@ -1,4 +1,0 @@
-"""The fixtures of these tests."""
-
-from tests.node.crash_guard.machine import machine as machine
-from tests.support.guard_directory import local_tmp_path as local_tmp_path

@@ -1,0 +1,121 @@
+"""The commands of a projection whose page is read again."""
+
+import asyncio
+import contextlib
+
+import pytest
+
+from node import in_retry
+from tests.scenarios.jobs.repeats.rig import Scripted, Wallet, cluster
+from tests.support.marks import slow_after_first
+
+
+@contextlib.contextmanager
+def projecting(handler, **options):
+    """Three wallets wait in the first page. The handler also gets the entity that it adds to."""
+    handles = []
+
+    def start(system):
+        async def handle(page):
+            await handler(page, system.entities(Scripted)["x"])
+
+        handles.append(system.cluster.projections.start(name="sums", source=Wallet, handler=handle))
+
+    with cluster(**options) as rig:
+        for name in "123":
+            rig.call(rig.of(Wallet, name).add(1))
+        rig.classes = [start]
+        rig.restart()
+        yield rig, handles
+
+
+@pytest.mark.parametrize("fault", slow_after_first(["crash", "leave"]))
+def test_an_entry_counts_once_in_a_page_with_other_bounds_and_again_in_a_rebuild(fault):
+    async def handler(page, total):
+        for _ in page:
+            await total.add(1)
+        await asyncio.sleep(10)
+
+    with projecting(handler) as (rig, handles):
+        rig.world.run_for(s=2)
+        assert len(rig.entries(cls=Scripted)) == 3
+        rig.call(rig.of(Wallet, "4").add(1))
+        rig.restart(fault)
+        rig.world.run_for(s=50)
+        assert len(rig.entries(cls=Scripted)) == 4
+        rig.world.run(handles[-1].rebuild(), node="a")
+        rig.world.run_for(s=15)
+        assert (len(rig.entries(cls=Scripted)), rig.warned()) == (8, 0)
+
+
+@pytest.mark.parametrize(("action", "expected"), [(None, [1, 2, 3]), ("repeat", [1, 2, 2, 3])])
+def test_the_entry_that_raised_makes_its_call_again_only_in_a_block(action, expected):
+    errors = [ConnectionError()]
+
+    async def handler(page, total):
+        for entry in page:
+            with in_retry(action) if action else contextlib.nullcontext():
+                await total.add(int(entry.entity_id))
+            if entry.entity_id == "2" and errors:
+                raise errors.pop()
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=3)
+        assert (rig.entries(cls=Scripted), rig.warned()) == (expected, 0)
+
+
+def test_an_entry_cannot_change_its_call_after_a_later_one_has_raised():
+    runs = []
+
+    async def handler(page, total):
+        runs.append(page)
+        for entry in page:
+            if entry.entity_id == "2" and len(runs) == 1:
+                raise ConnectionError
+            await total.add(1, f"run {len(runs)}")
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=3)
+        assert rig.entries(cls=Scripted) == [1]
+        assert rig.world.failures[-1].type_name == "ChangedCallError"
+
+
+def test_an_entry_that_leaves_out_a_call_is_stopped():
+    runs = []
+
+    async def handler(page, total):
+        runs.append(page)
+        for _ in page:
+            with in_retry("skip"):
+                await total.add(1)
+                if len(runs) == 1:
+                    await total.add(-1)
+                    raise ConnectionError
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=3)
+        assert rig.entries(cls=Scripted) == [1, -1]
+        assert "left out" in rig.world.failures[-1].text
+
+
+def test_a_call_for_a_whole_page_is_warned_of():
+    with projecting(lambda page, total: total.add(sum(1 for _ in page))) as (rig, _):
+        rig.world.run_for(s=3)
+        assert (rig.entries(cls=Scripted), rig.warned("sums", "key=")) == ([3], 1)
+
+
+def test_a_page_that_times_out_does_not_undo_what_its_repeat_skips():
+    waits_s = [0, 0, 0, 100]
+
+    async def handler(page, total):
+        for _ in page:
+            await total.add(1)
+            try:
+                await asyncio.sleep(waits_s.pop())
+            except asyncio.CancelledError:
+                await total.add(-1)
+                raise
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=35)
+        assert rig.entries(cls=Scripted) == [1, 1, 1]
