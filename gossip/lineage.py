@@ -2,8 +2,8 @@
 
 A restarted process must not bootstrap while its previous cluster may still run. Any remembered
 member may have admitted new members before it stopped, so each of them has to be accounted for
-with its own last member list. `gossip.bootstrap` applies this rule; `node.control.discovery.state_dir`
-stores the lists.
+with its own last member list. `gossip.bootstrap` applies this rule;
+`node.control.discovery.state_dir` stores the lists.
 """
 
 from __future__ import annotations

@@ -1,4 +1,5 @@
-"""The control messages of the membership protocol. `node.network.transport.wire` assigns their tags."""
+"""The control messages of the membership protocol. `node.network.transport.wire` assigns their
+tags."""
 
 from __future__ import annotations
 

@@ -42,6 +42,7 @@ and `coordinator.py`. The rest decides where and when shards move, or keeps the 
 - `waves.py` paces the moves of a leave, and `planned_moves.py` lets jobs drain before a move.
 - `shard_index.py` and `outbox.py` hold the coordinator's lookups and unsent commands.
 
-Both machines are pure. `node.control.core` owns them, and `node.placement.entities.region` runs the entities
-and buffers. `docs/internals/placement.md` has the steps of a planned move, and the rare cases.
+Both machines are pure. `node.control.core` owns them, and `node.placement.entities.region` runs the
+entities and buffers. `docs/internals/placement.md` has the steps of a planned move, and the rare
+cases.
 """

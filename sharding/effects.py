@@ -1,7 +1,7 @@
 """Effects of the sharding machines, besides `Send` and `Publish` from `gossip.effects`.
 
-`node.placement.entities.region` performs them, except `Evacuated`, which `node.control.core` handles, and
-`DrainJobs`, which `node.system.job_moves` performs.
+`node.placement.entities.region` performs them, except `Evacuated`, which `node.control.core`
+handles, and `DrainJobs`, which `node.system.job_moves` performs.
 """
 
 from __future__ import annotations

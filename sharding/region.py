@@ -1,7 +1,7 @@
 """The state machine that hosts and routes the shards of one entity type on one node.
 
-It sets the routes and buffers that `node.placement.entities.region` uses for individual messages. Three rules
-keep an entity on one node:
+It sets the routes and buffers that `node.placement.entities.region` uses for individual messages.
+Three rules keep an entity on one node:
 
 - A region starts a shard only on a command from the term that it has reported to.
 - It gives up a shard only after all its entities have terminated.

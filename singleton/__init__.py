@@ -39,6 +39,7 @@ rest of that machine, and its parts:
 - `lease_tracker.py` follows the lease, and `instance.py` the local actor.
 - `events.py`, `messages.py` and `effects.py` list the inputs and outputs.
 
-The package is pure: `node.placement.singletons` runs the actors and proxies. `docs/internals/placement.md`
-has the rare cases, such as members that differ in their configuration.
+The package is pure: `node.placement.singletons` runs the actors and proxies.
+`docs/internals/placement.md` has the rare cases, such as members that differ in their
+configuration.
 """

@@ -1,4 +1,5 @@
-"""Control messages between the managers of one singleton type. `node.network.transport.wire` tags them.
+"""Control messages between the managers of one singleton type. `node.network.transport.wire` tags
+them.
 
 A `round` is a counter that only grows within a process. It identifies late messages without a
 clock.

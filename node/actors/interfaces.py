@@ -24,7 +24,8 @@ def kind_of(path: str) -> str:
 
 
 class Shards(Protocol):
-    """Where the shards of a type are; `node.placement.entities.region` implements and documents it."""
+    """Where the shards of a type are; `node.placement.entities.region` implements and documents
+    it."""
 
     count: int
     last_hosts: list[NodeId | None]
@@ -103,7 +104,8 @@ class PathRouter:
 
 
 class Starter(Protocol):
-    """The local entities of a type. `node.placement.entities.waking.Waking` implements and documents it."""
+    """The local entities of a type. `node.placement.entities.waking.Waking` implements and
+    documents it."""
 
     @property
     def remembers(self) -> bool: ...
@@ -174,7 +176,8 @@ class Absence(Protocol):
 
 
 class RemoteWatching(Protocol):
-    """Death watch between members; `node.network.remote.death_watch` implements and documents it."""
+    """Death watch between members; `node.network.remote.death_watch` implements and documents
+    it."""
 
     def watch(self, cell: Cell, ref: ActorRef[Any]) -> None: ...
     def unwatch(self, cell: Cell, ref: ActorRef[Any]) -> None: ...
@@ -184,13 +187,15 @@ class RemoteWatching(Protocol):
 
 
 class Probing(Protocol):
-    """Deadlock probes between members; `node.network.remote.credits` implements and documents it."""
+    """Deadlock probes between members; `node.network.remote.credits` implements and documents
+    it."""
 
     def probe(self, node: NodeId, origin: NodeId, number: int, path: str, hops: int) -> None: ...
 
 
 class Remoting(Protocol):
-    """All traffic with other members; `node.network.remote.endpoint` implements and documents it."""
+    """All traffic with other members; `node.network.remote.endpoint` implements and documents
+    it."""
 
     @property
     def death_watch(self) -> RemoteWatching: ...

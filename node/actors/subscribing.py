@@ -1,4 +1,5 @@
-"""What `ActorRef.subscribe` takes and returns; `node.services.feeds` implements and documents it."""
+"""What `ActorRef.subscribe` takes and returns; `node.services.feeds` implements and documents
+it."""
 
 from __future__ import annotations
 

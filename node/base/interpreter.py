@@ -2,7 +2,8 @@
 
 No other module reads live frames, reference counts, the collector's graph or the private state of
 tasks. When such a detail changes, most reads give a wrong answer instead of an error, so
-`node.actors.gating.interpreter_check` tests each assumption at startup, under the name that it has here.
+`node.actors.gating.interpreter_check` tests each assumption at startup, under the name that it has
+here.
 
 Without these, a task can run beside the next instance of its actor:
 

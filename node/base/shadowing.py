@@ -6,6 +6,7 @@ import importlib.util
 import os
 
 _PACKAGES = ("downing", "gossip", "lease", "sharding", "singleton")
+_OWN_FOLDER = os.path.dirname(__file__)  # as deep as the `__init__.py` of those packages
 
 
 def check_packages() -> None:
@@ -15,7 +16,7 @@ def check_packages() -> None:
             spec = importlib.util.find_spec(name)
         except ValueError:  # a module without a spec
             continue
-        if spec is not None and spec.origin and _root_of(spec.origin) != _root_of(__file__):
+        if spec is not None and spec.origin and _root_of(spec.origin) != _root_of(_OWN_FOLDER):
             path = spec.origin
             if spec.submodule_search_locations is not None:
                 path = os.path.dirname(path)

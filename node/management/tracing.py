@@ -45,7 +45,8 @@ def enable_tracing(system: _HasRuntime, tracer_provider: TracerProvider | None =
 
 
 class _Spans:
-    """Implements `node.actors.reporting.tracer.Tracer`. A failing span processor never fails a message."""
+    """Implements `node.actors.reporting.tracer.Tracer`. A failing span processor never fails a
+    message."""
 
     def __init__(self, runtime: Runtime, provider: TracerProvider | None) -> None:
         try:

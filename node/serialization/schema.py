@@ -1,8 +1,8 @@
 """Compile annotated classes into functions that check, pack and unpack them.
 
 An object is packed as a positional list of its fields, which `node.network.remote.codec` or
-`node.network.transport.wire` turns into bytes. This works for `@message` classes, control messages (plain
-frozen dataclasses), named tuples and pydantic models. docs/methods.md lists the field types.
+`node.network.transport.wire` turns into bytes. This works for `@message` classes, control messages
+(plain frozen dataclasses), named tuples and pydantic models. docs/methods.md lists the field types.
 
 `unpack` reads by position: a missing trailing field takes its default and an extra one is ignored.
 Control messages evolve that way. `shapes` matches the fields of user messages by name.

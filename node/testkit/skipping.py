@@ -56,7 +56,7 @@ _HOUSEKEEPING = {
     "lease.": Timer.FROZEN,
     "node.actors.gating.scope.": Timer.FROZEN,
     "node.client.": Timer.FROZEN,
-    "node.control.": Timer.FROZEN,
+    "node.control.driver.": Timer.FROZEN,
     "node.control.discovery.": Timer.FROZEN,
     "node.placement.entities.remembering.": Timer.FROZEN,
     "node.placement.entities.passivation.Passivation._sweep": Timer.SWEEP,

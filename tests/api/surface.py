@@ -14,6 +14,7 @@ import textwrap
 from pathlib import Path
 from unittest import mock
 
+from node.jobs.forms.first_modules import stored_name
 from tests.compat.release import PRODUCT
 
 PROTOCOL_METHODS = {
@@ -33,7 +34,7 @@ def resolve(dotted):
 
 def class_path(cls):
     """What a journal stores to find a class again."""
-    return f"{cls.__module__}:{cls.__qualname__}"
+    return ":".join(stored_name(cls))
 
 
 def describe(value):

@@ -1,4 +1,4 @@
-"""A public class or exception stays in the module in which its release defined it.
+"""A public class or exception keeps the path under which its release has stored it.
 
 Journals store that path for a step's exception, and for a result without an annotation. If the
 path is gone, an exception comes back as its base class, and a result parks its job. An import that
@@ -11,23 +11,30 @@ import ast
 import functools
 import inspect
 import sys
+import zlib
+from dataclasses import make_dataclass
 
 import pytest
 
+import node
+from node.jobs.forms import exceptions, result_trees, results
 from tests.api import observed, promised, surface
 from tests.api.intended import is_removed
 
 pytestmark = pytest.mark.core
 
-REMEDY = "journals store these paths: define each class in its old module, under its old name"
+REMEDY = "journals store these paths: keep each name, and add the module to first_modules.py"
 
 
 @pytest.fixture(scope="module")
 def released():
     """Pairs of a class and the path that it had in the latest release."""
     reachable = observed.reachable_classes()
-    paths = promised.released()["class_paths"]
-    assert paths["node.WorkerError"] == "node.services.workers.errors:WorkerError"
+    # The record has the module of `Changed`, but journals have always had its first one.
+    paths = promised.released()["class_paths"] | {
+        "node.Changed": "node.persistence.state_forms:Changed"
+    }
+    assert paths["node.WorkerError"] == "node.workers.errors:WorkerError"
     return [
         (reachable.get(name) or surface.resolve(name), path)
         for name, path in paths.items()
@@ -54,3 +61,24 @@ def test_no_class_only_claims_its_module(released):
         if cls.__module__ not in sys.modules
         or cls.__qualname__ not in classes_defined_in(cls.__module__)
     ] == [], REMEDY
+
+
+def test_each_class_is_found_under_its_stored_path(released):
+    for cls, path in released:
+        assert result_trees.class_named(*path.split(":"), "app") is cls
+
+
+def test_a_step_stores_a_moved_class_under_its_first_module():
+    data = exceptions.encode(node.JobCancelledError("text"))
+    assert b"node.persistence.errors" in data
+    assert type(exceptions.rebuild(data, "app").error) is node.JobCancelledError
+
+    change = node.MapChange("a", True, {}, [])
+    data = results.encode(change, None)
+    assert b"node.projections.messages" in data
+    assert results.replay(data, None, "app") == change
+
+
+def test_an_annotation_with_a_moved_class_keeps_its_stored_checksum():
+    record = make_dataclass("Record", [("errors", list[node.WorkerError])])
+    assert result_trees._checksums(record) == [zlib.crc32(b"list[node.workers.errors.WorkerError]")]

@@ -8,7 +8,9 @@ import time
 from pathlib import Path
 
 from node import Entity, Limit, Run, command, job
-from node.services.limits import ledger
+from tests.compat.internals import internal
+
+ledger = internal("node.services.limits.ledger")
 
 RUNNING = 3
 POOL = Limit("pool", running=RUNNING)

@@ -15,9 +15,9 @@ import uuid
 from unittest import mock
 
 from node import DurableMap, Entity, Feed, JobEnded, Run, Singleton, command, job, on, query
-from node.network.zeromq.limits import LinkTiming
 from tests.compat import app, durable_app, persistent_app
 from tests.compat.durable_app import ROUND_INTERVAL_S, WORK_S, Progress, report
+from tests.compat.internals import internal
 
 COURIER_IDS = durable_app.RELAY_IDS
 SUBJECTS = [*durable_app.SUBJECTS, *(f"compat-courier/{each}" for each in COURIER_IDS)]
@@ -116,8 +116,9 @@ def keep_links_through_stalls():
     `tests.support.patience` follows the current code, so a release cannot rely on it.
     """
     names = ("establish_s", "connect_s", "handshake_s", "unacked_s", "heartbeat_timeout_s")
-    patient, build = dict.fromkeys(names, STALL_MAX_S), LinkTiming.__init__
-    LinkTiming.__init__ = lambda self, **timing: build(self, **timing | patient)
+    link_timing = internal("node.network.zeromq.limits").LinkTiming
+    patient, build = dict.fromkeys(names, STALL_MAX_S), link_timing.__init__
+    link_timing.__init__ = lambda self, **timing: build(self, **timing | patient)
     for name in (
         "client.channels.HANDSHAKE_S",
         "client.channels.SILENCE_S",

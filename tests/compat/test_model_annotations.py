@@ -72,7 +72,8 @@ def test_the_release_reads_a_step_that_returned_the_values_of_libraries(run_rele
 
     script = (
         "import sys; import tests.node.jobs.library_values as v;"
-        "from node.jobs.forms.results import replay;"
+        "from tests.compat.internals import internal;"
+        "replay = internal('node.jobs.forms.results').replay;"
         "print(replay(bytes.fromhex(sys.argv[1]), None) == [v.response(), v.row()])"
     )
     data = results.encode_step([response(), row()], None)

@@ -49,7 +49,8 @@ ROWS = {
         "Steps of one": f"{WORK}.job.step_log:ENTRIES_MAX {WORK}.job.step_log:BYTES_MAX",
         "Steps of other": f"{WORK}.job.run_result:WATCHERS_MAX",
         "Threads": f"{WORK}.job.threads:THREADS_MAX",
-        "Steps that hold": "node.services.limits.queue:TICKETS_MAX node.limits.ledger:ROWS_BYTES_MAX",
+        "Steps that hold": "node.services.limits.queue:TICKETS_MAX "
+        "node.services.limits.ledger:ROWS_BYTES_MAX",
         "Waiting steps": "node.services.limits.queue:TENANT_WAITING_MAX",
         "The `tenant`": "node.services.limits.bounds:TEXT_MAX",
         "Outbox messages for": f"{WORK}.outbox:QUEUE_MESSAGES_MAX {WORK}.outbox:QUEUE_BYTES_MAX",
@@ -59,7 +60,8 @@ ROWS = {
         "Items that a topic": "node.services.feeds.topics:KEEP",
         "Named": "node.services.feeds.host.publisher:NAMES_MAX",
         "A subscriber's": "node.services.feeds.declaration:NAME_MAX",
-        "Items of": "node.services.feeds.host.kept:FEED_BYTES_MAX node.feeds.host.kept:MEMBER_BYTES_MAX",
+        "Items of": "node.services.feeds.host.kept:FEED_BYTES_MAX "
+        "node.services.feeds.host.kept:MEMBER_BYTES_MAX",
         "Feeds": "node.services.feeds.subscriber.service:FEEDS_MAX",
         "Subscriptions": "node.services.feeds.host.service:SUBSCRIPTIONS_MAX",
     },
@@ -95,7 +97,8 @@ ROWS = {
     "Router": {"JSON": "node.web.costs:VALUES_MAX", "A `Decimal`": "node.web.costs:DIGITS_MAX"},
     "Projections": {
         "Entries": "node.services.projections.api:PAGE_SIZE_MAX",
-        "Map": "node.services.projections.entities:PAGE_ENTRIES node.projections.entities:PAGE_BYTES",
+        "Map": "node.services.projections.entities:PAGE_ENTRIES "
+        "node.services.projections.entities:PAGE_BYTES",
     },
     "History": {
         "The arguments": "node.persistence.instance.history:CALL_BYTES_MAX",

@@ -1,4 +1,5 @@
-"""Only `node/base/interpreter.py` reads frames, the collector's graph and the private state of tasks."""
+"""Only `node/base/interpreter.py` reads frames, the collector's graph and the private state of
+tasks."""
 
 import ast
 import re

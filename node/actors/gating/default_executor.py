@@ -1,8 +1,8 @@
 """Follow the calls that a member's code hands to the default executor, as `asyncio.to_thread` does.
 
 Each closes its thread's Django connections, and one of a gated actor delays that actor's stop
-(`node.actors.gating.threads`). The hook replaces `run_in_executor` on the loop object, so the executor
-stays the application's. The other code of a process that embeds a member is left alone.
+(`node.actors.gating.threads`). The hook replaces `run_in_executor` on the loop object, so the
+executor stays the application's. The other code of a process that embeds a member is left alone.
 """
 
 from __future__ import annotations

@@ -1,4 +1,5 @@
-"""Discovery through the lease store, as a pure state machine run by `node.control.discovery.driver`.
+"""Discovery through the lease store, as a pure state machine run by
+`node.control.discovery.driver`.
 
 A process without a cluster reads the record and passes its addresses to gossip. Once the record has
 been unchanged for long enough, the process *claims* it with a compare-and-swap and bootstraps. A

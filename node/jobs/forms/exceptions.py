@@ -20,6 +20,7 @@ from typing import Any, NamedTuple
 
 from node.jobs.forms import http_values, results
 from node.jobs.forms.credentials import Credentials
+from node.jobs.forms.first_modules import stored_name
 from node.jobs.forms.placeholders import Placeholder
 from node.jobs.forms.stored_classes import find_class
 from node.storage.formats import records
@@ -74,7 +75,7 @@ class _Describer:
 
     def describe(self, error: Exception) -> list[Any]:
         bases = [each for each in type(error).__mro__ if issubclass(each, Exception)]
-        classes = [[each.__module__, each.__qualname__] for each in bases]
+        classes = [stored_name(each) for each in bases]
         args: list[object] = [None] * len(error.args)
         fields: list[list[Any]] = []
         more: dict[str | int, object] = {}

@@ -26,6 +26,7 @@ import msgpack
 
 from node.errors import MessageError
 from node.jobs.forms.field_fit import check_fit, unfit_positions
+from node.jobs.forms.first_modules import stored_name, with_first_modules
 from node.jobs.forms.stored_classes import find_class
 from node.jobs.forms.union_spellings import spellings_of
 from node.serialization.class_fields import fields_of, is_record
@@ -41,7 +42,6 @@ from node.serialization.shapes import SHAPES, Shape
 from node.serialization.value_schemas import ValueSchema
 from node.storage.formats import migrating_reader
 from node.storage.formats.class_versions import histories, stamped
-from node.storage.formats.state_forms import Changed
 
 ATOMS = frozenset({type(None), bool, int, float, str, bytes})
 UNFIT = (MessageError, TypeError, ValueError, OverflowError, RecursionError, AttributeError)
@@ -55,9 +55,6 @@ _CONTAINERS: dict[str, Any] = {
     each.__name__: each
     for each in (list, tuple, set, frozenset, deque, dict, frozendict, OrderedDict, Counter)
 }
-# tenure's own classes are stored under their first module, so that every release can read them.
-_STORED_MODULES = {Changed.__module__: "node.persistence.state_forms"}
-_CURRENT_MODULES = {stored: current for current, stored in _STORED_MODULES.items()}
 _local_classes: dict[tuple[str, str], type] = {}  # those defined in a function, as in tests
 
 
@@ -166,22 +163,25 @@ class TreeWriter:
                 shape = with_note(_UNTYPED_SHAPES[cls], msgpack.packb(_checksums(cls)))
             else:
                 shape = stamped(schema, SHAPES[schema])
-            module = _STORED_MODULES.get(cls.__module__, cls.__module__)
-            self.classes[key] = [module, cls.__qualname__, shape]
+            self.classes[key] = [*stored_name(cls), shape]
         return list(self.classes).index(key)
 
 
 @functools.cache
 def _checksums(cls: Any) -> list[int]:
     """Return a checksum of the annotation of each field of a class."""
-    return [zlib.crc32(repr(each).encode()) for each in _annotations(cls)]
+    return [_checksum(repr(each)) for each in _annotations(cls)]
+
+
+def _checksum(annotation: str) -> int:
+    return zlib.crc32(with_first_modules(annotation).encode())
 
 
 @functools.lru_cache(maxsize=4096)
 def _is_respelled(cls: Any, index: int, checksum: int) -> bool:
     """Return whether an earlier Python had this checksum for the annotation of a field."""
     texts = spellings_of(_annotations(cls)[index])
-    return any(zlib.crc32(each.encode()) == checksum for each in texts)
+    return any(_checksum(each) == checksum for each in texts)
 
 
 def _is_retyped(cls: Any, index: int, checksum: int) -> bool:
@@ -201,7 +201,6 @@ def _annotations(cls: Any) -> list[object]:
 
 def class_named(module: str, name: str, reader: str) -> type:
     """Return a stored class, for code in the module `reader`. Raises `MessageError`."""
-    module = _CURRENT_MODULES.get(module, module)
     found = find_class(module, name, reader) or _local_classes.get((module, name))
     if found is None:
         raise MessageError(f"its class {module}.{name} is unknown; import it under that name")

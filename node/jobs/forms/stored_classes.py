@@ -12,6 +12,7 @@ import os
 import sys
 from types import ModuleType
 
+from node.jobs.forms.first_modules import present_module
 from node.serialization.definitions import current_module
 
 _PROGRAMS = "__main__", "__mp_main__"
@@ -22,7 +23,7 @@ def find_class(module: str, name: str, reader: str) -> type | None:
     if "<locals>" in name:
         return None
     try:
-        found: object = _module_named(current_module(module, reader))
+        found: object = _module_named(current_module(present_module(module), reader))
         for part in name.split("."):
             found = getattr(found, part) if isinstance(found, ModuleType | type) else None
     except Exception, SystemExit:  # noqa: BLE001 - an import or a lazy attribute runs any code

@@ -72,7 +72,8 @@ class NeedsPermit(Ask[bool | None]):
 
 
 class Issuer(Protocol):
-    """The source of one step's permit. `node.services.limits.requests` implements and documents it."""
+    """The source of one step's permit. `node.services.limits.requests` implements and documents
+    it."""
 
     name: str
     limit_name: str  # without a key

@@ -1,8 +1,8 @@
 """Tell the other members that the backlog of a singleton or shard is still on its way.
 
-`node.placement.routing.transfer` decides what to announce. A notice lists all announcements of its sender,
-and is repeated, so a lost one does no harm. No member waits for long: an announcement lapses if its
-backlog makes no progress, and a notice if it is not repeated.
+`node.placement.routing.transfer` decides what to announce. A notice lists all announcements of its
+sender, and is repeated, so a lost one does no harm. No member waits for long: an announcement
+lapses if its backlog makes no progress, and a notice if it is not repeated.
 """
 
 from __future__ import annotations

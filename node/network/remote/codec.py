@@ -28,10 +28,11 @@ The other envelopes control the flow:
   number, path, hops]` is a deadlock probe (`node.network.remote.credits`).
 - `[27, {path: shards}, None]` announces backlogs (`node.network.remote.backlog_notices`).
 - `[28, request id, None]` withdraws a query (`node.network.remote.queries`).
-- `[29, inf, True, corr, seconds]` reports a call that began late (`node.network.remote.late_calls`).
+- `[29, inf, True, corr, seconds]` reports a call that began late
+  (`node.network.remote.late_calls`).
 
-A large message (`node.network.transport.chunking`) has the general form, with extension type 2 as the
-placeholder for its n-th part.
+A large message (`node.network.transport.chunking`) has the general form, with extension type 2 as
+the placeholder for its n-th part.
 """
 
 from __future__ import annotations

@@ -12,6 +12,7 @@ from collections import OrderedDict, deque
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from itertools import dropwhile
+from pathlib import Path
 from typing import NamedTuple
 
 from lease.connections.redaction import redact_store_urls
@@ -25,7 +26,7 @@ EXAMPLES_MAX = 3
 FRAMES_MAX = 30  # the innermost of each exception
 CAUSES_MAX = 4
 RATE_WINDOW_S = 60
-_RUNTIME = os.path.dirname(os.path.dirname(__file__)) + os.sep
+_RUNTIME = f"{Path(__file__).parents[2]}{os.sep}"  # the package `node`
 
 Frames = tuple[tuple[str, int, str], ...]  # file, line and function
 

@@ -60,7 +60,8 @@ class SingletonRow(NamedTuple):
 
 
 class CoordinatorRow(NamedTuple):
-    """One member's evidence of a shard coordinator's absence; see `node.operations.reports.vacancies`."""
+    """One member's evidence of a shard coordinator's absence; see
+    `node.operations.reports.vacancies`."""
 
     name: str
     ran_ago_s: float  # since it ran here, or any member departed
@@ -134,7 +135,8 @@ class FailoverRow(NamedTuple):
 
 
 class LossRow(NamedTuple):
-    """A member that was lost; see `node.operations.reports.losses`. `uid` tells its processes apart."""
+    """A member that was lost; see `node.operations.reports.losses`. `uid` tells its processes
+    apart."""
 
     address: str
     uid: str

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 # A list ends with the row that brings it to this size.
 DECODED_BYTES_MAX = 1 << 20
 PLACES_MAX = 6
-_RUNTIME = ("node.actors.", "node.persistence.")
+_RUNTIME = ("node.actors.", "node.jobs.", "node.persistence.", "node.storage.")
 LISTS: dict[Literal["reminders", "jobs", "outbox"], tuple[bytes, ...]] = {
     "reminders": (ReminderEntry.PREFIX,),
     "jobs": (JobEntry.PREFIX, EndedEntry.PREFIX, QueueEntry.PREFIX),

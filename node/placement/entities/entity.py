@@ -55,8 +55,8 @@ def unescaped(part: str) -> str:
 
 
 class Entity:
-    """One local entity. It has a cell's `closed`, `put` and `put_all`, so that `node.network.remote` can
-    deliver to it directly."""
+    """One local entity. It has a cell's `closed`, `put` and `put_all`, so that
+    `node.network.remote` can deliver to it directly."""
 
     __slots__ = ("cell", "failures", "held", "id", "shard", "used")
 

@@ -24,7 +24,8 @@ Effect = AbortShards | CloseShards | DrainRoute | FailAsks | OpenShards | RouteS
 
 
 class Diagnostics(Protocol):
-    """The cluster's part of a timeout error; `node.services.cluster.ask_diagnostics` documents it."""
+    """The cluster's part of a timeout error; `node.services.cluster.ask_diagnostics` documents
+    it."""
 
     def why_suspended(self) -> str: ...
     def why_hostless(self, region: Region) -> str: ...

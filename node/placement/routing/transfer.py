@@ -1,8 +1,8 @@
 """Keep a backlog ahead of newer messages.
 
 A *backlog* is what a former host did not handle and passes to its successor. Newer messages take a
-shorter way, so the former host announces its backlog (`node.network.remote.backlog_notices`), and they wait
-until it withdraws the announcement. On the former host, a key goes through these steps:
+shorter way, so the former host announces its backlog (`node.network.remote.backlog_notices`), and
+they wait until it withdraws the announcement. On the former host, a key goes through these steps:
 
 1. It is announced: by `expect` while the instance still runs, by `announce_now` once it has
    stopped, or at the latest when the first messages leave.

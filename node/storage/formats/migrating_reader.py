@@ -117,7 +117,8 @@ def refusal_of_reply(
 def read_reply(
     schema: ValueSchema, tag: str, body: list[Any], shape: Shape, versions: Mapping[str, int]
 ) -> object:
-    """Like `node.network.remote.replies.read_reply`, for a sender that has these versions of types."""
+    """Like `node.network.remote.replies.read_reply`, for a sender that has these versions of
+    types."""
     reader = _ReplyReader(versions)
     if not tag:
         return reader.read_value(body[0] if body else None, shape.root, schema, 0)

@@ -78,7 +78,8 @@ class HostedFeed:
 
     @property
     def cut(self) -> int:
-        """See `node.services.feeds.host.cuts`. It never changes: a feed that finds another one closes."""
+        """See `node.services.feeds.host.cuts`. It never changes: a feed that finds another one
+        closes."""
         return 0 if self.stored is None else self.stored.cut
 
     def advance(self, position: Position, records: list[bytes]) -> None:

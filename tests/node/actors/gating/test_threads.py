@@ -1,5 +1,5 @@
-"""Which stops wait for which real threads. `tests/node/placement/singletons/test_fenced_threads.py` has the
-exits of self-fencing."""
+"""Which stops wait for which real threads. `tests/node/placement/singletons/test_fenced_threads.py`
+has the exits of self-fencing."""
 
 import asyncio
 import concurrent.futures

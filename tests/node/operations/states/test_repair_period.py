@@ -364,7 +364,7 @@ def test_a_busy_entity_is_repaired_although_its_history_outlasts_a_pause(
 
     world, sent, ended = depot.world, [], []
     for module in ("periods", "undo"):
-        monkeypatch.setattr(f"node.operations.inspection.{module}.PAGE_RECORDS", 1)
+        monkeypatch.setattr(f"node.operations.states.{module}.PAGE_RECORDS", 1)
     since = depot.now()
     for _ in range(200):
         depot.call("ann", "add", 100)

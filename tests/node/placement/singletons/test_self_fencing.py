@@ -19,7 +19,7 @@ pytestmark = [
     pytest.mark.core,
 ]
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).parents[4]
 
 
 def python(directory, *arguments, prefix=()):
