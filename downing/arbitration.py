@@ -5,8 +5,6 @@ lease requests it. If it is granted, the side survives. If it is denied, the sid
 store does not reply, the side stays suspended and the request is repeated.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Collection
 

@@ -4,8 +4,6 @@ There is one deadline: shortly before the grace period after the member's contac
 takes over sooner, so it does not matter why the grants have stopped.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 

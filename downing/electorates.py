@@ -5,8 +5,6 @@ have therefore held the newer one, and so their quorums overlap whatever else th
 `docs/internals/downing.md` has the whole argument.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from downing.view import counted

@@ -3,8 +3,6 @@
 A quorum takes over early only if every member shows `GRANTS_LABEL`.
 """
 
-from __future__ import annotations
-
 from gossip.membership import Member, MembershipView, NodeId, Status
 
 GRANTS_LABEL = "downing:grants"

@@ -5,8 +5,6 @@ between the two would stay reachable with its instances suspended, so the member
 quarantine it. Part of `downing.machine`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection
 from dataclasses import dataclass

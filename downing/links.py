@@ -8,8 +8,6 @@ to the decider, which downs one end once the link has failed for long enough. A 
 Both classes are driven by messages and have no timers. Part of `downing.machine`.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass

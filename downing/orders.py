@@ -4,8 +4,6 @@ A reachable member that is to be downed is asked to stop gracefully. It is marke
 confirms that its singletons and entities have stopped, or when promises have ended its contact.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Collection
 

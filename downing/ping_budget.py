@@ -4,8 +4,6 @@ If every late reply caused another request, a slow cluster would keep itself slo
 fit into a round take turns instead. Part of `downing.pings`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass

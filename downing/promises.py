@@ -5,8 +5,6 @@ grant, so one round trip is usually enough. Promises outlive the decider: each m
 own to the current decider, which carries them out.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field

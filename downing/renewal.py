@@ -9,8 +9,6 @@ the record of the grants that this member has given. Its view is as old as the b
 member that is cut off, so the argument for contact covers it.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 

@@ -4,8 +4,6 @@ Part of `downing.machine`. A wrong choice costs a restart or delays cleanup, and
 has contact.
 """
 
-from __future__ import annotations
-
 import math
 
 from downing.events import Retreat

@@ -1,7 +1,5 @@
 """Timings and limits of downing and contact."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 PRESETS: dict[str, dict[str, float]] = {

@@ -11,8 +11,6 @@ cover removals that preceded its own. So a process is introduced again only if i
 lower. Both ends check this, because the floor can rise between the invitation and the request.
 """
 
-from __future__ import annotations
-
 import math
 import shlex
 from collections.abc import Callable

@@ -13,8 +13,6 @@ Silence never counts as a reply. `gossip.joining` exchanges the messages and rep
 With discovery through the lease store, the store decides instead of these rules.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import math
 from collections import defaultdict

@@ -4,8 +4,6 @@ Lifeguard's local health misses an overload in which every reply arrives, but la
 suspicion then costs every member a view and several frames, which causes the next one.
 """
 
-from __future__ import annotations
-
 SLOWDOWN_MAX = 4.0
 SLOWDOWN_KEPT = 0.9  # by each quick reply
 

@@ -5,8 +5,6 @@ of every release and never queues behind actor messages. Only a difference betwe
 evidence: a process that is slow, paused or isolated answers on neither.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left
 from collections.abc import Callable

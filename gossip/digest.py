@@ -3,8 +3,6 @@
 Digests are the same in every process and Python version. The chance of a collision is about 2**-64.
 """
 
-from __future__ import annotations
-
 from hashlib import blake2b
 
 from gossip.membership import Member, NodeId, Tombstone

@@ -6,8 +6,6 @@ SWIM, there are two classes: *verdicts* (suspicions, reachability records, depar
 free, so a thousand joins do not delay the report of one crash, or the reverse.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 

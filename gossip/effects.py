@@ -1,7 +1,5 @@
 """The events and effects that all state machines share. They need `NodeId`, so they are here."""
 
-from __future__ import annotations
-
 from gossip.frozen import frozen
 from gossip.membership import NodeId
 

@@ -5,8 +5,6 @@ shows the same one, and no copy does. A restart or a failover changes it. Equal 
 therefore prove that two processes use one database, but different ones may only be out of date.
 """
 
-from __future__ import annotations
-
 from gossip.frozen import frozen
 
 READ_EVERY_S = 1.0

@@ -4,8 +4,6 @@
 member takes to import. These classes share their methods' code instead.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Local health awareness (Lifeguard, 2018, section IV-A) and an estimate of packet loss."""
 
-from __future__ import annotations
-
 LOSS_WEIGHT = 0.1
 LOSS_USUAL = 0.1
 LOSS_PATIENCE = 6.0

@@ -8,8 +8,6 @@ event loop (whose I/O thread answers the dial) and the isolation of this member 
 It uses only the messages of the failure detector, so members of any release can be on the panel.
 """
 
-from __future__ import annotations
-
 import heapq
 import math
 from collections.abc import Iterable

@@ -6,8 +6,6 @@ with its own last member list. `gossip.bootstrap` applies this rule;
 `node.control.discovery.state_dir` stores the lists.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import chain, repeat
 from typing import NamedTuple

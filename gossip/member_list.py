@@ -4,8 +4,6 @@ The list holds every member that has not been removed, whatever its status. A me
 changing when the member itself is removed, so two members never both forget each other.
 """
 
-from __future__ import annotations
-
 from gossip.events import Exit, Remember
 from gossip.lineage import FORMER_MAX, Lineage, Memory
 from gossip.membership import NodeId

@@ -1,8 +1,6 @@
 """The control messages of the membership protocol. `node.network.transport.wire` assigns their
 tags."""
 
-from __future__ import annotations
-
 import enum
 
 from gossip.fingerprint import NO_FINGERPRINT, Fingerprint

@@ -1,7 +1,5 @@
 """Reachability records, one per observer and subject, and how two versions merge."""
 
-from __future__ import annotations
-
 from operator import attrgetter
 
 from gossip.frozen import frozen

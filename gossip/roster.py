@@ -1,7 +1,5 @@
 """Apply accepted membership changes to the table, and inform the components that they affect."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import replace
 from operator import attrgetter

@@ -1,7 +1,5 @@
 """The timings and limits of the membership protocol, and their presets."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import Literal
 

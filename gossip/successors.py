@@ -6,8 +6,6 @@ member's tombstone does not contact it either. So a silent peer's address gets a
 which only a process of the same cluster answers.
 """
 
-from __future__ import annotations
-
 import math
 
 from gossip.membership import NodeId

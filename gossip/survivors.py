@@ -5,8 +5,6 @@ heals, so it cannot ask them. The leader therefore contacts every removed member
 proven, for as long as its tombstone is kept. `gossip.admission` handles the reply.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_right
 

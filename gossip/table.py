@@ -3,8 +3,6 @@
 The table is a CRDT: updates give the same result in any order and with any repetition.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, insort
 from collections.abc import Iterable
 

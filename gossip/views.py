@@ -1,7 +1,5 @@
 """Publish the membership view, and explain what keeps it from converging."""
 
-from __future__ import annotations
-
 import math
 import shlex
 

@@ -6,8 +6,6 @@ answered nearly every ping for `HOLD_S`. The ring and the share of failed probes
 2018). The penalty follows route flap damping (RFC 2439), without its decay.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_right, insort
 from collections import deque

@@ -5,8 +5,6 @@ gate: `check_alive` returning False or raising counts as a loss, with or without
 lease stays lost until the next acquisition. A call that hangs is cancelled and counts as unknown.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import inspect

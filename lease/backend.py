@@ -1,7 +1,5 @@
 """The interface of a custom lease backend: four methods that can guard a singleton."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Awaitable, Callable
 from typing import Protocol, runtime_checkable

@@ -11,8 +11,6 @@ The tests run in real time and need pytest and pytest-asyncio. Two of them start
 `python -m lease.backend_conformance`, which imports the test class, so define it at module level.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import importlib

@@ -3,8 +3,6 @@
 These are pure functions. The jitter is derived from a seed, so simulated runs are repeatable.
 """
 
-from __future__ import annotations
-
 import hashlib
 
 DELAY_MIN_S = 0.02

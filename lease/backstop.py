@@ -6,8 +6,6 @@ process group, and one with each new deadline. It is not the command's parent, s
 its terminal, signals and exit code. If the backstop ends first, `acquire` kills the command.
 """
 
-from __future__ import annotations
-
 import math
 import os
 import select

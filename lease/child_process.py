@@ -4,8 +4,6 @@ asyncio forks first, and then takes a thread or a descriptor with which to wait.
 it raises although the child runs.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import queue

@@ -11,8 +11,6 @@ Some start `python -m lease.conformance` as a child process.
 `LeaseBackendContract` has the scenarios for a four-method backend.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import importlib

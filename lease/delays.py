@@ -3,8 +3,6 @@
 Each public function converts its own arguments, so the code behind it sees only seconds.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import overload
 

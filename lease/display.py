@@ -1,7 +1,5 @@
 """Format a lease record for `python -m lease`."""
 
-from __future__ import annotations
-
 import datetime
 import time
 

@@ -1,7 +1,5 @@
 """Effects of the lease machine, performed by `lease.keeper`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from lease.record import LeaseRecord

@@ -11,8 +11,6 @@ them all. A server lease of several ttls is attached only to clean up after a st
 A record with the longest ttl gets none, so it stays until it is replaced.
 """
 
-from __future__ import annotations
-
 import asyncio
 import base64
 import binascii

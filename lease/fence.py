@@ -4,8 +4,6 @@ For a database, compare the token in the writing transaction instead: see `examp
 docs/leases.md. After M. Kleppmann, "How to do distributed locking" (2016).
 """
 
-from __future__ import annotations
-
 import threading
 
 from lease.errors import LeaseError

@@ -1,7 +1,5 @@
 """The `on_lost` handlers of one lease, isolated from each other."""
 
-from __future__ import annotations
-
 import asyncio
 import inspect
 import logging

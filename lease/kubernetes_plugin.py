@@ -4,8 +4,6 @@ kubernetes-asyncio's own runner cannot end a plugin, logs its variables, ignores
 certificate, and leaves the private key in a temporary file.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import datetime

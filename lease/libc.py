@@ -1,7 +1,5 @@
 """The C library of Linux, for the system calls that Python lacks."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from typing import Any

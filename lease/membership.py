@@ -3,8 +3,6 @@
 It has no holder and never expires, so `python -m lease` must not treat it as one.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 

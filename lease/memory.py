@@ -3,8 +3,6 @@
 It provides no protection between processes. It uses no threads and runs on any event loop.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import secrets

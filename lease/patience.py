@@ -5,8 +5,6 @@ must then stay unchanged. Any write, also a release, shows a live holder, after 
 must not run again on another machine.
 """
 
-from __future__ import annotations
-
 import math
 
 from lease.events import LeaseAwaited, LeaseDenied, LeaseGranted, LeaseUnknown

@@ -10,8 +10,6 @@ A write does not wait for the lock on a lease. It reports "busy", so that one lo
 delay the rest of its batch and two batches cannot deadlock.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from lease.connections.postgresql_schema import Procedure, Schema

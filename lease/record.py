@@ -1,7 +1,5 @@
 """The record that a store keeps for a lease, and the limits on trusting another holder's."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The name, owner and timings of a lease."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

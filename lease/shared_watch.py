@@ -5,8 +5,6 @@ wait for a key therefore reads the key once, to detect a change from before the 
 A watch only speeds up a takeover: no decision about who holds a lease depends on it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

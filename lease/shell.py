@@ -3,8 +3,6 @@
 An id may be an end user's text, so a pasted suggestion must pass it on unchanged and run nothing.
 """
 
-from __future__ import annotations
-
 import os
 import shlex
 

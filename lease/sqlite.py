@@ -8,8 +8,6 @@ that is paused during a commit holds the file's lock. That is safe, but no lease
 resumes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import concurrent.futures
 import contextlib

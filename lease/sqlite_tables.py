@@ -1,7 +1,5 @@
 """The tables of the SQLite lease store, and the statements that read and write them."""
 
-from __future__ import annotations
-
 import sqlite3
 import time
 from collections.abc import Iterable

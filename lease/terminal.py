@@ -5,8 +5,6 @@ text log passes them through this module. JSON needs none of it, because `json.d
 printable ASCII.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from traceback import TracebackException

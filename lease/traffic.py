@@ -1,7 +1,5 @@
 """What the keepers that share a store object know about that store's load and health."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import weakref

@@ -1,7 +1,5 @@
 """The "did you mean" of every error message."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 

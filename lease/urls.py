@@ -1,7 +1,5 @@
 """Create a lease store from its URL."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Collection

@@ -5,8 +5,6 @@ After a thaw the wall clock is corrected sooner or later, and is then ahead of t
 if the wall clock was set back by the same amount, only fencing helps.
 """
 
-from __future__ import annotations
-
 _WRITES_MAX = 64
 
 

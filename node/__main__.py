@@ -1,7 +1,5 @@
 """`python -m node`: run a member, or send a command to one."""
 
-from __future__ import annotations
-
 import sys
 
 from node.cli import main

@@ -1,7 +1,5 @@
 """Text and JSON log formats. The command line installs one; an embedding application may."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import logging

@@ -6,8 +6,6 @@ else moves (Thaler and Ravishankar, "Using name-based mappings to increase hit r
 Callers pass only nodes that may host shards.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection, Mapping
 

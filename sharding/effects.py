@@ -4,8 +4,6 @@
 handles, and `DrainJobs`, which `node.system.job_moves` performs.
 """
 
-from __future__ import annotations
-
 from gossip.frozen import frozen
 from gossip.membership import NodeId
 

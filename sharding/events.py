@@ -3,8 +3,6 @@
 They also consume `MembershipView`, and `PeerMessage` with a message from `sharding.messages`.
 """
 
-from __future__ import annotations
-
 from gossip.frozen import frozen
 from gossip.membership import NodeId
 from sharding.settings import ShardingSettings

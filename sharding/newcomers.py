@@ -4,8 +4,6 @@ A pod returns with another uid, and often another address and name, so one early
 newcomers on *probation*. Every member follows its own views, so a new coordinator knows that too.
 """
 
-from __future__ import annotations
-
 import math
 
 from gossip.membership import Cause, MembershipView, NodeId, Status

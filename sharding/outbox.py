@@ -1,7 +1,5 @@
 """The effects of a coordinator's current step, and its resend timer."""
 
-from __future__ import annotations
-
 import math
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The moves of a rebalance that wait until the jobs in their shards have been drained."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Mapping
 

@@ -8,8 +8,6 @@ Three rules keep an entity on one node:
 - It refuses a command from an earlier term and tells the sender the current one.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from dataclasses import dataclass

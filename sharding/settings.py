@@ -1,7 +1,5 @@
 """The settings of one sharded entity type, and the mapping from ids to shards."""
 
-from __future__ import annotations
-
 import zlib
 from dataclasses import dataclass
 

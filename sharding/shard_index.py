@@ -1,7 +1,5 @@
 """Look up a coordinator's shards by node and by state, without scanning all of them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection
 

@@ -1,7 +1,5 @@
 """The shards of one coordinator term, and the commands that start, move and stop each."""
 
-from __future__ import annotations
-
 import enum
 import math
 from collections import Counter

@@ -5,8 +5,6 @@ another. If all its shards began to move together, the last would be unavailable
 leave. They therefore move in waves, and the others keep serving.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from itertools import islice

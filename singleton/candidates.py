@@ -4,8 +4,6 @@ A *claim* records that a member hosts, or that the host named it as successor. I
 `claim_timeout_s`. Losing a claim is safe, because an elected member asks before it starts.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Effects of a singleton manager, besides `Send` and `Publish` of `gossip.effects`."""
 
-from __future__ import annotations
-
 import enum
 
 from gossip.frozen import frozen

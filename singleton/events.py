@@ -3,8 +3,6 @@
 A manager also receives `MembershipView`, `PeerMessage` and `Paused` from `gossip`.
 """
 
-from __future__ import annotations
-
 import enum
 
 from gossip.frozen import frozen

@@ -10,8 +10,6 @@ So if two members both held a full set of replies, the one that replied last wou
 other afterwards, when the other no longer replies `NONE`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Track the local instance of a singleton: starts, stops, restart backoff and saved state."""
 
-from __future__ import annotations
-
 import math
 
 from gossip.effects import Send

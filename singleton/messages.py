@@ -5,8 +5,6 @@ A `round` is a counter that only grows within a process. It identifies late mess
 clock.
 """
 
-from __future__ import annotations
-
 import enum
 
 from gossip.frozen import frozen

@@ -1,7 +1,5 @@
 """Timings and limits of a singleton, and the configuration that its hosts must share."""
 
-from __future__ import annotations
-
 import zlib
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The states and transitions of a singleton manager, and the context that its parts share."""
 
-from __future__ import annotations
-
 import enum
 import random
 from collections import Counter

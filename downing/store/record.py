@@ -1,7 +1,5 @@
 """The membership record, its changes, and the requests for it. It names members by their uids."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

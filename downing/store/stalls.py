@@ -5,8 +5,6 @@ it pauses again before a read gives it contact, so its singletons and entities n
 is like any crash, and needs no rule in the safety argument.
 """
 
-from __future__ import annotations
-
 from downing.settings import DowningSettings
 
 LONG_PAUSES_MAX = 2

@@ -1,7 +1,5 @@
 """Credential files that may be replaced while a store is open: secrets, certificates and CAs."""
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import os

@@ -6,8 +6,6 @@ descriptor of that file, for example at the end of `shutil.copy`. Linux's open f
 POSIX locks, so other SQLite clients respect them. On other systems `FileLocks` does nothing.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import os

@@ -1,7 +1,5 @@
 """HTTP connections for the etcd and Kubernetes stores, with capacity reserved for renewals."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import email.utils

@@ -1,7 +1,5 @@
 """Compare the identities of stores."""
 
-from __future__ import annotations
-
 import re
 
 _ETCD = re.compile(r"etcd://(?P<hosts>[^/]+)/(?P<prefix>.*)")

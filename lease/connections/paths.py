@@ -1,7 +1,5 @@
 """Interpret the paths in settings and store URLs."""
 
-from __future__ import annotations
-
 import logging
 import os
 

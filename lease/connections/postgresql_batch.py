@@ -4,8 +4,6 @@ One batch is in flight at a time, and requests that arrive meanwhile form the ne
 request is sent immediately.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections import deque

@@ -11,8 +11,6 @@ pgpool-II can take a terminated process for a failed server, and then detaches t
 its clients. Behind it, only the wait for a standby is cancelled, and pgpool-II cleans up the rest.
 """
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from collections.abc import Awaitable, Callable

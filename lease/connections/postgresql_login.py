@@ -1,7 +1,5 @@
 """Log in to one PostgreSQL host: at each of its addresses, with or without TLS."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import importlib

@@ -3,8 +3,6 @@
 A parameter that the client cannot honour is never dropped in silence: the error names it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

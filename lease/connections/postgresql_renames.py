@@ -4,8 +4,6 @@ Every release has written the schema's quoted name into each procedure, where a 
 The query reads only the system catalog, so it needs no privilege on any schema.
 """
 
-from __future__ import annotations
-
 RENAMED = "was renamed from"
 """Part of the reason of every refusal, by which a store tells it from an outage."""
 

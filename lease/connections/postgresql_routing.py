@@ -7,8 +7,6 @@ would not suffice, because `allow_sql_comments` disables it.
 Without a table, `FOR UPDATE` locks nothing, and is allowed in a read-only transaction.
 """
 
-from __future__ import annotations
-
 PRIMARY_CLAUSE = "WITH tenure_primary AS (SELECT 1 FOR UPDATE)"
 
 

@@ -5,8 +5,6 @@ the client would keep its locks while that client is paused. This also holds for
 whose commit waits for the client's Sync message. A `Read` locks no row, and does not commit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 

@@ -1,7 +1,5 @@
 """Choose an HTTP proxy from the environment by the rules that kubectl follows."""
 
-from __future__ import annotations
-
 import base64
 import ipaddress
 from collections.abc import Mapping

@@ -6,8 +6,6 @@ wait, so a worker thread can starve for seconds. The switch interval belongs to 
 Instead of changing it, the loop blocks briefly while the worker has unfinished jobs.
 """
 
-from __future__ import annotations
-
 import asyncio
 import concurrent.futures
 import time

@@ -4,8 +4,6 @@ In `postgresql://host/app&password=x` the parameter would become part of the dat
 name is part of the store's identity, which appears in logs, errors and HTTP responses.
 """
 
-from __future__ import annotations
-
 import re
 
 from lease.connections.postgresql_parameters import refuse_keywords

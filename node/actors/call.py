@@ -4,8 +4,6 @@ Every effect leaves through `Call.emit`, and the reply through `answer` or `fail
 at once. An executor's subclass holds them back, so no effect needs to know about persistence.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Awaitable, Callable, Coroutine, Iterable
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ copy, so one request's values never reach another. Python refuses to enter a con
 hook can be reached from inside another; this module handles that.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Coroutine
 from contextvars import Context, ContextVar

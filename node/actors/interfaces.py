@@ -1,7 +1,5 @@
 """The interfaces through which the actor runtime reaches the layers above it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any, Protocol
 

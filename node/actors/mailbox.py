@@ -5,8 +5,6 @@ stored bare, without allocation. Other messages are wrapped in a `Delivery`. A t
 `BATCH` messages before other actors run.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Hashable
 from dataclasses import dataclass

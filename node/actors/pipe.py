@@ -1,7 +1,5 @@
 """Run the awaitable of `Context.pipe_to_self` in its own task, and cancel or abandon it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 import inspect

@@ -5,8 +5,6 @@ left, and otherwise waits in the run queue. The resumptions of an actor keep the
 turns with other actors like its messages do.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from collections import deque

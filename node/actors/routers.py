@@ -5,8 +5,6 @@
 A router is an ordinary actor and its routees are its children. Each message costs one more turn.
 """
 
-from __future__ import annotations
-
 import bisect
 import hashlib
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """A semaphore for gated code. asyncio's loses a place if the gate closes a woken coroutine."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import OrderedDict
 

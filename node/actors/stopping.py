@@ -1,7 +1,5 @@
 """Stop all actors of a system within a time limit, those under /user first."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from collections.abc import Iterable, Mapping

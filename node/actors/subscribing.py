@@ -1,8 +1,6 @@
 """What `ActorRef.subscribe` takes and returns; `node.services.feeds` implements and documents
 it."""
 
-from __future__ import annotations
-
 from types import TracebackType
 from typing import Any, Protocol, Self, TypeVar
 

@@ -3,8 +3,6 @@
 This module decides how to respond to a failure; `node.actors.lifecycle` carries that out.
 """
 
-from __future__ import annotations
-
 import enum
 import math
 from collections import deque

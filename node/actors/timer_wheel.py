@@ -5,8 +5,6 @@ late, whichever is more. Entries with similar deadlines share a bucket, so addin
 costs two dict operations. The timer is not rearmed once all buckets are empty.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 import heapq

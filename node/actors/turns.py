@@ -8,8 +8,6 @@ are no others, and for a share of the time however many there are. Each kind of 
 and those queues take turns.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 import logging

@@ -4,8 +4,6 @@ The transport resolves names here, because libzmq would do so in its I/O thread 
 of the lane.
 """
 
-from __future__ import annotations
-
 import re
 import socket
 

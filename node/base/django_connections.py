@@ -1,7 +1,5 @@
 """Django closes a thread's connections only after a request, and a member has no requests."""
 
-from __future__ import annotations
-
 import contextlib
 import sys
 

@@ -4,8 +4,6 @@ Close-on-exec does not cover a worker of `multiprocessing`, which only forks. If
 member, peers would not see the connections end, and a successor could not bind the port.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import socket

@@ -36,8 +36,6 @@ The others affect cleanup, timeouts, jobs, initial states and diagnostics:
 - *running code*: each running call has a frame, which shows its module and its variables.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

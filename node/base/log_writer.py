@@ -1,7 +1,5 @@
 """Write log lines to a pipe, socket or terminal without ever waiting for its reader."""
 
-from __future__ import annotations
-
 import atexit
 import contextlib
 import logging

@@ -1,7 +1,5 @@
 """Look up the display names of the members that a text mentions by address."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Explain the failure of an import when the application has a module named like our packages."""
 
-from __future__ import annotations
-
 import importlib.util
 import os
 

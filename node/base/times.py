@@ -1,7 +1,5 @@
 """Read the times that people type. `fromisoformat` alone takes `09.30` for 09:00:00.3."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """The actor classes of an application, as far as they are known without running its setup."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from node.actors.declaring.spawning import is_persistent

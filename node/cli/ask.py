@@ -1,7 +1,5 @@
 """`tenure ask`: send a JSON message as a client, and print the reply as JSON."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import json

@@ -1,7 +1,5 @@
 """The check `jobs`, and the entry point of the process in which it replays them."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

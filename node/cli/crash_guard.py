@@ -1,7 +1,5 @@
 """`tenure crash-guard`: a sidecar that has the members' settings, but no application."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import signal

@@ -1,7 +1,5 @@
 """The application of `tenure demo`: a persistent singleton and persistent entities."""
 
-from __future__ import annotations
-
 import os
 
 from node import ActorSystem, Ask, PersistentActor, message, on

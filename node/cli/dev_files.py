@@ -1,7 +1,5 @@
 """The directory of `tenure dev`, through which the other commands find its members."""
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import json

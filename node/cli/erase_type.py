@@ -1,7 +1,5 @@
 """`tenure journal erase-type`: have a member count and erase a type that is no longer hosted."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import time

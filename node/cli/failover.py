@@ -1,7 +1,5 @@
 """`tenure failover`: print the simulated failover windows for a member's settings."""
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import itertools

@@ -1,7 +1,5 @@
 """`tenure journal backup` and `restore`, for SQLite."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from node.cli.journal_contents import has_actor_data

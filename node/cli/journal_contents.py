@@ -1,7 +1,5 @@
 """Tell a journal with an application's data from one on which members have merely been started."""
 
-from __future__ import annotations
-
 import contextlib
 
 from node.journal.copying.tables import RowStore

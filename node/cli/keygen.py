@@ -1,7 +1,5 @@
 """`tenure keygen`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`tenure limits`: list the limits of steps, and change or pause one."""
 
-from __future__ import annotations
-
 import argparse
 import json
 

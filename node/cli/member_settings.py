@@ -1,7 +1,5 @@
 """Turn a member's command line into its settings, to run, check or guard it."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Mapping
 from dataclasses import replace

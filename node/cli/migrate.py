@@ -4,8 +4,6 @@ It stores no position: each entity's own version shows whether it is done. `--af
 reading those again.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -1,7 +1,5 @@
 """The function of `tenure state repair`, which runs in the command's own process."""
 
-from __future__ import annotations
-
 import inspect
 import typing
 from base64 import b64decode, b64encode

@@ -1,7 +1,5 @@
 """`tenure reschedule`: give the declared schedules to all stored entities of a type."""
 
-from __future__ import annotations
-
 import argparse
 from collections import Counter
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """A member's signal handling."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

@@ -1,7 +1,5 @@
 """`tenure state`: its arguments, and exporting or replacing an actor's stored state as JSON."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

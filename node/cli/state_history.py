@@ -1,7 +1,5 @@
 """`tenure state history`: print the changes of an actor, newest first."""
 
-from __future__ import annotations
-
 import argparse
 import json
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """One-line error reports for all commands."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

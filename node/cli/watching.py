@@ -1,7 +1,5 @@
 """Notice changes of source files by polling, which works alike on every file system."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -4,8 +4,6 @@ It uses only the routes for a list and for one item, so each item is a commit of
 command can be interrupted and repeated.
 """
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """`tenure work list --status ended`: print the jobs that have ended, newest first."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -4,8 +4,6 @@ Starlette does that to a streaming response's generator, and leaves it in a refe
 `with` block then ends only at a full garbage collection, which a quiet process may never run.
 """
 
-from __future__ import annotations
-
 import gc
 import time
 

@@ -4,8 +4,6 @@ A tell counts until its actor dequeues it, on whichever member: it carries a cre
 does. An ask or a `send` counts until it has its outcome.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from node.actors.flow.window import Window

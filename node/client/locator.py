@@ -1,7 +1,5 @@
 """Find the addresses that a client dials first, and the key to expect at each address."""
 
-from __future__ import annotations
-
 import asyncio
 
 from gossip.membership import NodeId

@@ -1,7 +1,5 @@
 """The statement behind `send_in`."""
 
-from __future__ import annotations
-
 from node.actors.calls.addressed import check_work
 from node.client.permissions import forbidden_in, refusal_of
 from node.errors import MessageError

@@ -4,8 +4,6 @@ An event loop needs a thread of the operating system. In a greenlet it would cou
 loop of all other greenlets, and Django, for one, would refuse their queries.
 """
 
-from __future__ import annotations
-
 import importlib
 import os
 import sys

@@ -3,8 +3,6 @@
 The client counts the packed message before it sends it, and the member before it converts it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 from collections import Counter

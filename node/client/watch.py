@@ -7,8 +7,6 @@ another member as well, which decides whether a stand-in is needed. Prompt repli
 A subscriber's poll waits by design, so it relies on the regular pings.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, field
 from typing import NamedTuple

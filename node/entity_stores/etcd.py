@@ -9,8 +9,6 @@ than `OPERATIONS_MAX` ids is split into consecutive transactions. Additions go f
 interrupted update remembers too many entities rather than too few.
 """
 
-from __future__ import annotations
-
 import base64
 import ssl
 from collections.abc import Iterable, Sequence

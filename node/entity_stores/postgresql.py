@@ -3,8 +3,6 @@
 Type names and ids are stored as bytes, because a text column cannot hold NUL or lone surrogates.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from lease.connections.postgresql_client import PostgresqlClient

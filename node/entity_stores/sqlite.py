@@ -5,8 +5,6 @@ a local disk and may be shared with leases. A process that is paused during a co
 file's lock, and requests of the others time out until it resumes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

@@ -6,8 +6,6 @@ unknown outcome may be applied late, even after a newer one. At worst, an entity
 needlessly, or only at its next message.
 """
 
-from __future__ import annotations
-
 import secrets
 from abc import ABC, abstractmethod
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """Create an entity store from its URL."""
 
-from __future__ import annotations
-
 from lease.connections.url_typos import check_separators
 from lease.urls import etcd_place, sqlite_path, store_kind
 from node.entity_stores.store import EntityStore, MemoryEntityStore

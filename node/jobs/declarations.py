@@ -1,7 +1,5 @@
 """Find the `@job` method for a request or a stored row, and apply its options."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from node.jobs.api import Declared

@@ -4,8 +4,6 @@ A job ends in one commit, which replaces its row with the row of its `JobEnded`.
 made between two messages, so it cannot conflict with a handler that cancels the job.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

@@ -1,7 +1,5 @@
 """What handlers and callers do with the job under a key: start, cancel, check and await it."""
 
-from __future__ import annotations
-
 import functools
 
 from node.actors.calls.ask import Asker

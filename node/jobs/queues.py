@@ -6,8 +6,6 @@ that counts them. It is due exactly while its key has neither a job nor a `JobEn
 then turns the first value into a job.
 """
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass
 from typing import Any, NamedTuple, cast

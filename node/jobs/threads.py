@@ -1,7 +1,5 @@
 """The threads of the jobs that are declared with a plain `def`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

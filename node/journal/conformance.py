@@ -8,8 +8,6 @@ The tests run in real time and need pytest and pytest-asyncio. Production code n
 module.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

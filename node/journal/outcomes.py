@@ -4,8 +4,6 @@ Two partial indexes cover these receipts and no others. A journal is complete wi
 store may create them for its first list. `node.jobs.awaiting.outcomes` writes the receipts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The indexes and the procedure with which the PostgreSQL journal lists the outcomes of jobs."""
 
-from __future__ import annotations
-
 from node.journal.outcomes import ANSWER_BYTES, DIGEST_BYTES, OUTCOME_PREFIX
 from node.journal.postgresql_procedures import T, is_not_erasing, procedure
 from node.journal.postgresql_rows import sql_rows, sql_table

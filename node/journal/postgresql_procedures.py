@@ -4,8 +4,6 @@ A session caches its plans, possibly while the tables are still empty. The proce
 access method except index and TID scans, and drive each join from their arguments.
 """
 
-from __future__ import annotations
-
 from lease.connections.postgresql_schema import Procedure
 
 T = "{schema}.tenure_journal"

@@ -8,8 +8,6 @@ and lengths into a `blob` parameter that all tables share.
 A reply is a sequence of MessagePack values that SQL concatenates and the C extension decodes.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Sequence
 from itertools import accumulate

@@ -4,8 +4,6 @@ A stream's row alone cannot show a loss once a new writer has claimed it and cau
 therefore log each claim for a while, with the epoch and the version that it ended.
 """
 
-from __future__ import annotations
-
 from node.journal.store import Commit, Outcome
 
 CLAIM_LOG_US = 3600 * 10**6

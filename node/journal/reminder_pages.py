@@ -1,7 +1,5 @@
 """Read a stream's reminders page by page, so that no request or reply grows with their number."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 
 from node.journal.errors import JournalDamagedError

@@ -4,8 +4,6 @@ A stream is copied when it is first named, with its id, because the keys of a jo
 that. Its earlier events and its receipts stay in the source, and are read from there on demand.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple, Protocol
 

@@ -4,8 +4,6 @@ SQLite has one writer, so every commit of every member waits for a step. A delet
 one page of an index, and its data is overwritten. A step is therefore limited in rows and in bytes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Generator
 from typing import TypeVar
 

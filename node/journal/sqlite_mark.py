@@ -7,8 +7,6 @@ The mark is written once the commit is durable, and is never synced. A kill, a p
 older release can leave it behind the journal, but nothing puts it ahead of an intact one.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import os

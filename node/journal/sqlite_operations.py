@@ -4,8 +4,6 @@ Each call is one transaction, except for bulk deletions. SQLite has one writer a
 stream is ever locked, and an event's rowid is its position.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json

@@ -5,8 +5,6 @@ on. The list is padded with rows of zeros, which match no stream. `OR FAIL` save
 journal; the whole transaction is rolled back after any error.
 """
 
-from __future__ import annotations
-
 from node.journal.outcomes import ANSWER_BYTES, DIGEST_BYTES, OUTCOME_PREFIX
 from node.journal.refusals import CLAIM_LOG_US
 from node.journal.rows import HELD_US, INT_MAX, STREAM_TABLES

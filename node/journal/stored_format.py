@@ -1,7 +1,5 @@
 """What the format number and the id that a journal stores mean."""
 
-from __future__ import annotations
-
 import re
 import secrets
 

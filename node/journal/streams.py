@@ -1,7 +1,5 @@
 """How the journal's contract and its errors refer to streams."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 LIMITS_TYPE = "tenure.limits"

@@ -1,7 +1,5 @@
 """Open the journal that a URL names."""
 
-from __future__ import annotations
-
 from lease.connections.redaction import redact_error
 from lease.connections.url_typos import check_separators
 from lease.urls import shown, sqlite_path, store_kind

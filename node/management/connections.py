@@ -4,8 +4,6 @@ A new connection displaces the least recently used one. Refusing it instead woul
 connections shut out the health probes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable, Iterator

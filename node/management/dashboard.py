@@ -1,7 +1,5 @@
 """The dashboard's static files, and the headers that confine what a browser does with them."""
 
-from __future__ import annotations
-
 from importlib.resources import files
 
 from node.management.messages import Answer

@@ -1,7 +1,5 @@
 """Run a member inside a service that owns the process, such as an ASGI application."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import enum

@@ -1,7 +1,5 @@
 """The requests, responses and errors that route handlers work with."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Mapping
 from types import MappingProxyType

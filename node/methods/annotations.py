@@ -1,7 +1,5 @@
 """What the annotations of a method mean in one actor class."""
 
-from __future__ import annotations
-
 import contextlib
 import inspect
 import sys

@@ -1,7 +1,5 @@
 """Turn a method into the handler of its message class."""
 
-from __future__ import annotations
-
 import dis
 import functools
 import inspect

@@ -1,7 +1,5 @@
 """The declarations of one method in a class and its bases, and what an override keeps of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, NamedTuple, cast
 

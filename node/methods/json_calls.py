@@ -1,7 +1,5 @@
 """Build a call from a method's name and JSON arguments, for `tenure ask`."""
 
-from __future__ import annotations
-
 import dataclasses
 from typing import Any
 

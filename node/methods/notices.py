@@ -4,8 +4,6 @@ An actor has one handler per message class. A mixin that brings a job also bring
 its end, so that one still runs if it is hidden by the handler of a class with other jobs.
 """
 
-from __future__ import annotations
-
 import functools
 import inspect
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The type of a proxy's `subscribe`, which is that of its ref. Only type checkers import this."""
 
-from __future__ import annotations
-
 from contextlib import AbstractContextManager
 from typing import Any, Protocol, Self, TypedDict, TypeVar, Unpack, overload
 

@@ -1,7 +1,5 @@
 """The schedule that a `@command` declares with `cron=` or `every_s=`."""
 
-from __future__ import annotations
-
 import enum
 from datetime import tzinfo
 from typing import NamedTuple

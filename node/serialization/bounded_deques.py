@@ -3,8 +3,6 @@
 A hook or a validator may restore it, so only a copy of the whole model can tell.
 """
 
-from __future__ import annotations
-
 from collections import Counter, deque
 from dataclasses import replace
 

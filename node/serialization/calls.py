@@ -4,8 +4,6 @@ Any member reads a call leniently, so that it can forward it. Its host applies t
 data, for which the caller sends its defaults along with the shape.
 """
 
-from __future__ import annotations
-
 import functools
 from typing import Any
 

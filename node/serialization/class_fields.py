@@ -1,7 +1,5 @@
 """The fields of a dataclass, named tuple or pydantic model, and their defaults."""
 
-from __future__ import annotations
-
 import builtins
 import copy
 import dataclasses

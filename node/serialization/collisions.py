@@ -5,8 +5,6 @@ and records that contain them. The same readers open stored data, which must nev
 they check only within `read_from_outside`.
 """
 
-from __future__ import annotations
-
 import collections
 from collections.abc import Callable
 from contextvars import ContextVar

@@ -1,7 +1,5 @@
 """Field kinds of lists, tuples, sets and dicts."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Copy a value as if it had been sent to another process."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgpack

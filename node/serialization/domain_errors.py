@@ -4,8 +4,6 @@ The form is `[type name, text, wire names, shape, fields]`: the wire names of th
 bases, and the fields as msgpack. It starts like a plain failure.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import typing

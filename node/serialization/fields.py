@@ -7,8 +7,6 @@ A wire value is what msgpack returns: None, bool, int, float, str, bytes, list, 
 extension. Invalid input, including anything a peer sends, raises only `MessageError`.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace

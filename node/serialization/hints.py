@@ -1,7 +1,5 @@
 """The annotations of records, reduced like those of a schema, but with the notes of `Annotated`."""
 
-from __future__ import annotations
-
 import collections
 import typing
 from typing import Any, get_origin

@@ -3,8 +3,6 @@
 A *record* is an instance of a dataclass, a named tuple or a pydantic model.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import functools

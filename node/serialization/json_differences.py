@@ -1,7 +1,5 @@
 """Compare stored JSON with the JSON of the value that was read from it."""
 
-from __future__ import annotations
-
 from collections import abc
 from collections.abc import Iterator
 from typing import Any, NamedTuple

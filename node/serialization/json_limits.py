@@ -4,8 +4,6 @@ The text is counted before it is parsed. That cannot show what its type adds, su
 the members of a union, so the conversion also pays from a budget of the same size.
 """
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Iterator

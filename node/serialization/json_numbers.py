@@ -1,7 +1,5 @@
 """Parse JSON numbers without losing the digits that a `Decimal` would keep."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from node.serialization.fields import DEPTH_MAX, too_deep

@@ -5,8 +5,6 @@ after the stored events were read. No other lazy import runs, because it may be 
 An import that fails here raises its error again at its first use.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import importlib

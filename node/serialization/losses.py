@@ -1,7 +1,5 @@
 """Find what a restored copy lacks, beyond the field values that serialization keeps."""
 
-from __future__ import annotations
-
 import functools
 import inspect
 from collections import deque

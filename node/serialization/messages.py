@@ -1,7 +1,5 @@
 """The `@message` decorator, and the class of each wire name."""
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import inspect

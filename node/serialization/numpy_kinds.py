@@ -4,8 +4,6 @@ An array is packed as bytes: the msgpack encoding of `[dtype, shape]`, then its 
 order. A number is packed as the Python number.
 """
 
-from __future__ import annotations
-
 import sys
 from typing import Any, get_args
 

@@ -1,7 +1,5 @@
 """Replace the numpy scalars in a value with Python's own. This module never imports numpy."""
 
-from __future__ import annotations
-
 import copy
 import dataclasses
 import sys

@@ -1,7 +1,5 @@
 """Walk the collections and records of a value, without a schema."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections import deque
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """Convert a message to its wire name and packed fields and back, and validate actor paths."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from node.errors import MessageError

@@ -1,7 +1,5 @@
 """Decide from a type whether pydantic's JSON for it can be read without pydantic."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Iterable, Iterator
 from typing import Any

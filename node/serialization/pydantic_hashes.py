@@ -1,7 +1,5 @@
 """Find colliding keys in JSON, before pydantic builds its sets and dicts."""
 
-from __future__ import annotations
-
 import collections
 import contextlib
 import copy

@@ -4,8 +4,6 @@ It needs no class of the application, so the result can be shown from a shape al
 `shape_reader` evolves it like any other value. The type must be *plain*; see `adapted`.
 """
 
-from __future__ import annotations
-
 import contextlib
 import datetime as dt
 import functools

@@ -1,7 +1,5 @@
 """Describe what decides whether a type accepts a stored value, for comparison between processes."""
 
-from __future__ import annotations
-
 from node.serialization.plain_types import kinds_within
 from node.serialization.schema import schema_of
 from node.serialization.shapes import describe, describe_stored

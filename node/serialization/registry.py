@@ -1,7 +1,5 @@
 """What a message class declares: its wire name and its reply. Schemas are compiled from this."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Mapping
 from typing import (

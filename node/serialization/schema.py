@@ -8,8 +8,6 @@ An object is packed as a positional list of its fields, which `node.network.remo
 Control messages evolve that way. `shapes` matches the fields of user messages by name.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import enum

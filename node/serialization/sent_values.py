@@ -6,8 +6,6 @@ that arrived, and otherwise undone.
 `==` could not decide that: it confuses 1, 1.0 and True, and fails for NaN and for arrays.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import operator

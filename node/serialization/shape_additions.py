@@ -4,8 +4,6 @@ It follows the rules of `shape_reader`, with shapes in place of the reader's cla
 counts only if every earlier shape lacks it, since most of them belong to code that has long gone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ If not, only the values tell: a field that the reader lacks may hold its default
 an enum member that it lacks may be unused.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from node.errors import MessageError

@@ -4,8 +4,6 @@ The note is a last definition that no type refers to: an enum without a name, wh
 the note.
 """
 
-from __future__ import annotations
-
 import functools
 
 import msgpack

@@ -1,7 +1,5 @@
 """Convert packed values from the types of their writer to the local types."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Sequence
 from typing import Any, NoReturn

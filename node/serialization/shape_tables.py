@@ -5,8 +5,6 @@ was encoded. Once a table is full, further shapes are sent inline with each mess
 does not keep them. Both tables end with their connection.
 """
 
-from __future__ import annotations
-
 from node.errors import MessageError
 from node.serialization.shapes import Shape
 

@@ -13,8 +13,6 @@ they take `schema_of` as an argument, and this module binds it.
 docs/methods.md states the evolution rules that `Shape.read` implements.
 """
 
-from __future__ import annotations
-
 import contextlib
 import enum
 import functools

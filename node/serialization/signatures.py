@@ -4,8 +4,6 @@ Reading an annotation evaluates it. Such a name then becomes a `ForwardRef`, whi
 later, like a string under `from __future__ import annotations`.
 """
 
-from __future__ import annotations
-
 import inspect
 from annotationlib import Format
 from collections.abc import Callable

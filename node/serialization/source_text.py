@@ -1,7 +1,5 @@
 """The text of a user's function, by which a later process notices that it was changed."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """The field kind of a `TypedDict`, which is packed as a map."""
 
-from __future__ import annotations
-
 import typing
 from typing import Any
 

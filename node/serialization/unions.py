@@ -1,7 +1,5 @@
 """The field kind of a union."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any, NoReturn
 

@@ -1,7 +1,5 @@
 """Name the place of a part of a state for an error, as in `state.orders['a'].lines[2]`."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections import deque
 from collections.abc import Iterator, Mapping

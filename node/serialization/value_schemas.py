@@ -1,7 +1,5 @@
 """The compiled functions of a single value, such as a reply. `schema` builds them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any

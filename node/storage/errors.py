@@ -1,7 +1,5 @@
 """Errors of persistent actors. Those of the store are in `node.journal.errors`."""
 
-from __future__ import annotations
-
 from node.errors import TenureError
 from node.serialization.domain_errors import DomainError
 

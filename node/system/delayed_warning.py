@@ -1,7 +1,5 @@
 """A warning about a condition that is normal for a short time, as during a rolling update."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

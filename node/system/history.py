@@ -4,8 +4,6 @@ Each line is a single `write` with O_APPEND, so it survives a SIGKILL and the li
 writers never interleave.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import os

@@ -1,7 +1,5 @@
 """The keyword arguments of `ActorSystem.host`. Their bases load a member's parts."""
 
-from __future__ import annotations
-
 from node.placement.entities.api import EntityOptions
 from node.placement.singletons.api import SingletonOptions
 

@@ -1,7 +1,5 @@
 """Drain the jobs of a shard or a singleton that a state machine is about to move."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Find the actor whose code the event loop is running, from another thread."""
 
-from __future__ import annotations
-
 import asyncio
 
 from node.actors.cell import Cell

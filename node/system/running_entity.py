@@ -3,8 +3,6 @@
 This reads only what the runtime keeps anyway, so a call that logs nothing pays nothing.
 """
 
-from __future__ import annotations
-
 import asyncio
 from typing import Any
 

@@ -4,8 +4,6 @@ A limit that is too low never passes. A member that has worked outlasts a shorta
 its stores have their threads, and its successor might get none.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

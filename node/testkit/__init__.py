@@ -14,11 +14,6 @@ error. A set of tasks or futures iterates by memory address: sort it first.
 To read the code, start at `world.py`, then `stage.py` and `loop.py`.
 """
 
-from node.base.shadowing import check_packages
-
-check_packages()
-
-# ruff: noqa: E402
 from node.testkit.checkers import (
     CheckFailedError,
     StepLog,

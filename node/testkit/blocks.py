@@ -4,8 +4,6 @@ The fencer's thread and the alarm are models. The thread's checks are actions of
 its requests to the store run on a loop of their own.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Coroutine
 from typing import Any

@@ -5,8 +5,6 @@ machine's own state. An instance *acts* from the first to the last step of its o
 user code.
 """
 
-from __future__ import annotations
-
 import math
 import operator
 from collections import Counter

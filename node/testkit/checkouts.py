@@ -5,8 +5,6 @@ stay in effect. If one module differs, the release imports them all again, becau
 hold a class or a function of that one.
 """
 
-from __future__ import annotations
-
 import contextlib
 import importlib.util
 import os

@@ -1,7 +1,5 @@
 """The stand-ins for the stores of projections: temporary SQLite files, shared by all nodes."""
 
-from __future__ import annotations
-
 import sqlite3
 import tempfile
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """A simulated host: its clock, boot id and process table."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable
 from dataclasses import dataclass, field

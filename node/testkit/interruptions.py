@@ -3,8 +3,6 @@
 Each is interrupted a bounded number of times, so correct code still finishes.
 """
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Callable

@@ -4,8 +4,6 @@ Links behave like TCP connections: they are dialled first, keep their order, and
 process at the other end. Frames are opaque.
 """
 
-from __future__ import annotations
-
 import math
 import random
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """A test probe: an actor that records its messages and replies on request."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ the ZeroMQ transport, a turn of the loop reads a limited number of frames, and t
 the timers run between turns. The costs were measured with CURVE on a slow virtual machine.
 """
 
-from __future__ import annotations
-
 import math
 from collections import deque
 from collections.abc import Callable

@@ -4,8 +4,6 @@ A run depends only on its seed. Each process runs the `boot` coroutine: `World` 
 system, and tests of lower layers use a `Stage` directly.
 """
 
-from __future__ import annotations
-
 import random
 from asyncio import events
 from collections.abc import Callable, Coroutine, Iterable, Iterator

@@ -3,8 +3,6 @@
 It runs every kind of user code: a plain handler, a coroutine with child tasks, a timer and a child.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass

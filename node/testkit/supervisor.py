@@ -1,7 +1,5 @@
 """The simulated supervisor of one process, which reports its exit to the other hosts."""
 
-from __future__ import annotations
-
 from gossip.membership import NodeId
 from node.control.crash_guard.exit_report import ExitReport, parse_exit_report
 from node.testkit.sim_node import SimNode

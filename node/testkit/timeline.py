@@ -3,8 +3,6 @@
 Events run in order of time, then of insertion, so a run depends only on its seed.
 """
 
-from __future__ import annotations
-
 import heapq
 import math
 import sys

@@ -4,8 +4,6 @@ A copy of its rules would let a guard see another request than the router has ch
 functions of FastAPI are undocumented, so `pyproject.toml` admits only tested versions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, Literal, NamedTuple
 

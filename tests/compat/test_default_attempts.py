@@ -13,8 +13,10 @@ from tests.compat.journals import journal
 
 __all__ = ["journal"]
 
-PRINT_DEFAULTS = "import json; from tests.compat.internals import internal; "
-    "job = internal('node.jobs.api').job; print(json.dumps(job.__kwdefaults__))"
+PRINT_DEFAULTS = (
+    "import json; from tests.compat.internals import internal; "
+    "print(json.dumps(internal('node.jobs.api').job.__kwdefaults__))"
+)
 
 
 def output(source, *arguments):

@@ -66,6 +66,11 @@ def deferred_imports(path):
                     yield from (n for n in names if (ROOT / f"{n.replace('.', '/')}.py").exists())
 
 
+def exported_modules(package):
+    body = ast.parse(Path(package.__file__).read_text()).body
+    return [each.module for each in body if isinstance(each, ast.ImportFrom)]
+
+
 @pytest.mark.parametrize("has_http", [False, True])
 def test_a_member_has_loaded_what_its_functions_import_and_the_public_names(has_http):
     address = f"127.0.0.1:{free_ports(1)[0]}" if has_http else ""
@@ -73,7 +78,7 @@ def test_a_member_has_loaded_what_its_functions_import_and_the_public_names(has_
     loaded = json.loads(subprocess.check_output(command, cwd=ROOT, timeout=2 * PATIENCE_S))
     files = [path for name, path in loaded.items() if path and name.partition(".")[0] in OURS]
     wanted = {name for path in files for name in deferred_imports(path)}
-    wanted |= {*node._HOME_OF.values(), *lease._HOME_OF.values()}
+    wanted |= {*exported_modules(node), *exported_modules(lease)}
 
     missing = sorted(name for name in wanted - loaded.keys() if not CHOSEN.match(name))
     assert not missing, "import these in node/system/member_code.py or node/management/server.py"

@@ -1,7 +1,5 @@
 """A message that a proxy has made remembers its actor, so that no other gets it by mistake."""
 
-from __future__ import annotations
-
 from types import CoroutineType
 
 from node.errors import MessageError

@@ -5,8 +5,6 @@ a key that is older than `VALID_S` and has no receipt. The receipt can therefore
 after that, however late a copy arrives and whatever time the caller has put into the key.
 """
 
-from __future__ import annotations
-
 import random
 import re
 

@@ -3,8 +3,6 @@
 A digest shows whether a repeated key came with the same content. Newer receipts have a fingerprint.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import datetime
 import decimal

@@ -1,7 +1,5 @@
 """The request ids of a job's calls, whose prefix tells the recipient that a job is calling."""
 
-from __future__ import annotations
-
 from node.actors.calls.ask import REQUEST_BYTES, Asker, request_id
 
 _OF_A_JOB = b"\xffjob\x00\xff"

@@ -4,8 +4,6 @@ A call may first wait for the journal. The run queue can start a later one after
 and before the earlier one is resumed, and it would then be sent first.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import OrderedDict
 from collections.abc import Awaitable

@@ -5,8 +5,6 @@ without its key. An actor handles one message at a time, so the first copy has i
 stashed, before the next one starts.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Callable, Container
 from dataclasses import dataclass

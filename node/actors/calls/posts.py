@@ -7,8 +7,6 @@ A sender repeats a post whose reply is late. So that a slow handler does not run
 reason alone, its member remembers the post.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable
 from types import CoroutineType

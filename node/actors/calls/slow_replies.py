@@ -5,8 +5,6 @@ take the CPU time that would clear the backlog, so without a limit one stall bec
 overload.
 """
 
-from __future__ import annotations
-
 from gossip.membership import NodeId
 
 CHECK_S = 0.25  # how often a pending ask checks its route

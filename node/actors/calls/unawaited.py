@@ -5,8 +5,6 @@ A weak reference would not do: once it is dead, it cannot tell a forgotten corou
 was closed or cancelled on purpose. Any doubt ends in silence, also when threads race here.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Coroutine
 from inspect import CORO_CREATED, getcoroutinestate

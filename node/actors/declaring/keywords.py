@@ -1,7 +1,5 @@
 """A clear error for a public method whose arguments were passed by position."""
 
-from __future__ import annotations
-
 import functools
 import inspect
 from collections.abc import Callable

@@ -6,8 +6,6 @@ because a program may use that name for its own purpose. The exception is a list
 which `node.persistence.hosting.misplaced_upgrades` refuses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sized
 from datetime import timedelta
 from types import NoneType

@@ -3,8 +3,6 @@
 Nothing here has an effect at run time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any, Protocol, TypeVar, overload
 

@@ -1,7 +1,5 @@
 """Validate the arguments of `spawn` in the caller, before the actor is built in a later turn."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from typing import get_args

@@ -9,8 +9,6 @@ A credit ends exactly where its message does: it is released when the actor dequ
 and lost when the message becomes a dead letter.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 from itertools import islice

@@ -4,8 +4,6 @@ A queue registers when an ask has to wait in it, or when it is a mailbox that ha
 timer sweeps the registered queues, so an idle actor and a message that does not wait cost nothing.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The state of the `send` calls to one recipient, and to one sharded type."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from collections import OrderedDict

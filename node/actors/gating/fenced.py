@@ -5,8 +5,6 @@ journal fences them. Their jobs do not, unless they have opted in. An instance t
 job is *bound* to contact until it ends, which also covers the tasks that the job leaves behind.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Collection
 

@@ -3,8 +3,6 @@
 One task enters the manager, waits, and leaves it, because anyio's cancel scopes demand that.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Callable

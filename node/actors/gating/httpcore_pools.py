@@ -9,8 +9,6 @@ rarely does, but a loss of authority cancels all requests of a busy pool togethe
 httpcore's private attributes, and does nothing if a version lacks them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

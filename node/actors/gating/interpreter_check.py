@@ -5,8 +5,6 @@ on a loop of their own, so they take no turn and no time from the application or
 call `asyncio.tasks` because instrumentation and mocks replace the names in `asyncio`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

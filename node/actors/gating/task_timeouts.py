@@ -3,8 +3,6 @@
 This covers `asyncio.timeout`, `wait_for` and `wait`, and anyio's cancel scopes.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections.abc import Callable

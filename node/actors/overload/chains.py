@@ -6,8 +6,6 @@ call itself, so it reaches the member that has admitted the outer call. A handle
 outside service causes no notice at any depth, and neither does a hung entity or a silent member.
 """
 
-from __future__ import annotations
-
 from math import exp, inf
 
 from node.actors.calls.ask import Asker

@@ -7,8 +7,6 @@ A burst is admitted beyond that. If calls are so slow that it outlasts their tim
 the queue shorter than any limit. An expired call therefore shows how many *fit* into a timeout.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from itertools import islice, takewhile
 from math import exp, inf

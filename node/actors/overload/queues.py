@@ -5,8 +5,6 @@ pending, a probe goes through the shared queues in *rounds*. A call that has out
 them waits for something else. Under overload, rounds are so slow that calls end first.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from contextvars import Context

@@ -7,8 +7,6 @@ A ticket names the calling process, and a *series* of its copies to one recipien
 refusal the host refuses the rest of the series, so that none overtakes the refused call.
 """
 
-from __future__ import annotations
-
 from node.errors import AuthorityLostError
 
 SERIES_BITS = 16

@@ -1,7 +1,5 @@
 """Report dead letters and failures of user code as counters, events and rate-limited log lines."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

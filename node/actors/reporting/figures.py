@@ -4,8 +4,6 @@ Totals are kept for the metrics. The *recent* figures cover this period and the 
 they need no earlier report.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Container
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Rate-limit the runtime's log lines, so that failures at many paths cannot flood the log."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """What the runtime measures on the message path: throughput and ask latency."""
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left, bisect_right
 

@@ -1,7 +1,5 @@
 """The interface through which the runtime reports spans. `Runtime.tracer` is None while off."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Protocol
 

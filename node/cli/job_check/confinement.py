@@ -4,8 +4,6 @@ An audit hook cannot be removed, so this needs a process of its own. It guards a
 was written for a member, and is no sandbox: a C library can still open connections.
 """
 
-from __future__ import annotations
-
 import contextlib
 import fcntl
 import os

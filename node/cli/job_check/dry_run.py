@@ -1,7 +1,5 @@
 """One attempt of a job that may begin no step, and the verdict on it."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Any

@@ -3,8 +3,6 @@
 A job may pass one on, as a step's function or argument. Anything that needs its value is refused.
 """
 
-from __future__ import annotations
-
 import ast
 import contextlib
 import inspect

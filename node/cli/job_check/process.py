@@ -4,8 +4,6 @@ That process is confined, so it reads the journal through its parent. A job can 
 it, which costs only the verdicts on the jobs of that method.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import subprocess

@@ -4,8 +4,6 @@ Jobs run one at a time, and no other stored work runs at all. So whatever is ref
 needed by that job. A type is hosted only once it is called, because a singleton starts by itself.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Mapping
 from datetime import UTC, datetime

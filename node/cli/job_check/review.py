@@ -3,8 +3,6 @@
 It reads the index of stored work, and then only the streams with jobs.
 """
 
-from __future__ import annotations
-
 import itertools
 import time
 from bisect import bisect_left

@@ -1,7 +1,5 @@
 """What the replay of each job has shown, and the finding that sums those up."""
 
-from __future__ import annotations
-
 import enum
 from collections import Counter
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Delete the row of a step a day after its job is gone, so that no late rival can commit again."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from node.journal.store import Journal, Name

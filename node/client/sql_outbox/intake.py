@@ -5,8 +5,6 @@ call is held, and with it all later ones for that actor, if its actor fails or h
 calls are read again when their actor's queue is empty, so they cost a poll nothing.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple

@@ -5,8 +5,6 @@ the database deletes those rows before it reads any. So each row is taken once, 
 is interrupted where. The outbox does the rest: order, retries, deduplication and `tenure work`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -1,7 +1,5 @@
 """Find the exited members of a guard directory, and act as their supervisor would have done."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

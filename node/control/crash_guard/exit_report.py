@@ -6,8 +6,6 @@ which is new at every start, so a report that is late, repeated or delivered to 
 cannot concern a member that is running.
 """
 
-from __future__ import annotations
-
 import heapq
 import json
 from collections.abc import Iterable

@@ -4,8 +4,6 @@ It has once the kernel has proven the exit of some members, and of every member 
 docs/internals/downing.md has the argument.
 """
 
-from __future__ import annotations
-
 from collections import deque
 
 from gossip.membership import NodeId

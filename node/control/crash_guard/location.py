@@ -5,8 +5,6 @@ directory, as the *default* one. A proof from it ends only the waits for a boots
 coordinator's lease. A subprocess may outlive its member, so all other leases still expire.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from node.settings.model import Settings

@@ -7,8 +7,6 @@ A free lock proves an exit only for the very inode that was locked, on a file sy
 this kernel keeps. `identity_of` names that inode.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import stat

@@ -5,8 +5,6 @@ gets a late one may have no recent grant from the dead member, and then exits wh
 survived.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from downing.strategies import LeaseMajority, Strategy, WitnessMajority

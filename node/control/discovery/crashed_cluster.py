@@ -1,7 +1,5 @@
 """A crash guard's write to the discovery record after all members of its cluster have exited."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from gossip.membership import NodeId

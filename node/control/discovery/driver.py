@@ -1,7 +1,5 @@
 """The I/O driver of `DiscoveryMachine`: it runs the store requests and arms one timer."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import math

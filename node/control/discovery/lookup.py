@@ -1,7 +1,5 @@
 """Read the addresses of a cluster's members from its lease store, without joining it."""
 
-from __future__ import annotations
-
 from lease.store import LeaseStore
 from lease.urls import from_url
 from node.control.discovery.record import decode, record_name

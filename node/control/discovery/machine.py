@@ -18,8 +18,6 @@ At the downing levels the record is also the cluster's lease. Singletons and ent
 that (docs/internals/membership.md).
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable
 from dataclasses import dataclass, replace

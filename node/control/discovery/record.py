@@ -8,8 +8,6 @@ A renewal that changes nothing else leaves the holder as it is, because Kubernet
 value as a new time series. The write id tells such a renewal from a claim.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

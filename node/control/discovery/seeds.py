@@ -4,8 +4,6 @@ A process without a cluster needs the current addresses to decide on a bootstrap
 them to find a seed that has returned at a new address.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

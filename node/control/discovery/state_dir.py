@@ -6,8 +6,6 @@ another process may take it over. That is how state survives a change of address
 that share a directory account for each other.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import fcntl

@@ -4,8 +4,6 @@ The file is a JSON object of format 1. It has `format`, `key`, `members` and, un
 wrote it, `lineage`.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The environment of a client, which needs none of a member's listeners."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Callable

@@ -5,8 +5,6 @@ return ENOSYS or EPERM. An exit is treated as proof of a crash, so a failure to 
 counts as one.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """The production `Environment`. `node.testkit` has the simulated one."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -8,8 +8,6 @@ The list is the holder field of the record `CLUSTER/downed`: uids in hexadecimal
 commas, oldest first. Used by `node.control.leases.arbiter`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from gossip.membership import NodeId

@@ -3,8 +3,6 @@
 The record is a JSON object in the holder field of the lease `CLUSTER/membership`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import dataclasses

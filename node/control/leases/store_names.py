@@ -6,8 +6,6 @@ cluster's name (`gossip.agreement`), so etcd members can be replaced with a roll
 does a joiner whose PostgreSQL database has the fingerprint of the cluster's.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Callable

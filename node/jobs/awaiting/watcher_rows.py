@@ -4,8 +4,6 @@ A *watcher* is a row of the awaited actor. It is not due until the commit that e
 under its key. That commit adds the outcome, which is then sent until the awaiting actor has it.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 

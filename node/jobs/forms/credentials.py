@@ -3,8 +3,6 @@
 Libraries repeat a request's URL in their messages, and a server may repeat a key in its response.
 """
 
-from __future__ import annotations
-
 import contextlib
 import re
 from collections.abc import Iterator

@@ -12,8 +12,6 @@ nil for a `Placeholder`. Releases before 0.15 cannot read that field, so they la
 Rebuilding calls no constructor, whose arguments are unknown, and accepts only exception classes.
 """
 
-from __future__ import annotations
-
 import contextlib
 import inspect
 from typing import Any, NamedTuple

@@ -5,8 +5,6 @@ value does not excuse all around it, and no schema of a record is compiled, whic
 an SDK. What storing a value may change, such as the subclass of a container, does not count.
 """
 
-from __future__ import annotations
-
 import functools
 from collections import deque
 from collections.abc import Mapping

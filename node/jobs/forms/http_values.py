@@ -8,8 +8,6 @@
 Each is rebuilt as its library's class, so it reads as it did. No library is imported before that.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import io

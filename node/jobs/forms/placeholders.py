@@ -4,8 +4,6 @@ A missing attribute would not do: `getattr` with a default, or a default in the 
 the handler another value than the first run got. None is always stored, so `is None` stays right.
 """
 
-from __future__ import annotations
-
 from typing import Any, NoReturn
 
 

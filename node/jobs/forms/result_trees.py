@@ -12,8 +12,6 @@ Up to 0.14, `unfit` is nil and is not read. Those releases check each field whos
 another checksum than the note of the class's shape. That shape may have only untyped fields.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import functools

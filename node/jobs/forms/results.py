@@ -12,8 +12,6 @@ Each shape has the stamps for `node.storage.formats.migrating_reader`.
 A step wraps the first form as `[5, data]` if it fits its annotation, and must then fit a later one.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import inspect

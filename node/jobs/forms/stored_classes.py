@@ -4,8 +4,6 @@ The job may load that module only lazily, after the replay needs the class, so i
 Nothing that the journal names is called, and no program is run.
 """
 
-from __future__ import annotations
-
 import importlib
 import importlib.util
 import os

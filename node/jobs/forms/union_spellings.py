@@ -4,8 +4,6 @@ A union was printed with `|`, `typing.Optional` or `typing.Union`, depending on 
 Python no longer keeps that difference, so each combination is possible. An alias had no module.
 """
 
-from __future__ import annotations
-
 from annotationlib import type_repr
 from collections.abc import Iterator
 from itertools import islice, product

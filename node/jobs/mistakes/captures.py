@@ -1,7 +1,5 @@
 """Find the data that a wait's function holds, without calling the function."""
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Iterator
 from datetime import date, timedelta

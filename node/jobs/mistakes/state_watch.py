@@ -5,8 +5,6 @@ the top level of a large state is compared, except in `World(interrupt=True)`. T
 finds and undoes a deeper change.
 """
 
-from __future__ import annotations
-
 from collections.abc import Awaitable, Callable
 from typing import Any, Protocol, cast
 

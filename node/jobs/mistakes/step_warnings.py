@@ -1,7 +1,5 @@
 """Warn of steps that the next run of their job will not repeat as its author may expect."""
 
-from __future__ import annotations
-
 import contextlib
 
 from node.actors.reporting.diagnostics import Diagnostics

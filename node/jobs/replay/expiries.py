@@ -6,8 +6,6 @@ and `follows_wait` are appended to `after`, if either is set. That release also 
 whose `wait` is a step without a limit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """The steps of `@job(optional=[...])`, which the rule of `stored_path.py` does not bind."""
 
-from __future__ import annotations
-
 import re
 from fnmatch import translate
 from glob import escape

@@ -8,8 +8,6 @@ identifies the expiry. If it is not, as with anyio or around a task group, the e
 latest timeout of the task that it ends.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Collection, Iterable
 

@@ -8,8 +8,6 @@ The value `WAIVED` is a bitmap of positions in the `StepLog`, lowest bit first. 
 commits that take place anyway, and is part of the journal's format.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from node.jobs.steps.log import WAIVED, StepLog

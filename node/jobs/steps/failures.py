@@ -11,8 +11,6 @@ true]`. That many tries fail, even if a later one has succeeded. The last elemen
 `waivers.py` has recorded each drop. This is part of the journal's format.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Container, Iterator
 from dataclasses import dataclass, field
 from math import inf

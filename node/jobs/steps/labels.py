@@ -1,7 +1,5 @@
 """A step's *label* is its name, behind those of the steps around it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 WITHIN = "\N{RIGHTWARDS ARROW}"  # between two names; part of the journal's format

@@ -6,8 +6,6 @@ number of steps so far]`. The label of a step is its name, and that of a call is
 The labels of the other values begin with one of the constants below.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import count, takewhile
 from math import inf

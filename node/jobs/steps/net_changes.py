@@ -4,8 +4,6 @@ Each leaf of a state has a pseudo-random weight, and a change is the difference 
 changes of several commits therefore add up to zero if they cancel out, and otherwise almost never.
 """
 
-from __future__ import annotations
-
 from hashlib import blake2b
 from typing import Any
 

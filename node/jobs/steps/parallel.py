@@ -7,8 +7,6 @@ A failure cancels the running steps. If they could finish instead, a block that 
 the job's clean-up would store their wrong results.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from contextvars import ContextVar

@@ -3,8 +3,6 @@
 Whatever is not recognized as waiting counts as work, so a doubt keeps the job in memory.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from collections import OrderedDict

@@ -1,7 +1,5 @@
 """The open waits of one attempt, indexed so that one wait's end does not scan the others."""
 
-from __future__ import annotations
-
 import asyncio
 import bisect
 from collections.abc import Callable

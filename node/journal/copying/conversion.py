@@ -1,7 +1,5 @@
 """What changes between the rows of the source and those of its copy. It does no I/O."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from node.journal.copying.tables import COLUMNS, Row

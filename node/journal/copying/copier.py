@@ -5,8 +5,6 @@ verifies it and makes it usable. An interruption therefore leaves it untouched, 
 or complete, and a repeat accepts all three.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import hashlib

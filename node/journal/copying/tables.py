@@ -5,8 +5,6 @@ deleted, the progress of compaction, and the log of claims, which matters only t
 Stream ids and epochs are kept, because checksums and stored work contain them.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from typing import Any, ClassVar, NamedTuple

@@ -4,8 +4,6 @@ Two reasons have one cause if they differ only in data. The text of an applicati
 contain any data, so an exception with more than `TEXTS_MAX` texts is a single cause.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import lru_cache

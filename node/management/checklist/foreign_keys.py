@@ -1,7 +1,5 @@
 """Find the foreign keys that stop an SQL table in the journal's schema, as its writer would."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator

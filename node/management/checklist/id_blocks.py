@@ -4,8 +4,6 @@ A journal can only list the ids that follow a given one. Listing is far cheaper 
 normally ends, and gives the number of entities. In case it does not, it advances in several places.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import AsyncIterator, Iterator
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Every role sees the settings, the slots, and the name of each row in `pg_stat_re
 enough to find a fault. Only `pg_read_all_stats` shows whether a standby really confirms commits.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 from collections.abc import Mapping, Sequence

@@ -3,8 +3,6 @@
 The running code is not at hand, but each stored value has the shape of the class that wrote it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 Both checks are skipped if the database cannot be asked, because its store's own check then fails.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Collection

@@ -1,7 +1,5 @@
 """Check that the calls of `send_in` leave their table, and that the code can read those in it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator

@@ -1,7 +1,5 @@
 """Try whether a member could write an SQLite file, without creating or changing it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

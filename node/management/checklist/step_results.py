@@ -3,8 +3,6 @@
 Only running a job shows the function of a step, so its annotation cannot be compared as a whole.
 """
 
-from __future__ import annotations
-
 import contextlib
 import inspect
 from collections.abc import Iterator

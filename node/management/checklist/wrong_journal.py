@@ -1,7 +1,5 @@
 """Apply the rules by which a starting member refuses a journal, or warns about it."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

@@ -1,7 +1,5 @@
 """Find and erase the streams of a type that no member hosts."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from node.journal.errors import JournalDamagedError

@@ -5,8 +5,6 @@ sender, and is repeated, so a lost one does no harm. No member waits for long: a
 lapses if its backlog makes no progress, and a notice if it is not repeated.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 from collections.abc import Callable, Iterable

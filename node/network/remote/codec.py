@@ -35,8 +35,6 @@ A large message (`node.network.transport.chunking`) has the general form, with e
 the placeholder for its n-th part.
 """
 
-from __future__ import annotations
-
 import enum
 import math
 import os

@@ -6,8 +6,6 @@ connection or a member, so the origin polls the holders of its older credits, an
 that they do not have. A paused holder does not reply, so its senders keep waiting.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextvars
 from collections.abc import Callable

@@ -6,8 +6,6 @@ it or the node is removed. Watches are also resent when their node becomes reach
 are recognised by their number.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from itertools import islice

@@ -1,7 +1,5 @@
 """Send messages and asks to actors on other members, and handle those that cannot be sent."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import inf
 from typing import Any

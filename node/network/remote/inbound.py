@@ -1,7 +1,5 @@
 """Read data frames and deliver their messages and replies. No input makes it raise."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
 from math import inf

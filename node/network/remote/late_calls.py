@@ -3,8 +3,6 @@
 The first two fields of a notice are padding, because the others are read by position.
 """
 
-from __future__ import annotations
-
 from math import inf
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Outgoing data links: find them, intern names and shapes on them, and queue envelopes."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable
 from typing import Any

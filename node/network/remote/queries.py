@@ -4,8 +4,6 @@ A member remembers each query that it has received by the id of its copy, and al
 forwarded it, so a withdrawal follows the query to any queue. A lost one only lets the query run.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Send replies and failures to askers on other members."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from gossip.membership import NodeId

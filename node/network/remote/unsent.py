@@ -1,7 +1,5 @@
 """The messages that wait in a link's queue: what stands for them there, and when they expire."""
 
-from __future__ import annotations
-
 import functools
 
 from gossip.membership import NodeId

@@ -10,8 +10,6 @@ envelope is sent as the first of the `lengths`, and `envelope` is then None. A m
 has the number 0.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 

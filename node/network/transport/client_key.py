@@ -5,8 +5,6 @@ LISTENER is the public key of the members' control listeners, and SECRET the sec
 `SharedKey.client_pair`. Members derive that pair themselves, so they need no setting for it.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

@@ -5,8 +5,6 @@ The file holds one secret per line, and lines that begin with `#` are comments. 
 `shared_keys` decides which one a connection uses.
 """
 
-from __future__ import annotations
-
 import contextlib
 import hmac
 import logging

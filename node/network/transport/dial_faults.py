@@ -1,7 +1,5 @@
 """Describe and log connection failures that an operator has to fix."""
 
-from __future__ import annotations
-
 import logging
 import time
 from collections import OrderedDict

@@ -1,7 +1,5 @@
 """Encode and validate the `Hello`, the first frame of every connection."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import msgpack

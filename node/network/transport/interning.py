@@ -1,7 +1,5 @@
 """The sender's table of paths and message types that one connection abbreviates as numbers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any

@@ -8,8 +8,6 @@
 A key is 64 hex digits, and `#` begins a comment. `key_book` decides which node may use which key.
 """
 
-from __future__ import annotations
-
 import contextlib
 import logging
 import os

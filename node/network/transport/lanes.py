@@ -1,7 +1,5 @@
 """The two lanes, which the handshake, the keys and every transport distinguish."""
 
-from __future__ import annotations
-
 import enum
 
 

@@ -7,8 +7,6 @@ recipient keep their order: those that follow a large one wait for its last chun
 This is the hot path: a message costs one addition, one comparison and two appends.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence

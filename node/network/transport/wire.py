@@ -3,8 +3,6 @@
 `TAGS` is append-only: never reuse a tag. An invalid message is reported as a `WireError`.
 """
 
-from __future__ import annotations
-
 import struct
 from typing import Any
 

@@ -5,8 +5,6 @@ reply. The reply comes from the event loop. While that is blocked, only keys tha
 are admitted (`sharing`), and other processes dial again after `handshake_s`.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable, Container
 

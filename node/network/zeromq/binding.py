@@ -1,7 +1,5 @@
 """Check the addresses that a transport binds and advertises, and explain a failure to bind."""
 
-from __future__ import annotations
-
 import errno
 import logging
 import socket

@@ -1,7 +1,5 @@
 """A client's end of its connection to a member: one DEALER socket that never reconnects."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

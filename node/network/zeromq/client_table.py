@@ -1,7 +1,5 @@
 """The connections of clients to one listener, which also sends their replies."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import zmq

@@ -1,7 +1,5 @@
 """Send one control frame in the name of a process that has exited, without binding a port."""
 
-from __future__ import annotations
-
 import contextlib
 import threading
 from collections.abc import Iterable

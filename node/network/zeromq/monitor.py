@@ -1,7 +1,5 @@
 """Read ZeroMQ sockets and their monitor events on the event loop."""
 
-from __future__ import annotations
-
 import asyncio
 import struct
 from collections.abc import Callable

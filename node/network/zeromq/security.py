@@ -5,8 +5,6 @@ migrating: it proves the cluster key, and also accepts the directory's trusted k
 imported only if there are keys.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

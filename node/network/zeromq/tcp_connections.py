@@ -4,8 +4,6 @@ libzmq may close a descriptor, and its number may be reused, before we are notif
 therefore duplicates the descriptor and verifies that it is still the same connection.
 """
 
-from __future__ import annotations
-
 import _socket
 import contextlib
 import fcntl

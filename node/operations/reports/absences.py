@@ -3,8 +3,6 @@
 Each duration is a lower bound. `vacancies.py` keeps the evidence of one member.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple, TypeVar

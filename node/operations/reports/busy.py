@@ -3,8 +3,6 @@
 All figures are per minute, because the members have measured for different lengths of time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ No member can know when a host really failed. A failover therefore begins with t
 this member saw: a suspicion, a report of a crash, or the start of a hand-over.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from typing import NamedTuple

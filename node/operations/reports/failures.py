@@ -4,8 +4,6 @@ A record keeps no frame and no exception, so it keeps no actor alive. Source lin
 only when a traceback is shown.
 """
 
-from __future__ import annotations
-
 import os
 import traceback
 from collections import OrderedDict, deque

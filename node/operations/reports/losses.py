@@ -1,7 +1,5 @@
 """Remember the members that were lost, because the membership soon forgets them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Scripts gate on `tenure check`, so each rule waits for longer than a deploy or a failover takes.
 """
 
-from __future__ import annotations
-
 import enum
 from collections.abc import Iterator
 from typing import NamedTuple

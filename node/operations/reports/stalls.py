@@ -1,7 +1,5 @@
 """Tell a process that keeps stalling from one that was paused in a single burst."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections import deque

@@ -1,7 +1,5 @@
 """What a user inspects: an entity `TYPE/ID`, a singleton `TYPE`, or any actor by its `/path`."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from node.placement.entities.entity import ID_MAX, PREFIX, escaped, unescaped

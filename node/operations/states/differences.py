@@ -1,7 +1,5 @@
 """Compare two values of the application for people. Hidden fields stay hidden, as in `preview`."""
 
-from __future__ import annotations
-
 import json
 from collections import deque
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 Values are read only through their classes, because a shape does not show which fields are hidden.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections.abc import Iterator

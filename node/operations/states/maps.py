@@ -1,7 +1,5 @@
 """Describe an actor's durable map from the journal: its size and its first entries."""
 
-from __future__ import annotations
-
 import contextlib
 
 from node.errors import MessageError

@@ -4,8 +4,6 @@ An entity stores the periods that its repairs have covered in the commit of each
 commit is repaired twice, whatever bounds, methods or function a later run has.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Only the standard library's own types are converted to text, so no `__repr__` of
 runs. Whatever is left out is marked with an ellipsis.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import datetime
 import decimal

@@ -1,7 +1,5 @@
 """Describe a stream from the journal alone. It is never claimed, and only its end is read."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from gossip.frozen import frozen

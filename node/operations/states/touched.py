@@ -4,8 +4,6 @@ An entity is left out only if its newest record of history is older than the per
 its current state. One with no record, or with a gap, is listed, so that the repair reports it.
 """
 
-from __future__ import annotations
-
 from node.journal.store import Head, Journal, Name
 from node.operations.states.state_inquiries import IdsReply
 from node.storage.formats import history

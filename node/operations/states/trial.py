@@ -3,8 +3,6 @@
 `tenure migrate --dry-run` and `tenure check` share this. It claims no stream, and writes nothing.
 """
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import AsyncIterator, Callable, Collection, Sequence
 from functools import lru_cache, partial

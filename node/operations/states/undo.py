@@ -4,8 +4,6 @@ A value must still be the one that they left, and no other commit may have chang
 first rule also holds across a gap; the second finds a value that was changed and changed back.
 """
 
-from __future__ import annotations
-
 import asyncio
 import copy
 from collections.abc import Iterator, Sequence

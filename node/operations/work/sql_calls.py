@@ -1,7 +1,5 @@
 """The calls that wait in the application's SQL table, as one item of stored work."""
 
-from __future__ import annotations
-
 from node.operations.reports.texts import PATH_MAX, short
 from node.operations.work.work_inquiries import Trouble
 from node.persistence.hosting.sql_watch import FORMER_READER, NO_READER, SqlWatch

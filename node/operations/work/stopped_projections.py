@@ -1,7 +1,5 @@
 """A projection whose handler is stopped, as an item of stored work. Its item is the stop's id."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from node.errors import TenureError

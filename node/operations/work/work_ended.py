@@ -4,8 +4,6 @@ A receipt has only a hash of its job's key, which may be personal data and must 
 `self.erase()`. So a list can select a key, but cannot show the keys.
 """
 
-from __future__ import annotations
-
 import ast
 import json
 import re

@@ -1,7 +1,5 @@
 """Choose and order the items of a list of stored work that has no room for all."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from itertools import chain, zip_longest
 from typing import Any

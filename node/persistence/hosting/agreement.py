@@ -10,8 +10,6 @@ meanwhile. Otherwise it or a newcomer would take over with an empty journal when
 An operator ends that by declaring that another journal replaces the witnessed one.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection
 

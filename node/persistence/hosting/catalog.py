@@ -4,8 +4,6 @@ Each record is a stream of the empty type name, which no actor can have, and its
 value. So records need nothing beyond the `Journal` contract.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import random

@@ -1,7 +1,5 @@
 """Drive a member's `SameDatabase`. It commits only while a peer shows another fingerprint."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -6,8 +6,6 @@ the member *unfit*. A record that merely shows no problem proves nothing, becaus
 idle, or may not have noticed an outage yet.
 """
 
-from __future__ import annotations
-
 import math
 
 from gossip.membership import Member, MembershipView, Status

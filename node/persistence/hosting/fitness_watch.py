@@ -1,7 +1,5 @@
 """Drive a member's `Fitness`. It makes test commits only while some member has a problem."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable

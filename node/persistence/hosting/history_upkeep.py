@@ -4,8 +4,6 @@ A state that was stored without history has no time. A mark shows that it has no
 No actor is started. As in `unused_streams`, only a shard's host knows which entities are running.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import math

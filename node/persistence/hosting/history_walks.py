@@ -7,8 +7,6 @@ that, and it raises the epoch to the journal's time. So a walk finds the least e
 stream, and the next one reads no stream below that.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 

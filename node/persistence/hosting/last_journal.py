@@ -4,8 +4,6 @@ Running members compare their journals' ids. Once all have stopped, only the sta
 the lease store are left to tell.
 """
 
-from __future__ import annotations
-
 import contextlib
 import hashlib
 import json

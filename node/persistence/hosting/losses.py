@@ -1,7 +1,5 @@
 """What a member does when its journal went back, as after a restore or an asynchronous failover."""
 
-from __future__ import annotations
-
 import logging
 import math
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 `__former_fields__` belongs in the state's class, so `upgrades` is easily put there too.
 """
 
-from __future__ import annotations
-
 import inspect
 from typing import Any
 

@@ -7,8 +7,6 @@ A migration cannot be undone, so an outage of the journal must not start one. A 
 commit leaves a type to no newer version, and newer ones also wait while it has *paused* the type.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from gossip.membership import Member, MembershipView, NodeId, Status

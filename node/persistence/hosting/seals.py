@@ -9,8 +9,6 @@ such host. A *seal* is a random token in the catalog, which a walk stores with i
 A seal is stored in the form of a sample whose value has disappeared (`event_samples.py`).
 """
 
-from __future__ import annotations
-
 import functools
 import hashlib
 from collections.abc import Callable, Container

@@ -3,8 +3,6 @@
 The reader's host looks, and so does the leader, because the reader may have no host.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -1,7 +1,5 @@
 """Report due work that never runs, because its type was renamed or removed."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 

@@ -7,8 +7,6 @@ Only a shard's host knows that an entity is not running. A running one would tak
 stream for a loss of the journal, once the log of claims has forgotten it.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Container, Mapping
 from dataclasses import dataclass, field

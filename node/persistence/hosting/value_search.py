@@ -5,8 +5,6 @@ result counts only with the seal under which its search began. A starting member
 because it may not know the other hosts yet. One host therefore repeats the search later.
 """
 
-from __future__ import annotations
-
 import functools
 import hashlib
 from collections.abc import Sequence

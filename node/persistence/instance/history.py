@@ -1,7 +1,5 @@
 """Add a handler's commit to the history of its actor, with the call and what has caused it."""
 
-from __future__ import annotations
-
 from node.actors.calls.job_requests import is_from_job
 from node.actors.mailbox import TimerTick
 from node.errors import MessageError

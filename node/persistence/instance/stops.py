@@ -4,8 +4,6 @@ An operator's decision names the stop by the id in that text (`node.storage.stop
 goes to all members, and the handler's next run stores it in its log.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from typing import Literal
 

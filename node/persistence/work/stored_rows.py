@@ -1,7 +1,5 @@
 """Read a stream's work and its statuses from the journal alone, without claiming the stream."""
 
-from __future__ import annotations
-
 import contextlib
 from itertools import batched
 from typing import NamedTuple, cast

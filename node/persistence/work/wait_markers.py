@@ -8,8 +8,6 @@ A marker is claimed after each commit that stores a wait. A sweep discards it un
 it had before the entity's rows were read, so the marker of a later wait stays.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Find out from the member records how the cluster shards a type that is not started here."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

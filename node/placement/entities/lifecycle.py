@@ -4,8 +4,6 @@ An entity starts at its first message, under the member's authority. A message t
 it stops is buffered for its next instance: here after passivation, elsewhere after a hand-off.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import math

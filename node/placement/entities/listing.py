@@ -3,8 +3,6 @@
 A request goes to the type's own path, so members and clients send it alike.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import AsyncIterator
 from typing import Any, NoReturn, TypeVar

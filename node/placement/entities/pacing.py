@@ -5,8 +5,6 @@ contact. Running all their `post_stop` hooks at once would make them queue for a
 such as a connection pool, until the stop timeout cancels them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from collections import deque

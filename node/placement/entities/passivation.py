@@ -1,7 +1,5 @@
 """Stop entities that are idle, or least recently used beyond `entities_max`."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections import OrderedDict

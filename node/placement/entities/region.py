@@ -6,8 +6,6 @@ the shard as stopped. The other regions then keep buffering, and the new home de
 start, until the announcement is withdrawn.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import logging

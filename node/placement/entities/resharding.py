@@ -6,8 +6,6 @@ the ids itself if the list has another count. Members may do so at the same time
 an id is added to its new shard before it is removed from the old one.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence

@@ -1,7 +1,5 @@
 """Pass messages for `/sharding/<type>/<id>`, and the machines' effects, to the type's region."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from typing import Any, Protocol
 

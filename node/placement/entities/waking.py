@@ -4,8 +4,6 @@ A message starts its entity even beyond the limit, because its sender waits. Sto
 instead, so it takes the place of an entity that has stopped, and leaves some places to callers.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """The bounded buffer for messages whose recipient cannot take them yet."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from math import inf

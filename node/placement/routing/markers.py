@@ -1,7 +1,5 @@
 """Drain markers. A link keeps order, so a marker's reply shows that all before it has arrived."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 

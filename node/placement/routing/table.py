@@ -10,8 +10,6 @@ A key is in one of three states:
 A missing route never drops a message. Only a full buffer does, and only one without a credit.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from collections.abc import Callable, Iterable

@@ -12,8 +12,6 @@ they wait until it withdraws the announcement. On the former host, a key goes th
 A move without a backlog needs none of this.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Iterable
 

@@ -5,8 +5,6 @@ own, which gives an exit code and also ends a container's process 1. The second 
 process 1 ignores, but which also ends a stopped process. A forked child inherits neither.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import platform

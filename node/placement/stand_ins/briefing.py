@@ -4,8 +4,6 @@ It normally learns that from the coordinator or the singleton's host. If that is
 could neither divert its own calls nor do its share of the work.
 """
 
-from __future__ import annotations
-
 import functools
 from collections import Counter
 

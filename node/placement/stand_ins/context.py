@@ -1,7 +1,5 @@
 """What the parts of a member's stand-ins share: its knowledge of hosts, and their timers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from gossip.membership import NodeId

@@ -8,8 +8,6 @@ An ask that was in flight on a process when that ended may be the cause. It is *
 for the successor, so that it cannot end a second member before the cluster has removed the first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import islice
 from typing import Any

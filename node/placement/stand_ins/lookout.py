@@ -5,8 +5,6 @@ overdue, so a member also makes routine ones: into the hosts whose deputy it is,
 feeds it follows.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections.abc import Callable

@@ -5,8 +5,6 @@ items that the stand-in has stored. A notice goes from member to member, and so 
 region's buffer and starts no entity. It is repeated until the current host has confirmed it.
 """
 
-from __future__ import annotations
-
 import functools
 from itertools import islice
 

@@ -5,8 +5,6 @@ shows a label for it. A singleton's host marks that label while it has the insta
 knows the host even if it starts after the loss, when that host can no longer be asked.
 """
 
-from __future__ import annotations
-
 from gossip.inquiry import ranked
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status
 from node.control.core import STAND_IN_LABEL

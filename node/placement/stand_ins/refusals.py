@@ -1,7 +1,5 @@
 """Refuse a type that asks for stand-ins, but would lose something to them."""
 
-from __future__ import annotations
-
 from node.actors.actor import Actor
 from node.actors.declaring.spawning import has_stand_ins, is_persistent
 from node.actors.runtime import Runtime

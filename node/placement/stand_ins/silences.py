@@ -4,8 +4,6 @@ One inquiry is enough, unless the member has caused several false alarms recentl
 one inquiry in a row for each of them, so a member that often stalls keeps its actors.
 """
 
-from __future__ import annotations
-
 import enum
 import math
 from dataclasses import dataclass

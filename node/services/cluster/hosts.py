@@ -1,7 +1,5 @@
 """Tell which members share a host, and so fail together and cannot be partitioned by a network."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from gossip.membership import Member, Status

@@ -3,8 +3,6 @@
 A restored journal gives the offsets of its lost items to others, which have another stamp.
 """
 
-from __future__ import annotations
-
 import re
 
 OFFSET_MAX = 2**63 - 1

@@ -1,7 +1,5 @@
 """What an actor class declares of a feed. Both its host and its subscribers read that."""
 
-from __future__ import annotations
-
 import functools
 import sys
 import typing

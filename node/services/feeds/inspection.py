@@ -4,8 +4,6 @@ Each row has `name`, `durable`, `first` and `last`. `names` lists subscribers, w
 application's data.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

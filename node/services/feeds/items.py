@@ -4,8 +4,6 @@ A *record* is the item's stamp and that of the item before it, in 8 bytes each, 
 `[wire name, shape, packed fields]` for a message, and `["", shape, packed value]` for other values.
 """
 
-from __future__ import annotations
-
 import functools
 import struct
 from typing import Any

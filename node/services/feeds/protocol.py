@@ -9,8 +9,6 @@ Each item has the *stamp* of its writer and that of the item before it. One writ
 only one item, so a subscriber that finds its last stamp has not passed into another history.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from node.serialization.messages import message

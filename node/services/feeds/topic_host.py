@@ -1,7 +1,5 @@
 """The built-in entity behind each topic."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from node.actors.actor import Actor, on

@@ -3,8 +3,6 @@
 A member starts that sharded type when it or one of its clients first uses a topic.
 """
 
-from __future__ import annotations
-
 from typing import Any, Generic, TypeVar
 
 from lease.delays import Delay

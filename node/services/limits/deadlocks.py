@@ -3,8 +3,6 @@
 A holder is *blocked* while its step waits for another permit or for a job.
 """
 
-from __future__ import annotations
-
 # The member warns when all holders have awaited another permit or a job for this long.
 BLOCKED_S = 60.0
 

@@ -4,8 +4,6 @@ No job has to give a permit back: the ledger keeps asking each holder whether it
 question wakes a waiting step. It is repeated instead of stored, so an outage builds no backlog.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 from collections.abc import Callable

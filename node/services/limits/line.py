@@ -4,8 +4,6 @@ A step that was granted a permit has to ask again before it starts. Without the 
 would wait behind a whole burst in the ledger's mailbox, and miss its turn.
 """
 
-from __future__ import annotations
-
 import asyncio
 import heapq
 import itertools

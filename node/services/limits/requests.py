@@ -1,7 +1,5 @@
 """A step's calls to the ledger of its limit."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ The summary is read before the entries, which may therefore be newer than their 
 that made them so has an event too, and they are read again for that.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import itertools

@@ -1,7 +1,5 @@
 """The error of projections."""
 
-from __future__ import annotations
-
 from node.errors import TenureError
 
 

@@ -5,8 +5,6 @@ could delete or change other rows in spite of that stops the table. Only the cat
 the privileges, types and indexes of the application's tables do not matter.
 """
 
-from __future__ import annotations
-
 from typing import Any, Literal, NamedTuple
 
 from lease.connections.postgresql_routing import on_primary

@@ -1,7 +1,5 @@
 """Check and call the functions that an application gives to a projection."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Callable
 from typing import Any

@@ -3,8 +3,6 @@
 The marks are rows beside the position, and change in the handler's transaction.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

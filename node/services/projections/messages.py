@@ -1,7 +1,5 @@
 """What a projection's handler gets, and the messages of its singleton."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, Generic, NamedTuple, TypeVar
 

@@ -4,8 +4,6 @@ Notes are rows among the marks, under keys that are not UTF-8 and therefore no e
 change in the marks' transactions, go back with them in a restore, and go in any release's rebuild.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Where a projection keeps its position: in its handler's database, or in its own stream."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """A PostgreSQL database as a projection's store."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 from collections.abc import AsyncIterator

@@ -7,8 +7,6 @@ is no basis. A review then runs when an instance starts, after a member has left
 again while there is such a *silent* member.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """An SQLite database as a projection's store: a real file, or the stand-in of a `World`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

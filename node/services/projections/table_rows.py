@@ -1,7 +1,5 @@
 """The SQL that writes the rows of a table, and finds out which entities the database refuses."""
 
-from __future__ import annotations
-
 import functools
 import math
 import sqlite3

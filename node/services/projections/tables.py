@@ -5,8 +5,6 @@ loses its mark and gets a note, so its next change and the next instance try aga
 schedules the further attempts for a refused one.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import json

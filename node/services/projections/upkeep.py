@@ -4,8 +4,6 @@ A conflict in a unique index may be with a row that is merely out of date. So a 
 error only once the same state is refused again, after the table has reached the end of the journal.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, field
 from typing import NamedTuple

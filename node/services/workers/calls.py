@@ -1,7 +1,5 @@
 """The pickled form of a call and of its outcome. The simulator uses it too."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import inspect

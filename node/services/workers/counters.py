@@ -1,7 +1,5 @@
 """The counters of worker processes. A pool knows no member, so they are kept by event loop."""
 
-from __future__ import annotations
-
 from asyncio import AbstractEventLoop
 from collections.abc import Mapping
 from weakref import WeakKeyDictionary

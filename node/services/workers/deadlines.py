@@ -1,7 +1,5 @@
 """When a keeper interrupts and kills a call, given the authority of the task that made it."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """The errors of worker processes."""
 
-from __future__ import annotations
-
 from node.errors import TenureError
 
 

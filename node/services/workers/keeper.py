@@ -10,8 +10,6 @@ keeper that misses its deadline, even a stopped one.
 The keeper signals only children that it has not reaped, so no signal can reach a reused pid.
 """
 
-from __future__ import annotations
-
 import contextlib
 import errno
 import math

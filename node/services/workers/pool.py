@@ -1,7 +1,5 @@
 """`Workers`, which gives each call a process in turn."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

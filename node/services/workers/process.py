@@ -1,7 +1,5 @@
 """The member's end of one worker and its keeper."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import contextvars

@@ -1,7 +1,5 @@
 """The *worker*: the process that makes a member's calls, one at a time, on its main thread."""
 
-from __future__ import annotations
-
 import contextlib
 import faulthandler
 import functools

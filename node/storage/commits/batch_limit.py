@@ -5,8 +5,6 @@ tell that from an outage, so every failure shrinks the limit. It grows back as a
 quickly up to half the size that failed, and slowly beyond, where each probe may cost a timeout.
 """
 
-from __future__ import annotations
-
 
 class BatchLimit:
     """`size` is between 1 and `most`, in a unit of the caller's choice."""

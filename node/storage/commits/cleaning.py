@@ -1,7 +1,5 @@
 """Delete what the journal no longer needs: old receipts, and erased or replaced events."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Awaitable, Callable
 

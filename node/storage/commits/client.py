@@ -1,7 +1,5 @@
 """A member's connection to its journal: it batches the requests of all actors and retries them."""
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import logging

@@ -4,8 +4,6 @@ It was not if the stream is still at the commit's version, or if a stand-in has 
 one. To show that, a stand-in marks its first commit with a receipt.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

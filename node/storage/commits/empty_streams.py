@@ -1,7 +1,5 @@
 """Remove the streams of actors that stopped without a commit, so that reads leave no row."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 

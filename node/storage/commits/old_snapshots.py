@@ -3,8 +3,6 @@
 PostgreSQL keeps each version of a row that such a snapshot might see, and a commit steps over them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -6,8 +6,6 @@ that write nothing become a check of the stream's epoch and version, so neither 
 one whose commits the journal has lost can serve a read.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Generic, Protocol, TypeVar

@@ -7,8 +7,6 @@ A message is repeated only with proof that its commit was not stored. FENCED is 
 an earlier attempt had no outcome. `doubts.py` has then looked for another.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from node.actors.cell import Cell

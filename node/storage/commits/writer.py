@@ -1,7 +1,5 @@
 """One actor's side of its stream: its claim, its unconfirmed commits, and its waits for them."""
 
-from __future__ import annotations
-
 import asyncio
 import weakref
 from collections.abc import Callable, Sequence

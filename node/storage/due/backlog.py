@@ -7,8 +7,6 @@ Each kind of work waits in a `DueQueue` of its own. The next place goes to the q
 fewest busy entities, and throttled jobs start only shortly before their turn.
 """
 
-from __future__ import annotations
-
 import functools
 import itertools
 from collections.abc import Callable, Mapping

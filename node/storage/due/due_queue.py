@@ -4,8 +4,6 @@ A queue holds a bounded number. It leaves the others in the journal, and remembe
 It reads in passes, so rows that stay due at the front cannot starve later ones, nor the reverse.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from typing import NamedTuple
 

@@ -10,8 +10,6 @@ shard opens, when an actor stops with due work, and otherwise at a bounded rate.
 Polls never wait for a `Backlog`. A `DueQueue` that was full reads its further rows by itself.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import functools

@@ -4,8 +4,6 @@ Only the actors whose turn is near are *kept* in memory. The others may be passi
 stay due, and the `Backlog` of their type *calls* them in the journal's order.
 """
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Callable
 

@@ -6,8 +6,6 @@ two commits, so an entity has one only if its work was due when its shard arrive
 crash. Any other entity just records its due attempts before `pre_start`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections.abc import Callable

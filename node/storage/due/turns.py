@@ -7,8 +7,6 @@ journal behind every one of their commits, and count a crash against every one.
 Each type and kind of work has a `Window` of its own, and so have the starts of a type's entities.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from collections.abc import Callable

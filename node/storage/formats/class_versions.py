@@ -4,8 +4,6 @@ The shape of such a value lists a `Stamp` for each of its classes that occurs in
 That is part of the journal's format. Releases without migrations ignore the list.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple, get_origin

@@ -5,8 +5,6 @@ it. Release 0.14 does not know the message. It parks the row, and keeps the row'
 own code sets a schedule under that key.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import NamedTuple
 

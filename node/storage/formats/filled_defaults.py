@@ -4,8 +4,6 @@ Such a default is in effect stored data, so a later release must be able to tell
 changed. `Default` describes it in a way that survives the changes of a class that are allowed.
 """
 
-from __future__ import annotations
-
 import contextlib
 import decimal
 import enum

@@ -12,8 +12,6 @@ also has the stream's position before and after. Where two neighbours disagree, 
 history has come between them, and that is a *gap*.
 """
 
-from __future__ import annotations
-
 import functools
 import hashlib
 from collections.abc import Sequence

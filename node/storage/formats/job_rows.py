@@ -7,8 +7,6 @@ Each release parks the forms that were added after it, so that it runs no job wi
 - `[name, "waits", waits, request]` from its first wait on.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Mapping
 from typing import NamedTuple

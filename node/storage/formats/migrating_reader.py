@@ -4,8 +4,6 @@ The functions raise `MessageError`. So they do if it is unknown which version an
 unless they are `lenient`: what another member would take on the wire is then read in that way.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Mapping
 from typing import Any, get_origin

@@ -17,8 +17,6 @@ All data is msgpack, with values packed as on the wire (`node.serialization`):
 The shapes of stored work and of answers have the stamps of `class_versions.py`.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any

@@ -5,8 +5,6 @@ kind for each sequence number. It is an enum in the shape that no type refers to
 of the journal's format.
 """
 
-from __future__ import annotations
-
 import functools
 
 import msgpack

@@ -4,8 +4,6 @@ The mark is an enum in the row's shape that no type refers to, so it costs no re
 with the row. That is part of the journal's format.
 """
 
-from __future__ import annotations
-
 import enum
 import functools
 

@@ -5,8 +5,6 @@ part of the journal's format. From version 2 a second field, `version`, is a lit
 default, so that every release without migrations refuses the state.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import typing

@@ -4,8 +4,6 @@ Each function converts either the state or one value of the map. So every stored
 converted by itself, and `StateForm` does that for all of its readers.
 """
 
-from __future__ import annotations
-
 import inspect
 import types
 import typing

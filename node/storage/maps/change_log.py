@@ -7,8 +7,6 @@ id. A reader that lacks any change reads the whole map instead. That is also che
 changes as the map has entries, so the log keeps no more.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import msgpack

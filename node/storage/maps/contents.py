@@ -4,8 +4,6 @@ A handler changes the table in place, and `undo` reverses that. There is one suc
 because a handler must not suspend after a change.
 """
 
-from __future__ import annotations
-
 import contextlib
 import functools
 from dataclasses import dataclass, field

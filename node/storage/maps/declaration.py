@@ -1,7 +1,5 @@
 """`DurableMap`, the class attribute that gives an actor its map."""
 
-from __future__ import annotations
-
 import functools
 import typing
 from collections.abc import Callable

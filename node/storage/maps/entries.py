@@ -1,7 +1,5 @@
 """A durable map as its own actor sees it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, MutableMapping
 from itertools import islice
 from typing import Any, Protocol, TypeVar

@@ -1,7 +1,5 @@
 """How this code writes the entries of a map, and reads those of any version."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

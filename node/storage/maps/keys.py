@@ -4,8 +4,6 @@ An `int` is 8 bytes with an offset of 2**63, and a `UUID` its 16 bytes. `bytes`,
 end with `00 00`, and have `00 FF` for each zero byte. A tuple is its parts in turn.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID

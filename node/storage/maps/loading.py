@@ -4,8 +4,6 @@ Reading pages checks no claim. So the map is read before the state, whose load n
 and its summary shows whether a successor has written meanwhile.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from node.errors import MessageError

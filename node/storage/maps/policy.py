@@ -1,7 +1,5 @@
 """Commit and undo a map together with its actor's state."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from typing import Any

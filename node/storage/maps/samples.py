@@ -1,7 +1,5 @@
 """The entries of a type's maps, as `node.persistence.hosting.event_samples` checks them."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Collection, Iterable, Iterator, Sequence
 
 from node.errors import MessageError

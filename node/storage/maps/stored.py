@@ -9,8 +9,6 @@
 So a reader meets each format before its records, and the summary last.
 """
 
-from __future__ import annotations
-
 import functools
 import hashlib
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence

@@ -1,7 +1,5 @@
 """Serialized entries in order of key. Bytes cost the garbage collector nothing."""
 
-from __future__ import annotations
-
 import operator
 from bisect import bisect_left, insort
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Such a receipt has `MARK` and its key's date in place of a digest, as part of th
 One that is missed here expires after 24 hours, like any other. See `node.actors.calls.dated_keys`.
 """
 
-from __future__ import annotations
-
 import functools
 from collections import deque
 

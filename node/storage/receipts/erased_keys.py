@@ -4,8 +4,6 @@ After an erasure, the digest of a new receipt continues with the stream's `Head.
 an erasing command with `_ERASES`. This is part of the journal's format.
 """
 
-from __future__ import annotations
-
 import re
 
 from node.actors.calls.dated_keys import is_dated

@@ -13,8 +13,6 @@ of the journal's format:
 - A class is `[wire name, name, former fields, {field: [column, usage, hash of was set or nil]}]`.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import enum
 import functools

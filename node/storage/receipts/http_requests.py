@@ -5,8 +5,6 @@ forwards that id, and stores it with a begun command. The receipt has the mark a
 digest, as part of the journal's format.
 """
 
-from __future__ import annotations
-
 from hashlib import blake2b
 
 from node.actors.calls.ask import Asker, request_id

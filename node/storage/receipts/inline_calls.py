@@ -5,8 +5,6 @@ then waits for the lookup. If the key was used, the handler is undone, and runs 
 knowledge. A new key, which is the usual case, therefore repeats no code.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from node.errors import TenureError

@@ -8,8 +8,6 @@ A reminder, a timer and `inline` have no caller to refuse, so they use a key *we
 equal call, and never conflicts with a different one.
 """
 
-from __future__ import annotations
-
 import asyncio
 import uuid
 from collections.abc import Callable, Iterable

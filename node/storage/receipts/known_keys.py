@@ -4,8 +4,6 @@ A `KeyFilter` that has seen all keys can rule a key out. A key that it cannot ru
 so a false match or a missing filter costs time and nothing else.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable
 from zlib import crc32

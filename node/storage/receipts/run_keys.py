@@ -4,8 +4,6 @@
 - A handler's key names nothing that ends, so each repeat renews a receipt with one.
 """
 
-from __future__ import annotations
-
 import re
 
 from node.journal.store import Hold

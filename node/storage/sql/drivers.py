@@ -1,7 +1,5 @@
 """Run one statement in a transaction of the application, without importing its library."""
 
-from __future__ import annotations
-
 import contextlib
 import inspect
 import itertools

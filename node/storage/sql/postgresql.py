@@ -1,7 +1,5 @@
 """The tables in PostgreSQL, where each cluster has a schema of its own."""
 
-from __future__ import annotations
-
 import dataclasses
 import json
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ SQLite has one writer at a time, so the order of insertion is that of the commit
 to the application: its journal mode stays, and an idle reader takes no write lock.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

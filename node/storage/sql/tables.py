@@ -7,8 +7,6 @@
 - `tenure_steps` has the outcomes of `run.transaction`.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Sequence

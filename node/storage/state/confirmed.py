@@ -4,8 +4,6 @@
 one of these copies in its place, with a policy of its own that finds what the read changes.
 """
 
-from __future__ import annotations
-
 import copy
 import dataclasses
 from collections.abc import Hashable, Sequence

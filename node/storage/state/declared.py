@@ -1,7 +1,5 @@
 """Find out from an actor's class alone that none of its instances could start."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from node.errors import MessageError

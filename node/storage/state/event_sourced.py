@@ -1,7 +1,5 @@
 """What recovery and snapshots need of a `PersistentActor`, which is built on them."""
 
-from __future__ import annotations
-
 from typing import Any, ClassVar, Protocol
 
 from node.actors.actor import Context

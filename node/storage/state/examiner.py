@@ -5,8 +5,6 @@ and plain dataclasses, the identities of its parts show more cheaply that a resu
 that a valid state still is.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import datetime
 import decimal

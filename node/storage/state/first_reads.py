@@ -1,7 +1,5 @@
 """The reads of a recovery, which need no request if their results came with the claim."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from node.journal.errors import JournalDamagedError

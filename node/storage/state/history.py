@@ -1,7 +1,5 @@
 """Write and read the undo log of one stream. `node.storage.formats.history` has its format."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta

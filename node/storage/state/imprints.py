@@ -5,8 +5,6 @@ change, because a false alarm would fail a correct program in production. So it 
 mere read may change, such as a cache, and does not look into objects of unknown classes.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import inspect

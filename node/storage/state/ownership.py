@@ -8,8 +8,6 @@ Two outcomes give wrong results, so both are reported: a shared object that is n
 attribute that still refers to the original of a copy.
 """
 
-from __future__ import annotations
-
 import copy
 import dataclasses
 import functools

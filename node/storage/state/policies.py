@@ -5,8 +5,6 @@ A `DurableActor` commits any difference between its state and a serialized copy.
 state, so only a small one is watched.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Iterable
 from dataclasses import dataclass, replace

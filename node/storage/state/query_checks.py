@@ -6,8 +6,6 @@ level of the state is checked. A deeper change that one makes is never stored, b
 and hook starts with a comparison, which undoes and reports it.
 """
 
-from __future__ import annotations
-
 import operator
 from collections import deque
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Claim a stream and rebuild an actor's state from its snapshot and events."""
 
-from __future__ import annotations
-
 import functools
 import types
 import typing

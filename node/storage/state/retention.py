@@ -5,8 +5,6 @@ It has the shape `RETAINED`, and its data is the msgpack of `[shape, state]`, as
 later ones are of this kind too, whatever the class's policy.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgpack

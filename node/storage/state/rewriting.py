@@ -3,8 +3,6 @@
 A recovery, `tenure migrate` and `tenure state` all write through this.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections.abc import Mapping, Sequence

@@ -4,8 +4,6 @@ That takes a copy of the state before the handler runs. It costs time in proport
 it is made only while jobs run, and only for message classes that have failed this way before.
 """
 
-from __future__ import annotations
-
 import contextlib
 from dataclasses import dataclass, field
 

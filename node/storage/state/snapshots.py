@@ -1,8 +1,6 @@
 """Snapshots of an actor's state. They are only a cache, unless `retention.py` has let
 the journal delete the events."""
 
-from __future__ import annotations
-
 import functools
 
 from node.errors import MessageError

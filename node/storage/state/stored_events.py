@@ -1,7 +1,5 @@
 """The events, states and retained snapshots of a type, as `event_samples` checks them."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import AsyncIterator, Collection, Iterable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Read a type's stored states without their actors, for `tenure migrate` and `tenure state`."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections import Counter

@@ -3,8 +3,6 @@
 Comparing states cannot tell a command that returns early from one that assigns the defaults.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 _SET_ASIDE = "_tenure_unused_state"

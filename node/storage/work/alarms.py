@@ -4,8 +4,6 @@ A reminder is *armed* until its time comes, then *under way* until it is armed a
 else *withheld*. No operation visits the armed ones, however many they are.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, insort
 from collections.abc import Iterator
 from itertools import chain

@@ -8,8 +8,6 @@ It is a receipt, and part of the journal's format. Its answer is `_COUNTS`. Its 
 msgpack array of `encode_record`, or else empty, as in every record of release 0.3.
 """
 
-from __future__ import annotations
-
 import asyncio
 import struct
 from collections.abc import Callable, Sequence

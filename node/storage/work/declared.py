@@ -9,8 +9,6 @@ start a passivated entity. A row keeps its key through a takeover, because the r
 attempts and a begun command refer to that, and so does the code that a rollback brings back.
 """
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -8,8 +8,6 @@ A refusal must reach the sender even if the reply is lost, so no post is handled
 sender shows that it has stored the refusal. A repeat of any earlier post therefore needs no error.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterable
 from itertools import islice

@@ -1,7 +1,5 @@
 """A refused call of an SQL transaction. Its sender is gone, so it is kept for operators instead."""
 
-from __future__ import annotations
-
 import functools
 from dataclasses import dataclass
 

@@ -22,8 +22,6 @@ change the state in every attempt without getting anywhere, so advancing gives b
 but only a steady attempt also gives back the backoff and the lost members.
 """
 
-from __future__ import annotations
-
 import enum
 import math
 from typing import NamedTuple

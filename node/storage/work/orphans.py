@@ -3,8 +3,6 @@
 Such a schedule goes on running, because a program may rely on it. Only an operator ends it.
 """
 
-from __future__ import annotations
-
 import functools
 
 from lease.shell import shell_command

@@ -11,8 +11,6 @@ A row's number is its sender's epoch and a counter. Epochs ascend with every cla
 numbers do too, without a stored counter. `node.storage.work.inbox` is the recipient's side.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import itertools

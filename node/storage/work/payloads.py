@@ -4,8 +4,6 @@ A row's kind is that of its message. Its data is a msgpack array: a few items th
 the kind of row, and then the packed message as bytes. An outcome is stored like a receipt's answer.
 """
 
-from __future__ import annotations
-
 from typing import Any, TypeVar
 
 import msgpack

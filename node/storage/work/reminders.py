@@ -5,8 +5,6 @@ again. Whatever it sets, the due run still takes place. If it changes a cron sch
 run and its twin (see `schedules.py`) are one run.
 """
 
-from __future__ import annotations
-
 import asyncio
 from dataclasses import dataclass
 from datetime import datetime

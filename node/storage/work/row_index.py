@@ -1,7 +1,5 @@
 """An index of rows, so that a handler that starts or checks one job does not scan the others."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 

@@ -8,8 +8,6 @@ period's run, as 02:00 and 03:00 of one night are. Most times of an hourly sched
 a daily one.
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta, timezone, tzinfo

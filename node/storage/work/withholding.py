@@ -10,8 +10,6 @@ The journal fences every commit, so only these need care:
   that if its recipient's member has survived. One that its recipient has handled needs no attempt.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from gossip.membership import NodeId

@@ -4,8 +4,6 @@ It signals the main thread, which then runs a Python handler before it goes on, 
 or a held GIL.
 """
 
-from __future__ import annotations
-
 import functools
 import math
 import signal

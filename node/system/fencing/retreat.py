@@ -5,8 +5,6 @@ itself, which is long after the takeover. A leased singleton can wait for its le
 A call that has begun in a thread goes on: an exit would let one stall of the network end everyone.
 """
 
-from __future__ import annotations
-
 from node.actors.actor import Actor
 from node.actors.cell import Cell
 from node.actors.gating.threads import root_of

@@ -3,8 +3,6 @@
 The exit code is 0 if there is no violation, or if an injected bug is detected, and 1 otherwise.
 """
 
-from __future__ import annotations
-
 import argparse
 import contextlib
 import dataclasses

@@ -3,8 +3,6 @@
 Real processes cannot use them: only the simulation holds one stream and witnesses its effects.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, cast
 

@@ -4,8 +4,6 @@ A round is one fault in a new cluster whose members are on separate hosts. It fo
 `python -m bench failover`, so that the figures can be compared.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import itertools
 from collections.abc import Callable, Mapping

@@ -5,8 +5,6 @@ Members and a client write to a singleton and to entities, and subscribe to thei
 catch up, and each actor must list and have been told of exactly the subscribers that are left.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Callable, Coroutine

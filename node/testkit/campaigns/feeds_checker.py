@@ -4,8 +4,6 @@ The workload commits one event with each item, so the journal's events are an ac
 does not depend on the code under test. Each item has a unique id.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

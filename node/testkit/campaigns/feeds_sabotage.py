@@ -1,7 +1,5 @@
 """Injected bugs of feeds. They work in real processes too."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

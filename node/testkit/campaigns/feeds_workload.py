@@ -1,7 +1,5 @@
 """An actor with a durable feed, its writers and its subscribers, for simulated and real runs."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -6,8 +6,6 @@ must get a reply from every singleton and entity within a limit after the last f
 process that is not a voter does not count as a fault. Once they are too few, nothing is expected.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Protocol
 

@@ -1,7 +1,5 @@
 """Injected bugs that leave the callers of a healthy majority without replies."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection
 from dataclasses import replace
 from typing import Any

@@ -3,8 +3,6 @@
 Each step ends with a reply to every member's calls, before anything is healed.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import random
 from collections.abc import Callable

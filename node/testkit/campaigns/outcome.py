@@ -1,7 +1,5 @@
 """What a simulation reports about one seed."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 

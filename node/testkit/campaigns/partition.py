@@ -11,8 +11,6 @@ checks the recorded steps and the published views for these properties:
 - Within a bounded time after the last fault, one instance acts and all views converge.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import random

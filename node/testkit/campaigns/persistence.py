@@ -11,8 +11,6 @@ crash of a held purse's host, which loses those commits.
 A third of the seeds play the scenario of `persistence_deploys` instead, with its own application.
 """
 
-from __future__ import annotations
-
 import contextlib
 import dataclasses
 import functools

@@ -5,8 +5,6 @@ checksum of all command ids up to it, so it identifies one prefix of one history
 `python -m bench persistence` share this checker.
 """
 
-from __future__ import annotations
-
 import bisect
 import itertools
 import math

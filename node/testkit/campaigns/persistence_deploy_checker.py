@@ -1,7 +1,5 @@
 """Judge the journal of `persistence_releases` after its deploys. It reads only stored events."""
 
-from __future__ import annotations
-
 import itertools
 from collections import Counter, defaultdict
 from collections.abc import Collection

@@ -4,8 +4,6 @@ A courier stores an event for each change of a queue and for each run of a job. 
 events on a plain list shows whether the jobs ran in order, one at a time, and ended once.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

@@ -4,8 +4,6 @@ Each order of a subscription stores a reminder, a job and an outbox message. The
 message classes for these that the old one lacks, and changes the schedules of `pre_start`.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ that it believes it has made. Those must be what was booked, however often its c
 The first entry depends on the shop's state, which the orders of other callers change.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import itertools

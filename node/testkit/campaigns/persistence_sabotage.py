@@ -1,7 +1,5 @@
 """Injected bugs of persistence. They work on every journal, so real processes can use them too."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

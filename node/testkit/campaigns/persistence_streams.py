@@ -1,7 +1,5 @@
 """Read all streams of one type, for a checker that judges by what was stored."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from node.errors import TenureError

@@ -1,7 +1,5 @@
 """Check that the stored transfers conserve money, and that every job ends exactly once."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Call `start_transfers` on every member, spawn `Payer`s, and pass the journal to 
 `persistence_transfer_checker` judges the result from the journal alone.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import random

@@ -3,8 +3,6 @@
 The final journal cannot show this: an early effect does no harm unless its commit is then lost.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter, defaultdict
 from collections.abc import Callable, Coroutine

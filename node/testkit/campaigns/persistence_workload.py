@@ -1,7 +1,5 @@
 """Persistent actors, their callers and a journal reader, for simulated and real fault runs."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 from collections.abc import Callable, Mapping

@@ -1,7 +1,5 @@
 """Find out whether callers get replies. An instance that runs but cannot answer is of no use."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping

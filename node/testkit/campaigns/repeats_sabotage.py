@@ -1,7 +1,5 @@
 """Injected bugs of code that runs again. Only the simulation has inner calls and steps."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from node.jobs.steps.log import Label, Logged, StepLog

@@ -1,7 +1,5 @@
 """Injected bugs that the simulation's checks must detect. Each patches out one safety rule."""
 
-from __future__ import annotations
-
 import contextlib
 import math
 from collections.abc import Callable, Collection, Iterator

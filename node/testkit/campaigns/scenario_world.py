@@ -1,7 +1,5 @@
 """What a fault scenario can see and do. The checks on the outcome are in the subclasses."""
 
-from __future__ import annotations
-
 import contextlib
 import inspect
 import random

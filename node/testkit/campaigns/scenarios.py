@@ -1,7 +1,5 @@
 """The fault scenarios of the singleton simulation. Each draws its details from the seed."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Sequence
 

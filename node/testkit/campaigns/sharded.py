@@ -7,8 +7,6 @@ It extends `PartitionWorld` and checks these properties:
 - Without faults, every message is handled once and in order, and every ask gets a reply.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 from collections import defaultdict

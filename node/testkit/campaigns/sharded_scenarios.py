@@ -1,7 +1,5 @@
 """The scenarios that the sharding simulation adds to those of the singleton."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
 

@@ -4,8 +4,6 @@ The simulator runs no threads, and the gate stops every coroutine. A wrong `auth
 `run.is_cancelled` would therefore cause no overlap, so this module reads them as a thread would.
 """
 
-from __future__ import annotations
-
 import contextlib
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator

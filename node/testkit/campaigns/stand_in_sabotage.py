@@ -1,7 +1,5 @@
 """Injected bugs of stand-ins."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

@@ -9,8 +9,6 @@ handler must be stored, and one sender's in the order in which they first reache
 differ from the order of sending, if a shard moves while a link is cut.
 """
 
-from __future__ import annotations
-
 import asyncio
 import dataclasses
 import functools

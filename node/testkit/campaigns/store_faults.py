@@ -1,7 +1,5 @@
 """How partitions and settings vary in runs whose members depend on the lease store."""
 
-from __future__ import annotations
-
 import dataclasses
 import random
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The faults of runs in which the members themselves depend on the lease store."""
 
-from __future__ import annotations
-
 from node.testkit.campaigns.scenario_world import ScenarioWorld
 
 

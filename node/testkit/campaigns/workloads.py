@@ -1,7 +1,5 @@
 """The actors that run in the simulations and record what they do."""
 
-from __future__ import annotations
-
 import random
 from collections import defaultdict
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ cut in place of any lower stamp. One that holds an earlier stamp therefore finds
 gets a gap. The stored items keep their own stamps, so a new subscriber can still read them.
 """
 
-from __future__ import annotations
-
 from node.services.feeds.items import STAMPS
 from node.services.feeds.protocol import Position
 from node.storage.formats.cuts import CUT_KEY

@@ -1,7 +1,5 @@
 """The items of a member's non-durable feeds, within one budget. The oldest of all go first."""
 
-from __future__ import annotations
-
 import heapq
 import itertools
 from collections import deque

@@ -4,8 +4,6 @@ Attaching runs none of the actor's code and shows only committed items, so it is
 Behind short handlers it keeps its turn, and costs the message path nothing but its registration.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from node.actors.call import Call

@@ -5,8 +5,6 @@ roster of the former host, and count as present until they return or the grace p
 *roster* has those whose last report to the actor is `Joined`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 SEPARATOR_BYTES = 4  # what a name takes in a message besides its text

@@ -5,8 +5,6 @@ then list its subscribers before the first of them has returned. If none returns
 the actor, so that it gets `Left`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from gossip.membership import MembershipView, Status

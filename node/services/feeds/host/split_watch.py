@@ -4,8 +4,6 @@ An idle host never learns that it was fenced, so its subscribers would wait for 
 While a split is possible, it therefore reads the last offset of each durable feed from the journal.
 """
 
-from __future__ import annotations
-
 import asyncio
 import dataclasses
 import math

@@ -1,7 +1,5 @@
 """The stored items of a type's durable feed, for `node.persistence.hosting.event_samples`."""
 
-from __future__ import annotations
-
 from collections.abc import AsyncIterator, Collection, Iterable, Iterator, Sequence
 from typing import Any
 

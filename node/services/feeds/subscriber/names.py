@@ -4,8 +4,6 @@ Both travel as changes, so that a join costs the same however many are present. 
 about what the other side has, the next request has all names, and the host sends the whole roster.
 """
 
-from __future__ import annotations
-
 from node.services.feeds.protocol import NameChange, Update
 
 

@@ -1,7 +1,5 @@
 """One task's subscription: a cursor on the pages of its process's `SharedSubscription`."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """A subscribing process's asks. They call back, belong to no actor, and are not measured."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from typing import Any

@@ -1,7 +1,5 @@
 """The subscriptions of one process, which is a member or a client."""
 
-from __future__ import annotations
-
 import functools
 import itertools
 from collections.abc import Callable
