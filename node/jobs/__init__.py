@@ -47,25 +47,26 @@ After a crash or a move:
 - A step with an outcome returns or raises it, whatever its arguments are now. The steps within it
   are not reached.
 - A step that was running starts again, and replays the stored steps within it. If it repeats a
-  command or a `run.commit`, it gets the first reply, without a second effect (`steps.py`).
+  command or a `run.commit`, it gets the first reply, without a second effect (`steps/step.py`).
 - A failure that the job had caught is raised again, without a call. A retry loop gets each stored
-  failure in turn, and skips its sleeps between two stored tries (`failures.py`).
+  failure in turn, and skips its sleeps between two stored tries (`steps/failures.py`).
 - Concurrent steps end in their stored order, so a race keeps its winner. A loser that the job
-  cancels in reaction does not begin again (`order.py`).
-- `run.sleep` and the timeout of `run.wait` count from their first start (`deadlines.py`).
+  cancels in reaction does not begin again (`replay/order.py`).
+- `run.sleep` and the timeout of `run.wait` count from their first start (`waiting/deadlines.py`).
 - An `asyncio.timeout` that had expired around a step or a wait fires again at once. Any other
-  starts afresh (`timers.py`).
-- A limited step keeps its permit, or its place in the limit's queue (`permits.py`).
+  starts afresh (`replay/timers.py`).
+- A limited step keeps its permit, or its place in the limit's queue (`waiting/permits.py`).
 
 If the method raises a refusal, the job fails without a retry. If it raises anything else, a *retry*
 follows after a backoff. No step's function is running then, because the job has joined their tasks
-(`joins.py`). A retry differs from the above in that it calls a failed step again. It replays a
-failure only if the job has not passed that on, and another step has begun after it. The same holds
-for a timeout around a step (`step_timeouts.py`). No retry follows an undo (`undos.py`).
+(`steps/joins.py`). A retry differs from the above in that it calls a failed step again. It replays
+a failure only if the job has not passed that on, and another step has begun after it. The same
+holds for a timeout around a step (`replay/step_timeouts.py`). No retry follows an undo
+(`replay/undos.py`).
 
-Two files have the exceptions. `timers.py` also stores a long sleep that ended during a wait, and
-stores no expiry in a long polling loop. `conclusion.py` does not retry a misuse of the API, such as
-a repeated step name, and parks a job whose result cannot be stored.
+Two files have the exceptions. `replay/timers.py` also stores a long sleep that ended during a wait,
+and stores no expiry in a long polling loop. `conclusion.py` does not retry a misuse of the API,
+such as a repeated step name, and parks a job whose result cannot be stored.
 
 Counting attempts
 -----------------
@@ -105,26 +106,11 @@ steps, is *parked*, and has no attempt.
 The files
 ---------
 
-Read `runs.py` (the API), `step_path.py` (one step) and `step_log.py` (what is stored). Then follow
-an attempt through `entry.py` (the row), `runner.py`, `executions.py` and `conclusion.py`. Each
-group below can be read by itself, beginning with its first file.
+Read `api.py`, `steps/path.py` (one step) and `steps/log.py` (what is stored). Then follow an
+attempt through `entry.py` (the row), `runner.py`, `attempt.py` and `conclusion.py`.
 
-- Inside a step: `steps.py` and `labels.py`. `progress.py` and `net_changes.py` serve `run.commit`.
-- Failures: `failures.py` and `refusals.py`. `excuses.py` keeps a faulty release from failing a job
-  that only waits.
-- Parallel steps: `joins.py`, then `gathering.py` and `parallel.py`.
-- Races: `order.py`.
-- Timeouts: `timers.py`, then `expiries.py`, `step_timeouts.py` and `overdue.py`.
-- Keeping to the stored steps: `stored_path.py`, then `optional_steps.py`, `waivers.py`, `undos.py`
-  and `sleeps.py`.
-- Waits: `waits.py`, `deadlines.py` and `open_waits.py`. `rest_review.py` decides on a rest with
-  `idle_tasks.py`, and `resting_row.py` stores it.
-- Limits: `permits.py` and `nested_rates.py`.
-- Moves: `drains.py`, `ending.py` and `surveys.py`.
 - Starting and ending: `keys.py`, `queues.py`, `declarations.py`, `threads.py` and `ended.py`.
-- Awaiting a job: `outcomes.py`, then `result_queries.py` for a caller, or `run_result.py` and
-  `watcher_rows.py` for another job.
-- Stored forms: `results.py`, `result_trees.py`, `field_fit.py`,
-  `exceptions.py` and `stored_classes.py`.
-- Mistakes in a job's code: `step_warnings.py`, `captures.py` and `state_watch.py`.
+- Moves: `drains.py` and `ending.py`.
+- Each folder can be read by itself: `steps/`, `replay/`, `waiting/`, `awaiting/`, `forms/` and
+  `mistakes/`.
 """

@@ -1,6 +1,6 @@
 """Suspend and cancel the coroutines of an actor that has no authority to run.
 
-The *gate* (`node.actors.gating.authority`) is open while an actor may run. asyncio resumes a task
+The *gate* (`authority.py`) is open while an actor may run. asyncio resumes a task
 without asking anyone, so each coroutine is wrapped in a *guard* that checks the gate first
 (`guard.py`). Without authority, a coroutine resumes only to be cancelled and to clean up. The
 guards of one actor form its *scope*, which ends them before another instance can start

@@ -1,13 +1,9 @@
-"""List, describe and repair actors and their stored work, for the HTTP API.
+"""List and describe actors, and pass each inquiry to what answers it.
 
 The member that serves a request sends *inquiries* to the members, and merges their replies into a
 document of docs/http-api.md. Reading starts no entity and claims no stream. A reply's size and the
 work between two awaits are bounded.
 
-Start at `topics.py`, then follow one row. `responder.py` receives every inquiry.
-
-    Subject      Sender         Requests and replies  What replies
-    Actors       inspector.py   actor_inquiries.py    responder.py, stored.py, work.py
-    Stored work  work_desk.py   work_inquiries.py     troubles.py, commanding.py
-    States       state_desk.py  state_inquiries.py    states.py
+Start at `topics.py`. `inspector.py` sends the inquiries of `actor_inquiries.py`, and `responder.py`
+receives them, and also those about states and stored work.
 """

@@ -1,4 +1,4 @@
-"""Stored work: reminders, jobs, outbox messages and begun commands.
+"""Stored work: its life cycle, and reminders, outbox messages and begun commands.
 
 Each item of work is a *row* of the journal, with a key, a message and a due time. A handler's
 commit adds the row, and a later commit deletes it. Work has no effect before its row is durable,
@@ -9,6 +9,6 @@ A running actor has a copy of its rows in a `PendingWork` (`pending.py`; start t
 that expires, the actor stores a *record* that names its member (`attempts.py`), and then *fires*
 the entry. The next host thus knows which work may have crashed a member. `life_cycle.py` decides
 what follows an attempt: a failing row *backs off*, one that keeps losing members is *postponed*,
-and one that this code cannot read is *parked*. `due/` starts the entities whose rows are due while
-they are not in memory.
+and one that this code cannot read is *parked*. `node.storage.due` starts the entities whose rows
+are due while they are not in memory.
 """
