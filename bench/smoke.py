@@ -33,7 +33,7 @@ IDLE_S = 5.0
 
 # The imports of a member without --http: a lower bound for join3_s.
 IMPORTS = """
-import asyncio, uvloop, node.cli.entry, node.system.actor_system, node.environment.real
+import asyncio, uvloop, node.cli.entry, node.system.actor_system, node.control.environment.real
 from node.system.history import boottime_s
 print(boottime_s())
 """

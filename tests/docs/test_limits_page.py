@@ -69,7 +69,8 @@ ROWS = {
         "Items": "node.network.remote.codec:ITEMS_MAX",
         "Nesting": "node.serialization.fields:DEPTH_MAX",
         "The fields": "node.serialization.domain_errors:ENCODED_BYTES_MAX",
-        "An actor's path": "node.serialization.payloads:PATH_MAX node.remote.codec:REF_BYTES_MAX",
+        "An actor's path": "node.serialization.payloads:PATH_MAX "
+        "node.network.remote.codec:REF_BYTES_MAX",
         "A wire name": "node.serialization.messages:WIRE_NAME_MAX",
         "The description": "node.serialization.shape_format:SHAPE_BYTES_MAX",
     },

@@ -154,7 +154,7 @@ def encode(message: object) -> bytes:
     cls = type(message)
     tag = _TAG_OF.get(cls)
     if tag is None:
-        raise MessageError(f"{cls.__name__} has no tag: add it to node.transport.wire.TAGS")
+        raise MessageError(f"{cls.__name__} has no tag: add it to wire.TAGS")
     schema: Schema[Any] = schema_of(cls)
     packed: bytes = msgpack.packb((tag, schema.pack(message)), use_bin_type=True)
     return packed

@@ -18,8 +18,11 @@ from node.errors import MessageError
 
 try:
     from node.storage.formats.state_forms import StateForm
-except ImportError:  # release 0.5
-    from node.persistence.state_forms import StateForm
+except ImportError:
+    try:  # release 0.14
+        from node.persistence.formats.state_forms import StateForm
+    except ImportError:  # release 0.5
+        from node.persistence.state_forms import StateForm
 
 HEAD = """
 import enum

@@ -407,7 +407,7 @@ async def test_environments_have_independent_random_numbers() -> None:
 @pytest.mark.slow
 def test_import_loads_no_unneeded_modules() -> None:
     code = (
-        "import sys, node.environment.real\n"
+        "import sys, node.control.environment.real\n"
         "print(*sorted({name.partition('.')[0] for name in sys.modules}))"
     )
     loaded = subprocess.run(
