@@ -6,7 +6,7 @@ import pytest
 
 from bench.harness.processes import ProcessGroup
 from bench.recovery.quota import Quota, used_s
-from tests.node.control.environment.test_real import state_of
+from tests.node.control.environment.children import state_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("reads the CPU clock of another process")]
 

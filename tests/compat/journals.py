@@ -16,3 +16,10 @@ def journal(request, tmp_path):
     if request.param == "sqlite":
         return f"sqlite:///{tmp_path}/journal.db"
     return request.getfixturevalue("server").url(f"schema=test_{os.urandom(4).hex()}")
+
+
+@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
+def url(request, tmp_path, schema):
+    if request.param == "sqlite":
+        return f"sqlite://{tmp_path}/journal.db"
+    return request.getfixturevalue("server").url(f"schema={schema}")

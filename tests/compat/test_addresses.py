@@ -4,7 +4,7 @@ import pytest
 
 from bench.harness.processes import Members
 from tests.compat import shop_app
-from tests.compat.test_procedure import check_logs, check_orders, restart, wait_for_orders
+from tests.compat.shops import check_logs, check_orders, restart, wait_for_orders
 from tests.postgresql.conftest import pooled_url, pooler, schema, url
 from tests.support.rolling_upgrade import Deployment, old_source
 

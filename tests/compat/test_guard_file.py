@@ -16,7 +16,7 @@ from node.control.crash_guard import guard_file, proof
 from node.control.crash_guard.reporting import reporting_key
 from tests.compat import release
 from tests.compat.record import FOLDERS, read_guard_file, read_lease
-from tests.compat.test_stored_data import data, recorded
+from tests.compat.stored_data import data, recorded
 from tests.node.control.crash_guard.machine import machine
 from tests.support.guard_directory import local_tmp_path
 from tests.support.rolling_upgrade import old_source

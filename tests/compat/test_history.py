@@ -13,7 +13,7 @@ from bench.harness.processes import Members, free_ports
 from node.cli.entry import main
 from tests.compat import release
 from tests.processes import parcels_app
-from tests.processes.test_history import call, start
+from tests.processes.parcel_members import call, start
 from tests.support.dashboard import get
 from tests.support.waiting import PATIENCE_S
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.compat.test_rewrites import MODELS, PROGRAM
+from tests.compat.rewrites import MODELS, PROGRAM
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 

@@ -19,6 +19,7 @@ from tests.compat import (
     methods_app,
     release,
 )
+from tests.compat.answers import check_answers
 from tests.postgresql.conftest import schema, server, url
 from tests.support.rolling_upgrade import (
     Deployment,
@@ -241,23 +242,6 @@ def test_waiting_jobs_survive_a_whole_upgrade_and_rollback_under_load(
     assert {(version_of(each["member"]), *each["sources"]) for each in cluster.named("exited")} == {
         (version, str(source)) for version, source in cluster.sources.items()
     }
-
-
-def check_answers(cluster):
-    """One cluster answered every ask once, with one instance of each actor at a time."""
-    members = cluster.members
-    assert {each["member"]: each["sources"] for each in cluster.named("exited")} == {
-        each.name: [str(cluster.sources[version_of(each.name)])] for each in members.processes
-    }
-    assert cluster.named("failed") == []
-    answered = cluster.named("answered")
-    handled = Counter(each["request"] for each in cluster.named("handled"))
-    assert handled == Counter(each["request"] for each in answered)
-    assert overlaps(cluster.events) == []
-
-    (founded,) = (line for each in members.members for line in each.seen("founded"))
-    for each in members.members[1:]:
-        assert [line.detail.split()[0] for line in each.seen("joined")] == [founded.detail]
 
 
 def check_roll(cluster, level):

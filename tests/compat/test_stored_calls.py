@@ -18,7 +18,7 @@ from tests.compat.calls_app import ENTRIES, OTHER_KEY, Clerk, Diary, Ledger, Log
 from tests.compat.journal_app import SAMPLE, Noted
 from tests.compat.record import FOLDERS
 from tests.compat.record_work import look_until
-from tests.compat.test_stored_work import due_us, schedules_are_due, stored, wall_clock
+from tests.compat.stored_work import due_us, nothing_is_due, schedules_are_due, stored, wall_clock
 from tests.compat.work_app import CLUSTER
 from tests.support.waiting import PATIENCE_S
 
@@ -27,7 +27,6 @@ pytestmark = pytest.mark.core
 __all__ = ["due_us", "stored", "wall_clock"]
 
 TOKEN = "not-a-real-token-only-for-the-tests"
-nothing_is_due = pytest.mark.parametrize("due_us", [10**16], ids=["not due"])
 
 
 @pytest.fixture(params=list(FOLDERS)[3:])

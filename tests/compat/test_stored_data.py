@@ -7,7 +7,6 @@ import base64
 import dataclasses
 import json
 import re
-import shutil
 
 import pytest
 from aiohttp import web
@@ -26,6 +25,8 @@ from node.network.transport.keys import KeyDirectory
 from sharding.settings import shard_of
 from tests.compat.record import ENTITIES, FOLDERS, PORTS, SCHEMA, etcd_call, read_lease
 from tests.compat.record_journal import restore
+from tests.compat.stored_data import data as data
+from tests.compat.stored_data import recorded
 from tests.support.servers.fake_apiserver import FakeApiServer
 
 pytestmark = pytest.mark.core
@@ -33,19 +34,6 @@ pytestmark = pytest.mark.core
 since_0_2 = pytest.mark.parametrize("data", list(FOLDERS)[1:], indirect=True)
 since_0_3 = pytest.mark.parametrize("data", list(FOLDERS)[2:], indirect=True)
 since_0_7 = pytest.mark.parametrize("data", list(FOLDERS)[6:], indirect=True)
-
-
-def recorded(data, name):
-    return json.loads((data / f"{name}.json").read_text())
-
-
-@pytest.fixture(params=FOLDERS)
-def data(request, tmp_path):
-    """A copy of the files with the key permissions of `keygen`, which Git does not store."""
-    copy = shutil.copytree(FOLDERS[request.param], tmp_path / "data")
-    for path in [*copy.glob("keys/*/*"), *copy.glob("*.key")]:
-        path.chmod(0o600 if path.name == "secret" or path.suffix == ".key" else 0o644)
-    return copy
 
 
 @pytest.fixture

@@ -15,9 +15,7 @@ from tests.compat import letters_app
 from tests.compat.auctions_app import Deposit, Lot
 from tests.compat.claims_app import member, tenure
 from tests.compat.record import FOLDERS
-from tests.compat.test_stored_calls import nothing_is_due
-from tests.compat.test_stored_waits import any_date, clock_after_sleep
-from tests.compat.test_stored_work import due_us, stored
+from tests.compat.stored_work import any_date, clock_after_sleep, due_us, nothing_is_due, stored
 
 pytestmark = pytest.mark.core
 

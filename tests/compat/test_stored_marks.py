@@ -21,9 +21,13 @@ from tests.compat.claims_app import member, tenure
 from tests.compat.record import FOLDERS
 from tests.compat.record_work import look_until
 from tests.compat.rentals_app import Rental, Renter
-from tests.compat.test_stored_calls import nothing_is_due
-from tests.compat.test_stored_waits import clock_after_sleep
-from tests.compat.test_stored_work import clock_after_schedules, due_us, stored
+from tests.compat.stored_work import (
+    clock_after_schedules,
+    clock_after_sleep,
+    due_us,
+    nothing_is_due,
+    stored,
+)
 from tests.support.tables import fetch
 from tests.support.waiting import PATIENCE_S, until
 

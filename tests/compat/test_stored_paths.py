@@ -19,8 +19,7 @@ from tests.compat.claims_app import member, tenure
 from tests.compat.record import FOLDERS
 from tests.compat.record_trips import TURNS
 from tests.compat.record_work import look_until
-from tests.compat.test_stored_waits import clock_after_sleep
-from tests.compat.test_stored_work import due_us, stored
+from tests.compat.stored_work import clock_after_sleep, due_us, stored
 from tests.compat.work_app import CLUSTER
 from tests.support.waiting import until
 

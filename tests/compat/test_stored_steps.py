@@ -17,8 +17,7 @@ from tests.compat.billing_app import Account, Notebook, Tenant, Worker
 from tests.compat.journal_app import SAMPLE, Noted
 from tests.compat.record import FOLDERS
 from tests.compat.record_work import look_until
-from tests.compat.test_stored_calls import nothing_is_due
-from tests.compat.test_stored_work import due_us, stored
+from tests.compat.stored_work import due_us, nothing_is_due, stored
 from tests.compat.work_app import CLUSTER, ShortError
 from tests.node.journal.copies import observed
 from tests.support.tables import fetch

@@ -6,8 +6,6 @@
 from __future__ import annotations
 
 import json
-import math
-import time
 
 import pytest
 import pytest_asyncio
@@ -17,8 +15,8 @@ from tests.compat import claims_app as app
 from tests.compat.claims_app import Claim, Policy
 from tests.compat.record import FOLDERS
 from tests.compat.record_work import look_until
-from tests.compat.test_stored_calls import nothing_is_due
-from tests.compat.test_stored_work import due_us, stored
+from tests.compat.stored_work import any_date as any_date
+from tests.compat.stored_work import clock_after_sleep, due_us, nothing_is_due, stored
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.core
@@ -29,18 +27,6 @@ __all__ = ["due_us", "stored"]
 @pytest.fixture(params=list(FOLDERS)[5:])
 def folder(request):
     return FOLDERS[request.param]
-
-
-def clock_after_sleep(folder):
-    """By this time of day the sleep has just ended, and the begun command is not yet too old."""
-    ahead_s = json.loads((folder / "recorded-at.json").read_text()) + app.SLEEP_S - time.time()
-    return lambda: time.time() + ahead_s
-
-
-@pytest.fixture
-def any_date(monkeypatch):
-    """Let commands name the recorded times, which can be ahead of the database's clock."""
-    monkeypatch.setattr("node.operations.states.states.AHEAD_US", math.inf)
 
 
 @pytest_asyncio.fixture

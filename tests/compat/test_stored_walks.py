@@ -12,9 +12,10 @@ from node.cli.entry import main
 from node.journal.store import Name, Range
 from node.storage.formats.history import Record
 from tests.compat import release
-from tests.compat.test_tables import schema, url
+from tests.compat.journals import url
+from tests.postgresql.conftest import schema
 from tests.scenarios.persistence.orders import TYPE, change, count_reads, hosting, ids
-from tests.scenarios.persistence.test_readable_data import Buy, in_state, plan
+from tests.scenarios.persistence.plans import Buy, in_state, plan
 from tests.support.tables import fetch, member
 from tests.support.waiting import PATIENCE_S, until
 
@@ -50,7 +51,7 @@ asyncio.run(globals()[sys.argv[2]]())
 BUY_GOLD = """
 import asyncio, sys
 from node import ActorSystem
-from tests.scenarios.persistence.test_readable_data import Buy, in_state, plan
+from tests.scenarios.persistence.plans import Buy, in_state, plan
 
 async def main():
     async with ActorSystem(port=0, found=True, journal=sys.argv[1]) as system:

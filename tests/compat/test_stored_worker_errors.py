@@ -10,8 +10,7 @@ import pytest
 from tests.compat import scans_app as app
 from tests.compat.claims_app import member
 from tests.compat.record import FOLDERS
-from tests.compat.test_stored_waits import clock_after_sleep
-from tests.compat.test_stored_work import due_us, stored
+from tests.compat.stored_work import clock_after_sleep, due_us, stored
 
 pytestmark = pytest.mark.core
 

@@ -12,6 +12,7 @@ from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from node import ActorSystem
 from tests.compat import release, tables_app
+from tests.compat.journals import url as url
 from tests.postgresql.conftest import schema
 from tests.scenarios.persistence.tenants import with_table
 from tests.support.rolling_upgrade import Deployment, old_source, version_of
@@ -37,13 +38,6 @@ async def main():
 
 asyncio.run(main())
 """
-
-
-@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
-def url(request, tmp_path, schema):
-    if request.param == "sqlite":
-        return f"sqlite://{tmp_path}/journal.db"
-    return request.getfixturevalue("server").url(f"schema={schema}")
 
 
 @contextlib.asynccontextmanager

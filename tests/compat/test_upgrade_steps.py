@@ -12,7 +12,7 @@ import pytest
 
 from bench.harness.processes import Members
 from tests.compat import persistent_app, release
-from tests.compat.test_rolling_upgrade import check_answers
+from tests.compat.answers import check_answers
 from tests.postgresql.conftest import schema, url
 from tests.support.rolling_upgrade import (
     TIMEOUT_S,

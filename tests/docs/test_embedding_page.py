@@ -16,7 +16,7 @@ from node import Entity, Settings, query, settings_from_environment
 from node.testkit import World
 from tests.docs.pages import block, load, markers, output_of, page, quoted
 from tests.docs.terminal import ACCEPT_SIGTERM, on_free_ports, paste
-from tests.scenarios.days.test_scheduler import RESTART_S, Service
+from tests.scenarios.days.scheduler import RESTART_S, Service
 from tests.scenarios.downing.restarts import SharedGuards
 
 PAGE = "docs/client.md"

@@ -10,8 +10,8 @@ from node.network.transport.cluster_key import ClusterKey, generate_file
 from node.testkit import World
 from tests.docs.pages import block, page, quoted
 from tests.docs.rentals import RENAMED, SCHEDULED
+from tests.docs.state_examples import DAY_S, OWED
 from tests.docs.terminal import attempt
-from tests.docs.test_state_page import DAY_S, OWED
 from tests.node.journal.support import run_documented
 from tests.style.sources import ROOT
 

@@ -16,18 +16,10 @@ from node.settings.model import DEFAULT_PORT, Settings
 from node.testkit import World
 from tests.api import promised
 from tests.api.intended import REMOVED_METRICS
+from tests.docs.documents import DOCUMENTS
 from tests.docs.pages import block, load, markers, output_of, page, section, type_check
 from tests.style.sources import FOLDERS, ROOT
 
-DOCUMENTS = sorted(
-    [
-        *ROOT.glob("*.md"),
-        ROOT / "bench/README.md",
-        ROOT / "examples/README.md",
-        ROOT / "tests/README.md",
-        *(ROOT / "docs").rglob("*.md"),
-    ]
-)
 PYTHON_BLOCKS = {
     "README.md": ["leader", "actor", "service"],
     "docs/getting-started.md": ["app", "client"],

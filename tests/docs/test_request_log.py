@@ -4,7 +4,6 @@ import asyncio
 import contextlib
 import importlib
 import json
-import shutil
 import sys
 from datetime import UTC, datetime
 from pathlib import Path
@@ -14,11 +13,11 @@ import httpx
 import pytest
 
 from bench.harness.ports import free_port
-from examples.restore import request_log
 from examples.restore import resend as script
 from node import ActorSystem, DomainError, Entity, Run, Settings, command, job, query
 from node.cli import main
 from tests.docs.pages import block, type_check
+from tests.docs.request_log import BACKUPS, PAGE, install_web, web_source
 from tests.docs.terminal import attempt
 from tests.support.patience import patient_members
 from tests.support.waiting import until
@@ -27,7 +26,6 @@ __all__ = ["patient_members"]
 
 pytestmark = pytest.mark.slow
 
-PAGE, BACKUPS = "docs/fastapi.md", "docs/journal-stores.md"
 BANK_IS_DOWN = Path("outage")
 PURSE = "a b?é"
 ROUTES = f"""
@@ -59,20 +57,6 @@ class Purse(Entity[int], name="logged-purse", shard_count=1):
         if cents > 0:
             await run.step("charge", until, lambda: not BANK_IS_DOWN.exists())
         await run.step("book", self.context.entities(Purse)[PURSE].book, cents)
-
-
-def web_source(routes=""):
-    """Return the tutorial's `web.py` with the log, and with other `routes` if they are given."""
-    tutorial = "".join(block(PAGE, "web").splitlines(keepends=True)[:-1])
-    if routes:
-        tutorial = tutorial.replace("from carts import Cart\n", "")
-    return tutorial + routes + block(PAGE, "log")
-
-
-def install_web(routes):
-    Path("web.py").write_text(web_source(routes))
-    for module in (request_log, script):
-        shutil.copy(module.__file__, ".")
 
 
 @pytest.fixture(autouse=True)

@@ -19,7 +19,7 @@ from node.cli.entry import main
 from tests.docs import wallets_app
 from tests.docs.pages import block, quoted
 from tests.docs.wallets_app import Order, Wallet, path
-from tests.processes.test_history import start
+from tests.processes.parcel_members import start
 from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]

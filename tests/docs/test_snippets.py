@@ -14,8 +14,8 @@ from lease.cli import main as lease_main
 from node.cli.entry import main as tenure_main
 from node.cli.parser import CHECK, CRASH_GUARD, DEV, FAILOVER, member_parser
 from node.settings.loader import load_values
+from tests.docs.documents import DOCUMENTS
 from tests.docs.pages import block, blocks
-from tests.docs.test_reference import DOCUMENTS
 from tests.style.sources import ROOT
 
 PAGES = [str(path.relative_to(ROOT)) for path in DOCUMENTS]

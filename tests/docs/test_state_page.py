@@ -15,14 +15,9 @@ from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.testkit import World
 from tests.docs.pages import block, load, markers, page, section, type_check
 from tests.docs.rentals import SCHEDULED
+from tests.docs.state_examples import DAY_S, OWED
 
 PAGE = "docs/state.md"
-DAY_S = 86_400
-OWED = """
-    @node.query
-    def owed(self) -> int:
-        return self.state
-"""
 
 
 @pytest.fixture

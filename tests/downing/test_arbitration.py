@@ -17,16 +17,7 @@ from downing.messages import (
     SideLost,
 )
 from tests.downing.driven import Driven
-
-LEASE = "lease-majority"
-
-
-def leased(picture: str = "a b | c d e", me: str = "a") -> Driven:
-    """A side under lease-majority whose leader has requested the lease."""
-    side = Driven("a b c d e", me=me, strategy=LEASE, wanted=True)
-    side.see(picture)
-    side.go(5.01)
-    return side
+from tests.downing.rounds import LEASE, leased
 
 
 def test_only_the_leader_requests_the_lease_and_a_minority_waits() -> None:

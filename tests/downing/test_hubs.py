@@ -8,7 +8,6 @@ from dataclasses import replace
 
 import pytest
 
-from downing.hubs import Hubs
 from downing.links import LinkReports
 from downing.messages import ContactPing, GrantsHeld, GrantsShared
 from downing.settings import DowningSettings
@@ -16,12 +15,10 @@ from gossip.effects import Send
 from gossip.events import CongestionChanged
 from gossip.membership import Member, MembershipView, Status
 from tests.downing.cases import node_of
+from tests.downing.hubs import NAMES, A, C, D, exchange, hubs_of, share
 from tests.downing.net import Net, Peer
-from tests.downing.test_contact import Asking
+from tests.downing.rounds import Asking
 from tests.support.marks import slow_after_first
-
-NAMES = "abcdefghij"
-A, C, D = map(node_of, "acd")
 
 
 class Watched(Net):
@@ -147,24 +144,6 @@ def test_majority_keeps_contact_and_downs_the_hubs(lost: str) -> None:
     net.healthy = rest
     net.run_for(3.5)
     assert {node.host for node in net.marks} == set(lost)
-
-
-def hubs_of(name: str, sent: list[Send]) -> Hubs:
-    members = tuple(Member(node_of(each), status=Status.UP, protocol_max=5) for each in NAMES)
-    hubs = Hubs(DowningSettings(), sent.append)
-    hubs.view_changed(MembershipView(node_of(name), 1, members))
-    return hubs
-
-
-def share(member: Hubs, now: float, promised=()) -> None:
-    member.share(member.begin_round(1, now), 1, promised, now)
-
-
-def exchange(member: Hubs, hub: Hubs, sent: list[Send], now: float, hub_now: float, promised=()):
-    sent.clear()
-    share(member, now, promised)
-    hub.serve(member._view.self_id, sent[0].message, hub_now)
-    return member.received(A, sent[-1].message, now, now)
 
 
 @pytest.mark.parametrize("rates", [(1.0, 1.0, 1.0), (0.991, 1.009, 0.991), (1.009, 0.991, 1.009)])

@@ -12,10 +12,11 @@ from gossip.events import PortRefused
 from gossip.membership import Member, Status
 from tests.downing import driven
 from tests.downing.cases import node_of
-from tests.downing.test_arbitration import leased
-from tests.downing.test_contact import Asking
-from tests.downing.test_hubs import NAMES, exchange, hubs_of
-from tests.downing.test_promises import B, C
+from tests.downing.hubs import NAMES, exchange, hubs_of
+from tests.downing.rounds import Asking, leased
+
+B = node_of("b")
+C = node_of("c")
 
 
 def test_a_hub_rounds_every_age_towards_the_past():

@@ -197,3 +197,18 @@ def _host(name: str) -> str:
 
 def _letter(host: str) -> str:
     return chr(ord("a") + int(host.rsplit(".", 1)[1]) - 1)
+
+
+def formed(names: str, *, same_kernel: bool = False) -> Cluster:
+    cluster = Cluster()
+    for name in names.split():
+        cluster.start(name, "a", same_kernel=same_kernel)
+    cluster.wait(cluster.all_up(names), within_s=5)
+    cluster.run_for(1)
+    return cluster
+
+
+def view_of(cluster: Cluster, name: str) -> MembershipView:
+    view = cluster.nodes[name].view
+    assert view is not None
+    return view

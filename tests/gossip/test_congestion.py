@@ -9,8 +9,7 @@ import pytest
 from gossip.events import CongestionChanged, MembersDowned, PortRefused
 from gossip.membership import Cause
 from gossip.messages import Gossip, Ping, Suspicion, WhoAreYou
-from tests.gossip.cluster import DELAY_S, Cluster
-from tests.gossip.test_evidence import formed, view_of
+from tests.gossip.cluster import DELAY_S, Cluster, formed, view_of
 
 NAMES = "a b c d e f g h i j k l m n o p"
 

@@ -14,7 +14,7 @@ from gossip.messages import Gossip, Nack, Notice, Ping, PingRequest, Suspicion
 from gossip.reachability import Record
 from gossip.settings import GossipSettings
 from tests.gossip.cluster import Cluster
-from tests.gossip.test_precedence import OTHER, PEER, SUBJECT, J, Subject
+from tests.gossip.subject import OTHER, PEER, SUBJECT, J, Subject
 from tests.support.marks import slow_after_first
 
 NEWCOMER = NodeId("10.0.0.9", 25520, 9)

@@ -18,24 +18,9 @@ from gossip.events import (
     WatchProcess,
     WatchRefused,
 )
-from gossip.membership import Cause, MembershipView, Status
+from gossip.membership import Cause, Status
 from gossip.messages import LinkAnswer
-from tests.gossip.cluster import Cluster, Node
-
-
-def formed(names: str, *, same_kernel: bool = False) -> Cluster:
-    cluster = Cluster()
-    for name in names.split():
-        cluster.start(name, "a", same_kernel=same_kernel)
-    cluster.wait(cluster.all_up(names), within_s=5)
-    cluster.run_for(1)
-    return cluster
-
-
-def view_of(cluster: Cluster, name: str) -> MembershipView:
-    view = cluster.nodes[name].view
-    assert view is not None
-    return view
+from tests.gossip.cluster import Cluster, Node, formed, view_of
 
 
 @pytest.mark.parametrize("names", ["a b", "a b c", "a b c d e"])

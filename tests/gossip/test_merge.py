@@ -11,37 +11,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from gossip import digest
-from gossip.membership import Cause, Member, NodeId, Status, Tombstone, merge_members
+from gossip.membership import Cause, Member, Status, Tombstone, merge_members
 from gossip.messages import Gossip
 from gossip.reachability import Record, merge_records
 from gossip.table import MembershipTable
+from tests.gossip.strategies import IDS, members, records, tombstones
 
-IDS = [NodeId(f"10.0.0.{number}", 25520, 7 * number) for number in range(1, 5)]
-
-members = st.builds(
-    Member,
-    id=st.sampled_from(IDS),
-    name=st.sampled_from(["", "one", "two"]),
-    roles=st.sampled_from([(), ("web",), ("db", "web")]),
-    status=st.sampled_from([status for status in Status if status is not Status.REMOVED]),
-    up_number=st.integers(0, 4),
-    incarnation=st.integers(0, 4),
-    record_version=st.integers(0, 3),
-    types=st.sampled_from([(), ("singleton:a",)]),
-    cause=st.sampled_from(list(Cause)),
-)
 same_member = members.map(lambda member: replace(member, id=IDS[0]))
-tombstones = st.builds(
-    Tombstone, id=st.sampled_from(IDS), number=st.integers(1, 5), cause=st.sampled_from(list(Cause))
-)
-records = st.builds(
-    Record,
-    observer=st.sampled_from(IDS),
-    subject=st.sampled_from(IDS),
-    unreachable=st.booleans(),
-    version=st.integers(1, 4),
-    subject_incarnation=st.integers(0, 3),
-)
 
 
 @given(same_member, same_member, same_member)

@@ -12,7 +12,7 @@ from gossip.events import Exit, LeaveRequested, MemberChanged, MemberRemoved
 from gossip.membership import MembershipView, Status
 from gossip.messages import Gossip, Suspicion
 from tests.gossip.cluster import Cluster
-from tests.gossip.test_precedence import ME, OTHER, PEER, Subject
+from tests.gossip.subject import ME, OTHER, PEER, Subject
 from tests.support.marks import slow_after_first
 
 

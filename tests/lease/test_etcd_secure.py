@@ -17,27 +17,14 @@ from lease.etcd import EtcdStore
 from lease.etcd_client import encoded, text
 from node.entity_stores.urls import entity_store_of
 from tests.lease import http_stores
+from tests.lease.etcd_servers import started
 from tests.lease.http_stores import PATIENCE_S, record, renew
 from tests.lease.races import small_or_whole
-from tests.support.servers.secure_etcd import SecureEtcd
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.etcd
 
 URL = "TENURE_TEST_SECURE_ETCD"
-
-
-@contextlib.contextmanager
-def started(folder, *arguments, auth=True, **keywords):
-    cluster = SecureEtcd(folder, *arguments, **keywords)
-    try:
-        cluster.start()
-        cluster.add_users()
-        if auth:
-            cluster.enable_auth()
-        yield cluster
-    finally:
-        cluster.stop()
 
 
 @pytest.fixture(scope="module")

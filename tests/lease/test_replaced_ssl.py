@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from bench.harness.processes import clean_environment
-from tests.lease.test_etcd_secure import started
+from tests.lease.etcd_servers import started
 from tests.support.servers.postgresql import Postgresql
 
 pytestmark = [

@@ -10,9 +10,8 @@ import signal
 import sqlite3
 import subprocess
 import sys
-import threading
 import time
-from collections.abc import AsyncIterator, Callable, Coroutine, Iterator
+from collections.abc import AsyncIterator, Coroutine, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -23,6 +22,7 @@ from lease import LeaseRecord, LeaseUnavailableError, SqliteStore, WriteConflict
 from lease import sqlite as module
 from lease.host_clock import boot_time_s, clock_identity
 from lease.record import store_remaining_s, trusted_ttl_s
+from tests.lease.sqlite_threads import listen_to, thread_busy
 from tests.support.waiting import PATIENCE_S, until
 
 NAME = "ledger"
@@ -276,19 +276,6 @@ async def test_locked_file_is_unavailable_until_unlocked(store: SqliteStore) -> 
     await store.write(wish("3", token=first.token), if_version=first.version)
 
 
-def listen_to(
-    store: SqliteStore, monkeypatch: pytest.MonkeyPatch, told: Callable[[str], object]
-) -> None:
-    """Report each statement of newly opened connections before it runs."""
-    prepare = module.prepare
-
-    def listen(connection: sqlite3.Connection) -> None:
-        prepare(connection)
-        connection.set_trace_callback(told)
-
-    monkeypatch.setattr(module, "prepare", listen)
-
-
 async def test_a_file_deleted_under_a_write_is_unknown(
     store: SqliteStore, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -417,18 +404,6 @@ def test_timestamp_of_another_boot_or_namespace_is_ignored() -> None:
 
 
 # -- batching
-
-
-@contextlib.contextmanager
-def thread_busy(store: SqliteStore) -> Iterator[None]:
-    """Block the store's thread, so that requests queue up and form one batch."""
-    go, blocked = threading.Event(), threading.Event()
-    store._executor.submit(lambda: (blocked.set(), go.wait()))
-    try:
-        assert blocked.wait(20.0)  # until then, a job of an earlier batch could serve requests
-        yield
-    finally:
-        go.set()
 
 
 async def at_once(

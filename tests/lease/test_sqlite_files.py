@@ -16,7 +16,7 @@ import pytest_asyncio
 
 from lease import LeaseRecord, LeaseUnavailableError, SqliteStore, WriteConflict
 from node.entity_stores.sqlite import SqliteEntityStore
-from tests.lease.test_sqlite import listen_to, thread_busy
+from tests.lease.sqlite_threads import listen_to, thread_busy
 from tests.style.sources import ROOT
 from tests.support.marks import slow_after_first
 from tests.support.waiting import PATIENCE_S

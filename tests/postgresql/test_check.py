@@ -11,36 +11,21 @@ import pytest
 
 from bench.harness.processes import ROOT
 from lease import from_url
-from lease import postgresql_tables as lease_tables
-from node import ActorSystem, Entity, Settings, command
+from node import ActorSystem, Settings
 from node.journal import postgresql_tables as journal_tables
 from node.management.checklist import replication
 from node.management.server import reserve, start_management
 from node.persistence.hosting.last_journal import LastJournal, save_in_lease_store
-from tests.docs.pages import block
-from tests.node.cli.test_check_application import APP, FILL
+from tests.node.cli.checked_app import APP, FILL
+from tests.postgresql.roles import Visits
+from tests.postgresql.roles import granted as granted
+from tests.postgresql.roles import role_url as role_url
 from tests.support.checklist import check, check_store, shows
-from tests.support.servers.postgresql import PASSWORD, Postgresql, find_programs
+from tests.support.servers.postgresql import Postgresql, find_programs
 from tests.support.waiting import PATIENCE_S, block_until
 
 pytestmark = pytest.mark.postgresql
 STORES = ("journal", "lease-store")
-
-
-@pytest.fixture
-def role_url(server, schema, sql):
-    """The URL of a role that has the schema's name, and no privilege."""
-    sql(f"CREATE SCHEMA {schema}; CREATE ROLE {schema} LOGIN PASSWORD :'it'", it=PASSWORD)
-    return server.url(f"schema={schema}", user=schema)
-
-
-@pytest.fixture
-def granted(role_url, schema, sql):
-    """The owner has created the tables, and made the documented grants."""
-    for tables in (lease_tables, journal_tables):
-        sql(tables.SCHEMA.script(schema))
-    grants = block("docs/postgresql.md", "postgresql-grant")
-    sql(grants.replace("journal", schema).replace("member", schema))
 
 
 def both_show(rows, status, text):
@@ -127,13 +112,6 @@ def test_the_lease_store_is_asked_for_the_last_journal(url, schema, sql, tmp_pat
     asyncio.run(remember())
     sql("DROP PROCEDURE tenure_leases_confirm_v1")  # release 0.6 did not create it
     assert shows(check(capsys, *flags)["journal"], "failed", "with id lost")
-
-
-class Visits(Entity[int], name="checked-visits"):
-    @command
-    def add(self) -> int:
-        self.state += 1
-        return self.state
 
 
 async def test_a_running_member_tries_its_journal_again(granted, role_url, schema, sql, capsys):

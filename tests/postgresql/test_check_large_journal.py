@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.node.management.test_check_large_journal import check_work_comes_first
+from tests.node.management.large_journal import check_work_comes_first
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 

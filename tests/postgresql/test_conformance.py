@@ -14,7 +14,7 @@ from node.entity_stores.urls import entity_store_of
 from node.errors import EntityStoreUnavailableError
 from tests.lease.membership_record import MembershipRecordTests
 from tests.lease.races import small_or_whole
-from tests.node.entity_stores.test_stores import KIND, ODD_IDS, SHARD, EntityStoreContract
+from tests.node.entity_stores.contract import KIND, ODD_IDS, SHARD, EntityStoreContract
 from tests.postgresql.requests import eventually
 
 pytestmark = pytest.mark.postgresql

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.compat.test_cron import check_cron
+from tests.compat.moved_cron import check_cron
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]
 

@@ -8,8 +8,8 @@ from node.journal.outcomes import OUTCOME_PREFIX, OutcomeScan, Place
 from node.journal.postgresql_tables import SCHEMA
 from node.journal.store import Receipt
 from tests.docs.pages import block
+from tests.postgresql.journals import add_member, install
 from tests.postgresql.requests import until
-from tests.postgresql.test_journal_setup import add_member, install
 
 __all__ = ["install"]
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]

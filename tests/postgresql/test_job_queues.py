@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node import ActorSystem
-from tests.node.jobs.test_job_queues import adding, ended
+from tests.node.jobs.scripts import adding, ended
 from tests.node.persistence.accounts import Run
 from tests.node.persistence.workers import Durable, Script
 from tests.support.waiting import PATIENCE_S, until

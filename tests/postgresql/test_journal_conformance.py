@@ -6,7 +6,7 @@ import pytest
 
 from node.journal.conformance import JournalContract
 from node.journal.urls import journal_from_url
-from tests.node.journal.test_conformance import DAMAGE
+from tests.node.journal.support import DAMAGE
 from tests.support.servers.postgresql import find_programs
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.core]

@@ -26,8 +26,7 @@ from tests.node.journal.copies import (
     opened,
     run_copy,
 )
-from tests.postgresql.test_journal_setup import add_member
-from tests.postgresql.test_journal_upkeep import LIMIT_DELETIONS
+from tests.postgresql.journals import LIMIT_DELETIONS, add_member
 from tests.support.servers.postgresql import PASSWORD
 from tests.support.waiting import PATIENCE_S, block_until, until
 

@@ -26,23 +26,12 @@ from tests.node.journal.support import (
     check_pruning_of_erased_streams,
     sizes_under_retention,
 )
+from tests.postgresql.journals import LIMIT_DELETIONS
 from tests.postgresql.requests import eventually
 from tests.support.servers.postgresql import Postgresql
 
 pytestmark = pytest.mark.postgresql
 
-# Stands in for a statement timeout: deleting more rows at once than `most` fails.
-LIMIT_DELETIONS = """
-CREATE TABLE most AS SELECT {most} AS count;
-GRANT SELECT ON most TO PUBLIC;
-CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$ BEGIN
-    IF (SELECT count(*) FROM gone) > (SELECT count FROM most) OR {also} THEN
-        RAISE query_canceled;
-    END IF;
-    RETURN NULL;
-END $$;
-CREATE TRIGGER refuse AFTER DELETE ON tenure_journal_{table} REFERENCING OLD TABLE AS gone
-    EXECUTE FUNCTION refuse()"""
 # A commit waits for the transaction that has changed the marks of its stream.
 SETTLED_PER_TRANSACTION = """
 SELECT count(*) FROM tenure_journal_marks WHERE NOT is_pending GROUP BY xmin::text"""

@@ -17,8 +17,8 @@ from lease.connections.postgresql_tls import tls_context
 from node import ActorSystem, Client
 from node.control.discovery.lookup import recorded_members
 from tests.node.network.zeromq.stage import on_both_loops
+from tests.postgresql.relays import Relay
 from tests.postgresql.requests import acquire
-from tests.postgresql.test_failover import Relay
 from tests.support.executors import run_with_full_executor
 from tests.support.patience import NEVER_S
 from tests.support.waiting import PATIENCE_S

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.node.storage.maps.test_stored_maps import (  # noqa: F401 - pytest collects them
+from tests.support.map_contract import (  # noqa: F401 - pytest collects them
     test_a_map_holds_100_000_entries_and_64_mib,
     test_the_commands_copy_print_and_erase_a_map,
 )

@@ -19,8 +19,8 @@ from node.entity_stores.urls import entity_store_of
 from node.system.history import boottime_s
 from tests.conftest import loop_name
 from tests.postgresql.requests import PATIENCE_S
-from tests.processes.test_lease import ask
-from tests.processes.test_processes import Supervised
+from tests.processes.outputs import ask
+from tests.processes.supervision import Supervised
 
 pytestmark = pytest.mark.postgresql
 

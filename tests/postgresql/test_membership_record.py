@@ -8,7 +8,7 @@ import pytest
 from lease import postgresql_tables as lease_tables
 from tests.lease.membership_record import FIRST, SECOND, request
 from tests.postgresql.requests import acquire, cancelling_standby_waits, renew, until
-from tests.postgresql.test_check import granted, role_url
+from tests.postgresql.roles import granted, role_url
 from tests.support.checklist import check, shows
 from tests.support.servers.postgresql import Postgresql
 

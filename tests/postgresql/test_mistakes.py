@@ -7,7 +7,7 @@ from bench.harness.processes import Members
 from node import ActorFailedError, AskTimeoutError, BlockingClient
 from tests.conftest import loop_name
 from tests.postgresql import mistakes_app
-from tests.processes.test_lease import ask
+from tests.processes.outputs import ask
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.real_loop]

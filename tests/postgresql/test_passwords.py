@@ -13,9 +13,9 @@ from node import ActorSystem
 from node.cli import main
 from node.management.metrics import families
 from node.management.server import reserve, start_management
+from tests.postgresql.relays import Relay
 from tests.postgresql.requests import acquire
-from tests.postgresql.test_check import Visits
-from tests.postgresql.test_failover import Relay
+from tests.postgresql.roles import Visits
 from tests.support.patience import NEVER_S
 from tests.support.waiting import PATIENCE_S, until
 

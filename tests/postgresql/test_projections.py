@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from tests.node.services.projections import views
-from tests.node.services.projections.test_stores import ONE, PAGE, START, StoreContract
+from tests.node.services.projections.contract import ONE, PAGE, START, StoreContract
 from tests.support.waiting import until
 
 pytestmark = pytest.mark.postgresql

@@ -14,7 +14,7 @@ from bench.harness.processes import Members
 from node import Client
 from node.cli.migrate import PAUSE_MAX_S
 from tests.processes import parcels_app
-from tests.processes.test_history import start
+from tests.processes.parcel_members import start
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.real_loop, pytest.mark.alone]
 

@@ -9,8 +9,8 @@ from bench.harness.ports import free_port
 from bench.harness.processes import Members
 from node import BlockingClient
 from tests.node.client.app import Add
-from tests.processes import test_servers as with_seeds
-from tests.processes.test_servers import APPS, LONG_S, get, running
+from tests.processes.servers import APPS, LONG_S, get, running
+from tests.processes.servers import listener as listener
 from tests.support.waiting import block_until
 
 pytestmark = [
@@ -18,7 +18,6 @@ pytestmark = [
     pytest.mark.dev_extra,
     pytest.mark.linux("the kernel must prove a crash"),
 ]
-listener = with_seeds.listener
 
 
 @pytest.fixture(scope="module")

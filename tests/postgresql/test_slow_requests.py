@@ -9,9 +9,9 @@ import pytest_asyncio
 from lease import LeaseUnavailableError
 from node.entity_stores.urls import entity_store_of
 from tests.lease.membership_record import FIRST, request
+from tests.postgresql.relays import Relay, lose_a_request, pass_the_late_reply
 from tests.postgresql.requests import acquire, eventually, renew, until
-from tests.postgresql.test_check import granted, role_url
-from tests.postgresql.test_failover import Relay, lose_a_request, pass_the_late_reply
+from tests.postgresql.roles import granted, role_url
 
 __all__ = ["granted", "role_url"]
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.compat.test_schedules import check_schedules
-from tests.processes.test_work_commands import check_commands
+from tests.compat.moved_schedules import check_schedules
+from tests.processes.work_commands import check_commands
 
 pytestmark = [pytest.mark.postgresql, pytest.mark.real_loop]
 

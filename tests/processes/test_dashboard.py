@@ -9,7 +9,7 @@ import pytest
 from bench.harness.processes import Members
 from tests.processes import buggy_bank, parcels, slow_wallets
 from tests.processes.dashboard_app import MARKUP
-from tests.processes.test_store_strategy import damage_record, store_flags
+from tests.processes.store_records import damage_record, store_flags
 from tests.support.browser import chromium
 from tests.support.dashboard import WAIT_S, Shop, get
 

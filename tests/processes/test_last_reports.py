@@ -12,7 +12,7 @@ from node.control.crash_guard import exits
 from node.control.crash_guard.exit_report import OUTDATED_LINE, STARTED_LINE
 from node.control.discovery.record import ClusterRecord, decode, encode, record_name
 from tests.node.control.crash_guard.machine import machine as machine
-from tests.node.control.crash_guard.test_last_views import report
+from tests.node.control.crash_guard.reports import report
 from tests.support.guard_directory import local_tmp_path as local_tmp_path
 from tests.support.waiting import PATIENCE_S, until
 

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import json
 import os
 import signal
 import subprocess
 import sys
-import urllib.request
 from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -20,6 +17,7 @@ from bench.harness.stores import SqliteFile
 from lease.connections.file_locks import FileLocks
 from node.system.history import boottime_s
 from tests.conftest import loop_name
+from tests.processes.outputs import ask
 from tests.support.waiting import PATIENCE_S
 
 pytestmark = pytest.mark.slow
@@ -55,11 +53,6 @@ def events(members: Sequence[Member], since_s: float) -> list[tuple[float, str, 
         if line.singleton == SINGLETON and line.at_s >= since_s
     ]
     return sorted(found)
-
-
-def ask(member: Member, path: str) -> Any:
-    with urllib.request.urlopen(f"http://{member.http}{path}", timeout=PATIENCE_S) as answer:
-        return json.loads(answer.read())
 
 
 def explanation(member: Member) -> str:

@@ -16,7 +16,7 @@ from node import Actor
 from node.cli import supervisor
 from node.control.crash_guard.exit_report import FINAL_LINE, STARTED_LINE
 from node.settings.model import Settings
-from tests.processes.test_processes import supervised  # noqa: F401
+from tests.processes.supervision import supervised  # noqa: F401
 from tests.support.task_limits import family, task_shortage
 from tests.support.waiting import PATIENCE_S, until
 

@@ -1,10 +1,5 @@
 """Clients and members inside the servers, task queues and notebooks that Python programs run in."""
 
-import contextlib
-import http.client
-import os
-import signal
-import socket
 import subprocess
 import sys
 import textwrap
@@ -16,11 +11,10 @@ from bench.harness.ports import free_port
 from bench.harness.processes import ROOT, Members, clean_environment
 from node import BlockingClient
 from tests.node.client.app import Add
+from tests.processes.servers import APPS, LONG_S, get, request, running
+from tests.processes.servers import listener as listener
 
 pytestmark = pytest.mark.dev_extra
-
-LONG_S = 120.0
-APPS = "tests.processes.server_apps"
 
 
 @pytest.fixture(scope="module")
@@ -44,49 +38,6 @@ def seed(cluster):
 def wait_for_total(cluster, total):
     members, _, counter = cluster
     members.wait(f"the total is {total}", lambda: counter.ask(Add(0), LONG_S) == total, LONG_S)
-
-
-@contextlib.contextmanager
-def running(command, directory, sockets=(), **variables):
-    """Run a server in its own process group, and yield it with the path of its log."""
-    log = directory / "server.log"
-    environment = clean_environment() | {"PYTHONPATH": str(ROOT), "HOME": str(directory)}
-    with log.open("w") as file:
-        server = subprocess.Popen(
-            command,
-            cwd=directory,
-            env=environment | variables,
-            stdin=subprocess.DEVNULL,
-            stdout=file,
-            stderr=file,
-            pass_fds=[each.fileno() for each in sockets],
-            start_new_session=True,
-        )
-    try:
-        yield server, log
-    finally:
-        with contextlib.suppress(ProcessLookupError):
-            os.killpg(server.pid, signal.SIGKILL)
-        server.wait()
-        sys.stdout.write(log.read_text())
-
-
-@pytest.fixture
-def listener():
-    """A socket for the server, at which requests wait until it is ready."""
-    with socket.create_server(("127.0.0.1", 0)) as listening:
-        yield listening
-
-
-def request(listener, path="/"):
-    connection = http.client.HTTPConnection(*listener.getsockname(), timeout=LONG_S)
-    connection.request("GET", path)
-    return contextlib.closing(connection)
-
-
-def get(listener):
-    with request(listener) as connection:
-        return connection.getresponse().read().decode()
 
 
 @pytest.mark.linux("the kernel must prove a crash")

@@ -3,7 +3,6 @@
 import contextlib
 import json
 import signal
-import sqlite3
 import subprocess
 import sys
 
@@ -25,6 +24,7 @@ from downing.state import BY_OPERATOR_EXIT, DOWNED_EXIT
 from lease.connections.file_locks import FileLocks
 from tests.api.observed import request
 from tests.conftest import loop_name
+from tests.processes.store_records import RECORD, damage_record, store_flags
 from tests.support.checklist import check, shows
 from tests.support.servers.apiserver import ApiServer
 from tests.support.servers.postgresql import Postgresql
@@ -33,15 +33,10 @@ from tests.support.waiting import PATIENCE_S
 pytestmark = pytest.mark.slow
 
 COUNT = 5
-RECORD = "shop/membership"
 SERVERS = [
     pytest.param(kind, marks=getattr(pytest.mark, kind))
     for kind in ("postgresql", "etcd", "kubernetes")
 ]
-
-
-def store_flags(url):
-    return ["--protection=downing", "--downing=store", f"--lease={url}", "--cluster-name=shop"]
 
 
 @pytest.fixture(params=SERVERS)
@@ -154,11 +149,6 @@ def run(module, *words):
     )  # fmt: skip
     assert done.returncode == 0, done.stdout + done.stderr
     return " ".join(done.stdout.split())
-
-
-def damage_record(path):
-    with contextlib.closing(sqlite3.connect(path, timeout=PATIENCE_S)) as connection, connection:
-        connection.execute("UPDATE tenure_leases SET holder = '?' WHERE name = ?", [RECORD])
 
 
 def test_an_operator_inspects_the_cluster_repairs_its_record_and_downs_members(members, capsys):

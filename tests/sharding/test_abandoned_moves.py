@@ -5,7 +5,7 @@ import pytest
 from sharding.effects import DrainRoute
 from sharding.events import RouteDrained
 from sharding.messages import AskReport, Term
-from tests.sharding.test_region import asked_for, begin, homes, wanted
+from tests.sharding.regions import asked_for, begin, homes, wanted
 from tests.sharding.worlds import TYPE, A, C, RegionDriver, orders, routes
 
 

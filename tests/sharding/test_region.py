@@ -19,7 +19,6 @@ from sharding.events import (
     RegionRequested,
     RouteDrained,
     ShardsClosed,
-    ShardsWanted,
 )
 from sharding.messages import (
     NO_TERM,
@@ -39,6 +38,7 @@ from sharding.messages import (
     TermRefused,
     WantHomes,
 )
+from tests.sharding.regions import asked_for, begin, homes, wanted
 from tests.sharding.worlds import (
     TYPE,
     A,
@@ -54,26 +54,6 @@ from tests.sharding.worlds import (
 )
 
 STOP = EvacuateRequested(TYPE)
-
-
-def homes(driver: RegionDriver, at: NodeId, *shards: int, whole: bool = False) -> list[object]:
-    """Announce homes to the region."""
-    return driver.hear("a", HomesAre(TYPE, driver.term, (Homes(at, shards),), whole))
-
-
-def begin(driver: RegionDriver, *shards: int) -> list[object]:
-    """Announce a move to the region."""
-    return driver.hear("a", BeginHandOff(TYPE, driver.term, shards))
-
-
-def wanted(driver: RegionDriver, *shards: int) -> list[object]:
-    """Report buffered messages to the region."""
-    return driver.take(ShardsWanted(TYPE, shards))
-
-
-def asked_for(effects: list[object]) -> list[tuple[NodeId, tuple[int, ...]]]:
-    """Return the shards whose homes it requested."""
-    return [(to, want.shards) for to, want in sent(effects, WantHomes)]
 
 
 def stopped(effects: list[object]) -> list[tuple[NodeId, tuple[int, ...]]]:

@@ -6,36 +6,7 @@ import sys
 import pytest
 
 from lease.connections.redaction import redact_text, redact_url
-
-WITH_SECRETS = [
-    "etcd://app:SECRET@127.0.0.1:1",
-    "etcd://app:SEC@RET@127.0.0.1:1",
-    "etcd://app:SEC/RET@127.0.0.1:1",
-    "etcd://app:SEC?RET@127.0.0.1:1",
-    "etcd://app:SEC#RET@127.0.0.1:1",
-    "etcd://app:SEC RET@127.0.0.1:1",
-    "etcd://app:SECRET",
-    "etcd:app:SECRET@127.0.0.1:1",
-    "etcd:/app:SECRET@127.0.0.1:1",
-    "etcd//app:SECRET@127.0.0.1:1",
-    "app:SECRET@127.0.0.1:1",
-    "etcd://127.0.0.1:1?password=SECRET",
-    "etcd://127.0.0.1:1?pasword=SECRET",
-    "etcd://127.0.0.1:1?password=SEC@RET",
-    "etcd://127.0.0.1:1?password=SEC&RET&prefix=x",
-    "etcd://127.0.0.1:1?prefix=x;password=SECRET",
-    "etcd://127.0.0.1:1&password=SECRET",
-    "etcd://127.0.0.1:1?SECRET",
-    "kubernetes://ns?token=SECRET",
-    "kubernetes://ns?server=https://app:SECRET@127.0.0.1:1",
-    "kubernetes://ns?server=https%3A%2F%2Fapp%3ASECRET%40127.0.0.1",
-    "postgresql://127.0.0.1:1/db?sslpassword=SECRET&sslmode=x",
-    "host=127.0.0.1 password='SEC RET' dbname=x",
-    "host=127.0.0.1 password='SEC user=RET' dbname=x",
-    "sqlite:///leases.db?password=SECRET",
-    "sqlite://app:SECRET@host/leases.db",
-    "redis://:SECRET@127.0.0.1:1",
-]
+from tests.lease.connections.secret_urls import WITH_SECRETS
 
 
 @pytest.mark.parametrize("url", WITH_SECRETS)

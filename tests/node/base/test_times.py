@@ -11,7 +11,7 @@ from node.errors import MessageError
 from node.management import states
 from node.serialization.json_messages import message_from_json
 from node.settings.loader import load_settings
-from tests.node.serialization import test_json_edits
+from tests.node.serialization import edits
 
 
 @message("times.meeting")
@@ -29,7 +29,7 @@ READERS = {
     "route": lambda text: states._time_us(text) / 1e6,
     "setting": lambda text: Settings(hold_timers_until=text)._held_until(),
     "call": lambda text: meeting(at=text).at.timestamp(),
-    "edited state": lambda text: test_json_edits.read(datetime, text).timestamp(),
+    "edited state": lambda text: edits.read(datetime, text).timestamp(),
 }
 CLEAR = ["T09:30Z", " 09:30:00.000Z", " 11:30+02:00", "T0930Z", " 11:30:00 +0200", "T04:30-05"]
 UNCLEAR = [" 09.30+02:00", "T09,30Z", "T09:30.15Z", "T09:30:15:20Z", "T09:30+05.30", " 09-15"]

@@ -21,7 +21,7 @@ from node.cli import entry
 from node.client import worker
 from tests.node.client.app import Add, Crash, Note, Notes, Till, Wait
 from tests.node.client.support import LONG_S, address, gateway
-from tests.node.management.test_tracing import HEADERS, Recorder
+from tests.node.management.traces import HEADERS, Recorder
 from tests.support.waiting import until
 
 FORKING = """

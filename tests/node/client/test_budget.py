@@ -8,9 +8,9 @@ import pytest
 
 from node import Actor, Ask, message, on
 from node.client import budget, connection
+from tests.node.client.raw_clients import HELLO, request
+from tests.node.client.raw_clients import raw as raw  # the fixture
 from tests.node.client.support import LONG_S, gateway
-from tests.node.client.test_gateway import HELLO, request
-from tests.node.client.test_gateway import raw as raw  # the fixture
 from tests.support.waiting import until
 
 BUDGET, SIZE, COUNT = 1024 * 1024, 50_000, 200

@@ -10,7 +10,6 @@ import zmq
 import node
 from gossip.membership import NodeId
 from node import ActorSystem, Client
-from node.cli import entry
 from node.network.transport import keys
 from node.network.transport.client_key import ClientKey
 from node.network.transport.cluster_key import derive
@@ -20,27 +19,11 @@ from node.network.transport.wire import DATA_VERSION_MAX
 from node.settings.loader import load_settings
 from tests.node.client import app
 from tests.node.client.app import Add, Where
+from tests.node.client.keys import Files, refusal, trust
+from tests.node.client.raw_clients import HELLO, request, under_load
 from tests.node.client.support import LONG_S, address, gateway
-from tests.node.client.test_connecting import refusal, trust
-from tests.node.client.test_gateway import HELLO, request, under_load
 from tests.node.network.zeromq.secure_stage import NEW, OLD, KeyedStage, say
 from tests.support.waiting import until
-
-
-class Files:
-    """A cluster key file and its client key file."""
-
-    def __init__(self, folder):
-        self.cluster, self.client = folder / "cluster.key", folder / "client.key"
-        self.cluster.touch(0o600)
-        self.write(OLD)
-        assert self.keygen(self.client) == 0
-
-    def write(self, *secrets):
-        self.cluster.write_text("\n".join(secrets) + "\n")
-
-    def keygen(self, target):
-        return entry.main(["keygen", f"--cluster-key={self.cluster}", f"--client-key={target}"])
 
 
 @pytest.fixture

@@ -9,23 +9,9 @@ from bench.harness.ports import free_port
 from node import BlockingClient, Client
 from node.network.transport import cluster_key, keys
 from tests.node.client.app import Add, KeyedWhere, Where
+from tests.node.client.keys import refusal, trust
 from tests.node.client.support import LONG_S, address, gateway
 from tests.support.waiting import until
-
-
-async def refusal(seed, **settings):
-    """The text of the `ConnectError`, as soon as the client has heard from `seed`."""
-    client = Client(seeds=[seed], **settings)
-    await client.open(wait=False)
-    try:
-        await until(lambda: seed in client.ready()[1] and "no reply" not in client.ready()[1])
-        return client.ready()[1]
-    finally:
-        await client.close()
-
-
-def trust(directory, *lines):
-    (directory / "trusted").write_text("\n".join(lines) + "\n")
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,7 @@
 """A client key subscribes, on real sockets."""
 
+from tests.node.client.keys import Files
 from tests.node.client.support import LONG_S
-from tests.node.client.test_client_keys import Files
 
 
 async def test_a_client_key_publishes_and_subscribes_through_another_member(cluster, tmp_path):

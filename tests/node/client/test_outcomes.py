@@ -10,7 +10,7 @@ from node.actors.calls import retrying
 from node.client.session import Session
 from tests.node.client.support import LONG_S
 from tests.node.network.remote.releases import releases
-from tests.scenarios.persistence.test_one_outcome import Busy, Change, NoFundsError, Wallet
+from tests.scenarios.persistence.wallets import Busy, Change, NoFundsError, Wallet
 
 
 @pytest.mark.slow

@@ -1,100 +1,16 @@
 """A client's asks to a type with stand-ins, in virtual time and with the default timings."""
 
-import asyncio
 import contextlib
-import itertools
 import logging
-from dataclasses import dataclass, field
 
 import pytest
 
-from node import Ask, DurableActor, HostLostError, Settings, message, on
+from node import HostLostError, Settings
 from node.client.channels import FRESH_S
 from node.client.connection import Connection
 from node.testkit import World
+from tests.node.client.stand_ins import HOOKS, Note, Notes, Site, setup
 from tests.support.marks import slow_after_first
-
-HOOKS = {}  # by key, what its handler does first
-
-
-@message("client-stand-ins.add", idempotency_key="key")
-class Add(Ask[int]):
-    key: str
-
-
-@message("client-stand-ins.note")
-class Note:
-    number: int
-
-
-@message("client-stand-ins.notes", read_only=True)
-class Notes(Ask[list[int]]):
-    pass
-
-
-@dataclass
-class Totals:
-    count: int = 0
-    notes: list[int] = field(default_factory=list)
-
-
-class Plain(DurableActor[Totals]):
-    @on(Add)
-    def add(self, add):
-        HOOKS.get(add.key, int)()
-        self.state.count += 1
-        return self.state.count
-
-    @on(Note)
-    def note(self, note):
-        self.state.notes.append(note.number)
-
-    @on(Notes)
-    def notes(self, _):
-        return self.state.notes
-
-
-class Covered(Plain):
-    stand_in = True
-
-
-def setup(system):
-    system.cluster.singleton.start(type_name="one", actor=Covered)
-    for name, actor in (("covered", Covered), ("plain", Plain)):
-        system.cluster.sharding.start(type_name=name, actor=actor, shard_count=10)
-
-
-class Site:
-    """The leader `a` hosts the singleton and the coordinators."""
-
-    def __init__(self, world):
-        self.world, self.keys = world, map(str, itertools.count())
-        world.until_all_up().run_for(s=2)
-
-    def entity_on(self, name, kind="covered"):
-        system = self.world.system(name)
-        for ref in (system.cluster.sharding.get(kind)[str(n)] for n in range(100)):
-            self.world.run(ref.ask(Notes()), node=name)
-            if system.runtime.cell_at(ref.path, 0):
-                return ref.path.rpartition("/")[2]
-        raise AssertionError(f"{name} hosts no entity")
-
-    def client(self, seed):
-        client = self.world.client(seeds=[self.world[seed].address])
-        self.world.run_for(s=1.3)
-        return client
-
-    def add(self, *refs):
-        """Return the counts, and how long the slowest took."""
-
-        async def add():
-            return await asyncio.gather(*(ref.ask(Add(next(self.keys)), 40) for ref in refs))
-
-        began = self.world.now
-        return self.world.run(add(), node="client"), self.world.now - began
-
-    def stand_ins(self):
-        return sum(n.system.counters().get("stand-ins: started", 0) for n in self.world.running)
 
 
 @pytest.fixture

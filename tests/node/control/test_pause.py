@@ -18,7 +18,7 @@ from node import ActorSystem, Settings
 from node.control.driver import DRAIN_S
 from node.testkit import World
 from tests.conftest import HowMany, loop_name
-from tests.node.control.environment.test_real import state_of
+from tests.node.control.environment.children import state_of
 from tests.support.marks import slow_after_first
 from tests.support.waiting import PATIENCE_S, until
 

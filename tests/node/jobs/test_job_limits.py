@@ -10,7 +10,7 @@ import pytest
 from node import Actor, ActorFailedError, ActorSystem, Restart, Stop, job, on
 from node.jobs import threads
 from node.journal.memory import MemoryJournal
-from tests.node.jobs.test_jobs import begin, both, wait_forever
+from tests.node.jobs.scripts import begin, both, wait_forever
 from tests.node.persistence.accounts import Run
 from tests.node.persistence.workers import (
     Blocking,

@@ -12,36 +12,23 @@ from node.journal.memory import MemoryJournal
 from node.journal.store import Commit, Range
 from node.persistence.reader import erase_stream
 from node.storage.work import payloads
-from tests.node.jobs.test_jobs import both, stored_work, wait_forever
+from tests.node.jobs.scripts import (
+    NAME,
+    adding,
+    both,
+    ended,
+    recording,
+    slow_reads,
+    stored_work,
+    wait_forever,
+)
 from tests.node.persistence.accounts import Run, RunAsync, ask, start
 from tests.node.persistence.workers import Durable, NoError, Script, Task, do, stop, worker
-from tests.node.storage.work.test_deploys import NAME
 
 
 @message("tests.job-queues.jobless")
 class Jobless:
     pass
-
-
-def recording(log, takes_s=1.0):
-    async def work(_actor, request, _run):
-        log.append(request.name)
-        await asyncio.sleep(takes_s)
-
-    return Script(work)
-
-
-def adding(names, key="q"):
-    def add(actor):
-        for name in names:
-            actor.jobs.enqueue(key, Task(name))
-        return actor.jobs.pending(key)
-
-    return add
-
-
-def ended(script):
-    return [each.request.name for each in script.ended]
 
 
 def values(world):
@@ -58,17 +45,6 @@ def set_values(world, changes):
         await world.journal.append([commit])
 
     world.run(write())
-
-
-def slow_reads(monkeypatch, takes_s):
-    """Widen the gap between two jobs of a queue."""
-
-    async def slowly(journal, ranges):
-        await asyncio.sleep(takes_s)
-        return await read(journal, ranges)
-
-    read = MemoryJournal.values
-    monkeypatch.setattr(MemoryJournal, "values", slowly)
 
 
 def stopped_with(world, names):

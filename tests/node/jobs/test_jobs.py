@@ -20,8 +20,7 @@ from node import (
 from node.jobs import entry as jobs
 from node.jobs import threads
 from node.journal.memory import MemoryJournal
-from node.journal.store import Name, Span
-from node.persistence.work.rows import describe_row
+from tests.node.jobs.scripts import begin, both, stored_work, wait_forever
 from tests.node.persistence.accounts import Run, start
 from tests.node.persistence.workers import (
     Blocking,
@@ -31,7 +30,6 @@ from tests.node.persistence.workers import (
     Note,
     Notes,
     Script,
-    Sourced,
     Task,
     assert_backoff,
     do,
@@ -41,31 +39,12 @@ from tests.node.persistence.workers import (
 )
 from tests.support.waiting import until
 
-both = pytest.mark.parametrize("cls", [Durable, Sourced])
-
-
-def begin(world, ref, request=None, key="k"):
-    do(world, ref, lambda actor: actor.jobs.start(key, request or Task()))
-
-
-def stored_work(world, name=b"a"):
-    async def read():
-        head = await world.journal.head(Name("tenure", "worker", name))
-        (page,) = await world.journal.load([Span(head, head.seq)])
-        return [describe_row(key, row) for key, row in page.reminders.items()]
-
-    return world.run(read())
-
 
 async def count_to_five(actor, _request, run):
     for number in range(len(actor.state.texts), 5):
         await asyncio.sleep(1.0)
         assert await run.commit(Note(str(number))) == number + 1
     return {"counted": 5}
-
-
-async def wait_forever(*_):
-    await asyncio.Event().wait()
 
 
 @both

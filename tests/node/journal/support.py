@@ -158,3 +158,12 @@ async def check_pruning_of_erased_streams(journal):
     page = await journal.read(*TYPE)
     assert [each.data for each in page.entries] == [b"old", b"again", b"new"]
     assert [each.entity_id for each in page.erasures] == [each.entity_id for each in names(4)[1:]]
+
+
+DAMAGE = {
+    "event": "UPDATE tenure_journal_events SET data = {0} WHERE stream = {1} AND seq = {2}",
+    "snapshot": "UPDATE tenure_journal_snapshots SET data = {0} WHERE stream = {1}",
+    "receipt": "UPDATE tenure_journal_receipts SET answer = {0} WHERE stream = {1} AND key = {2}",
+    "reminder": "UPDATE tenure_journal_reminders SET data = {0} WHERE stream = {1} AND key = {2}",
+    "value": "UPDATE tenure_journal_values SET data = {0} WHERE stream = {1} AND key = {2}",
+}

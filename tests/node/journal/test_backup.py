@@ -19,8 +19,8 @@ from node.journal.conformance import NAME, claim, read_all, replay, write
 from node.journal.errors import JournalWentBackError
 from tests.compat.record import FOLDERS
 from tests.node.journal.copies import fill, observed, opened
+from tests.node.journal.sqlite_files import WRITER
 from tests.node.journal.support import small_disk
-from tests.node.journal.test_sqlite import WRITER
 
 URL = "sqlite:journal.db"
 

@@ -9,14 +9,7 @@ from node.journal.conformance import JournalContract
 from node.journal.memory import MemoryJournal
 from node.journal.sqlite import SqliteJournal
 from node.journal.store import Journal
-
-DAMAGE = {
-    "event": "UPDATE tenure_journal_events SET data = {0} WHERE stream = {1} AND seq = {2}",
-    "snapshot": "UPDATE tenure_journal_snapshots SET data = {0} WHERE stream = {1}",
-    "receipt": "UPDATE tenure_journal_receipts SET answer = {0} WHERE stream = {1} AND key = {2}",
-    "reminder": "UPDATE tenure_journal_reminders SET data = {0} WHERE stream = {1} AND key = {2}",
-    "value": "UPDATE tenure_journal_values SET data = {0} WHERE stream = {1} AND key = {2}",
-}
+from tests.node.journal.support import DAMAGE
 
 
 @pytest.mark.parametrize(

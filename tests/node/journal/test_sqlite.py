@@ -30,22 +30,8 @@ from node.journal.sqlite import SqliteJournal
 from node.journal.sqlite_database import with_values
 from node.journal.store import Span
 from tests.docs.pages import block
+from tests.node.journal.sqlite_files import WRITER
 from tests.node.journal.support import fill_and_recover, run_documented, small_disk
-
-WRITER = """
-import asyncio, sys
-from node.journal.sqlite import SqliteJournal
-from node.journal.store import Commit, Kind, Name
-
-async def main():
-    journal = SqliteJournal(sys.argv[1])
-    (head,) = await journal.claim([Name("shop", "cart", b"1")])
-    for n in range(head.seq, head.seq + 100_000):
-        await journal.append([Commit(head.id, head.epoch, n, n, [(Kind("k", b""), b"%d" % n)])])
-        print(n + 1, flush=True)
-
-asyncio.run(main())
-"""
 
 
 @pytest.fixture

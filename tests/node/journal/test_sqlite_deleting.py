@@ -19,12 +19,12 @@ from node.journal.conformance import (
 )
 from node.journal.sqlite_database import FileDatabase
 from node.journal.store import Hold, Receipt
+from tests.node.journal.sqlite_files import connect, count, database
 from tests.node.journal.support import (
     check_expiry_by_digest,
     check_expiry_of_holds,
     check_pruning_of_erased_streams,
 )
-from tests.node.journal.test_sqlite_upkeep import connect, count, database
 
 __all__ = ["connect", "database"]
 

@@ -7,7 +7,6 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
-import pytest_asyncio
 
 from node.journal import errors, sqlite_deleting
 from node.journal.conformance import (
@@ -21,33 +20,12 @@ from node.journal.conformance import (
     values,
     write,
 )
-from node.journal.sqlite import SqliteJournal
 from node.journal.store import Span
 from tests import compat
+from tests.node.journal.sqlite_files import connect as connect
+from tests.node.journal.sqlite_files import count
+from tests.node.journal.sqlite_files import database as database
 from tests.node.journal.support import sizes_under_retention
-
-
-@pytest.fixture
-def database(tmp_path):
-    with closing(sqlite3.connect(tmp_path / "journal.db", isolation_level=None)) as connection:
-        yield connection
-
-
-@pytest_asyncio.fixture
-async def connect(tmp_path):
-    opened = []
-
-    def connect_one(**options):
-        opened.append(SqliteJournal(tmp_path / "journal.db", **options))
-        return opened[-1]
-
-    yield connect_one
-    for journal in opened:
-        await journal.close()
-
-
-def count(database, table):
-    return database.execute(f"SELECT count(*) FROM tenure_journal_{table}").fetchone()[0]
 
 
 @pytest.mark.parametrize("supersedes", [False, True])

@@ -7,9 +7,7 @@ import sys
 import httpx
 import pytest
 from opentelemetry import trace
-from opentelemetry.sdk.trace import SpanProcessor, TracerProvider
-from opentelemetry.sdk.trace.export import SimpleSpanProcessor
-from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
+from opentelemetry.sdk.trace import SpanProcessor
 from opentelemetry.trace import StatusCode
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
@@ -22,7 +20,6 @@ from node import (
     AskTimeoutError,
     BlockingClient,
     Client,
-    PersistentActor,
     Settings,
     SettingsError,
     enable_tracing,
@@ -30,38 +27,14 @@ from node import (
     on,
 )
 from node.testkit import World
+from tests.node.management.traces import HEADERS, TRACE_ID, Add, Cart, Recorder
 
-TRACE_ID = "0af7651916cd43dd8448eb211c80319c"
-HEADERS = {"traceparent": f"00-{TRACE_ID}-b7ad6b7169203331-01", "tracestate": "shop=1"}
 CHAIN = ["request", "ask traced.add", "handle traced.add", "commit"]
-
-
-@message("traced.add", idempotency_key="key")
-class Add(Ask[int]):
-    key: str | None = None
-
-
-@message("traced.added")
-class Added:
-    pass
 
 
 @message("traced.do")
 class Do(Ask[int]):
     what: str
-
-
-class Cart(PersistentActor[int]):
-    def __init__(self, entity_id=""):
-        self.state = 0
-
-    def apply(self, event: Added):
-        self.state += 1
-
-    @on(Add)
-    def add(self, msg):
-        self.persist(Added())
-        return self.state
 
 
 class Front(Actor):
@@ -80,42 +53,6 @@ class Front(Actor):
         if msg.what == "ask":
             return await self.target.ask(Add())
         return trace.get_current_span().get_span_context().span_id % 2**63
-
-
-class Recorder:
-    def __init__(self):
-        self.exporter = InMemorySpanExporter()
-        self.provider = TracerProvider(shutdown_on_exit=False)
-        self.provider.add_span_processor(SimpleSpanProcessor(self.exporter))
-
-    def setup(self, system):
-        if system.settings.name != "untraced":
-            enable_tracing(system, self.provider)
-        sharding = system.cluster.sharding
-        start = sharding.start_proxy if system.settings.name == "web" else sharding.start
-        hosting = {} if system.settings.name == "web" else {"actor": Cart}
-        start(type_name="cart", shard_count=1, **hosting)
-
-    async def request(self, ref, msg, headers=HEADERS, timeout_s=60.0):
-        context = TraceContextTextMapPropagator().extract(headers)
-        with self.provider.get_tracer("web").start_as_current_span("request", context):
-            return await ref.ask(msg, timeout_s)
-
-    def named(self, name):
-        return [span for span in self.exporter.get_finished_spans() if span.name == name]
-
-    def ancestry(self, name):
-        """Return the names from the root down to the only span with this name."""
-        by_id = {span.context.span_id: span for span in self.exporter.get_finished_spans()}
-        (span,) = self.named(name)
-        names = []
-        for _ in by_id:
-            if span is not None:
-                assert f"{span.context.trace_id:032x}" == TRACE_ID
-                assert span.context.trace_state.get("shop") == "1"
-                names.insert(0, span.name)
-                span = by_id.get(span.parent.span_id)
-        return names
 
 
 @pytest.fixture

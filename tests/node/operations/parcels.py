@@ -5,7 +5,7 @@ import sys
 
 from node.journal.store import Range
 from node.storage.state.history import now_us, time_text
-from tests.node.operations.states.test_state_commands import Site
+from tests.node.operations.states.sites import Site
 
 PARCELS = """
 import asyncio

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 
 from node import Ask, DurableMap, message, on
-from tests.node.persistence.instance.test_memory_reads import Glancing
+from tests.node.persistence.instance.glances import Glancing
 from tests.node.persistence.wallets import Holder
 
 
@@ -43,3 +43,8 @@ def notebook(key=int, value=Line):
 Notebook = notebook()
 FILL = Do("self.lines.update({1: Line('a'), 2: Line('b')})")
 FILLED = [0, {1: "a", 2: "b"}]
+
+
+@dataclass
+class Untagged:
+    text: str

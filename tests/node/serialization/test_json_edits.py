@@ -8,16 +8,14 @@ from decimal import Decimal
 from typing import Any, Literal, TypedDict
 from uuid import UUID
 
-import msgpack
 import pytest
 from pydantic import BaseModel, Field
 
 from node import message
 from node.errors import MessageError
-from node.serialization.json_edits import is_surely_larger, packed_from_json
-from node.serialization.shapes import strict_shape
-from node.storage.formats.records import unpack
+from node.serialization.json_edits import is_surely_larger
 from node.storage.formats.state_forms import StateForm
+from tests.node.serialization.edits import read
 
 
 class Plan(enum.Enum):
@@ -49,13 +47,6 @@ class Card:
 @message("json-edits.bank")
 class Bank:
     number: int
-
-
-def read(annotation, value, *old):
-    form = StateForm(annotation, __name__)
-    written = strict_shape(form.kind.shape).root().parts[0]
-    packed = packed_from_json(value, written, "state", *(unpack(form.dump(e))[0] for e in old))
-    return form.load((form.kind, msgpack.packb([packed])))
 
 
 @pytest.mark.parametrize(

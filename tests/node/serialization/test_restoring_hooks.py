@@ -17,7 +17,7 @@ import pytest
 
 from node import Ask, PersistentActor, message, on
 from node.testkit import World
-from tests.node.serialization.test_values import sent
+from tests.node.serialization.sending import sent
 
 BERLIN = ZoneInfo("Europe/Berlin")
 WINTER = dt.datetime(2027, 1, 10, 8, tzinfo=dt.UTC)

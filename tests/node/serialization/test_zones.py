@@ -21,8 +21,8 @@ from node.actors.calls.digests import digest_of
 from node.serialization.schema import value_schema
 from node.storage.formats.state_forms import StateForm
 from node.storage.receipts.fingerprints import fingerprint_of
-from tests.node.serialization.test_json_edits import read
-from tests.node.serialization.test_values import sent
+from tests.node.serialization.edits import read
+from tests.node.serialization.sending import sent
 
 BERLIN = ZoneInfo("Europe/Berlin")
 WINTER = dt.datetime(2027, 3, 22, 9, tzinfo=BERLIN)

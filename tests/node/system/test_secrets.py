@@ -14,7 +14,7 @@ from node.cli import entry as cli
 from node.entity_stores.urls import entity_store_of
 from node.journal.urls import journal_from_url
 from node.logs import JsonFormatter, TextFormatter
-from tests.lease.connections.test_redaction import WITH_SECRETS
+from tests.lease.connections.secret_urls import WITH_SECRETS
 from tests.node.persistence.accounts import Account, Balance
 
 VALID = ["etcd://app:SECRET@127.0.0.1:1", "postgresql://app@127.0.0.1:1/db?password=SECRET"]

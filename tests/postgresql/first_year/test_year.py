@@ -18,7 +18,7 @@ import pytest
 
 from node import BlockingClient
 from tests.docs.pages import block, quoted
-from tests.docs.test_request_log import install_web
+from tests.docs.request_log import install_web
 from tests.postgresql.archive import SET_ASIDE, Archive
 from tests.postgresql.first_year import payouts_app, vouchers
 from tests.postgresql.first_year.books import (

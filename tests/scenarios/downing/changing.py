@@ -76,3 +76,24 @@ class Changing(World):
     def longest_gap_s(self, since):
         times = [since, *(step.at_s for step in self.log.steps if step.at_s > since), self.now]
         return max(later - earlier for earlier, later in pairwise(times))
+
+
+def miss_an_agreement_and_split(world):
+    """c and d miss the agreement on the list with a, but hear that a leaves again."""
+    world.start("a")
+    world.run_until(lambda: all(world.status(name, "a") is Status.UP for name in "cd"))
+    world.cut("a b", to="c d", severed=True)
+    world.run_until(lambda: world["b"].view.agreed)
+    world.before_leave_is_announced("a", lambda: world.heal("a", to="c d"))
+    world.begin_leave("a")
+    world.run_until(lambda: any(world.status(name, "a") is not Status.UP for name in "cd"))
+    world.cut("a b", to="c d", severed=True)
+    world.cut("c d", to="a b", severed=True, rejects=True)
+    world.run_for(s=12)
+
+
+def check_missed_agreement(seed):
+    with Changing(seed, "a b c d", absent="a", into_cut="lost") as world:
+        world.settle()
+        miss_an_agreement_and_split(world)
+        assert world.log.overlaps() == []

@@ -16,7 +16,7 @@ import pytest
 
 from node import Settings
 from node.testkit import CheckFailedError
-from tests.scenarios.downing.test_partitions import Downing
+from tests.scenarios.downing.partitions import Downing
 
 pytestmark = pytest.mark.slow
 

@@ -4,7 +4,7 @@ import pytest
 
 from node import Settings
 from node.testkit.campaigns.sharded import ShardedWorld
-from tests.scenarios.membership.test_store_discovery import Replicas
+from tests.scenarios.membership.replicas import Replicas
 from tests.support.marks import slow_after_first_row
 
 STAGGERED_LOSS, CRASH_LOOP = 10, 16  # seeds that play these scenarios

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from downing.events import DowningDecided
-from tests.scenarios.downing.test_failed_link import check_downed, is_answered, ordered
-from tests.scenarios.downing.test_replaced_cluster import LEASE, Cluster
+from tests.scenarios.downing.links import check_downed, is_answered, ordered
+from tests.scenarios.downing.replaced import LEASE, Cluster
 from tests.support.marks import slow_after_first
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from gossip.membership import Status
 from node import Settings
-from tests.scenarios.downing.test_partitions import Downing
+from tests.scenarios.downing.partitions import Downing
 from tests.support.marks import slow_after_first
 
 DAY_S = 86_400.0

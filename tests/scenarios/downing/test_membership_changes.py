@@ -4,7 +4,14 @@ import pytest
 
 from gossip.membership import Status
 from node import Actor, on
-from tests.scenarios.downing.changing import CHART, DOWNING, WITNESS, Changing
+from tests.scenarios.downing.changing import (
+    CHART,
+    DOWNING,
+    WITNESS,
+    Changing,
+    check_missed_agreement,
+    miss_an_agreement_and_split,
+)
 from tests.scenarios.subject import Beat
 from tests.support.marks import slow_after_first, slow_after_first_row
 
@@ -38,27 +45,10 @@ class WithEntities(Changing):
         loop.call_later(2.0, wake)
 
 
-def miss_an_agreement_and_split(world):
-    """c and d miss the agreement on the list with a, but hear that a leaves again."""
-    world.start("a")
-    world.run_until(lambda: all(world.status(name, "a") is Status.UP for name in "cd"))
-    world.cut("a b", to="c d", severed=True)
-    world.run_until(lambda: world["b"].view.agreed)
-    world.before_leave_is_announced("a", lambda: world.heal("a", to="c d"))
-    world.begin_leave("a")
-    world.run_until(lambda: any(world.status(name, "a") is not Status.UP for name in "cd"))
-    world.cut("a b", to="c d", severed=True)
-    world.cut("c d", to="a b", severed=True, rejects=True)
-    world.run_for(s=12)
-
-
 @pytest.mark.parametrize("seed", SEEDS)
 def test_missed_agreement_leaves_one_singleton(seed):
     """Covers I-942."""
-    with Changing(seed, "a b c d", absent="a", into_cut="lost") as world:
-        world.settle()
-        miss_an_agreement_and_split(world)
-        assert world.log.overlaps() == []
+    check_missed_agreement(seed)
 
 
 @pytest.mark.slow

@@ -6,8 +6,7 @@ import pytest
 
 from downing.strategies import WitnessMajority
 from gossip.membership import Member, NodeId, Status
-from tests.scenarios.membership.test_store_discovery import Replicas
-from tests.scenarios.membership.test_store_outage import acting
+from tests.scenarios.membership.replicas import Replicas, acting
 from tests.support.marks import slow, slow_after_first
 
 WITNESS = {"downing": "witness-majority"}

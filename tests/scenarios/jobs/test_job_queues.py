@@ -7,9 +7,9 @@ import pytest
 
 from node import Settings, job
 from node.testkit import World
-from tests.node.jobs.test_job_queues import adding, slow_reads
+from tests.node.jobs.scripts import adding, slow_reads
 from tests.node.persistence.workers import Durable, Script, Task
-from tests.scenarios.persistence.test_work import IDS, WORKER, do
+from tests.scenarios.persistence.workers import IDS, WORKER, do
 from tests.support.entity_commands import Operator
 
 NAMES = [f"{number:02}" for number in range(30)]

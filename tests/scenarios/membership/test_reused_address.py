@@ -4,7 +4,7 @@ import pytest
 
 from gossip.agreement import Agreement
 from node.control.leases.store_names import same_store
-from tests.scenarios.membership.test_store_discovery import Replicas
+from tests.scenarios.membership.replicas import Replicas
 
 OTHER = "sqlite:other.db"
 NO_STORE = {"store": None, "lease": None, "discovery": "seeds", "found": True}

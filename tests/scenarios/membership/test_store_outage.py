@@ -8,24 +8,18 @@ from node import Settings, SettingsError
 from node.control.discovery.crashed_cluster import record_crash
 from node.control.discovery.record import decode
 from node.settings.loader import load_settings
-from tests.scenarios.membership.test_store_discovery import (
+from tests.scenarios.membership.replicas import (
     OUTAGE_S,
     RECORD,
     TTL_S,
     WAIT_S,
     Replicas,
+    acting,
 )
 from tests.support.marks import slow
 
 SHORT = {"run_without_store_s": 6.0, "lease_ttl_s": 4.0}
 FOREVER = {"run_without_store_s": math.inf, "lease_ttl_s": 4.0}
-
-
-def acting(world):
-    """The members on which the singleton takes a step within the next 1.5 s."""
-    first = len(world.log.steps)
-    world.run_for(s=1.5)
-    return sorted({step.node for step in world.log.steps[first:] if step.kind != "stop"})
 
 
 def isolate(world, names):

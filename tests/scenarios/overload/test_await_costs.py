@@ -11,7 +11,7 @@ from bench.paths.awaits import Crawler
 from node.actors import resumptions
 from node.actors.gating import task_timeouts
 from node.testkit import World
-from tests.scenarios.overload.test_costs import calls
+from tests.scenarios.overload.costs import calls
 
 pytestmark = pytest.mark.asyncio_versions
 

@@ -5,9 +5,9 @@ from dataclasses import dataclass, field
 
 import pytest
 
-from bench.persistence.database.counting import CallCounter
 from node import Entity, JobEnded, Run, command, job, on, query
 from node.testkit import World
+from tests.scenarios.overload.costs import calls
 from tests.scenarios.overload.kit import Tab, bulk, cluster
 
 
@@ -45,16 +45,6 @@ class Order(Entity[Lines], name="order", shard_count=1):
     @query
     def summary(self) -> tuple[str, int]:
         return self.state.outcome, self.state.lines[0].count
-
-
-def calls(world, coroutine):
-    counter = CallCounter()
-    counter.switch(is_on=True)
-    try:
-        world.run(coroutine)
-    finally:
-        count = counter.switch(is_on=False)
-    return count
 
 
 def orders(**options):

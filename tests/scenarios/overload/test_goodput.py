@@ -10,7 +10,7 @@ from node.actors.mailbox import Delivery
 from node.journal.memory import MemoryJournal
 from node.management.metrics import families
 from node.serialization.schema import ANSWERS
-from tests.node.operations.reports.test_overview import Viewer
+from tests.node.operations.reports.viewers import Viewer
 from tests.scenarios.overload.kit import (
     CAPACITY,
     COST_S,

@@ -8,8 +8,7 @@ import pytest
 
 from node import Entity, Run, Settings, command, job
 from node.testkit import World
-from tests.scenarios.overload.kit import SEEN, bulk, burn
-from tests.scenarios.overload.test_background import (
+from tests.scenarios.overload.bursts import (
     BODIES,
     DUE_S,
     arrange,
@@ -17,6 +16,7 @@ from tests.scenarios.overload.test_background import (
     later,
     until_due,
 )
+from tests.scenarios.overload.kit import SEEN, bulk, burn
 
 COUNT = 40
 

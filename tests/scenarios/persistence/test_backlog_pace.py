@@ -6,7 +6,7 @@ import pytest
 
 from node.journal.store import Name
 from node.storage.due import poller, turns
-from tests.scenarios.persistence.test_backlog import Herd, Subscription
+from tests.scenarios.persistence.subscriptions import Herd, Subscription
 
 WINDOW, PAGE = 4, 10
 

@@ -6,13 +6,14 @@ import re
 
 import pytest
 
-from node import ActorFailedError, AskTimeoutError, PersistentActor, Settings, message, on
+from node import ActorFailedError, AskTimeoutError, Settings, message, on
 from node.journal.store import Commit, Kind, Name
 from node.persistence.hosting import deployment, event_samples
 from node.persistence.hosting.catalog import Catalog
 from node.storage.formats.records import encode_event
 from node.testkit import World
 from tests.node.persistence.accounts import Balance, Deposit, Deposited, ask
+from tests.scenarios.persistence.old_accounts import Old
 
 BLUE, GREEN = "postgresql://db:5432/blue", "postgresql://db:5432/green"
 
@@ -20,23 +21,6 @@ BLUE, GREEN = "postgresql://db:5432/blue", "postgresql://db:5432/green"
 @message("health.rewarded")
 class Rewarded:
     points: int
-
-
-class Old(PersistentActor[int]):
-    def __init__(self, _entity_id=""):
-        self.state = 0
-
-    def apply(self, event: Deposited):
-        self.state += event.amount
-
-    @on(Deposit)
-    def deposit(self, command):
-        self.persist(Deposited(command.amount))
-        return self.state
-
-    @on(Balance)
-    def balance(self, _query):
-        return self.state
 
 
 class New(Old):

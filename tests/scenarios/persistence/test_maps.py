@@ -8,9 +8,8 @@ import pytest
 from node import Settings
 from node.testkit import World
 from tests.node.persistence.accounts import ask
-from tests.node.persistence.instance.test_memory_reads import Glance
-from tests.node.persistence.notebooks import FILL, FILLED, Do, Notebook, See, notebook
-from tests.node.storage.maps.test_maps import Untagged
+from tests.node.persistence.instance.glances import Glance
+from tests.node.persistence.notebooks import FILL, FILLED, Do, Notebook, See, Untagged, notebook
 from tests.support.entity_commands import Operator
 
 

@@ -9,11 +9,7 @@ from node import (
     Entity,
     FeedGapError,
     JobNotFoundError,
-    PersistentEntity,
     PersistError,
-    Singleton,
-    command,
-    message,
     query,
 )
 from node.entity_stores.store import MemoryEntityStore
@@ -21,6 +17,7 @@ from node.testkit import World
 from tests.node.persistence.accounts import Account, Deposit, Run, account, ask, restart
 from tests.node.services.feeds.rooms import Listener
 from tests.scenarios.persistence.customers import Customer, Eager, Shop, UnknownError
+from tests.scenarios.persistence.erasers import Board, Counted, Tally
 from tests.support.marks import slow_after_first
 
 NOTHING, GONE = (0, 0, set()), (False, 0, 0)
@@ -342,30 +339,6 @@ def test_it_exists_once_an_earlier_commit_has_stored_data(code, exists):
             assert not shop.do(shop.ann.run("self.erase()"))
 
 
-@message("own-erasure.counted")
-class Counted:
-    pass
-
-
-class Tally(PersistentEntity[int], name="own-erasure.tally", shard_count=1):
-    snapshot_every = 2
-    retain_events = 1
-
-    def __init__(self, entity_id):
-        self.state = 0
-
-    def apply(self, event: Counted):
-        self.state += 1
-
-    @command
-    def count(self) -> tuple[bool, int]:
-        self.persist(Counted())
-        existed = self.exists
-        if self.state == 4:
-            self.erase()
-        return existed, self.state
-
-
 def test_events_and_their_snapshot_are_erased_and_readers_are_told():
     with World(1, "a", setup=Tally).until_all_up() as world:
         tally = world.system().entities(Tally)["x"]
@@ -373,26 +346,6 @@ def test_events_and_their_snapshot_are_erased_and_readers_are_told():
         assert replies == [(n % 4 > 0, n % 4 + 1) for n in range(9)]
         page = world.run(world.system().journal.read("own-erasure.tally"))
         assert (page.erasures, page.entries) == ([("x", 6)], [("x", 7, Counted())])
-
-
-class Flagged:
-    exists = "the mixin's"
-
-
-class Board(Singleton[int], Flagged, name="own-erasure.board"):
-    def pre_start(self):
-        self.state += 1
-
-    @command
-    def erase(self) -> str:
-        self.state += 10
-        if self.state > 20:
-            super().erase()
-        return self.exists
-
-    @query
-    def get(self) -> int:
-        return self.state
 
 
 def test_a_class_keeps_its_own_names_and_a_singleton_starts_again():

@@ -15,18 +15,9 @@ from node.management.messages import Request
 from node.management.routes import Routes
 from node.services.projections import crashes
 from tests.node.services.projections import views
-from tests.scenarios.persistence.test_projections import STORE, Bank
+from tests.scenarios.persistence.banks import STORE, Bank, erase, stuck_at
 
 POISON = 666
-
-
-def erase(bank, entity_id):
-    bank.run(bank.system("a").journal.erase("account", entity_id))
-
-
-def stuck_at(bank, node="a"):
-    status = bank.status(node)
-    return status.entity_id, status.seq, status.is_erasure
 
 
 @pytest.mark.parametrize("kept_every", [7, 1000])

@@ -4,8 +4,7 @@ import asyncio
 
 from node.services.projections.source import Source
 from tests.node.services.projections import views
-from tests.scenarios.persistence.test_projection_pages import erase
-from tests.scenarios.persistence.test_projections import Bank
+from tests.scenarios.persistence.banks import Bank, erase
 
 
 def test_retention_waits_for_a_rebuild_from_the_moment_that_it_is_accepted():

@@ -2,8 +2,7 @@
 
 from node.journal.conformance import claim, write
 from node.journal.store import Name
-from tests.scenarios.persistence.test_projection_pages import stuck_at
-from tests.scenarios.persistence.test_projections import Bank
+from tests.scenarios.persistence.banks import Bank, stuck_at
 
 
 def test_it_stops_at_an_unreadable_event_in_the_middle_of_a_page():

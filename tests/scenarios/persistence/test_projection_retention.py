@@ -1,7 +1,7 @@
 """Retention keeps every event that a projection has not stored."""
 
 from tests.node.services.projections import views
-from tests.scenarios.persistence.test_projections import Bank, Forgetting
+from tests.scenarios.persistence.banks import Bank, Forgetting
 
 
 def test_retention_keeps_the_page_of_a_handler_that_keeps_failing():

@@ -13,7 +13,6 @@ from node import (
     Changed,
     DurableActor,
     ProjectionError,
-    Settings,
     SettingsError,
     TenureError,
     on,
@@ -21,47 +20,10 @@ from node import (
 from node.journal.store import Name
 from node.management.metrics import exposition
 from node.services.projections import runner
-from node.testkit import World
 from tests.node.persistence.accounts import Account, Deposit, Ledger, Pay
 from tests.node.services.projections import views
+from tests.scenarios.persistence.banks import STORE, Bank, Forgetting
 from tests.support.marks import slow_after_first_row
-
-STORE = "postgresql://app@db.invalid/views"
-
-
-class Bank(World):
-    def __init__(self, nodes="a", level="downing", actor=Account, seed=1, **options):
-        super().__init__(seed, nodes, settings=Settings(protection=level), setup=self.set_up)
-        self.options = {"handler": views.add, "reset": views.reset, "store": STORE, **options}
-        self.actor, self.accounts, self.handles = actor, {}, {}
-
-    def set_up(self, system):
-        name, cluster = system.settings.name, system.cluster
-        source = cluster.sharding.start(type_name="account", actor=self.actor, shard_count=6)
-        self.accounts[name] = source
-        self.handles[name] = cluster.projections.start(name="totals", source=source, **self.options)
-
-    def deposit(self, entity_id, amount, node="a"):
-        return self.run(self.accounts[node][entity_id].ask(Deposit(amount), 30), node=node)
-
-    def totals(self, node="a"):
-        self.run(self.handles[node].caught_up(90), node=node)
-        return self.stored()
-
-    def stored(self):
-        return dict(self.database(STORE).execute("SELECT * FROM totals"))
-
-    def status(self, node="a"):
-        return self.run(self.handles[node].status(), node=node)
-
-    def hosts(self):
-        return [n.name for n in self.running if n.call(n.system.cluster.projections.state)]
-
-    def isolate(self, name):
-        self.partition(f"{name} | {' '.join(n.name for n in self if n.name != name)}")
-
-    def readers(self):
-        return self.run(self.journal.readers("tenure", "account"))
 
 
 @pytest.mark.slow
@@ -331,10 +293,6 @@ def test_the_journal_learns_only_positions_that_are_stored(monkeypatch):
         bank.run_for(s=2)
         assert bank.readers() == {"totals": bank.status().position}
         assert bank.status().position > 0
-
-
-class Forgetting(Account):
-    snapshot_every, retain_events = 2, 0
 
 
 def test_retention_waits_for_a_projection_and_then_bars_its_rebuild():

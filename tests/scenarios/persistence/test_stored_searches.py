@@ -11,8 +11,16 @@ from node.persistence.hosting.event_samples import Samples
 from node.serialization.reading_rules import reading_rules
 from node.serialization.schema import value_schema
 from node.testkit import World
-from tests.scenarios.persistence import test_readable_data as data
-from tests.scenarios.persistence.test_readable_data import Buy, Site, in_feed, in_state, plan
+from tests.scenarios.persistence import plans
+from tests.scenarios.persistence.plans import (
+    Buy,
+    Site,
+    in_events,
+    in_feed,
+    in_snapshots,
+    in_state,
+    plan,
+)
 
 
 def in_map(cls):
@@ -21,7 +29,7 @@ def in_map(cls):
 
         @on(Buy)
         def buy(self, command):
-            self.plans["last"] = data.bought(cls, command)
+            self.plans["last"] = plans.bought(cls, command)
 
     return Account
 
@@ -68,7 +76,7 @@ def scans(monkeypatch):
     return keys
 
 
-@pytest.mark.parametrize("stored", [in_state, in_map, in_feed, data.in_events, data.in_snapshots])
+@pytest.mark.parametrize("stored", [in_state, in_map, in_feed, in_events, in_snapshots])
 def test_narrowed_classes_are_searched_again_only_after_other_classes_have_run(stored, scans):
     with Site(stored(plan("GOLD"))) as world:
         world.buy(Buy(), Buy())
@@ -84,7 +92,7 @@ def test_narrowed_classes_are_searched_again_only_after_other_classes_have_run(s
 
 @pytest.mark.parametrize("stored", [in_state, in_map, in_feed])
 def test_the_json_form_is_searched_only_by_other_classes(stored, scans, monkeypatch):
-    monkeypatch.setattr(data, "bought", lambda cls, buy: cls(kind={"tier": buy.tier}))
+    monkeypatch.setattr(plans, "bought", lambda cls, buy: cls(kind={"tier": buy.tier}))
     with Site(stored(model("GOLD"))) as world:
         world.buy(Buy(), Buy("GOLD"))
         scans.clear()

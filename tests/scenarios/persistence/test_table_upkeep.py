@@ -8,8 +8,8 @@ from node.management.metrics import exposition
 from node.persistence.reader import erase_stream
 from node.services.projections import entities, sweeps
 from node.services.projections.source import Source
+from tests.scenarios.persistence.billing import FILL, Billing, migrated, name_of
 from tests.scenarios.persistence.tenants import Tenant, with_table
-from tests.scenarios.persistence.test_tables import FILL, Billing, migrated, name_of
 from tests.support.marks import slow_after_first
 
 SEAT = "json_extract(state, '$.old.seat')"

@@ -6,45 +6,22 @@ import re
 
 import pytest
 
-from node import Ask, DurableActor, DurableMap, SettingsError, message, on
-from node.journal.store import Name, Range
+from node import DurableMap, SettingsError
+from node.journal.store import Range
 from node.services.projections import entities
-from node.testkit import World
-from tests.scenarios.persistence.tenants import Account, Tenant, maps_in, with_table
-from tests.scenarios.persistence.test_own_erasure import Board, Tally
+from tests.scenarios.persistence import billing
+from tests.scenarios.persistence.billing import (
+    FILL,
+    Billing,
+    Forget,
+    Migrated,
+    migrated,
+    name_of,
+    to_cents,
+)
+from tests.scenarios.persistence.erasers import Board, Tally
+from tests.scenarios.persistence.tenants import Tenant, with_table
 from tests.support.marks import slow_after_first
-
-FILL = "self.invoices.update({str(n): 'open' for n in range(%d)})"
-
-
-class Billing(World):
-    def __init__(self, setup=with_table, nodes="a", seed=1):
-        super().__init__(seed, nodes, setup=setup, one_host=True)
-        self.tenants = self.until_all_up().client("web").entities(Tenant)
-
-    def do(self, entity_id, code):
-        self.run(self.tenants[entity_id].run(code), node="web")
-
-    def catch_up(self, name="table.tenants"):
-        projection = self.system("a").cluster.projections.get(name)
-        self.run(projection.caught_up(), node="a")
-
-    def rows(self, query):
-        self.catch_up()
-        return self.database().execute(query).fetchall()
-
-    def maps(self):
-        return maps_in(self.rows("SELECT id FROM tenants"), self.rows("SELECT * FROM tenants_map"))
-
-    def replace(self, node, setup):
-        self.leave(node)
-        self.setup = setup
-        self.restart(node)
-        self.until_all_up()
-
-
-def name_of(entity_id):
-    return Name("tenure", "tables.tenant", entity_id.encode())
 
 
 def test_a_table_begins_with_existing_data_and_follows_changes_and_erasures():
@@ -106,34 +83,6 @@ def test_it_finds_the_last_changes_of_a_member_without_the_option():
                 world.crash("b")
                 world.run_for(s=1)
             assert world.maps() == {each: {"0": status} for each in "uvwxyz"}
-
-
-def to_cents(old: Account) -> tuple[int, dict[str, str]]:
-    if old.price < 0:
-        raise ValueError("a negative price")
-    return int(old.price * 100), old.old
-
-
-def to_length(old: str) -> int:
-    return len(old)
-
-
-@message("tables.forget")
-class Forget(Ask[None]):
-    key: str
-
-
-class Migrated(DurableActor[int], upgrades=[to_cents, DurableMap.upgrade(to_length)]):
-    invoices = DurableMap[str, int]()
-
-    @on(Forget)
-    def forget(self, request):
-        del self.invoices[request.key]
-
-
-def migrated(system):
-    source = system.cluster.sharding.start(type_name="tables.tenant", actor=Migrated, shard_count=4)
-    system.cluster.projections.table(name="tenants", source=source)
 
 
 def test_it_shows_dormant_entities_as_each_release_reads_them():
@@ -285,7 +234,7 @@ def test_it_follows_a_corrected_migration(monkeypatch):
         world.do("a", FILL % 1)
         world.deploy(migrated)
         assert world.maps() == {"a": {"0": 4}}
-        monkeypatch.setitem(globals(), "Migrated", Corrected)
+        monkeypatch.setattr(billing, "Migrated", Corrected)
         world.deploy(migrated)
         assert world.maps() == {"a": {"0": 8}}
 

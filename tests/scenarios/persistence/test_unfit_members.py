@@ -9,6 +9,7 @@ from node.entity_stores.store import MemoryEntityStore
 from node.journal.store import REQUEST_TIMEOUT_S, Name
 from node.management.metrics import _own
 from tests.node.persistence.accounts import Deposit
+from tests.scenarios.persistence.old_accounts import Old
 from tests.scenarios.persistence.tallies import (
     IDS,
     LEVELS,
@@ -18,7 +19,6 @@ from tests.scenarios.persistence.tallies import (
     Tally,
     Total,
 )
-from tests.scenarios.persistence.test_journal_health import Old
 
 pytestmark = pytest.mark.slow
 

@@ -21,10 +21,9 @@ from node.management import metrics
 from node.testkit import World
 from sharding.settings import shard_of
 from tests.node.persistence.workers import Do, Durable, Endless, Note, Script, Task
+from tests.scenarios.persistence.workers import IDS, WORKER, do
 from tests.support.marks import slow_after_first
 
-WORKER = EntityType("worker", shard_count=8)
-IDS = [str(number) for number in range(24)]
 STEPS = {
     "start": lambda actor: actor.jobs.start("k", Task()),
     "start endless": lambda actor: actor.jobs.start("k", Endless()),
@@ -40,11 +39,6 @@ def cluster(script, nodes="a b", absent="", **options):
         system.cluster.sharding.start(WORKER, actor=Durable, args=(script,), **options)
 
     return World(1, nodes, settings=settings, setup=setup, absent=absent)
-
-
-def do(world, entity_id, step, node="a"):
-    ref = world[node].call(lambda: world[node].system.cluster.sharding.get(WORKER)[entity_id])
-    return world.run(ref.ask(Do(step), 30.0), node=node)
 
 
 def shards_at(world, node):

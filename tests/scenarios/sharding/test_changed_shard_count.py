@@ -10,7 +10,7 @@ from node.entity_stores.store import MemoryEntityStore
 from node.placement.entities.resharding import COUNTS_SHARD
 from node.testkit import World
 from sharding.settings import shard_of
-from tests.scenarios.sharding.test_remembered_entities import TYPE, Meter, Read, Retire
+from tests.scenarios.sharding.meters import TYPE, Meter, Read, Retire
 
 IDS = sorted(f"m-{number}" for number in range(30))
 

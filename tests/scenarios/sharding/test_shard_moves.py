@@ -19,7 +19,7 @@ from node.placement.entities.handle import Entities
 from node.testkit import World
 from sharding.settings import shard_of
 from tests.node.placement.entities.carts import COUNT, TYPE, Carts, an_id, start
-from tests.scenarios.sharding.test_remembered_entities import SHARDS, Meters, Read
+from tests.scenarios.sharding.meters import SHARDS, Meters, Read
 from tests.support.marks import slow_after_first
 
 

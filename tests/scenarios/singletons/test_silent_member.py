@@ -7,7 +7,7 @@ import logging
 import pytest
 
 from node.control.core import SINGLETON_MESSAGES, NodeCore
-from tests.scenarios.downing.test_partitions import Downing
+from tests.scenarios.downing.partitions import Downing
 from tests.scenarios.subject import SUBJECT
 from tests.support.marks import slow_after_first
 

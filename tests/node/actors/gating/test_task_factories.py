@@ -13,7 +13,7 @@ from node import Actor, AuthorityLostError, on
 from node.actors.runtime import Runtime
 from node.actors.supervision import Restart
 from tests.conftest import LOOPS
-from tests.node.actors.gating.test_task_gating import WAYS, anyio_group, gather, task, wait
+from tests.node.actors.gating.awaiting import WAYS, anyio_group, gather, task, wait
 from tests.support.runtimes import Add, Greet
 
 pytestmark = pytest.mark.asyncio_versions

@@ -14,19 +14,14 @@ from node import ActorSystem, Workers
 from node.control.crash_guard import directory, proof
 from node.control.crash_guard.exit_report import (
     OUTDATED_LINE,
-    ExitReport,
     exit_report,
     parse_exit_report,
 )
 from node.control.crash_guard.last_views import LastViews
 from node.control.crash_guard.pipe import Report
+from tests.node.control.crash_guard.reports import report
 
 pytestmark = pytest.mark.linux("the lock gives the proof")
-
-
-def report(name, view, cluster_id=1):
-    known = None if view is None else tuple(map(ord, view))
-    return ExitReport(NodeId("127.0.0.1", ord(name), ord(name)), 0, cluster_id, (), known)
 
 
 @pytest.mark.parametrize(

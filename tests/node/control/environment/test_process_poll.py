@@ -18,14 +18,8 @@ from node.control.environment import process_poll
 from node.control.environment.process_poll import POLL_S, PollingWatch
 from node.control.environment.real import host_facts, real_environment
 from singleton.events import SingletonStateChanged
-from tests.node.control.environment.test_real import (
-    PEER,
-    Ends,
-    child,
-    open_descriptors,
-    state_of,
-    ticks,
-)
+from tests.node.control.environment.children import PEER, Ends, child, state_of, ticks
+from tests.node.network.zeromq.stage import open_descriptors
 from tests.style.sources import ROOT
 from tests.support.waiting import PATIENCE_S
 

@@ -8,8 +8,7 @@ import os
 import random
 import subprocess
 import sys
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -24,10 +23,8 @@ from node.control.environment.process_poll import PollingWatch
 from node.control.environment.real import PidfdWatch, host_facts, real_environment, start_ticks_of
 from node.errors import SettingsError
 from node.network.zeromq.transport import ZmqTransport
-from tests.node.network.zeromq.stage import WAIT_S, on_both_loops, open_descriptors
-
-PEER = NodeId("127.0.0.1", 25520, 7)
-
+from tests.node.control.environment.children import PEER, Ends, child, state_of, ticks
+from tests.node.network.zeromq.stage import on_both_loops, open_descriptors
 
 # Clock and host facts
 
@@ -67,19 +64,6 @@ def test_one_unreadable_fact_empties_all_facts(monkeypatch: pytest.MonkeyPatch) 
     assert facts.pid == os.getpid()
 
 
-@contextmanager
-def child(code: str = "import sys; sys.stdin.read()") -> Iterator[subprocess.Popen[bytes]]:
-    """A process that waits; killed and reaped at the end."""
-    process = subprocess.Popen(
-        [sys.executable, "-c", code], stdin=subprocess.PIPE, stdout=subprocess.PIPE
-    )
-    with process:
-        try:
-            yield process
-        finally:
-            process.kill()
-
-
 @pytest.mark.linux("reads /proc")
 def test_start_time_is_parsed_despite_parentheses_in_the_process_name() -> None:
     name = "a) R (1 2 3"
@@ -105,38 +89,10 @@ def test_missing_process_has_no_start_time() -> None:
 # Process exit
 
 
-class Ends:
-    """Counts calls and lets a test wait for one."""
-
-    def __init__(self) -> None:
-        self.count = 0
-        self._called = asyncio.Event()
-
-    def __call__(self) -> None:
-        self.count += 1
-        self._called.set()
-
-    async def wait(self) -> None:
-        async with asyncio.timeout(WAIT_S):
-            await self._called.wait()
-
-
-def ticks(process: subprocess.Popen[bytes]) -> int:
-    """Return the start time of a running child."""
-    found = start_ticks_of(process.pid)
-    assert found is not None
-    return found
-
-
 def process_watch() -> PidfdWatch:
     """Poll only if this Python has no pidfds, so that the fallback hides no fault of theirs."""
     loop = asyncio.get_running_loop()
     return PidfdWatch(loop, None if hasattr(os, "pidfd_open") else PollingWatch(loop))
-
-
-def state_of(process: subprocess.Popen[bytes]) -> bytes:
-    """Return the process state; Z is a zombie."""
-    return Path(f"/proc/{process.pid}/stat").read_bytes().rpartition(b")")[2].split()[0]
 
 
 @pytest.mark.linux("reads /proc")

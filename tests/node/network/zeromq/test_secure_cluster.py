@@ -38,7 +38,7 @@ from tests.node.network.zeromq.secure_stage import (
 from tests.node.network.zeromq.stage import HOST, RecordingInbox, on_both_loops
 from tests.processes.apps import MOVE_COUNT
 from tests.processes.conftest import members as members  # the fixture
-from tests.processes.test_flood import numbers
+from tests.processes.outputs import numbers
 from tests.support.waiting import PATIENCE_S, until
 
 pytestmark = pytest.mark.slow

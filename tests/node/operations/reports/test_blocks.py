@@ -2,7 +2,7 @@
 
 from node.operations.reports.report import BLOCKS_MAX
 from node.testkit import World
-from tests.node.operations.reports.test_overview import Viewer
+from tests.node.operations.reports.viewers import Viewer
 
 
 def test_blocking_handlers_of_other_members_are_listed_within_a_limit():

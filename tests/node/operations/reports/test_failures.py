@@ -20,7 +20,7 @@ from node import (
 )
 from node.operations.reports import failures
 from node.testkit import World
-from tests.node.operations.reports.test_overview import LEASED, Viewer, Worker, by_name
+from tests.node.operations.reports.viewers import LEASED, Viewer, Worker, by_name
 from tests.support.marks import slow_after_first
 
 

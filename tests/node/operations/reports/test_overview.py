@@ -1,40 +1,12 @@
 """The dashboard's document and the failover metrics, in simulated clusters."""
 
-import asyncio
-import json
-
 import pytest
 
-from node import Actor, Ask, Settings, message, on
+from node import Actor, Settings
 from node.management.metrics import families
 from node.operations.reports import losses, monitor, texts
-from node.operations.reports.overview import Overview
 from node.testkit import World
-
-LEASED = Settings(protection="downing+lease", lease="sqlite:leases.db")
-
-
-@message("overview.ping")
-class Ping(Ask[int]):
-    pass
-
-
-@message("overview.block")
-class Block:
-    pass
-
-
-class Worker(Actor):
-    def __init__(self, entity_id=""):
-        pass
-
-    @on(Ping)
-    def ping(self, msg):
-        return 1
-
-    @on(Block)
-    async def block(self, msg):
-        await asyncio.sleep(3600)
+from tests.node.operations.reports.viewers import LEASED, Block, Ping, Viewer, Worker, by_name
 
 
 class Broken(Actor):
@@ -45,28 +17,6 @@ class Broken(Actor):
 def setup(system):
     system.cluster.singleton.start(type_name="jobs", actor=Worker)
     system.cluster.sharding.start(type_name="cart", actor=Worker, shard_count=6)
-
-
-class Viewer:
-    """Reads the overview on one node, as a browser would."""
-
-    def __init__(self, world, node):
-        self.world, self.node = world, node
-        self.overview = Overview(world.system(node).reporter)
-
-    def read(self, after_s=1.0):
-        self.world.run_for(s=after_s)
-        began = self.world.now
-        state = self.world.run(self.overview.read(), node=self.node)
-        assert self.world.now - began < 0.5
-        return json.loads(json.dumps(state, allow_nan=False))
-
-    def singleton(self, name="jobs", after_s=1.0):
-        return by_name(self.read(after_s)["singletons"])[name]
-
-
-def by_name(rows):
-    return {row["name"]: row for row in rows}
 
 
 def ping_carts(world, node, count=60):

@@ -8,7 +8,7 @@ import pytest
 from node import Settings
 from node.management.metrics import families
 from node.testkit import World
-from tests.node.client.test_stand_ins import Notes, Site, setup
+from tests.node.client.stand_ins import Notes, Site, setup
 from tests.support.entity_commands import Operator
 
 

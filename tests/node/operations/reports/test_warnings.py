@@ -2,7 +2,7 @@
 
 from node.operations.reports.texts import unquoted_document
 from node.testkit import World
-from tests.node.operations.reports.test_overview import Viewer
+from tests.node.operations.reports.viewers import Viewer
 
 
 def test_equal_warnings_of_members_are_listed_once_and_in_full():

@@ -7,7 +7,7 @@ import pytest
 from node import Settings
 from node.management.checklist.stored_data import Code, StoredType, check_stored_data
 from node.testkit import World
-from tests.node.operations.states.test_state_commands import Site
+from tests.node.operations.states.sites import Site
 from tests.support.marks import slow_after_first
 
 OLD = """

@@ -9,7 +9,7 @@ from node.cli.state_repair import Repair
 from node.testkit import World
 from tests.docs.pages import block
 from tests.node.operations.parcels import Depot
-from tests.node.operations.states.test_repair_period import undo
+from tests.node.operations.states.periods import undo
 
 WALLETS = """
 from datetime import timedelta

@@ -10,11 +10,9 @@ from node.operations.states import touched
 from node.storage.formats.history import next_seq_of
 from node.storage.state.rewriting import last_of
 from tests.node.operations.parcels import WITHOUT
-from tests.node.operations.states import test_repair_period
-from tests.node.operations.states.test_repair_period import SOURCE, undo
+from tests.node.operations.states.periods import SOURCE, undo
+from tests.node.operations.states.periods import depot as depot
 from tests.support.marks import slow_after_first
-
-depot = test_repair_period.depot
 
 
 async def copy_entity(journal, name, ids):

@@ -3,7 +3,7 @@
 import asyncio
 
 from node.operations.states.trial import job_values
-from tests.node.operations.reports.test_overview import Viewer
+from tests.node.operations.reports.viewers import Viewer
 from tests.scenarios.jobs.repeats.rig import ClosedError, cluster
 from tests.scenarios.jobs.waits.rig import Desk, desks
 from tests.support.branches import caught

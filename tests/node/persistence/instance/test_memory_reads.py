@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from node import Actor, ActorFailedError, Ask, Feed, MessageError, message, on
+from node import ActorFailedError, Feed, MessageError, message
 from node.journal.store import Name
 from node.persistence.instance.memory_reads import CHECK_EVERY_S
 from node.persistence.reader import erase_stream
@@ -21,20 +21,10 @@ from tests.node.persistence.accounts import (
     restart,
     start,
 )
-from tests.node.persistence.instance.test_queries import Look, Looking, Slow, cluster, refer
+from tests.node.persistence.instance.glances import Glance, Glancing
+from tests.node.persistence.instance.queries import Look, Looking, Slow, cluster, refer
 from tests.node.persistence.wallets import Wallet
 from tests.support.marks import slow_after_first
-
-
-@message("memory.glance", read_only=True, from_memory=True)
-class Glance(Ask[object]):
-    code: str = "self.state.balance"
-
-
-class Glancing(Actor):
-    @on(Glance)
-    def glance(self, query):
-        return eval(query.code, {"self": self})
 
 
 class Sourced(Account, Looking, Glancing):

@@ -15,9 +15,9 @@ from node.testkit import World
 from node.testkit.stores import SimStore
 from sharding.settings import shard_of
 from tests.node.placement.entities.carts import COUNT, TYPE, Cart, Carts, Rest, an_id, id_at, start
-from tests.scenarios.leases.test_leased_singletons import Leased, TokenLedger
-from tests.scenarios.sharding.test_remembered_entities import SHARDS, Apart, Meter, Meters, Read
-from tests.scenarios.sharding.test_remembered_entities import TYPE as METER
+from tests.scenarios.leases.leased import Leased, TokenLedger
+from tests.scenarios.sharding.meters import SHARDS, Apart, Meter, Meters, Read
+from tests.scenarios.sharding.meters import TYPE as METER
 from tests.scenarios.subject import SUBJECT
 
 

@@ -5,7 +5,7 @@ import pytest
 from node.actors.mailbox import Delivery
 from node.placement.routing import table
 from node.placement.routing.hold_queue import HoldQueue
-from tests.node.placement.singletons.test_proxy import TYPE, A, B, Trio
+from tests.node.placement.singletons.trio_of_members import TYPE, A, B, Trio
 from tests.support.runtimes import Add
 
 

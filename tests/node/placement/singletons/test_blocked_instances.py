@@ -3,7 +3,7 @@
 import pytest
 
 from node.base.exit_codes import SELF_FENCED
-from tests.node.placement.singletons.test_self_fencing import python
+from tests.node.placement.singletons.fencing import python
 
 pytestmark = [pytest.mark.linux("the scenes use its libc"), pytest.mark.slow]
 

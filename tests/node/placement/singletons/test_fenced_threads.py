@@ -7,7 +7,7 @@ from contextlib import closing
 import pytest
 
 from node.base.exit_codes import SELF_FENCED
-from tests.node.placement.singletons.test_self_fencing import has_timer_fired, python
+from tests.node.placement.singletons.fencing import has_timer_fired, python
 
 pytestmark = [
     pytest.mark.linux("self-fencing needs its timers"),

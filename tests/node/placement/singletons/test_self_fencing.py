@@ -1,41 +1,21 @@
 """Self-fencing ends a real process, so each test runs a sole member in a process of its own."""
 
-import os
 import signal
 import sqlite3
-import subprocess
 import sys
 from contextlib import closing
-from pathlib import Path
 
 import pytest
 
 from bench.harness.ports import free_port
 from node.base.exit_codes import SELF_FENCED
+from tests.node.placement.singletons.fencing import has_timer_fired, python
 
 pytestmark = [
     pytest.mark.linux("self-fencing needs its timers"),
     pytest.mark.slow,
     pytest.mark.core,
 ]
-
-ROOT = Path(__file__).parents[4]
-
-
-def python(directory, *arguments, prefix=()):
-    return subprocess.run(
-        [*prefix, sys.executable, *arguments],
-        cwd=directory,
-        env=os.environ | {"PYTHONPATH": str(ROOT)},
-        capture_output=True,
-        text=True,
-        timeout=120,
-    )
-
-
-def has_timer_fired(done):
-    """On a busy machine, the second timer can overtake the first."""
-    return done.returncode in (SELF_FENCED, -signal.SIGKILL) and "cut short" not in done.stderr
 
 
 @pytest.fixture

@@ -4,8 +4,8 @@ from node import Restart
 from node.services.feeds.host import kept
 from node.services.feeds.items import OVERHEAD_BYTES
 from node.services.feeds.subscriber.names import NameCopy
+from tests.node.services.feeds.lobbies import Lobby
 from tests.node.services.feeds.rooms import Board, Type, chat
-from tests.node.services.feeds.test_presence import Lobby
 
 
 def test_reports_that_wait_during_a_restart_are_delivered_once():

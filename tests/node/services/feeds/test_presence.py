@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import asyncio
-from dataclasses import dataclass, field
 
 import pytest
 
-from node import DurableActor, Feed, FeedTimeoutError, Joined, Left, Restart, Resume, Stop, on
+from node import FeedTimeoutError, Restart, Resume, Stop
 from node.services.feeds.host import markers, presence
 from node.services.feeds.protocol import Attach, NameChange
 from node.services.feeds.subscriber.shared import SharedSubscription
 from sharding.settings import shard_of
+from tests.node.services.feeds.lobbies import Lobby
 from tests.node.services.feeds.rooms import Board, Room, Say, Who, chat
 
 KINDS = pytest.mark.parametrize(("actor", "feed"), [(Room, "lines"), (Board, "marks")])
@@ -141,41 +141,6 @@ def test_a_leftover_marker_is_removed_without_a_report() -> None:
         room.world.run_until(lambda: room.log.count("start") == 2, within_s=30)
         room.world.run_for(s=1)
         assert (marked(room), room.changes) == ([], ["+ann", "-ann"])
-
-
-@dataclass
-class Online:
-    names: list[str] = field(default_factory=list)
-
-
-class Lobby(DurableActor[Online]):
-    """Its state follows the reports. `Left` takes 2 s for "slow", and fails for "bad"."""
-
-    lines = Feed[str]()
-
-    def __init__(self, _name: str, log: list[str]) -> None:
-        self.state, self.log = Online(), log
-
-    @on(Joined)
-    def joined(self, joined: Joined) -> None:
-        self.state.names.append(joined.name)
-
-    @on(Left)
-    async def left(self, left: Left) -> None:
-        self.log.append(f"-{left.name}")
-        await asyncio.sleep(2 if left.name == "slow" else 0)
-        if left.name == "bad":
-            raise RuntimeError("a bug in the handler")
-        self.state.names.remove(left.name)
-
-    @on(Who)
-    def who(self, _who: Who) -> list[str]:
-        return self.state.names
-
-    @on(Say)
-    async def stop(self, _say: Say) -> None:
-        await asyncio.sleep(1)
-        self.context.stop(self.context.self)
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from node.serialization.schema import value_schema
 from node.serialization.shapes import Shape, describe
 from node.services.projections import tables
 from node.services.projections.table_rows import ESCAPE, escaped
-from tests.node.serialization.test_schema import ORDERS, Order, through_wire
+from tests.node.serialization.orders import ORDERS, Order, through_wire
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]
 

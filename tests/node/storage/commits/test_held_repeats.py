@@ -11,7 +11,7 @@ from node.storage.work import inbox
 from node.testkit import World
 from tests.node.persistence.accounts import Pay, account, ask, restart, start
 from tests.node.persistence.workers import Do, Durable, Endless, Script, texts, worker
-from tests.node.storage.work.test_outbox import send
+from tests.node.storage.work.sending import send
 
 RECIPIENT = Name("tenure", "worker", b"b")
 

@@ -8,6 +8,7 @@ import pytest
 
 from node import ActorSystem, job
 from node.journal.memory import MemoryJournal
+from tests.node.jobs.scripts import NAME
 from tests.node.persistence.accounts import Run
 from tests.node.persistence.workers import (
     Blocking,
@@ -20,7 +21,6 @@ from tests.node.persistence.workers import (
     stop,
     worker,
 )
-from tests.node.storage.work.test_deploys import NAME
 from tests.support.waiting import until
 
 

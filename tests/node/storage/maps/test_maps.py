@@ -16,8 +16,18 @@ from node.storage.maps import contents, table
 from node.storage.maps.declaration import map_form
 from node.testkit import World
 from tests.node.persistence.accounts import Account, Run, RunAsync, account, ask, restart, start
-from tests.node.persistence.instance.test_memory_reads import Glance
-from tests.node.persistence.notebooks import FILL, FILLED, Blank, Do, Line, Notebook, See, notebook
+from tests.node.persistence.instance.glances import Glance
+from tests.node.persistence.notebooks import (
+    FILL,
+    FILLED,
+    Blank,
+    Do,
+    Line,
+    Notebook,
+    See,
+    Untagged,
+    notebook,
+)
 from tests.node.persistence.wallets import RefusedError
 
 NAME = Name("tenure", "account", b"1")
@@ -290,11 +300,6 @@ def test_old_and_new_values_share_a_map_whose_attribute_is_renamed(world, ref):
     ask(world, ref, Run(lambda actor: actor.notes.update({2: Renamed("new", 5)})))
     found = ask(world, restart(world, ref, cls=Next), Run(lambda actor: dict(actor.notes)))
     assert found == {1: Renamed("a"), 2: Renamed("new", 5)}
-
-
-@dataclass
-class Untagged:
-    text: str
 
 
 @pytest.mark.parametrize(

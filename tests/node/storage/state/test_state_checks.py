@@ -14,7 +14,7 @@ from node.errors import MessageError
 from node.serialization.schema import value_schema
 from node.storage.state.snapshots import Snapshots
 from tests.node.persistence.accounts import Run, RunAsync, account, ask, restart, start
-from tests.node.persistence.instance.test_queries import Slow
+from tests.node.persistence.instance.queries import Slow
 from tests.node.persistence.wallets import Holder, Peek
 from tests.support.marks import slow_after_first
 

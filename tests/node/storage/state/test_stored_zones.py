@@ -18,7 +18,7 @@ from node import (
     query,
 )
 from node.testkit import World
-from tests.node.operations.states.test_state_commands import Site
+from tests.node.operations.states.sites import Site
 
 BERLIN = ZoneInfo("Europe/Berlin")
 MONDAY = datetime(2027, 3, 22, 9, tzinfo=BERLIN)  # summer time begins on Sunday

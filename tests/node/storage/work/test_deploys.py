@@ -8,12 +8,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from node import message, on
-from node.journal.store import Commit, Kind, Name, Reminder, Span
+from node.journal.store import Commit, Kind, Reminder, Span
 from node.storage.work import schedules
 from node.storage.work.attempts import read_record, record_key
 from node.storage.work.life_cycle import Phase
 from node.testkit import World
-from tests.node.jobs.test_jobs import begin, wait_forever
+from tests.node.jobs.scripts import NAME, begin, wait_forever
 from tests.node.persistence.workers import (
     Do,
     Durable,
@@ -27,7 +27,6 @@ from tests.node.persistence.workers import (
     worker,
 )
 
-NAME = Name("tenure", "worker", b"a")
 EVE = datetime(2027, 1, 31, 23, 59, 50, tzinfo=UTC)
 MONTHLY = "0 0 1 * *"
 

@@ -11,7 +11,7 @@ from node import Restart, Stop
 from node.journal.store import Name
 from tests.node.persistence.accounts import Run, RunAsync, start
 from tests.node.persistence.workers import Endless, NoError, Note, Script, Task, do, texts, worker
-from tests.node.storage.work.test_outbox import refuse_x, send
+from tests.node.storage.work.sending import refuse_x, send
 
 SENDER = Name("tenure", "worker", b"a")
 

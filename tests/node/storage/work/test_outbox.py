@@ -7,7 +7,7 @@ import pytest
 from node import Actor, MessageError, PersistError, Resume, on
 from node.journal.store import Name
 from node.storage.work import inbox, outbox
-from tests.node.jobs.test_jobs import stored_work
+from tests.node.jobs.scripts import stored_work
 from tests.node.persistence.accounts import Run, start
 from tests.node.persistence.workers import (
     Durable,
@@ -20,18 +20,10 @@ from tests.node.persistence.workers import (
     texts,
     worker,
 )
+from tests.node.storage.work.sending import refuse_x, send
 from tests.support.marks import slow_after_first
 
 both = pytest.mark.parametrize("cls", [Durable, Sourced])
-
-
-def send(world, sender, recipient, notes):
-    do(world, sender, lambda actor: [actor.outbox.send(recipient, Note(each)) for each in notes])
-
-
-def refuse_x(_actor, note):
-    if note.text.startswith("x"):
-        raise NoError(note.text)
 
 
 @both

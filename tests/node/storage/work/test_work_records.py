@@ -4,9 +4,8 @@ import asyncio
 
 from node.jobs import queues as job_queues
 from node.journal.store import Commit, Span
-from tests.node.jobs.test_job_queues import adding, recording
+from tests.node.jobs.scripts import NAME, adding, recording
 from tests.node.persistence.workers import Do, Script, Sourced, Task, do, stop, worker
-from tests.node.storage.work.test_deploys import NAME
 
 
 def test_finished_jobs_make_room_in_a_queue_that_never_empties(world, monkeypatch):

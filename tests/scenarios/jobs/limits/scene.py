@@ -171,3 +171,7 @@ class Scene:
 
 def named(tenant, count):
     return [f"{tenant}{number}" for number in range(count)]
+
+
+def erase(scene, name, type_name="limited-task"):
+    scene.world.run(scene.world.system("a").journal.erase(type_name, name), node="a")

@@ -6,7 +6,7 @@ import pytest
 
 from node import Settings
 from node.services.limits.bounds import Bounds
-from tests.scenarios.jobs.limits.scene import Scene, Task, named
+from tests.scenarios.jobs.limits.scene import Scene, Task, erase, named
 
 THREE = {"nodes": "a b c"}
 PROTECTED = THREE | {"settings": Settings(protection="downing"), "supervised": True}
@@ -25,10 +25,6 @@ def begin_and_remove_type(scene, name):
     scene.world.run(others[name].begin())
     scene.world.run_for(s=1)
     scene.world.deploy(scene.setup)
-
-
-def erase(scene, name, type_name="limited-task"):
-    scene.world.run(scene.world.system("a").journal.erase(type_name, name), node="a")
 
 
 def inject(scene, fault, rng):

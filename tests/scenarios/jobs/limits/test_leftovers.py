@@ -7,8 +7,7 @@ import pytest
 from node import Run, job
 from node.services.limits.bounds import TYPE_NAME, Bounds
 from node.services.limits.ledger import ERASE_AFTER_S
-from tests.scenarios.jobs.limits.scene import Scene, Task, named
-from tests.scenarios.jobs.limits.test_bounds import erase
+from tests.scenarios.jobs.limits.scene import Scene, Task, erase, named
 from tests.support.work_commands import Operator
 
 pytestmark = [pytest.mark.slow, pytest.mark.core]

@@ -23,8 +23,8 @@ from node import (
 from node.journal.memory import MemoryJournal
 from node.storage.due import turns
 from node.storage.work import begun
+from tests.scenarios.jobs.repeats.handlers import WAYS, Handler, handling, send
 from tests.scenarios.jobs.repeats.rig import ClosedError, Scripted, Wallet, cluster
-from tests.scenarios.jobs.repeats.test_handlers import WAYS, Handler, handling, send
 from tests.support.marks import slow, slow_after_first
 from tests.support.work_commands import Operator
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 import pytest
 
 from node import ActorFailedError, ChangedCallError, command, current_key, in_retry
+from tests.scenarios.jobs.repeats.handlers import WAYS, Handler, send
 from tests.scenarios.jobs.repeats.rig import ClosedError, Wallet, cluster
-from tests.scenarios.jobs.repeats.test_handlers import WAYS, Handler, send
 from tests.support.marks import slow_after_first, slow_after_first_row
 
 

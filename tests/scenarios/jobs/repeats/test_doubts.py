@@ -6,9 +6,9 @@ import contextlib
 import pytest
 
 from node import AskTimeoutError, command, current_key, in_retry
+from tests.scenarios.jobs.repeats.handlers import Handler, handling, send
+from tests.scenarios.jobs.repeats.projections import projecting
 from tests.scenarios.jobs.repeats.rig import Wallet, cluster
-from tests.scenarios.jobs.repeats.test_handlers import Handler, handling, send
-from tests.scenarios.jobs.repeats.test_projections import projecting
 from tests.support.marks import slow, slow_after_first
 
 

@@ -17,8 +17,8 @@ from node import (
     message,
     query,
 )
+from tests.scenarios.jobs.repeats.handlers import WAYS, Handler, handling, send
 from tests.scenarios.jobs.repeats.rig import ClosedError, Scripted, Wallet, cluster
-from tests.scenarios.jobs.repeats.test_handlers import WAYS, Handler, handling, send
 from tests.support.marks import slow_after_first
 
 

@@ -9,9 +9,9 @@ import pytest
 
 from node import ActorFailedError, ChangedCallError, Stop, command, current_key, in_retry
 from node.persistence.instance import call_log
+from tests.scenarios.jobs.repeats.handlers import WAYS, Handler, handling, send
+from tests.scenarios.jobs.repeats.projections import projecting
 from tests.scenarios.jobs.repeats.rig import Scripted, Wallet, cluster
-from tests.scenarios.jobs.repeats.test_handlers import WAYS, Handler, handling, send
-from tests.scenarios.jobs.repeats.test_projections import projecting
 from tests.support.marks import slow_after_first, slow_after_first_row
 from tests.support.work_commands import Operator
 

@@ -4,29 +4,9 @@ import asyncio
 
 import pytest
 
-from node import ActorFailedError, DomainError, JobEnded, Run, command, job, on
-from tests.scenarios.jobs.waits.rig import Desk, desks
-
-
-class Office(Desk):
-    @command
-    def order(self, claim: str) -> None:
-        self.pay.enqueue("child", claim)
-
-    @command
-    def resume(self, key: str) -> None:
-        self.jobs.resume(key)
-
-    @command
-    def drop_queue(self) -> None:
-        self.jobs.clear("child")
-
-    @job(backoff_s=1000)
-    async def pay(self, run: Run, claim: str) -> str:
-        if claim == "broken":
-            raise ConnectionError
-        await run.sleep("clearing", 20)
-        return claim
+from node import ActorFailedError, DomainError, JobEnded, on
+from tests.scenarios.jobs.waits.offices import Office
+from tests.scenarios.jobs.waits.rig import desks
 
 
 class Tidy(Office):

@@ -6,8 +6,8 @@ from datetime import timedelta
 import pytest
 
 from node import Limit, Run, job
+from tests.scenarios.jobs.waits.offices import Office
 from tests.scenarios.jobs.waits.rig import DAY, desks
-from tests.scenarios.jobs.waits.test_children import Office
 
 
 class Daily(Office):

@@ -6,8 +6,8 @@ import random
 
 import pytest
 
+from tests.scenarios.jobs.waits.races import runs_of, winners
 from tests.scenarios.jobs.waits.rig import desks
-from tests.scenarios.jobs.waits.test_order import runs_of, winners
 
 
 @pytest.mark.slow

@@ -7,40 +7,13 @@ from collections import Counter, defaultdict
 
 import pytest
 
+from tests.scenarios.jobs.waits.races import runs_of, winners
 from tests.scenarios.jobs.waits.rig import desks
 from tests.support.marks import slow_after_first
 
 
-async def winners(**racers):
-    tasks = {name: asyncio.ensure_future(each) for name, each in racers.items()}
-    done, _ = await asyncio.wait(tasks.values(), return_when=asyncio.FIRST_COMPLETED)
-    return [name for name, task in tasks.items() if task in done]
-
-
 async def nested(awaitable, depth):
     return await (asyncio.gather(nested(awaitable, depth - 1)) if depth else awaitable)
-
-
-def runs_of(part, *, within_s=0.5, between=lambda: None):
-    """Return what `part` returns in the first run, and in two prompt replays."""
-
-    async def script(desk, run):
-        seen.append(await part(desk, run))
-        await run.wait("end", lambda: len(desk.state) == 2)
-
-    seen = []
-    with desks(script) as rig:
-        rig.begin()
-        rig.world.skip(s=200)
-        del seen[1:]
-        between()
-        for text in "ab":
-            rig.leave_memory()
-            rig.call(rig.of().add(text))
-            rig.world.run_for(s=within_s)
-            assert len(seen) == 2 + "ab".index(text)
-        assert (rig.result(), rig.warned()) == (None, 0)
-    return seen
 
 
 @pytest.mark.parametrize("depth", [0, 12])
