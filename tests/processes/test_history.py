@@ -1,4 +1,4 @@
-"""History in a real browser. The tests of other releases and stores share the helpers."""
+"""History in a real browser."""
 
 import json
 from urllib.parse import urlencode

@@ -1,4 +1,4 @@
-"""Golden bytes of the data lane. Other versions read them: change them only with the protocol."""
+"""The data lane writes and reads the golden bytes of `conversations.py`."""
 
 from __future__ import annotations
 
