@@ -251,7 +251,7 @@ def test_a_redirect_is_stored_unless_it_has_a_key(query, provider):
 
 OLD_READER = """
 import sys, httpx, requests, stripe
-from node.jobs.forms import exceptions
+from node.persistence.work.job import exceptions
 for line in sys.stdin:
     error, is_whole = exceptions.rebuild(bytes.fromhex(line), "__main__")
     nones = [name for name in ("response", "headers", "error") if vars(error).get(name, 0) is None]

@@ -25,7 +25,7 @@ def test_a_state_event_that_release_0_5_stored_is_read():
 @pytest.mark.core
 def test_a_state_event_is_stored_as_the_latest_release_reads_it(tmp_path):
     program = (
-        "import sys; from node import Changed; from node.jobs import results; "
+        "import sys; from node import Changed; from node.persistence.work.job import results; "
         "assert results.replay(sys.stdin.buffer.read(), None) == Changed(3)"
     )
     environment = os.environ | release.environment(release.extract(tmp_path, release.LATEST))
