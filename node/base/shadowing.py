@@ -4,7 +4,6 @@ import importlib.util
 import os
 
 _PACKAGES = ("downing", "gossip", "lease", "sharding", "singleton")
-_OWN_FOLDER = os.path.dirname(__file__)  # as deep as the `__init__.py` of those packages
 
 
 def check_packages() -> None:
@@ -14,7 +13,7 @@ def check_packages() -> None:
             spec = importlib.util.find_spec(name)
         except ValueError:  # a module without a spec
             continue
-        if spec is not None and spec.origin and _root_of(spec.origin) != _root_of(_OWN_FOLDER):
+        if spec is not None and spec.origin and not _is_beside_node(spec.origin):
             path = spec.origin
             if spec.submodule_search_locations is not None:
                 path = os.path.dirname(path)
@@ -26,5 +25,13 @@ def check_packages() -> None:
             )
 
 
-def _root_of(module_file: str) -> str:
-    return os.path.dirname(os.path.dirname(os.path.realpath(module_file)))
+def _is_beside_node(init_file: str) -> bool:
+    """An installation may consist of symbolic links, so compare the links and their targets."""
+    return any(
+        _above(locate(init_file), 2) == _above(locate(__file__), 3)
+        for locate in (os.path.abspath, os.path.realpath)
+    )
+
+
+def _above(path: str, levels: int) -> list[str]:
+    return path.split(os.sep)[:-levels]
