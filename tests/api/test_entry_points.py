@@ -3,6 +3,7 @@
 import copy
 import dataclasses
 import importlib
+import inspect
 import pickle
 import subprocess
 import sys
@@ -48,6 +49,18 @@ def test_a_fresh_import_lists_the_exports_and_has_the_version():
 )
 def test_type_checkers_know_each_setting(options, settings):
     assert options.__optional_keys__ == {each.name for each in dataclasses.fields(settings)}
+
+
+def test_each_exported_function_and_method_has_a_signature():
+    """Covers I-2061. It evaluates annotations, which may name what only a type checker imports."""
+    classes = [each for each in VALUES if inspect.isclass(each)]
+    members = [each for cls in classes for _, each in inspect.getmembers_static(cls)]
+    members += [each.fget for each in members if isinstance(each, property)]
+    functions = {inspect.unwrap(each) for each in (*VALUES, *members) if inspect.isroutine(each)}
+
+    assert node.PersistentActor.reminders.fget in functions
+    for each in filter(inspect.isfunction, functions):
+        assert len(inspect.signature(each).parameters) >= each.__code__.co_argcount
 
 
 def test_type_checkers_know_each_option_of_host():
