@@ -16,12 +16,14 @@ from node.serialization.fields import INT_MAX, INT_MIN, LARGE_BYTES_MIN, FieldKi
 _ARRAY_KINDS = "biufcmMSU"
 _HEADER_BYTES_MAX = 1_024
 _NUMBERS: dict[str, type] = {"b": bool, "i": int, "u": int, "f": float}
+_NEEDED = ("dtype", "generic", "ndarray", "sctypeDict")
 
 
 def numpy_kind(cls: type, args: tuple[Any, ...], where: str) -> FieldKind | None:
     """Return the kind of `ndarray[shape, dtype]` or of a type such as `float32`, otherwise None."""
     numpy = sys.modules.get("numpy")
-    if numpy is None:
+    # Another thread may still be importing it.
+    if numpy is None or not all(hasattr(numpy, each) for each in _NEEDED):
         return None
     if cls is numpy.ndarray:
         declared = get_args(args[1])[:1] if len(args) == 2 else ()

@@ -48,7 +48,7 @@ def without_numpy(value: Any, depth: int = 0) -> Any:
     """Return a copy with plain scalars. Parts that have no numpy scalar are shared."""
     numpy = sys.modules.get("numpy")
     cls = type(value)
-    if numpy is None:
+    if numpy is None or not hasattr(numpy, "generic"):  # another thread may be importing it
         return value
     if isinstance(value, numpy.generic):
         item = value.item() if value.dtype.kind in _EXACT_KINDS else value

@@ -199,8 +199,7 @@ def _content(value: Any) -> Any:
     if is_model(cls):
         stored = attributes(value)
         return {k: stored[k] for k in (*cls.model_fields, *_MODEL_STATE) if k in stored}
-    numpy = sys.modules.get("numpy")
-    return value.copy() if numpy is not None and cls is numpy.ndarray else None
+    return value.copy() if cls is getattr(sys.modules.get("numpy"), "ndarray", None) else None
 
 
 def _is_modified(entry: tuple[Any, Any]) -> bool:

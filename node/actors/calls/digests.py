@@ -124,7 +124,7 @@ def _canonical_leaf(value: Any, spell: Spell) -> object:
     if isinstance(value, decimal.Decimal) and value.is_finite():
         return value.as_integer_ratio() if abs(value.adjusted()) < _EXPONENT_LIMIT else str(value)
     if (numpy := sys.modules.get("numpy")) is not None:
-        if type(value) is numpy.ndarray:  # its text leaves out items
+        if type(value) is getattr(numpy, "ndarray", None):  # its text leaves out items
             return blake2b(array_bytes(value)).hexdigest()
         if not isinstance(value, str | bytes) and (plain := without_numpy(value)) is not value:
             return canonical(plain, spell)

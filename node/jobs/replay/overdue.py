@@ -73,7 +73,9 @@ def _repeat_timeout(task: Task, coroutine: object) -> None:
 def despite_anyio_deadline() -> contextlib.AbstractContextManager[object]:
     """Shield a block from an anyio scope that was cancelled before it, as an overdue one is."""
     anyio = sys.modules.get("anyio")
-    if anyio is None or anyio.current_effective_deadline() > -inf:
+    if anyio is None or not hasattr(anyio, "current_effective_deadline"):  # or is being imported
+        return contextlib.nullcontext()
+    if anyio.current_effective_deadline() > -inf:
         return contextlib.nullcontext()
     return cast("contextlib.AbstractContextManager[object]", anyio.CancelScope(shield=True))
 
