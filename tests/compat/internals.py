@@ -6,6 +6,7 @@ import importlib.util
 IN_THE_RELEASE = {
     "node.jobs.api": "node.persistence.work.job.runs",
     "node.jobs.forms.results": "node.persistence.work.job.results",
+    "node.network.transport.wire": "node.transport.wire",
     "node.network.zeromq.limits": "node.transport.zeromq.limits",
     "node.services.limits.ledger": "node.limits.ledger",
 }

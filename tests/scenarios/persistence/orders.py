@@ -5,7 +5,6 @@ from collections import Counter
 from datetime import timedelta
 
 from node import Ask, DurableActor, DurableMap, message, on
-from node.services.projections import sweeps, upkeep
 
 TYPE = "walks.order"
 
@@ -62,6 +61,6 @@ def count_reads(monkeypatch, journal_class):
         return values(journal, ranges)
 
     monkeypatch.setattr(journal_class, "values", counted)
-    monkeypatch.setattr(sweeps, "SAMPLED", 1, raising=False)
-    monkeypatch.setattr(upkeep, "AUDIT_PAUSE_S", 1e9)
+    monkeypatch.setattr("node.services.projections.sweeps.SAMPLED", 1, raising=False)
+    monkeypatch.setattr("node.services.projections.upkeep.AUDIT_PAUSE_S", 1e9)
     return reads

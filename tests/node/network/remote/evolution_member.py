@@ -9,8 +9,9 @@ import sys
 from typing import Any
 
 from node import Actor, ActorSystem, Ask, message
-from node.network.transport import wire
+from tests.compat.internals import internal
 
+wire = internal("node.network.transport.wire")
 SIDE, PORT, SEED = sys.argv[1:]
 
 
