@@ -9,9 +9,7 @@ import functools
 from collections.abc import Callable
 from operator import attrgetter
 from types import CodeType, FunctionType
-from typing import Any, NoReturn, TypeVar, cast, dataclass_transform
-
-T = TypeVar("T")
+from typing import Any, NoReturn, cast, dataclass_transform
 
 INIT_FILE = "<@frozen>"
 
@@ -22,7 +20,7 @@ class _Model:
 
 
 @dataclass_transform(frozen_default=True)
-def frozen(written: type[T]) -> type[T]:
+def frozen[T](written: type[T]) -> type[T]:
     """Raises `TypeError` for a class with a base, `field(…)` or `__post_init__`."""
     members = vars(written)
     has_options = any(isinstance(each, dataclasses.Field) for each in members.values())

@@ -18,7 +18,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Any, ClassVar, Generic, TypeVar
+from typing import Any, ClassVar
 
 from lease.connections.fingerprints import file_fingerprint
 from lease.connections.store_thread import StoreThread
@@ -30,8 +30,6 @@ from lease.sqlite_file import SqliteFile, checked_place
 from lease.sqlite_tables import prepare, select, versions_of, write
 from lease.store import LeaseStore
 
-T = TypeVar("T")
-R = TypeVar("R", bound="_Request[Any]")
 Written = tuple[object, ...]
 """A value that changes whenever any process writes to the file."""
 
@@ -51,7 +49,7 @@ _RECORD_ERRORS = (
 
 
 @dataclass(eq=False)
-class _Request(Generic[T]):
+class _Request[T]:
     """A request to the store's thread. The caller abandons it by cancelling `answer`."""
 
     answer: concurrent.futures.Future[T] = field(
@@ -211,7 +209,7 @@ class SqliteStore(LeaseStore):
     def _was_closed(self) -> LeaseUnavailableError:
         return LeaseUnavailableError(f"the lease store {self.path} was closed by this process")
 
-    async def _ask(self, request: _Request[T]) -> T:
+    async def _ask[T](self, request: _Request[T]) -> T:
         self._check_open()
         self._executor.start()  # a request that fails here must not stay queued
         self._requests.append(request)
@@ -286,7 +284,7 @@ class SqliteStore(LeaseStore):
             batch.append(request)
         return batch
 
-    def _serve(
+    def _serve[R: _Request[Any]](
         self, requests: Sequence[R], work: Callable[[sqlite3.Connection, Sequence[R]], None]
     ) -> None:
         """Serve the requests that are not cancelled. If the file fails, they all fail."""

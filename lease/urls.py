@@ -4,7 +4,6 @@ import os
 import time
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, fields
-from typing import TypeVar
 from urllib.parse import parse_qsl, unquote
 
 from lease.connections.credentials import SecretFile, TlsFiles
@@ -16,8 +15,6 @@ from lease.connections.url_typos import check_separators
 from lease.memory import MemoryStore
 from lease.sqlite import SqliteStore
 from lease.store import LeaseStore
-
-T = TypeVar("T")
 
 _KNOWN = (
     "memory: (this process only), sqlite:///absolute/file or sqlite:relative/file, "
@@ -46,7 +43,7 @@ class EtcdPlace:
     ssl_context: TlsFiles | None
     known_as: str | None = None
 
-    def open(self, store_class: Callable[..., T]) -> T:
+    def open[T](self, store_class: Callable[..., T]) -> T:
         """Create a lease or entity store. The fields are named like its arguments."""
         return store_class(**{field.name: getattr(self, field.name) for field in fields(self)})
 

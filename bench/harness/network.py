@@ -13,7 +13,7 @@ import random
 from collections.abc import Callable, Hashable, Iterable
 from dataclasses import dataclass
 from heapq import heappop, heappush
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 LATE_S = (0.1, 1.5)
 LINKS_MAX = 200_000  # idle links are forgotten beyond this
@@ -28,9 +28,6 @@ class Machine(Protocol):
     def handle(self, event: object, now: float) -> list[object]: ...
 
     def tick(self, now: float) -> list[object]: ...
-
-
-M = TypeVar("M", bound=Machine)
 
 
 class ViolationError(AssertionError):
@@ -133,7 +130,7 @@ class Network:
         return at_s
 
 
-class Process(Generic[M]):
+class Process[M: Machine]:
     """One machine with its timer, and a clock that reads `offset_s + rate * now`."""
 
     def __init__(self, net: Network, machine: M, offset_s: float = 0.0, rate: float = 1.0) -> None:

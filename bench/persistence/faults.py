@@ -11,7 +11,6 @@ from collections.abc import Awaitable, Callable, Mapping
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TypeVar
 
 from bench.harness.cluster import Cluster, Life, Network, links_between
 from bench.harness.databases import Store
@@ -38,8 +37,6 @@ SPLIT_WITHIN_S, SPLIT_FOR_S = 20.0, 2.0
 FALSE_ALARM_S = 1.5
 PAYERS = 32  # per member
 COUNT_SHARE = 0.1  # of the time, at most, is spent on counting the stored transfers
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -224,7 +221,7 @@ class Fleet(Cluster):
         check_transfers(verdict, self.load(stored_steps))
         return verdict
 
-    def load(self, read: Callable[[Journal], Awaitable[T]]) -> T:
+    def load[T](self, read: Callable[[Journal], Awaitable[T]]) -> T:
         """Return what `read` finds in the journal."""
 
         async def load() -> T:

@@ -11,12 +11,9 @@ import concurrent.futures
 import time
 from collections import deque
 from collections.abc import Callable
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from lease.connections.shortages import refused_store_threads
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 CHECK_INTERVAL_S = 0.004
 WAIT_PER_CPU_S = 0.5
@@ -61,7 +58,7 @@ class StoreThread(concurrent.futures.ThreadPoolExecutor):
         self.shutdown(wait=False)
         return asyncio.wrap_future(closed)
 
-    def submit(
+    def submit[**P, T](
         self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
     ) -> concurrent.futures.Future[T]:
         """Queue a job. If the caller runs on an event loop, that loop makes room for the job."""

@@ -8,16 +8,14 @@ hook can be reached from inside another; this module handles that.
 import asyncio
 from collections.abc import Callable, Coroutine
 from contextvars import Context, ContextVar
-from typing import Any, TypeVar
+from typing import Any
 
 from node.actors.gating.hook import create_unguarded
-
-T = TypeVar("T")
 
 _probe: ContextVar[object] = ContextVar("tenure_probe")
 
 
-def run_in(context: Context, function: Callable[..., T], *args: object) -> T:
+def run_in[T](context: Context, function: Callable[..., T], *args: object) -> T:
     """Call `function` in `context`, whether or not that context has been entered already."""
     if not _is_entered(context):
         return context.run(function, *args)

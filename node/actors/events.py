@@ -6,7 +6,7 @@ import enum
 import logging
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from gossip.frozen import frozen
 
@@ -14,7 +14,6 @@ if TYPE_CHECKING:
     from node.actors.ref import ActorRef
     from node.actors.supervision import StopReason
 
-E = TypeVar("E")
 
 _log = logging.getLogger(__name__)
 
@@ -105,7 +104,7 @@ class EventStream:
         self._subscriptions: dict[type, list[_Subscription]] = {}
         self.failures = 0  # exceptions raised by subscribers
 
-    def subscribe(self, kind: type[E], handler: Callable[[E], object]) -> Callable[[], None]:
+    def subscribe[E](self, kind: type[E], handler: Callable[[E], object]) -> Callable[[], None]:
         """Call `handler` with every event that is an instance of `kind`.
 
         Return a function that unsubscribes, which may be called more than once.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Protocol, TypeVar
+from typing import TYPE_CHECKING, Protocol
 
 from node.actors.declaring.handlers import Handler
 from node.actors.mailbox import Delivery
@@ -15,10 +15,8 @@ if TYPE_CHECKING:
     Rows = list[tuple[bytes, bytes]]
     ReadValues = Callable[[Sequence[Range]], Awaitable[list[Rows | JournalDamagedError]]]
 
-C_contra = TypeVar("C_contra", contravariant=True)  # `Cell`
 
-
-class Publishing(Protocol[C_contra]):
+class Publishing[C](Protocol):  # `C` is `Cell`
     """The only way in which a cell or its executor reaches feeds."""
 
     @property
@@ -28,16 +26,16 @@ class Publishing(Protocol[C_contra]):
     def first_ranges(self, actor: type) -> list[tuple[bytes, bytes, int]]:
         """Return the start, end and limit of the ranges that `recover` reads first."""
 
-    async def recover(self, cell: C_contra, head: Head, read: ReadValues) -> None:
+    async def recover(self, cell: C, head: Head, read: ReadValues) -> None:
         """Prepare a new instance, whose stream has just been claimed. Raises `RecoveryError`."""
 
-    def ask_waits(self, cell: C_contra, delivery: Delivery) -> None:
+    def ask_waits(self, cell: C, delivery: Delivery) -> None:
         """Note that an ask for one of `handlers` is being queued behind other work."""
 
-    def has_items(self, cell: C_contra) -> bool:
+    def has_items(self, cell: C) -> bool:
         """Return whether an earlier commit has stored an item of a recovered instance's feeds."""
 
-    def is_followed(self, cell: C_contra) -> bool:
+    def is_followed(self, cell: C) -> bool:
         """Return whether a durable feed of the actor has subscribers here."""
 
     def close_feeds(self, name: Name, *, is_local: bool) -> None:

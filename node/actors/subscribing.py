@@ -2,24 +2,21 @@
 it."""
 
 from types import TracebackType
-from typing import Any, Protocol, Self, TypeVar
-
-T = TypeVar("T")
-T_co = TypeVar("T_co", covariant=True)
+from typing import Any, Protocol, Self
 
 After = int | str | None  # an offset, a cursor or "end", or None for the oldest item
 TIMEOUT_S = 30.0
 
 
-class Readable(Protocol[T_co]):
+class Readable[T](Protocol):
     """A `Feed`, as its subscribers see it."""
 
     name: str
 
-    def decode(self, body: bytes) -> T_co: ...
+    def decode(self, body: bytes) -> T: ...
 
 
-class Subscription(Protocol[T_co]):
+class Subscription[T](Protocol):
     """An async context manager, and inside it an async iterator of `(offset, item)`.
 
     To continue later, keep its `cursor`. This reads the room of the example in `Feed`::
@@ -48,12 +45,12 @@ class Subscription(Protocol[T_co]):
         trace: TracebackType | None,
     ) -> None: ...
     def __aiter__(self) -> Self: ...
-    async def __anext__(self) -> tuple[int, T_co]: ...
+    async def __anext__(self) -> tuple[int, T]: ...
 
 
 class Subscribing(Protocol):
     """The subscriptions of one process."""
 
-    def subscribe(
+    def subscribe[T](
         self, path: str, feed: Readable[T] | str, after: After, name: str | None, timeout_s: float
     ) -> Subscription[Any]: ...

@@ -10,7 +10,6 @@ import contextlib
 import os
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeVar
 
 from lease.connections.store_thread import StoreThread
 from lease.delays import Delay, seconds
@@ -32,8 +31,6 @@ from node.entity_stores.store import (
     text_of,
 )
 from node.errors import EntityStoreUnavailableError
-
-T = TypeVar("T")
 
 FORMAT = 1
 REQUEST_TIMEOUT_S = 5.0
@@ -133,7 +130,7 @@ class SqliteEntityStore(EntityStore):
         self._closed = True
         self._executor.shutdown(wait=False)
 
-    async def _run(self, work: Callable[[], T]) -> T:
+    async def _run[T](self, work: Callable[[], T]) -> T:
         if self._closed:
             raise self._unavailable("was closed by this process")
         loop = asyncio.get_running_loop()

@@ -16,9 +16,7 @@ from typing import (
     Literal,
     NamedTuple,
     NoReturn,
-    ParamSpec,
     Protocol,
-    TypeVar,
     overload,
 )
 
@@ -40,19 +38,6 @@ if TYPE_CHECKING:  # a client that declares jobs must not load what runs them
     from node.jobs.attempt import Attempt
     from node.jobs.waiting.permits import Issuer
 
-A = TypeVar("A")
-C = TypeVar("C")
-M = TypeVar("M")
-P = ParamSpec("P")
-R = TypeVar("R")
-T = TypeVar("T")
-T1 = TypeVar("T1")
-T2 = TypeVar("T2")
-T3 = TypeVar("T3")
-T4 = TypeVar("T4")
-T5 = TypeVar("T5")
-T6 = TypeVar("T6")
-T_co = TypeVar("T_co", covariant=True)
 
 JobOutcome = Literal["done", "cancelled", "failed"]
 Until = datetime | Callable[[], datetime | None]
@@ -115,7 +100,7 @@ class Declared(NamedTuple):
     name: str = ""
 
 
-def job(
+def job[M, A, R](
     request: type[M],
     *,
     attempts: int | None = 10,
@@ -232,10 +217,10 @@ def _check_branches(branches: Sequence[object]) -> None:
             )
 
 
-class _Awaited(Protocol[T_co]):
+class _Awaited[T](Protocol):
     """A job on a proxy."""
 
-    def result(self, key: str, *, timeout_s: float | None = None) -> Awaitable[T_co]: ...
+    def result(self, key: str, *, timeout_s: float | None = None) -> Awaitable[T]: ...
 
 
 class _Limit(Protocol):
@@ -300,11 +285,11 @@ class Run:
         return not self._execution.is_running()
 
     @overload
-    def step(
+    def step[**P, T](
         self, name: str, function: Callable[P, Awaitable[T]], /, *args: P.args, **kwargs: P.kwargs
     ) -> Coroutine[object, None, T]: ...
     @overload
-    def step(
+    def step[**P, T](
         self, name: str, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs
     ) -> Coroutine[object, None, T]: ...
     def step(self, name: str, function: Any, /, *args: Any, **kwargs: Any) -> Any:
@@ -343,7 +328,7 @@ class Run:
         return self._must_await("run.step", self._execution.call(name, call, asked, issuer))
 
     @overload
-    def transaction(
+    def transaction[C, **P, T](
         self,
         name: str,
         begin: Callable[[], AbstractAsyncContextManager[C]],
@@ -353,7 +338,7 @@ class Run:
         **kwargs: P.kwargs,
     ) -> Coroutine[object, None, T]: ...
     @overload
-    def transaction(
+    def transaction[**P, T](
         self,
         name: str,
         begin: Callable[[], AbstractContextManager[None]],
@@ -363,7 +348,7 @@ class Run:
         **kwargs: P.kwargs,
     ) -> Coroutine[object, None, T]: ...
     @overload
-    def transaction(
+    def transaction[C, **P, T](
         self,
         name: str,
         begin: Callable[[], AbstractContextManager[C]],
@@ -394,21 +379,21 @@ class Run:
         return self.step(name, self._execution.transacting(begin, function, args, kwargs))
 
     @overload
-    def gather(self, a: Awaitable[T1], /) -> Coroutine[object, None, tuple[T1]]: ...
+    def gather[T1](self, a: Awaitable[T1], /) -> Coroutine[object, None, tuple[T1]]: ...
     @overload
-    def gather(
+    def gather[T1, T2](
         self, a: Awaitable[T1], b: Awaitable[T2], /
     ) -> Coroutine[object, None, tuple[T1, T2]]: ...
     @overload
-    def gather(
+    def gather[T1, T2, T3](
         self, a: Awaitable[T1], b: Awaitable[T2], c: Awaitable[T3], /
     ) -> Coroutine[object, None, tuple[T1, T2, T3]]: ...
     @overload
-    def gather(
+    def gather[T1, T2, T3, T4](
         self, a: Awaitable[T1], b: Awaitable[T2], c: Awaitable[T3], d: Awaitable[T4], /
     ) -> Coroutine[object, None, tuple[T1, T2, T3, T4]]: ...
     @overload
-    def gather(
+    def gather[T1, T2, T3, T4, T5](
         self,
         a: Awaitable[T1],
         b: Awaitable[T2],
@@ -418,7 +403,7 @@ class Run:
         /,
     ) -> Coroutine[object, None, tuple[T1, T2, T3, T4, T5]]: ...
     @overload
-    def gather(
+    def gather[T1, T2, T3, T4, T5, T6](
         self,
         a: Awaitable[T1],
         b: Awaitable[T2],
@@ -429,7 +414,7 @@ class Run:
         /,
     ) -> Coroutine[object, None, tuple[T1, T2, T3, T4, T5, T6]]: ...
     @overload
-    def gather(self, *branches: Awaitable[T]) -> Coroutine[object, None, list[T]]: ...
+    def gather[T](self, *branches: Awaitable[T]) -> Coroutine[object, None, list[T]]: ...
     def gather(self, *branches: Any) -> Any:
         """Run independent steps, or coroutines with steps, at once, and list their results.
 
@@ -474,7 +459,7 @@ class Run:
         run._new_issuer = functools.partial(limit._issuer, cell, tenant, priority, key)
         return run
 
-    def wait(
+    def wait[T](
         self,
         name: str,
         condition: Callable[[], T],
@@ -532,7 +517,7 @@ class Run:
             )
         return _time_limit(name, given)
 
-    def result(self, name: str, job: _Awaited[T], key: str) -> Coroutine[object, None, T]:
+    def result[T](self, name: str, job: _Awaited[T], key: str) -> Coroutine[object, None, T]:
         """A step that waits until `key` has no job left, however long that takes.
 
         `job` is `PROXY.JOB`. It returns the result of the last job that this one has started there,
@@ -549,7 +534,7 @@ class Run:
         return self._must_await("run.result", self._execution.await_result(name, ref, query, key))
 
     @overload
-    def commit(
+    def commit[T](
         self, message: Ask[T], *, progress: bool | None = None
     ) -> Coroutine[object, None, T]: ...
     @overload
@@ -577,7 +562,7 @@ class Run:
     if not TYPE_CHECKING:  # a type checker must go on refusing these uses
         __enter__ = __exit__ = __aenter__ = __aexit__ = __await__ = refuse_block
 
-    def _must_await(self, name: str, call: T) -> T:
+    def _must_await[T](self, name: str, call: T) -> T:
         (EXECUTION.get() or self._execution).expect(call, name)  # the step around it, if any
         return call
 

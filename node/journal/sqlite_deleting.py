@@ -5,7 +5,6 @@ one page of an index, and its data is overwritten. A step is therefore limited i
 """
 
 from collections.abc import Generator
-from typing import TypeVar
 
 from node.journal import sqlite_statements as sql
 from node.journal.rows import INT_MAX
@@ -16,8 +15,7 @@ STEP_ROWS = 500
 STEP_BYTES = 2 << 20
 """A step ends with the row that brings its data to this size."""
 
-T = TypeVar("T")
-Steps = Generator[None, None, T]
+type Steps[T] = Generator[None, None, T]
 """Work that continues in a new transaction after each `yield`."""
 
 

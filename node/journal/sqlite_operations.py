@@ -10,7 +10,6 @@ import json
 from abc import abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import accumulate, islice
-from typing import TypeVar
 
 from node.journal import errors, rows
 from node.journal import sqlite_statements as sql
@@ -45,8 +44,6 @@ from node.journal.store import (
     WorkPage,
     WorkScan,
 )
-
-T = TypeVar("T")
 
 ROW_BYTES = 32
 """What a row adds to the size of a reply besides its data, so that tiny rows are limited too."""
@@ -353,10 +350,10 @@ class SqliteOperations(Journal):
         return await self._run("read", work)
 
     @abstractmethod
-    async def _run(self, method: str, work: Callable[[], T], *, writes: bool = False) -> T:
+    async def _run[T](self, method: str, work: Callable[[], T], *, writes: bool = False) -> T:
         """Run `work` in one transaction, for the method of `Journal` that is named `method`."""
 
-    async def _run_steps(self, method: str, steps: Steps[T]) -> T:
+    async def _run_steps[T](self, method: str, steps: Steps[T]) -> T:
         def step() -> list[T]:
             try:
                 next(steps)

@@ -1,13 +1,10 @@
 """The type of a proxy's `subscribe`, which is that of its ref. Only type checkers import this."""
 
 from contextlib import AbstractContextManager
-from typing import Any, Protocol, Self, TypedDict, TypeVar, Unpack, overload
+from typing import Any, Protocol, Self, TypedDict, Unpack, overload
 
 from lease.delays import Delay
 from node.actors.subscribing import After, Readable, Subscription
-
-T = TypeVar("T")
-T_co = TypeVar("T_co", covariant=True)
 
 
 class _Options(TypedDict, total=False):
@@ -16,23 +13,23 @@ class _Options(TypedDict, total=False):
     timeout_s: Delay
 
 
-class _BlockingItems(Protocol[T_co]):
+class _BlockingItems[T](Protocol):
     offset: int
 
     @property
     def cursor(self) -> str: ...
-    def get(self, timeout_s: Delay | None = None) -> tuple[int, T_co] | None: ...
+    def get(self, timeout_s: Delay | None = None) -> tuple[int, T] | None: ...
     def close(self) -> None: ...
     def __iter__(self) -> Self: ...
-    def __next__(self) -> tuple[int, T_co]: ...
+    def __next__(self) -> tuple[int, T]: ...
 
 
 class _Async(Protocol):
-    def __call__(self, feed: Readable[T], **options: Unpack[_Options]) -> Subscription[T]: ...
+    def __call__[T](self, feed: Readable[T], **options: Unpack[_Options]) -> Subscription[T]: ...
 
 
 class _Blocking(Protocol):
-    def __call__(
+    def __call__[T](
         self, feed: Readable[T], **options: Unpack[_Options]
     ) -> AbstractContextManager[_BlockingItems[T], None]: ...
 

@@ -6,7 +6,7 @@ import functools
 import inspect
 from collections.abc import Callable, Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, Protocol, TypeVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol, cast
 
 from node.actors.actor import Actor
 from node.jobs.api import Declared, collect_jobs
@@ -19,16 +19,11 @@ if TYPE_CHECKING:
     from node.persistence.instance.executor import PersistentExecutor
     from node.persistence.work.handles import Jobs, Outbox, Reminders
 
-S = TypeVar("S")
-T = TypeVar("T")
-E = TypeVar("E")
-E_contra = TypeVar("E_contra", contravariant=True)
 
-
-class _Applies(Protocol[E_contra]):
+class _Applies[E](Protocol):
     """Lets a type checker take the events of `persist` from the annotation of `apply`."""
 
-    def apply(self, event: E_contra, /) -> None: ...
+    def apply(self, event: E, /) -> None: ...
 
 
 @functools.cache
@@ -39,7 +34,7 @@ def _handle_class(name: str) -> Any:
     return getattr(handles, name)
 
 
-class _Handle(Generic[T]):
+class _Handle[T]:
     """A property that gives way to an attribute of the same name, which an actor written for an
     earlier release may have, also in a mixin."""
 
@@ -62,7 +57,7 @@ class _Handle(Generic[T]):
         return value
 
 
-class StoredActor(Actor, Generic[S]):
+class StoredActor[S](Actor):
     """What `DurableActor` and `PersistentActor` share. Derive from one of those."""
 
     state: S
@@ -126,7 +121,7 @@ class StoredActor(Actor, Generic[S]):
         return cast("PersistentExecutor", self.context._cell.executor)
 
 
-class DurableActor(StoredActor[S]):
+class DurableActor[S](StoredActor[S]):
     """An actor whose `state` survives restarts, moves and crashes.
 
     A handler changes `self.state` and returns. All that one message changes is one atomic commit,
@@ -171,7 +166,7 @@ class DurableActor(StoredActor[S]):
         DURABLE_CLASSES[cls] = None
 
 
-class PersistentActor(StoredActor[S]):
+class PersistentActor[S](StoredActor[S]):
     """An actor whose `state` survives restarts, moves and crashes, as a stream of events.
 
     A handler calls `persist(event)`, which calls `apply(event)` at once. All that one message
@@ -228,7 +223,7 @@ class PersistentActor(StoredActor[S]):
         """
         raise NotImplementedError(f"{type(self).__qualname__} must define apply(self, event)")
 
-    def persist(self: _Applies[E], *events: E) -> None:
+    def persist[E](self: _Applies[E], *events: E) -> None:
         """Apply these `@message` events now, and add them to the current message's commit.
 
         Call it in a handler or in `pre_start`. An async handler must not suspend afterwards.

@@ -10,7 +10,6 @@ from collections.abc import Callable, Collection
 from typing import (
     Any,
     Protocol,
-    TypeVar,
     cast,
     dataclass_transform,
 )
@@ -28,20 +27,16 @@ from node.serialization.registry import (
 from node.serialization.schema import check_types
 from node.serialization.typed_dicts import is_typed_dict
 
-T = TypeVar("T")
-T_co = TypeVar("T_co", covariant=True)
-M_co = TypeVar("M_co", covariant=True)
-
 logger = logging.getLogger(__name__)
 
 WIRE_NAME_MAX = 128
 _NAME = re.compile(rf"[A-Za-z0-9_][A-Za-z0-9_.:/-]{{0,{WIRE_NAME_MAX - 1}}}")
 
 
-class AskOf(Protocol[M_co, T_co]):
-    """For type checkers: a message that is both an `M_co` and an `Ask[T_co]`."""
+class AskOf[M, T](Protocol):
+    """For type checkers: a message that is both an `M` and an `Ask[T]`."""
 
-    def _tenure_ask(self) -> tuple[M_co, T_co]: ...
+    def _tenure_ask(self) -> tuple[M, T]: ...
 
 
 _by_name: dict[str, type] = {}
@@ -57,7 +52,7 @@ REPEATED: dict[type, str | None] = {}
 
 
 @dataclass_transform(frozen_default=True, field_specifiers=(dataclasses.field,))
-def message(
+def message[T](
     name: str,
     *,
     entity_id: str | None = None,

@@ -5,24 +5,20 @@ from collections.abc import Mapping
 from typing import (
     TYPE_CHECKING,
     Any,
-    Generic,
     Self,
-    TypeVar,
     get_args,
     get_origin,
 )
 
-T_co = TypeVar("T_co", covariant=True)
 
-
-class Ask(Generic[T_co]):
+class Ask[T]:
     """Base class of a message that expects a reply of type `T`: `class Add(Ask[int])`."""
 
     __slots__ = ()
 
     if TYPE_CHECKING:
 
-        def _tenure_ask(self) -> tuple[Self, T_co]: ...
+        def _tenure_ask(self) -> tuple[Self, T]: ...
 
 
 @dataclasses.dataclass(frozen=True, slots=True)

@@ -21,7 +21,6 @@ from typing import (
     Annotated,
     Any,
     Literal,
-    TypeVar,
     Union,
     get_args,
     get_origin,
@@ -57,8 +56,6 @@ from node.serialization.typed_dicts import (
 from node.serialization.unions import union_kind
 from node.serialization.value_schemas import ValueSchema
 
-T = TypeVar("T")
-
 logger = logging.getLogger(__name__)
 
 # Large bytes are the exception: they are packed as `Large`.
@@ -73,7 +70,7 @@ _ATOMS = fields.ALWAYS_VALID | {int}
 _compiled: dict[Any, Schema[Any]] = {}
 
 
-def schema_of(cls: type[T]) -> Schema[T]:
+def schema_of[T](cls: type[T]) -> Schema[T]:
     """Return the schema of a dataclass or named tuple, compiling it on first use.
 
     Raises `MessageError` if the type of a field cannot be serialized.
@@ -257,7 +254,7 @@ class _Compiler:
         self._checked: set[Any] = set()
         self._in_progress: list[Any] = []
 
-    def schema(self, cls: type[T]) -> Schema[T]:
+    def schema[T](self, cls: type[T]) -> Schema[T]:
         known = _compiled.get(cls)
         if known is not None:
             return known

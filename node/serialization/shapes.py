@@ -17,7 +17,7 @@ import contextlib
 import enum
 import functools
 import math
-from typing import Any, TypeVar
+from typing import Any
 
 import msgpack
 
@@ -36,8 +36,6 @@ from node.serialization.shape_format import (
 from node.serialization.shape_notes import with_note
 from node.serialization.shape_reader import ShapeReader, collection_levels, corrupt
 from node.serialization.value_schemas import ValueSchema
-
-T = TypeVar("T")
 
 READER = ShapeReader(schema_of)
 
@@ -107,7 +105,7 @@ class Shape:
         """Return whether the writer has the same version of a class."""
         return self.data == MESSAGE_SHAPES[cls] or self.data == SHAPES[cls]
 
-    def read(self, packed: object, cls: type[T]) -> T:
+    def read[T](self, packed: object, cls: type[T]) -> T:
         """Build an instance of `cls` from the packed fields of the writer's class."""
         if self.is_that_of(cls):
             return schema_of(cls).unpack(packed)

@@ -10,14 +10,11 @@ import operator
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TypeVar
 
 from gossip.membership import MembershipView, NodeId, Status
 from lease.delays import Delay, seconds
 from node.testkit.stage import Stage
 from node.testkit.timeline import WorldError
-
-T = TypeVar("T")
 
 # Cleanup runs after authority has been released.
 NOT_ACTING = frozenset({"stop"})
@@ -128,7 +125,7 @@ class StepLog:
         return overlaps(step for step in self.steps if subject in (None, step.subject))
 
 
-def overlapping(
+def overlapping[T](
     items: Iterable[T], span: Callable[[T], tuple[str, float, float]]
 ) -> Iterator[tuple[T, T]]:
     """Yield each (older, younger) of one subject where the younger begins before the older ends.

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, NoReturn, Protocol, TypeVar, overload
+from typing import Any, NoReturn, Protocol, overload
 
 from lease.delays import Delay, seconds
 from node.actors.actor import Actor, on
@@ -11,8 +11,6 @@ from node.actors.events import ActorFailed, DeadLetter
 from node.actors.ref import ActorRef
 from node.serialization.registry import Ask
 from node.testkit.timeline import Timeline, Trace, WorldError
-
-T = TypeVar("T")
 
 SHOWN_MAX = 5
 
@@ -94,9 +92,9 @@ class Probe:
         self.messages.append(message)
 
     @overload
-    def expect(self, wanted: type[T], *, within_s: Delay = ...) -> T: ...
+    def expect[T](self, wanted: type[T], *, within_s: Delay = ...) -> T: ...
     @overload
-    def expect(self, wanted: T, *, within_s: Delay = ...) -> T: ...
+    def expect[T](self, wanted: T, *, within_s: Delay = ...) -> T: ...
     def expect(self, wanted: Any, *, within_s: Delay = 5.0) -> Any:
         """Advance time until the next message arrives, and return it.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from gossip.membership import MembershipView
 from node.control.environment.interface import Environment
@@ -18,7 +18,6 @@ if TYPE_CHECKING:
     from node.system.shutdown import Terminated
     from node.testkit.blocks import SimBlocks
 
-_T = TypeVar("_T")
 
 DOMAIN = "test"
 
@@ -77,7 +76,7 @@ class SimNode:
         """Whether the process is paused."""
         return self.running and self.loop.paused
 
-    def call(self, function: Callable[..., _T], *args: Any, **kwargs: Any) -> _T:
+    def call[T](self, function: Callable[..., T], *args: Any, **kwargs: Any) -> T:
         """Call a function on this node's loop. Raises `RuntimeError` if it is paused or dead."""
         return self.loop.call_now(lambda: function(*args, **kwargs))
 

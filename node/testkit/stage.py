@@ -9,7 +9,7 @@ from asyncio import events
 from collections.abc import Callable, Coroutine, Iterable, Iterator
 from functools import partial
 from types import TracebackType
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from gossip.membership import MembershipView
 from lease import LeaseStore
@@ -26,8 +26,6 @@ from node.testkit.processor import CpuLimit, Processor
 from node.testkit.sim_node import SimNode, Where
 from node.testkit.timeline import Timeline, Trace, WorldError
 from node.testkit.transport import SimTransport
-
-_T = TypeVar("_T")
 
 PORT = 25520
 WITHIN_S = 3600.0
@@ -177,13 +175,13 @@ class Stage:
             what = getattr(predicate, "__name__", "the condition")
             raise WorldError(self.timeline.report(f"{what} did not hold within {within_s} s"))
 
-    def run(
+    def run[T](
         self,
-        coroutine: Coroutine[Any, Any, _T],
+        coroutine: Coroutine[Any, Any, T],
         *,
         node: Where = 0,
         within_s: Delay = WITHIN_S,
-    ) -> _T:
+    ) -> T:
         """Run a coroutine on a node and return its result or raise its exception.
 
         `node` is a name or an index, and defaults to the first member. A client's call must pass

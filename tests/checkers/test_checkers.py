@@ -13,7 +13,7 @@ from tests.style.sources import ROOT
 
 PROGRAMS = [
     Path(__file__).with_name(name)
-    for name in ("program.py", "methods.py", "entry_points.py", "sql.py")
+    for name in ("program.py", "methods.py", "entry_points.py", "sql.py", "variance.py")
 ]
 EXPECTED = {
     f"{program.name}:{number}": line

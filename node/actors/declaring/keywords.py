@@ -3,12 +3,10 @@
 import functools
 import inspect
 from collections.abc import Callable
-from typing import Any, TypeVar, cast
-
-F = TypeVar("F", bound=Callable[..., Any])
+from typing import Any, cast
 
 
-def by_keyword(usage: str) -> Callable[[F], F]:
+def by_keyword[F: Callable[..., Any]](usage: str) -> Callable[[F], F]:
     """Show `usage` in place of Python's own error, which counts `self` and names no keyword."""
 
     def decorate(method: F) -> F:

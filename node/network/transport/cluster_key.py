@@ -15,7 +15,7 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from node.errors import SettingsError
 from node.network.transport.keys import FileWatch, KeyPair, pair_of, read_secret_file
@@ -44,9 +44,6 @@ class Secret(Protocol):
     def secret(self) -> str: ...
     @property
     def fingerprint(self) -> str: ...
-
-
-K = TypeVar("K", bound=Secret)
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +82,7 @@ def fingerprints(keys: Sequence[Secret]) -> str:
     return ",".join(key.fingerprint for key in keys)
 
 
-class KeyFile(Generic[K]):
+class KeyFile[K: Secret]:
     """The `keys` of a file that are in effect, the preferred one first.
 
     `setting` names the file, and `parse` turns its text into keys or raises ValueError. `create`

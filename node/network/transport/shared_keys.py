@@ -19,7 +19,7 @@ from __future__ import annotations
 import hmac
 from collections import OrderedDict
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from gossip.membership import NodeId
 from node.network.transport.cluster_key import SharedKey
@@ -32,8 +32,6 @@ if TYPE_CHECKING:
     from gossip.events import Address
 
 PROOF_BYTES = 16
-
-K = TypeVar("K")
 
 
 class DialKeys(NamedTuple):
@@ -138,7 +136,7 @@ class SharedKeys:
             return [DialKeys(pair, control_key) for pair in pairs] + found
         return found
 
-    def _remember(self, known: OrderedDict[K, bytes], name: K, key: bytes) -> None:
+    def _remember[K](self, known: OrderedDict[K, bytes], name: K, key: bytes) -> None:
         known[name] = key
         known.move_to_end(name)
         if len(known) > self._nodes_max:

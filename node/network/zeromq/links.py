@@ -21,7 +21,7 @@ import math
 import time
 from collections.abc import Callable, Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import TYPE_CHECKING
 
 import zmq
 
@@ -48,10 +48,8 @@ _SHARED_BYTES_MIN = 128 * 1024
 # Combining pyzmq's flags is a Python call.
 _LAST, _MORE = int(zmq.NOBLOCK), int(zmq.NOBLOCK | zmq.SNDMORE)
 
-Queue = TypeVar("Queue", bound=Outbox)
 
-
-class _Link(Generic[Queue]):
+class _Link[Queue: Outbox]:
     """The state of the link to one peer.
 
     Without a `wire` it waits for the `redial` timer, until `give_up` fires. `next_wire` is the
@@ -117,7 +115,7 @@ class _Link(Generic[Queue]):
         self.give_up: asyncio.TimerHandle | None = None
 
 
-class Links(Generic[Queue]):
+class Links[Queue: Outbox]:
     """All outgoing links of one lane.
 
     There are at most `links_max` links. At most `open_max` are established without being kept; None

@@ -4,11 +4,9 @@ A reply has the application's data only if its request `is_private`. A field of 
 holds a `preview` of such data.
 """
 
-from typing import Generic, NotRequired, TypedDict, TypeVar
+from typing import NotRequired, TypedDict
 
 from node.operations.inspection.topics import Topic
-
-Row = TypeVar("Row")
 
 
 class Knowledge(TypedDict):
@@ -75,7 +73,7 @@ class StreamRow(IdRow):
     stored: bool
 
 
-class Page(TypedDict, Generic[Row]):
+class Page[Row](TypedDict):
     """Some rows in order of id."""
 
     rows: list[Row]
@@ -130,7 +128,7 @@ HEADS = Topic[HeadsRequest, HeadsReply]("heads")
 # Describing one actor
 
 
-class Table(TypedDict, Generic[Row]):
+class Table[Row](TypedDict):
     """Some `rows` of a list, and the `count` of all."""
 
     count: int

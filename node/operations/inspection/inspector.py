@@ -36,7 +36,7 @@ from node.operations.inspection.actor_inquiries import (
     Table,
 )
 from node.operations.inspection.responder import JOURNAL_TIMEOUT_S
-from node.operations.inspection.topics import NoReply, Reply, Request, Topic
+from node.operations.inspection.topics import NoReply, Topic
 from node.operations.reports.collector import Collector, Peer
 from node.operations.reports.failovers import STAND_IN
 from node.operations.reports.target import Target, check_id, check_type, parse_target
@@ -76,7 +76,7 @@ class Survey:
         """The number of members that are asked."""
         return len(self._nodes)
 
-    async def ask_all(
+    async def ask_all[Request: Mapping[str, object], Reply: Mapping[str, object]](
         self, topic: Topic[Request, Reply], request: Request, more_s: float = 0.0
     ) -> dict[NodeId, Reply]:
         """Return the replies by member. This member comes first."""
@@ -85,14 +85,14 @@ class Survey:
         replies = zip(self._nodes, await asyncio.gather(*asks), strict=True)
         return {node: reply for node, reply in replies if reply is not None}
 
-    async def ask_journal(
+    async def ask_journal[Request: Mapping[str, object], Reply: Mapping[str, object]](
         self, node: NodeId, topic: Topic[Request, Reply], request: Request, more_s: float = 0.0
     ) -> Reply | None:
         """Ask one member to read its journal."""
         timeout_s = REPLY_TIMEOUT_S + JOURNAL_TIMEOUT_S + more_s
         return await self._ask(node, topic, request, timeout_s, "the journal was not read: ")
 
-    async def _ask(
+    async def _ask[Request: Mapping[str, object], Reply: Mapping[str, object]](
         self,
         node: NodeId,
         topic: Topic[Request, Reply],
@@ -241,7 +241,9 @@ class Inspector:
         return found
 
 
-def _first(replies: Mapping[NodeId, Reply], test: Callable[[Reply], object]) -> NodeId | None:
+def _first[Reply: Mapping[str, object]](
+    replies: Mapping[NodeId, Reply], test: Callable[[Reply], object]
+) -> NodeId | None:
     """Return the first member whose reply passes a test."""
     return next((node for node, reply in replies.items() if test(reply)), None)
 

@@ -6,7 +6,7 @@ import asyncio
 import contextlib
 import json
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any, TypeVar, Unpack, cast
+from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from node.actors.declaring.spawning import is_persistent
 from node.actors.mailbox import Signal, message_of
@@ -100,8 +100,6 @@ ROW_BYTES = 10_000
 STALE_PAUSE_S = 0.01
 # This many messages at the head of a mailbox are named.
 NEXT_MAX = 10
-
-_Row = TypeVar("_Row", bound=IdRow)
 
 
 class Responder:
@@ -277,9 +275,9 @@ class Responder:
             "has_journal": self._sources.persistence() is not None,
         }
 
-    def _page(self, rows: Iterable[_Row], limit: int) -> Page[_Row]:
+    def _page[Row: IdRow](self, rows: Iterable[Row], limit: int) -> Page[Row]:
         """Take the first rows. `last` is the last id if rows are left over."""
-        taken: list[_Row] = []
+        taken: list[Row] = []
         left = self._bytes_max
         for row in rows:
             if len(taken) == limit or left <= 0:

@@ -7,14 +7,12 @@ them too. A reply may gain a key, but a request with an unknown key fails with a
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Mapping
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 if TYPE_CHECKING:
     from gossip.membership import NodeId
     from node.operations.reporter import Reporter
 
-Request = TypeVar("Request", bound=Mapping[str, object])
-Reply = TypeVar("Reply", bound=Mapping[str, object])
 
 Handler = Callable[[Any], Awaitable[Mapping[str, object]]]
 """Takes a request as it has arrived, and returns the reply."""
@@ -26,7 +24,7 @@ class NoReply(NamedTuple):
     why: str
 
 
-class Topic(Generic[Request, Reply]):
+class Topic[Request: Mapping[str, object], Reply: Mapping[str, object]]:
     """One kind of inquiry. Its `name` is sent as `Inquiry.what`."""
 
     def __init__(self, name: str) -> None:

@@ -5,7 +5,7 @@ Each duration is a lower bound. `vacancies.py` keeps the evidence of one member.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from node.operations.reports.report import (
     CoordinatorRow,
@@ -25,7 +25,6 @@ _PROGRESS = (
 )  # fmt: skip
 _RANK: dict[str, int] = {state: rank for rank, state in enumerate(_PROGRESS)}
 
-Row = TypeVar("Row", CoordinatorRow, VacancyRow)
 Reports = Mapping[str, Report]  # by address
 Seen = list[tuple[str, SingletonRow]]  # each member's address and row
 
@@ -59,7 +58,7 @@ def after_departure(report: Report, ago_s: float) -> Report:
     A report can predate a departure, which removes the report of the member that ran a singleton.
     """
 
-    def capped(rows: tuple[Row, ...]) -> tuple[Row, ...]:
+    def capped[Row: (CoordinatorRow, VacancyRow)](rows: tuple[Row, ...]) -> tuple[Row, ...]:
         return tuple(row._replace(ran_ago_s=min(row.ran_ago_s, ago_s)) for row in rows)
 
     return replace(

@@ -9,11 +9,11 @@ import asyncio
 import copy
 import json
 from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from node.operations.inspection.actor_inquiries import Knowledge
 from node.operations.inspection.inspector import Inspector
-from node.operations.inspection.topics import NoReply, Reply, Request
+from node.operations.inspection.topics import NoReply
 from node.operations.reports.target import Target, check_id, check_type, parse_target
 from node.operations.states.state_inquiries import (
     DESCRIBE,
@@ -32,7 +32,6 @@ from node.operations.states.state_inquiries import (
     GetRequest,
     HistoryRequest,
     IdsRequest,
-    Outcome,
     Outcomes,
     ReadRequest,
     ReadState,
@@ -55,7 +54,6 @@ _UNREACHABLE = "it has become unreachable"
 Json = dict[str, Any]
 """A document of the HTTP API."""
 Members = dict["NodeId", Abilities]
-_Rewrite = TypeVar("_Rewrite", bound=RewriteRequest)
 
 
 class RefusedError(Exception):
@@ -96,13 +94,13 @@ class StateDesk:
             "migrated": len(ids) - len(failed),
         }
 
-    async def _rewrite(
+    async def _rewrite[Rewrite: RewriteRequest, Outcome](
         self,
         nodes: list[NodeId],
         reader: NodeId,
-        action: Action[_Rewrite, Outcomes[Outcome]],
+        action: Action[Rewrite, Outcomes[Outcome]],
         type_name: str,
-        request: _Rewrite,
+        request: Rewrite,
     ) -> dict[str, Outcome]:
         """Send a request with `only_home` to all members.
 
@@ -129,7 +127,7 @@ class StateDesk:
 
     # The steps of a repair
 
-    async def prepare(
+    async def prepare[Request: Mapping[str, object], Reply: Mapping[str, object]](
         self, type_name: str, action: Action[Request, Reply], request: Request
     ) -> Json:
         """Pass on a step that names no entity."""
@@ -218,7 +216,7 @@ class StateDesk:
 
     # Asking members
 
-    async def _ask_host(
+    async def _ask_host[Request: Mapping[str, object], Reply: Mapping[str, object]](
         self, target: Target, action: Action[Request, Reply], request: Request
     ) -> Json:
         members = await self._members(target.type_name, target.entity_id)
@@ -240,7 +238,7 @@ class StateDesk:
         self._inspector.check_known(survey, cast(Iterable[Knowledge], replies.values()), type_name)
         raise LookupError(f"no member has {type_name!r} as a DurableActor with a valid state type")
 
-    async def _ask(
+    async def _ask[Request: Mapping[str, object], Reply: Mapping[str, object]](
         self, node: NodeId, action: Action[Request, Reply], type_name: str, request: Request
     ) -> Reply:
         reply = await self._inquire(node, action.enveloped(type_name, request))

@@ -8,11 +8,9 @@ Times are Unix times in microseconds. In a repair, states, calls and shapes are 
 """
 
 from collections.abc import Awaitable, Callable, Mapping
-from typing import Generic, Literal, NotRequired, TypedDict, TypeVar, cast, final
+from typing import Literal, NotRequired, TypedDict, cast, final
 
-from node.operations.inspection.topics import Handler, Reply, Request, Topic
-
-Outcome = TypeVar("Outcome")
+from node.operations.inspection.topics import Handler, Topic
 
 
 class Envelope(TypedDict):
@@ -53,7 +51,7 @@ class Refusal(Remarks):
     explain: str
 
 
-class Action(Generic[Request, Reply]):
+class Action[Request: Mapping[str, object], Reply: Mapping[str, object]]:
     """Like a `Topic`, for one of the inquiries that share `STATES`."""
 
     def __init__(self, name: str) -> None:
@@ -128,7 +126,7 @@ class RewriteRequest(TypedDict):
     only_home: bool
 
 
-class Outcomes(TypedDict, Generic[Outcome]):
+class Outcomes[Outcome](TypedDict):
     """Has an outcome for each id that the member has handled."""
 
     outcomes: dict[str, Outcome]

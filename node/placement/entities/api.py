@@ -10,8 +10,6 @@ from typing import (
     Any,
     Literal,
     TypedDict,
-    TypeVar,
-    TypeVarTuple,
     Unpack,
     cast,
     overload,
@@ -52,9 +50,6 @@ if TYPE_CHECKING:
     from node.persistence.service import Persistence
     from node.settings.model import Settings
 
-M = TypeVar("M")
-Args = TypeVarTuple("Args")
-
 
 class _DaemonOptions(TypedDict, total=False):
     lease: str | bool | LeaseBackend | None
@@ -94,7 +89,7 @@ class Sharding:
         self._regions.find_hosted = lambda name: hosted_type(self._core.gossip.view, name)
 
     @overload
-    def start(
+    def start[M](
         self,
         declared: EntityType[M],
         /,
@@ -103,7 +98,7 @@ class Sharding:
         **options: Unpack[EntityOptions],
     ) -> Entities[M]: ...
     @overload
-    def start(
+    def start[M, *Args](
         self,
         declared: EntityType[M],
         /,
@@ -203,7 +198,7 @@ class Sharding:
         return self._begin(type_name, settings, kind, lease)
 
     @overload
-    def start_daemons(
+    def start_daemons[M](
         self,
         declared: EntityType[M],
         /,
@@ -212,7 +207,7 @@ class Sharding:
         **options: Unpack[_DaemonOptions],
     ) -> Entities[M]: ...
     @overload
-    def start_daemons(
+    def start_daemons[M, *Args](
         self,
         declared: EntityType[M],
         /,
@@ -271,7 +266,7 @@ class Sharding:
         return self._begin(type_name, settings, kind, lease)
 
     @overload
-    def start_proxy(self, declared: EntityType[M], /) -> Entities[M]: ...
+    def start_proxy[M](self, declared: EntityType[M], /) -> Entities[M]: ...
     @overload
     def start_proxy(
         self,
@@ -313,12 +308,12 @@ class Sharding:
         self._follow(type_name, settings)
         return Entities(self._runtime, region)
 
-    def _reach(self, declared: EntityType[M]) -> Entities[M]:
+    def _reach[M](self, declared: EntityType[M]) -> Entities[M]:
         is_known = declared.name in self._regions.by_type
         return self.get(declared) if is_known else self.start_proxy(declared)
 
     @overload
-    def get(self, type_name: EntityType[M]) -> Entities[M]: ...
+    def get[M](self, type_name: EntityType[M]) -> Entities[M]: ...
     @overload
     def get(self, type_name: str) -> Entities[Any]: ...
     def get(self, type_name: EntityType[Any] | str) -> Entities[Any]:

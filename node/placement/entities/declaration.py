@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import KW_ONLY, dataclass
-from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol
 
 from node.errors import SettingsError
 from node.placement.entities.entity import PREFIX
@@ -14,15 +14,13 @@ from sharding.settings import ShardingSettings
 if TYPE_CHECKING:
     from node.placement.entities.handle import Entities
 
-M_contra = TypeVar("M_contra", contravariant=True)
-
 
 class _Regions(Protocol):
     reach: Callable[[Any], Any]
 
 
 @dataclass(frozen=True)
-class EntityType(Generic[M_contra]):
+class EntityType[M]:
     """A sharded type's name and the messages that it accepts: `EntityType[Pay | Get]("account")`.
 
     Pass it in place of the name, and a type checker rejects any other message. It also holds what
@@ -52,8 +50,8 @@ class EntityType(Generic[M_contra]):
         except ValueError as error:
             raise SettingsError(f"sharded type {self.name!r}: {error}") from error
 
-    def _tenure_handle(self, regions: _Regions, /) -> Entities[M_contra]:
-        handle: Entities[M_contra] = regions.reach(self)
+    def _tenure_handle(self, regions: _Regions, /) -> Entities[M]:
+        handle: Entities[M] = regions.reach(self)
         return handle
 
 

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import AsyncIterator
 from typing import (
     TYPE_CHECKING,
-    Generic,
-    TypeVar,
 )
 
 from lease.delays import Delay, seconds
@@ -19,12 +17,9 @@ from node.serialization.messages import AskOf
 if TYPE_CHECKING:
     from node.actors.runtime import Runtime
 
-M_contra = TypeVar("M_contra", contravariant=True)
-T = TypeVar("T")
-
 
 @listing.not_a_collection
-class Entities(Generic[M_contra]):
+class Entities[M]:
     """All entities of one type. `entities["c-42"]` is the ref of one, wherever it runs."""
 
     def __init__(self, runtime: Runtime, region: Region) -> None:
@@ -36,23 +31,23 @@ class Entities(Generic[M_contra]):
         """The name that the type was started with."""
         return self._region.type_name
 
-    def __getitem__(self, entity_id: str) -> EntityRef[M_contra]:
+    def __getitem__(self, entity_id: str) -> EntityRef[M]:
         """Return an entity's ref without starting it. Raises `ValueError` unless the id is a string
         of 1 to 256 characters.
         """
         return EntityRef(self._runtime, self._region, entity_id)
 
-    def tell(self, message: M_contra) -> None:
+    def tell(self, message: M) -> None:
         """Send a message to the entity whose id it contains. Raises `MessageError` unless its class
         was declared with `@message(…, entity_id="field")`.
         """
         self[entity_id_of(message)].tell(message)
 
-    async def send(self, message: M_contra, timeout_s: Delay | None = None) -> None:
+    async def send(self, message: M, timeout_s: Delay | None = None) -> None:
         """Send a message as `tell` does, but with backpressure; see `ActorRef.send`."""
         await self[entity_id_of(message)].send(message, timeout_s=timeout_s)
 
-    async def ask(self, message: AskOf[M_contra, T], timeout_s: Delay = 5.0) -> T:
+    async def ask[T](self, message: AskOf[M, T], timeout_s: Delay = 5.0) -> T:
         """Send a message as `tell` does, and return the reply; see `ActorRef.ask`."""
         return await self[entity_id_of(message)].ask(message, timeout_s)
 

@@ -5,7 +5,7 @@ A request goes to the type's own path, so members and clients send it alike.
 
 import asyncio
 from collections.abc import AsyncIterator
-from typing import Any, NoReturn, TypeVar
+from typing import Any, NoReturn
 
 from node.actors.ref import ActorRef
 from node.errors import AskTimeoutError, DeadActorError, UnhandledMessageError
@@ -17,8 +17,6 @@ from node.settings.model import is_unicode
 TIMEOUT_S = 30.0
 ATTEMPT_S = 12.0  # longer than a request to the journal
 RETRY_S = 0.2
-
-C = TypeVar("C", bound=type)
 
 
 @message("tenure.sharding.id-page")
@@ -38,7 +36,7 @@ class ListIds(Ask[IdPage]):
     after: bytes
 
 
-def not_a_collection(handle: C) -> C:
+def not_a_collection[C: type](handle: C) -> C:
     """Make `in` and loops explain themselves. Python would look up the ids 0, 1 and so on.
 
     Type checkers do not see these methods, so they still reject both.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from threading import get_ident
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from lease.delays import Delay
 from node.actors.calls.execution import EXECUTION, cancel_caller, is_dropped
@@ -20,11 +20,8 @@ if TYPE_CHECKING:
     from node.actors.runtime import Runtime
     from node.placement.entities.region import Region
 
-M_contra = TypeVar("M_contra", contravariant=True)
-T = TypeVar("T")
 
-
-class EntityRef(ActorRef[M_contra]):
+class EntityRef[M](ActorRef[M]):
     """The ref of the entity `entity_id`, wherever it runs. It never expires and can be sent.
 
     Its messages must be `@message` classes. They are buffered while the entity's shard is moving
@@ -77,7 +74,7 @@ class EntityRef(ActorRef[M_contra]):
         except Exception:  # noqa: BLE001 - a routing bug must not fail the sender
             self._runtime.routing_failed(delivery)
 
-    def tell(self, message: M_contra, sender: ActorRef[Any] | None = None) -> None:
+    def tell(self, message: M, sender: ActorRef[Any] | None = None) -> None:
         """Send a message without waiting; see `ActorRef.tell`."""
         if type(message) not in _REGISTERED:
             _check_registered(type(message))
@@ -86,7 +83,7 @@ class EntityRef(ActorRef[M_contra]):
 
     async def send(
         self,
-        message: M_contra,
+        message: M,
         sender: ActorRef[Any] | None = None,
         timeout_s: Delay | None = None,
     ) -> None:
@@ -106,7 +103,7 @@ class EntityRef(ActorRef[M_contra]):
         """All entities of a type share one budget."""
         return self._region.prefix
 
-    async def ask(self, message: AskOf[M_contra, T], timeout_s: Delay = 5.0) -> T:
+    async def ask[T](self, message: AskOf[M, T], timeout_s: Delay = 5.0) -> T:
         """Send a message and return the reply; see `ActorRef.ask`."""
         if type(message) not in _REGISTERED:
             _check_registered(type(message))

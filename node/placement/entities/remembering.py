@@ -11,7 +11,7 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from node.actors.service_tasks import start_service_task
 from node.errors import EntityStoreFullError, EntityStoreUnavailableError
@@ -21,7 +21,6 @@ if TYPE_CHECKING:
     from node.actors.runtime import Runtime
     from node.entity_stores.store import EntityStore
 
-T = TypeVar("T")
 
 RETRY_S, RETRY_MAX_S = 0.25, 5.0
 REQUESTS_MAX = 32
@@ -318,7 +317,7 @@ class Remembering:
 
         return await self._retry("written", shard, request)
 
-    async def _retry(self, what: str, shard: int, request: Callable[[], Awaitable[T]]) -> T:
+    async def _retry[T](self, what: str, shard: int, request: Callable[[], Awaitable[T]]) -> T:
         """Retry a request with backoff until it succeeds."""
         pause_s = RETRY_S
         try:

@@ -13,8 +13,6 @@ from typing import (
     Any,
     Literal,
     TypedDict,
-    TypeVar,
-    TypeVarTuple,
     Unpack,
     cast,
     overload,
@@ -60,9 +58,6 @@ if TYPE_CHECKING:
 MOVE_RESEND_S = 0.5
 MOVE_KEPT_S = 5.0  # of a move's timeout, or half of it, which jobs leave for the hand-over
 
-M = TypeVar("M")
-Args = TypeVarTuple("Args")
-
 
 class SingletonOptions(TypedDict, total=False):
     """The options that `Singletons.start` and `ActorSystem.host` share."""
@@ -97,7 +92,7 @@ class Singletons:
         self._proxies.role_of = self._role_of
 
     @overload
-    def start(
+    def start[M](
         self,
         declared: SingletonType[M],
         /,
@@ -106,7 +101,7 @@ class Singletons:
         **options: Unpack[SingletonOptions],
     ) -> ActorRef[M]: ...
     @overload
-    def start(
+    def start[M, *Args](
         self,
         declared: SingletonType[M],
         /,
@@ -355,7 +350,7 @@ class Singletons:
         return self.start_proxy(type_name=type_name, role=role)
 
     @overload
-    def start_proxy(self, declared: SingletonType[M], /) -> ActorRef[M]: ...
+    def start_proxy[M](self, declared: SingletonType[M], /) -> ActorRef[M]: ...
     @overload
     def start_proxy(self, /, *, type_name: str, role: str | None = None) -> ActorRef[Any]: ...
     @by_keyword('start_proxy(TYPE) or start_proxy(type_name="name", role=…)')

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import KW_ONLY, dataclass
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from node.actors.ref import ActorRef
 from node.errors import SettingsError
@@ -14,13 +14,12 @@ from sharding.settings import COORDINATOR_PREFIX
 if TYPE_CHECKING:
     from node.placement.singletons.proxy import SingletonProxies
 
-M_contra = TypeVar("M_contra", contravariant=True)
 
 _TYPE_NAME = re.compile(r"[A-Za-z0-9_.-]{1,128}")
 
 
 @dataclass(frozen=True)
-class SingletonType(Generic[M_contra]):
+class SingletonType[M]:
     """A singleton's name and the messages that it accepts: `SingletonType[Add | Get]("counter")`.
 
     Pass it in place of the name, and a type checker rejects any other message. With `role`, only
@@ -36,7 +35,7 @@ class SingletonType(Generic[M_contra]):
     def __post_init__(self) -> None:
         check_singleton_name(self.name)
 
-    def _tenure_handle(self, proxies: SingletonProxies, /) -> ActorRef[M_contra]:
+    def _tenure_handle(self, proxies: SingletonProxies, /) -> ActorRef[M]:
         return proxies.reach(self.name, self.role)
 
 

@@ -3,18 +3,16 @@
 import functools
 import sys
 import typing
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 
 from node.serialization.schema import value_schema
 from node.serialization.value_schemas import ValueSchema
 from node.services.feeds import items
 
-T = TypeVar("T")
-
 NAME_MAX = 128  # bytes for a feed, characters for a subscriber; both must fit a journal's key
 
 
-class Declaration(Generic[T]):
+class Declaration[T]:
     """The base of `Feed`. `name` is empty until it is assigned in a class body."""
 
     def __init__(self, keep: int, durable: bool) -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Self, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Self, overload
 
 from node.actors.actor import Actor
 from node.actors.declaring.spawning import is_persistent
@@ -11,12 +11,11 @@ from node.services.feeds.declaration import NAME_MAX, Declaration, not_persisten
 if TYPE_CHECKING:
     from node.services.feeds.host.publisher import Publisher
 
-T = TypeVar("T")
 
 KEEP_MAX = 1_000_000
 
 
-class Feed(Declaration[T]):
+class Feed[T](Declaration[T]):
     """A numbered sequence of items that an entity or singleton publishes to its subscribers.
 
     A subscriber gets each item once and in order, also through a failover::

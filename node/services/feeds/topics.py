@@ -3,7 +3,7 @@
 A member starts that sharded type when it or one of its clients first uses a topic.
 """
 
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from lease.delays import Delay
 from node.actors.ref import ActorRef
@@ -11,8 +11,6 @@ from node.actors.subscribing import TIMEOUT_S, After, Subscription
 from node.errors import MessageError
 from node.serialization.messages import message
 from node.services.feeds import items
-
-T = TypeVar("T")
 
 TYPE_NAME = "tenure.topics"
 SHARD_COUNT = 64
@@ -38,7 +36,7 @@ def publication(item: object) -> Publish:
     return Publish(body)
 
 
-class Topic(Generic[T]):
+class Topic[T]:
     """A cluster-wide topic. Its items are `@message`s or plain values, and are not stored."""
 
     def __init__(self, ref: ActorRef[Any]) -> None:

@@ -1,7 +1,7 @@
 """What a projection's handler gets, and the messages of its singleton."""
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any, Generic, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from node.persistence.reader import ErasedStream
 from node.persistence.reader import EventEntry as Entry
@@ -9,8 +9,6 @@ from node.serialization.messages import message
 from node.serialization.registry import Ask
 
 __all__ = ["Entry", "GetStatus", "Nudge", "Page", "Rebuild", "Retry", "Skip", "Status"]
-
-E = TypeVar("E")
 
 
 class MapChange(NamedTuple):
@@ -23,7 +21,7 @@ class MapChange(NamedTuple):
     deleted: list[Any]
 
 
-class Page(list[Entry[E]], Generic[E]):
+class Page[E](list[Entry[E]]):
     """Entries in the journal's order. Apply `erasures` first: a stream's entries follow its own.
 
     `maps` is empty unless the projection has `maps=True`.

@@ -7,7 +7,7 @@ import os
 import re
 import sqlite3
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
-from typing import Any, TypeVar
+from typing import Any
 from weakref import WeakValueDictionary
 
 from lease.connections.postgresql_routing import PRIMARY_CLAUSE
@@ -21,8 +21,6 @@ from lease.sqlite_file import (
 )
 from node.services.projections.errors import ProjectionError
 from node.services.projections.handlers import Callback, call, is_async
-
-T = TypeVar("T")
 
 BUSY_TIMEOUT_S = 5.0
 GAP_S = 0.002  # before a transaction; other writers poll the file's lock every millisecond
@@ -61,7 +59,7 @@ class SqliteConnection:
         """Return the first value of a query, or None."""
         return self._query(query, arguments, lambda rows: rows[0][0] if rows else None)
 
-    def _query(
+    def _query[T](
         self, query: str, arguments: Sequence[object], pick: Callable[[list[Any]], T]
     ) -> Awaitable[T]:
         query = query.removeprefix(PRIMARY_CLAUSE)  # SQLite has no FOR UPDATE
@@ -73,7 +71,7 @@ class SqliteConnection:
 
         return self._tracked(work)
 
-    def _tracked(self, work: Callable[[sqlite3.Connection], T]) -> Awaitable[T]:
+    def _tracked[T](self, work: Callable[[sqlite3.Connection], T]) -> Awaitable[T]:
         async def run() -> T:
             self._calls.remove(coroutine)
             result: T = await self._run(work)
@@ -122,7 +120,7 @@ class SqliteDatabase:
         """
         is_open = True
 
-        async def run(work: Callable[[sqlite3.Connection], T]) -> T:
+        async def run[T](work: Callable[[sqlite3.Connection], T]) -> T:
             if not is_open:
                 raise ProjectionError("the database cannot be used after its handler has ended")
             return await self._run(lambda: work(self._current()))
@@ -161,7 +159,7 @@ class SqliteDatabase:
     def _start(self, work: Callable[[], None]) -> None:
         work()
 
-    async def _run(self, work: Callable[[], T]) -> T:
+    async def _run[T](self, work: Callable[[], T]) -> T:
         await asyncio.sleep(0)
         return work()
 
@@ -233,7 +231,7 @@ class SqliteFileDatabase(SqliteDatabase):
         with contextlib.suppress(RuntimeError, OSError):
             self._thread.submit(work)
 
-    async def _run(self, work: Callable[[], T]) -> T:
+    async def _run[T](self, work: Callable[[], T]) -> T:
         return await asyncio.wrap_future(self._thread.submit(work))
 
 

@@ -10,7 +10,7 @@ import subprocess
 import sys
 import weakref
 from collections.abc import Callable
-from typing import Any, ParamSpec, TypeVar, cast
+from typing import Any, cast
 
 from lease.connections.shortages import RETRY_S, ShortageLog, is_shortage
 from node.actors.gating.hook import GATED_CELL, running_guard
@@ -22,9 +22,6 @@ from node.services.workers.calls import name_of, outcome_of, reply_to, request_f
 from node.services.workers.deadlines import Caller
 from node.services.workers.errors import WorkerError
 from node.services.workers.process import WorkerProcess
-
-_P = ParamSpec("_P")
-_T = TypeVar("_T")
 
 logger = logging.getLogger(__name__)
 
@@ -58,13 +55,13 @@ class Workers:
 
     # The gate takes a task with another object's `self` for a shared client's. Without that name,
     # `asyncio.create_task(workers.run(…))` ends with the actor that has started it.
-    async def run(
+    async def run[**P, T](
         workers,  # noqa: N805
-        function: Callable[_P, _T],
+        function: Callable[P, T],
         /,
-        *args: _P.args,
-        **kwargs: _P.kwargs,
-    ) -> _T:
+        *args: P.args,
+        **kwargs: P.kwargs,
+    ) -> T:
         """Call a module-level function in a worker, and return its result or raise its exception.
 
         A cancellation, or the end of the calling actor's authority, raises `KeyboardInterrupt` in
@@ -88,7 +85,7 @@ class Workers:
             reply = await as_callers_method(_simulate(request))
         else:
             reply = await as_callers_method(workers._pool_on(loop).call(call, request))
-        return cast(_T, outcome_of(reply, name_of(call)))
+        return cast(T, outcome_of(reply, name_of(call)))
 
     def _pool_on(self, loop: asyncio.AbstractEventLoop) -> _Pool:
         """Return the pool. The next test's loop and a forked child each get a new one."""

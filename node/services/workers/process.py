@@ -11,7 +11,6 @@ import socket
 import subprocess
 import sys
 from collections.abc import Callable
-from typing import TypeVar
 
 from node.base import forks
 from node.control.crash_guard import proof
@@ -27,8 +26,6 @@ RENEW_S = 0.05
 START_S = 120.0
 READY_CHECK_S = 1.0
 _READY = reply_with(None)  # the reply to a `prepare` that has succeeded
-
-_File = TypeVar("_File", socket.socket, io.FileIO)
 
 
 class WorkerProcess:
@@ -263,7 +260,7 @@ def _pipe(reader: contextlib.ExitStack, writer: contextlib.ExitStack) -> tuple[i
     return reads, _own(writer, io.FileIO(writes, "w"))
 
 
-def _own(stack: contextlib.ExitStack, file: _File) -> _File:
+def _own[File: (socket.socket, io.FileIO)](stack: contextlib.ExitStack, file: File) -> File:
     """Close a file with `stack`, and withhold it from forks, whose copies would hide its end."""
     forks.keep_file(file, file.fileno())
     stack.callback(file.close)

@@ -7,7 +7,7 @@ import math
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from lease.backoff import doubled_s
 from node.actors.runtime import Runtime
@@ -38,9 +38,6 @@ BUSY_S, BUSY_MAX_S = 0.002, 0.1
 GROW_S, GROW_STREAMS = 0.005, 128
 SPLIT_CLAIMS_MAX = 3
 READS_MAX = 1024  # items per batch of claims, loads or receipts
-
-Item = TypeVar("Item")
-Result = TypeVar("Result")
 
 
 class Writer(Protocol):
@@ -126,7 +123,9 @@ class JournalClient:
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
 
-    async def attempt(self, operation: str, call: Callable[[], Awaitable[Result]]) -> Result | None:
+    async def attempt[Result](
+        self, operation: str, call: Callable[[], Awaitable[Result]]
+    ) -> Result | None:
         """Make one request. If it fails, record the problem and return None."""
         request, sent_at = object(), self.runtime.clock()
         self.in_flight[request] = operation
@@ -154,7 +153,7 @@ class JournalClient:
             self.clock_error_s = self.runtime.clock() - asked_at
         return now_us
 
-    async def insist(self, operation: str, call: Callable[[], Awaitable[Result]]) -> Result:
+    async def insist[Result](self, operation: str, call: Callable[[], Awaitable[Result]]) -> Result:
         """Repeat a request, whose result is never None, until it succeeds."""
         failures = 0
         try:
@@ -165,7 +164,7 @@ class JournalClient:
             self.forget_problem(operation)  # after a cancellation, no success would clear it
         return result
 
-    async def attempt_up_to(
+    async def attempt_up_to[Result](
         self, operation: str, most: int, call: Callable[[int], Awaitable[Result]]
     ) -> tuple[Result | None, int]:
         """Like `attempt`, for a request that takes a limit. Also returns the limit that it passed,
@@ -441,7 +440,7 @@ class JournalClient:
 
 
 @dataclass(slots=True)
-class _BatchedRequest(Generic[Item, Result]):
+class _BatchedRequest[Item, Result]:
     """Items that one caller waits for, and the results of the first ones."""
 
     items: Sequence[Item]
@@ -449,7 +448,7 @@ class _BatchedRequest(Generic[Item, Result]):
     results: list[Result] = field(default_factory=list)
 
 
-class _Batcher(Generic[Item, Result]):
+class _Batcher[Item, Result]:
     """Collects single requests while a batch is in flight, and repeats them in smaller batches
     after a failure. With `page`, each item is a `Span` or `Range` of up to that many rows, and the
     smallest batches are shorter pages."""

@@ -8,7 +8,7 @@ one whose commits the journal has lost can serve a read.
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from node.journal.store import Commit, Event, Head, Hold, Kind, Outcome, Receipt, Reminder, Snapshot
 
@@ -64,11 +64,7 @@ class Change(Protocol):
     size: int
 
 
-C = TypeVar("C", bound=Change)
-Writer = TypeVar("Writer")
-
-
-class Stream(Generic[C, Writer]):
+class Stream[C: Change, Writer]:
     """One claim of a stream, and its unconfirmed changes: those `sent` and those still
     `waiting`."""
 
@@ -114,7 +110,7 @@ class Stream(Generic[C, Writer]):
         return count >= STREAM_CHANGES_MAX or self.size >= STREAM_BYTES_MAX
 
 
-class CommitQueue(Generic[C, Writer]):
+class CommitQueue[C: Change, Writer]:
     """The unconfirmed changes of all streams of one member.
 
     `size` is their number of bytes, and the length is the number of streams ready for a batch.
@@ -227,7 +223,7 @@ class CommitQueue(Generic[C, Writer]):
         return dropped
 
 
-def _keep_first(stream: Stream[C, Writer], limit: int) -> int:
+def _keep_first[C: Change, Writer](stream: Stream[C, Writer], limit: int) -> int:
     """Let the changes in `sent` beyond `limit` wait, except the first. Returns the others' size."""
     size = count = 0
     for change in stream.sent:
@@ -240,7 +236,7 @@ def _keep_first(stream: Stream[C, Writer], limit: int) -> int:
     return size
 
 
-def _merged(stream: Stream[C, Writer], *, writes: bool) -> Commit:
+def _merged[C: Change, Writer](stream: Stream[C, Writer], *, writes: bool) -> Commit:
     head = stream.head
     commit = Commit(head.id, head.epoch)
     commit.confirmed = stream.version

@@ -34,6 +34,7 @@ from node.serialization.value_paths import path_of_mismatch
 from node.storage.formats.rewrite_marks import split_mark
 from node.storage.formats.upgrades import NO_UPGRADES, Upgrades, upgrades_of
 
+# pyright would infer that `Changed` is invariant, because a dataclass has `__replace__`.
 S_co = TypeVar("S_co", covariant=True)
 
 CHANGED = "tenure.changed"
@@ -44,7 +45,7 @@ _pack = msgpack.Packer().pack
 
 
 @dataclass(frozen=True)
-class Changed(Generic[S_co]):
+class Changed(Generic[S_co]):  # noqa: UP046
     """The event of a `DurableActor`: its whole state after a commit.
 
     `is_rewrite` tells a projection that it has had this state before, in an earlier form.

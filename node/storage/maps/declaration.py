@@ -3,7 +3,7 @@
 import functools
 import typing
 from collections.abc import Callable
-from typing import Any, Generic, Never, Self, TypeVar, overload
+from typing import Any, Never, Self, overload
 
 from node.errors import MessageError
 from node.storage.errors import PersistError
@@ -12,11 +12,8 @@ from node.storage.formats.upgrades import NO_UPGRADES, Upgrades, ValueUpgrade
 from node.storage.maps.entries import ATTRIBUTE, MapEntries
 from node.storage.maps.form import MapForm
 
-K = TypeVar("K")
-V = TypeVar("V")
 
-
-class DurableMap(Generic[K, V]):
+class DurableMap[K, V]:
     """An ordered map beside an entity's state, for a collection that keeps growing.
 
     A command writes only the entries that it has assigned or deleted, together with the state::

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, MutableMapping
 from itertools import islice
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from node.actors.cell import Cell
 from node.storage.commits.transaction import Transaction
@@ -10,9 +10,6 @@ from node.storage.errors import PersistError
 from node.storage.maps.contents import Contents
 from node.storage.maps.stored import ENTRIES, ENTRIES_END
 from node.storage.maps.table import Table
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 ATTRIBUTE = "_tenure_entries"  # of a recovered instance
 
@@ -26,7 +23,7 @@ class Owner(Protocol):
     def writable(self, what: str) -> Transaction: ...
 
 
-class MapEntries(MutableMapping[K, V]):
+class MapEntries[K, V](MutableMapping[K, V]):
     """The entries of a `DurableMap`: a mapping that iterates in order of key.
 
     Only an assignment or a deletion changes it, in a handler or in `pre_start`. A handler that

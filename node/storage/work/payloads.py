@@ -4,7 +4,7 @@ A row's kind is that of its message. Its data is a msgpack array: a few items th
 the kind of row, and then the packed message as bytes. An outcome is stored like a receipt's answer.
 """
 
-from typing import Any, TypeVar
+from typing import Any
 
 import msgpack
 
@@ -12,8 +12,6 @@ from node.errors import ActorFailedError, MessageError, TenureError
 from node.journal.store import Kind
 from node.serialization.domain_errors import DomainError
 from node.storage.formats import records
-
-T = TypeVar("T")
 
 RESULT_RULE = "a result must have a type that a command can return"
 _UNKNOWN_FORM = "the stored data has an unknown form; a later release may have written it"
@@ -43,7 +41,7 @@ def split(data: bytes, *types: type) -> list[Any]:
     return parts
 
 
-def first_part(data: bytes, default: T) -> T:
+def first_part[T](data: bytes, default: T) -> T:
     """Return the name or path that a row's data starts with, even if the rest is unknown."""
     try:
         parts = records.unpack(data)

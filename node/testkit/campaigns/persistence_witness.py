@@ -6,7 +6,7 @@ The final journal cannot show this: an early effect does no harm unless its comm
 import asyncio
 from collections import Counter, defaultdict
 from collections.abc import Callable, Coroutine
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from node.journal.store import Journal, Loaded, Name, Span
 from node.services.projections.messages import Page
@@ -16,13 +16,11 @@ from node.testkit.campaigns.persistence_checker import Verdict
 from node.testkit.campaigns.persistence_transfer_checker import Stored
 from node.testkit.campaigns.persistence_transfers import PURSE, Effect, Posting
 
-T = TypeVar("T")
-
 PROJECTION, STORE = "statements", "sqlite:statements.db"
 PAGE_S = 0.5  # so that faults find the projection inside a transaction
 
 
-def read_now(reading: Coroutine[Any, Any, T]) -> T:
+def read_now[T](reading: Coroutine[Any, Any, T]) -> T:
     """Read the journal outside virtual time: without faults, its calls never wait."""
     try:
         while True:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import functools
-from typing import TYPE_CHECKING, Generic, TypeVar, cast
+from typing import TYPE_CHECKING, cast
 
 from node.actors.call import Call
 from node.actors.cell import Cell
@@ -27,13 +27,12 @@ if TYPE_CHECKING:
     from node.storage.commits.client import JournalClient
     from node.storage.commits.transaction import Transaction
 
-T = TypeVar("T")
 
 NAMES_MAX = 10_000  # per feed; they must also fit a page
 ADOPT_S = 10.0  # for this long, a new non-durable feed takes the roster that a subscriber brings
 
 
-class Publisher(Generic[T]):
+class Publisher[T]:
     """A feed, as its own actor sees it."""
 
     __slots__ = (

@@ -4,7 +4,7 @@ import asyncio
 import math
 from collections.abc import Callable
 from types import TracebackType
-from typing import Any, Generic, Self, TypeVar
+from typing import Any, Self
 
 from node.actors.gating.authority import Authority
 from node.actors.gating.hook import GATED_CELL
@@ -18,15 +18,13 @@ from node.services.feeds.protocol import Position
 from node.services.feeds.subscriber.pages import Cache, Decode, DecodedPage, find
 from node.services.feeds.subscriber.shared import SharedSubscription
 
-T = TypeVar("T")
-
 _COUNT_MAX = 1 << 20  # more than a page has
 _NO_ITEMS: list[tuple[int, Any]] = []
 _NOT_OPEN = "a subscription is read inside its block: async with ref.subscribe(…) as items"
 _DIVERGED = "its actor was erased or repaired, or the journal has lost items that it had read"
 
 
-class Reader(Generic[T]):
+class Reader[T]:
     """Implements `Subscription`. `join` adds it to its `SharedSubscription`, and returns that.
 
     `_offset` and `_stamp` are those of the last of `_items`, of which `_left` are unread.
