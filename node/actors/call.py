@@ -28,7 +28,7 @@ from node.serialization.schema import CHECKS
 
 PIPES_MAX = 10_000
 KEPT_BYTES = 1000  # the overhead of an outcome that is kept
-CHILDREN = object()  # the target of the effects that start children
+CHILDREN = sentinel("CHILDREN")  # the target of the effects that start children
 _ALIVE = (State.RUNNING, State.STARTING)
 _NOT_COMMITTED = StopReason(StopCause.STOPPED, "the message that spawned it was not committed")
 

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-import enum
 import inspect
 import logging
 import os
@@ -22,12 +21,7 @@ logger = logging.getLogger(__name__)
 
 BLOCK_ENDS_S = 1.0  # A block that awaits the member's end, or fails of it, gets this long to end.
 
-
-class _Default(enum.Enum):
-    TERMINATE_ON_FAILURE = enum.auto()
-
-    def __repr__(self) -> str:
-        return "<terminate on failure>"
+_TERMINATE = sentinel("_TERMINATE", repr="<terminate on failure>")
 
 
 @contextlib.asynccontextmanager
@@ -35,7 +29,7 @@ async def embed(
     settings: Settings | None = None,
     *,
     setup: Application | None = None,
-    on_end: Callable[[Terminated], object] | _Default | None = _Default.TERMINATE_ON_FAILURE,
+    on_end: Callable[[Terminated], object] | _TERMINATE | None = _TERMINATE,
 ) -> AsyncIterator[ActorSystem]:
     """Run a member for the duration of an `async with` block, and then leave gracefully.
 
@@ -119,7 +113,7 @@ class _Reaction:
         self,
         system: ActorSystem,
         lifespan: Lifespan,
-        on_end: Callable[[Terminated], object] | _Default | None,
+        on_end: Callable[[Terminated], object] | _TERMINATE | None,
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self._lifespan = lifespan
@@ -141,7 +135,7 @@ class _Reaction:
         if self._is_closed or self._on_end is None:
             return
         ended = terminated.result()
-        if not isinstance(self._on_end, _Default):
+        if self._on_end is not _TERMINATE:
             self._task = self._loop.create_task(_call(self._on_end, ended), name="on_end")
         elif may_end_by_default() and (failure := self._failure(ended)) is not None:
             self._timer = self._loop.call_later(BLOCK_ENDS_S, terminate_process, failure)

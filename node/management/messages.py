@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Collection, Mapping
-from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from node.serialization.json_limits import STATE_REMEDY, STATE_VALUES_MAX, has_more_values
@@ -22,7 +21,7 @@ class Request(NamedTuple):
     remote: str  # the caller's IP address, or "" if unknown
     headers: Mapping[str, str]
     body: bytes = b""
-    query: Mapping[str, str] = MappingProxyType({})
+    query: Mapping[str, str] = frozendict()
 
 
 class Answer(NamedTuple):

@@ -13,7 +13,7 @@ from node.errors import MessageError
 from node.storage.commits.transaction import Transaction
 from node.storage.formats.state_forms import form_of
 
-_ABSENT = object()
+_ABSENT = sentinel("_ABSENT")
 
 
 def state_of(actor: object) -> bytes:

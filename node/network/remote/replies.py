@@ -37,7 +37,7 @@ from node.serialization.shapes import SHAPES, Shape
 from node.serialization.value_schemas import ValueSchema
 
 ANSWERS_TOGETHER = 32  # this many queued replies are flushed before the end of the iteration
-ANSWERED = object()  # marks a queued item as a reply
+ANSWERED = sentinel("ANSWERED")  # marks a queued item as a reply
 # Failure codes on the wire. An unknown code is read as _DEAD.
 _FAILED, _UNHANDLED, _DEAD, _MAILBOX_FULL, _AUTHORITY_LOST, _INVALID = 1, 2, 3, 4, 5, 6
 

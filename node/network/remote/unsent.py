@@ -12,7 +12,8 @@ from node.network.remote.links import Links
 
 # A message in general form is queued as its `Delivery`. One in short form is queued as a tuple,
 # which is cheaper: (TOLD, ref, message, sender), or (ASKED, ref, message, ask, definitions).
-TOLD, ASKED = object(), object()
+TOLD = sentinel("TOLD")
+ASKED = sentinel("ASKED")
 
 
 def delivery_of(item: object) -> Delivery | None:

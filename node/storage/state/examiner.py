@@ -24,7 +24,7 @@ from node.storage.formats.state_forms import StateForm
 REMEMBERED_BYTES_MAX = 2048  # of a serialized state, because each of its parts takes memory here
 _ATOMS = IMMUTABLE | {uuid.UUID, decimal.Decimal, datetime.datetime, datetime.date}
 _SCALAR_OUTLINE = survey(None)[0]
-_NOTHING = object()
+_NOTHING = sentinel("_NOTHING")
 _flatten = chain.from_iterable
 
 Examined = tuple[bytes, int, list[Flaw]]
