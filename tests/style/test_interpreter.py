@@ -1,9 +1,10 @@
 """Only `node/base/interpreter.py` reads frames, the collector's graph and the private state of
-tasks."""
+tasks, and its assumptions do not multiply."""
 
 import ast
 import re
 
+from node.actors.gating.interpreter_check import PROBES
 from tests.style.sources import WHEEL_PACKAGES, files, tree
 
 INTERNALS = re.compile(
@@ -20,6 +21,24 @@ ALLOWED = {
     "node/cli/application.py": {"f_code"},  # the file names in a traceback
     "node/cli/dev.py": {"f_code"},
     "node/operations/reports/failures.py": {"f_code"},
+}
+# Any release of Python may break one of these. Remove a name with its assumption, but add none.
+ASSUMPTIONS = {
+    "returned calls",
+    "task starters",
+    "task awaiters",
+    "attributes",
+    "stacks",
+    "cleanup",
+    "with blocks",
+    "task joiners",
+    "timed waits",
+    "timers",
+    "overdue timeouts",
+    "awaited futures",
+    "unretrieved errors",
+    "reference counts",
+    "running code",
 }
 
 
@@ -39,6 +58,10 @@ def test_one_module_reads_the_interpreters_internals():
     found = {str(path): internals_in(tree(path)) for path in files(*WHEEL_PACKAGES)}
     assert found.pop("node/base/interpreter.py")
     assert {path: names for path, names in found.items() if names} == ALLOWED
+
+
+def test_no_assumption_about_the_interpreter_is_added():
+    assert set(PROBES) == ASSUMPTIONS, "replace an assumption, or give users an explicit call"
 
 
 def test_each_spelling_is_found():
