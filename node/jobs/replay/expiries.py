@@ -1,9 +1,8 @@
 """The stored expiries of a job's timers. They are part of the journal's format.
 
 The values `expiry 0`, `expiry 1` and so on of the `StepLog` end at the first empty one. Each is
-`[after, step, wait, is pause, delay, place, places]`. Release 0.13 reads exactly these, so `batch`
-and `follows_wait` are appended to `after`, if either is set. That release also ignores an expiry
-whose `wait` is a step without a limit.
+`[after, step, wait, is pause, delay, place, places]`. `batch` and `follows_wait` are appended to
+`after`, if either is set.
 """
 
 from collections.abc import Collection, Iterable, Iterator

@@ -222,7 +222,6 @@ class Report:
     mailboxes: tuple[MailboxRow, ...]
     dead_letters: tuple[DeadLetterRow, ...]
     failovers: tuple[FailoverRow, ...]
-    revision: int = 3  # unused, but 0.13 would take a new field for its new name
     failure_count: int = 0
     failures: tuple[FailureRow, ...] = ()
     journal_problem: str = ""
@@ -249,11 +248,8 @@ class Report:
     stopped_work: tuple[FailingRow, ...] = ()
     totals: Totals | None = None  # release 0.14 sends none
 
-    # Otherwise this release and 0.13 would each take a field of the other for a renamed one.
-    __former_fields__: ClassVar[dict[str, str | None]] = {
-        "ended_tasks": None,
-        "is_journal_mounted_alone": None,
-    }
+    # Otherwise this release and 0.14 would each take a field of the other for a renamed one.
+    __former_fields__: ClassVar[dict[str, str | None]] = {"revision": None}
 
 
 def build_report(monitor: Monitor, sources: Sources, backlog: Backlog) -> Report:

@@ -132,12 +132,12 @@ class StateDesk:
     ) -> Json:
         """Pass on a step that names no entity."""
         _, reader = await self._repairers(type_name, ())
-        return _with_features(await self._ask(reader, action, type_name, request))
+        return dict(await self._ask(reader, action, type_name, request))
 
     async def ids(self, type_name: str, request: IdsRequest) -> Json:
         """Return a page of the ids that a repair must examine."""
         _, reader = await self._repairers(type_name, [request["after"]])
-        return _with_features(await self._ask(reader, IDS, type_name, request))
+        return dict(await self._ask(reader, IDS, type_name, request))
 
     async def read(self, type_name: str, request: ReadRequest) -> Json:
         """Return the states of the first ids. One that never rests is read by its host."""
@@ -147,7 +147,7 @@ class StateDesk:
             if state.get("needs_host"):
                 entity_id = request["ids"][index]
                 page["states"][index] = await self._read_at_host(type_name, entity_id, request)
-        return _with_features(page)
+        return dict(page)
 
     async def _read_at_host(
         self, type_name: str, entity_id: str, request: ReadRequest
@@ -278,11 +278,6 @@ def _stored_target(name: str) -> Target:
     if not (target := parse_target(name)).type_name:
         raise ValueError(f"invalid name {name!r:.80}: expected TYPE/ID, or TYPE of a singleton")
     return target
-
-
-def _with_features(reply: Mapping[str, object]) -> Json:
-    """The command of 0.13 refuses to repair by call without `has_calls`."""
-    return {**reply, "has_calls": True}
 
 
 def _host(members: Members) -> NodeId:

@@ -9,7 +9,7 @@ start, until the announcement is withdrawn.
 import asyncio
 import functools
 import logging
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 
 from gossip.membership import NodeId
 from node.actors.calls.ask import buffered
@@ -136,10 +136,10 @@ class Region:
         """Return the numbers of the open local shards."""
         return [shard.number for shard in self.here if shard is not None]
 
-    def report_busy(self, drains_s: Mapping[str, float]) -> None:
+    def report_busy(self, entity_ids: Iterable[str]) -> None:
         """Ask the coordinator to spare the shards of these local entities for some seconds."""
-        shards = {shard_of(each, self.count) for each in drains_s}
-        self._feed(ShardsBusy(self.type_name, tuple(sorted(shards)), max(drains_s.values())))
+        shards = {shard_of(each, self.count) for each in entity_ids}
+        self._feed(ShardsBusy(self.type_name, tuple(sorted(shards))))
 
     def _wake(self, entity_id: str) -> Entity | None:
         """Start an entity of a local shard without a message, unless it is known here already."""

@@ -54,8 +54,7 @@ class Attached(NamedTuple):
 
     If the actor `has_stand_ins`, the link's polls carry a request id, which asks to be told of the
     host's silence. One that `is_stand_in` reports no presence, so the process must leave its
-    subscription on the host in place. Every host sets `takes_changes`, without which release 0.13
-    sends no `NameChange`.
+    subscription on the host in place.
     """
 
     host: int = 0
@@ -63,7 +62,6 @@ class Attached(NamedTuple):
     is_durable: bool = False
     update: Update | None = None
     refusal: str = ""
-    takes_changes: bool = False
     has_stand_ins: bool = False
     is_stand_in: bool = False
 
@@ -102,7 +100,7 @@ class Attach(Ask[Attached]):
     names: list[str]
     roster: list[str]
     stamp: int
-    takes_changes: bool = False
+    takes_changes: bool = False  # only a host of 0.14 reads it, and needs True to send changes
     change: NameChange | None = None
 
 

@@ -45,7 +45,7 @@ class HostedSubscription:
     names: set[str] | None = None
     records: list[bytes] | None = None
     size: int = 0
-    # A non-durable feed's roster: whole, or as changes if the process `takes_changes`.
+    # A non-durable feed's roster: whole, or as changes once the process has sent all its names.
     owes_roster: bool = False
     takes_changes: bool = False
     roster_changes: dict[str, bool] | None = None

@@ -258,7 +258,6 @@ class Publisher[T]:
                     link.token,
                     self._feed.durable,
                     update,
-                    takes_changes=True,
                     has_stand_ins=has_stand_ins(self._cell.cls),
                     is_stand_in=hosted.is_stand_in,
                 )
@@ -270,8 +269,8 @@ class Publisher[T]:
     def _adopt(self, hosted: HostedFeed, subscription: HostedSubscription, request: Attach) -> None:
         """After a crash, the subscribers of a non-durable feed bring its roster."""
         if not self._feed.durable:
-            subscription.takes_changes = request.takes_changes
-            subscription.owes_roster |= request.takes_changes or not subscription.version
+            subscription.takes_changes = True
+            subscription.owes_roster = True
             is_new = self._cell.runtime.clock() - hosted.created_at < ADOPT_S
             is_moved = request.roster and request.stamp != hosted.position.stamp
             if is_new and is_moved and not hosted.has_expected:
