@@ -1,20 +1,17 @@
 """A limit holds on real members with PostgreSQL: through SIGKILL, an upgrade and a rollback."""
 
 import json
-import os
 import signal
-from unittest import mock
 
 import pytest
 
-from bench.harness.ports import free_port
-from bench.harness.processes import Members
 from node import BlockingClient
 from node.cli.entry import main
 from node.services.limits.line import ASKING_MAX
 from tests.compat import limits_app, release
 from tests.support.browser import chromium
 from tests.support.dashboard import Shop
+from tests.support.mixed_members import TOKEN, MixedMembers
 
 pytestmark = pytest.mark.postgresql
 
@@ -22,36 +19,23 @@ WAIT_S = 120.0
 NAMES = [str(number) for number in range(24)]
 
 
-class Site(Members):
+class Site(MixedMembers):
     poll_s = 0.1
 
     def __init__(self, directory, journal, capsys):
-        super().__init__(directory)
-        (directory / "token").write_text("sesame")
+        flags = ["--journal", journal, "--protection", "downing"]
+        super().__init__(directory, limits_app.__name__, flags)
         (directory / "calls").touch()
-        self._flags = ["--journal", journal, "--http-token-file", str(directory / "token")]
-        self._flags += ["--protection", "downing"]
         self._capsys = capsys
 
-    @property
-    def alive(self):
-        return [each for each in self.members if not each.was_stopped]
-
     def add(self, name, source=release.ROOT):
-        options = {"app": limits_app.__name__, "http": True, "arguments": self._flags}
-        with mock.patch.dict(os.environ, release.environment(source)):
-            seeds = [each.port for each in self.alive]
-            member = self.start(name, port=free_port(), seeds=seeds, **options)
+        member = self.launch(name, source)
         self.wait_all_up(self.alive)
         return member
 
-    def remove(self, member):
-        member.signal(signal.SIGTERM)
-        assert self.wait_end(member, WAIT_S) == 0
-
     def tenure(self, *words):
         """Run a command on the newest member, and return its rows if it succeeds."""
-        flags = ["--http", self.alive[-1].http, "--token-file", str(self.directory / "token")]
+        flags = self.http_flags(self.alive[-1])
         code, lines = main([*words, "--json", *flags]), self._capsys.readouterr().out.splitlines()
         return [] if code else [json.loads(line) for line in lines]
 
@@ -151,5 +135,5 @@ def test_dashboard_shows_the_limit(site, tmp_path):
     member = site.add("a")
     site.queue_up()
     with chromium(tmp_path) as page:
-        page.call("Page.navigate", url=f"http://{member.http}/#token=sesame")
+        page.call("Page.navigate", url=f"http://{member.http}/#token={TOKEN}")
         Shop(site, page).shows("#limits tr", "pool paused 0 24", "running=3")

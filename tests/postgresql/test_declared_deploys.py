@@ -2,20 +2,16 @@
 
 import itertools
 import json
-import os
 import random
-import signal
 import subprocess
 import sys
 import time
-from unittest import mock
 
 import pytest
 
-from bench.harness.ports import free_port
-from bench.harness.processes import Members
 from tests.compat import declared_app, release
 from tests.compat.declared_app import PERIOD_S
+from tests.support.mixed_members import MixedMembers
 from tests.support.rolling_upgrade import TIMEOUT_S, TIMINGS
 from tests.support.schedule_deploys import Code, deploys
 
@@ -24,34 +20,25 @@ DEPLOYS = 8
 NAMES = ("compat-declared-office", "compat-declared/x", "compat-declared/y", "compat-declared/z")
 
 
-class Site:
-    def __init__(self, members, url, old):
-        self.members, self.url, self.old = members, url, old
+class Site(MixedMembers):
+    """A member's name tells `declared_app` which schedule to have."""
+
+    def __init__(self, directory, url, old):
+        super().__init__(directory, f"{declared_app.__name__}:setup", [*TIMINGS, "--journal", url])
+        self.old = old
         self.running = {}
-        self.token = members.directory / "token"
-        self.token.write_text("a token that is long enough for a member")
 
     def replace(self, slot, code, version):
         if leaver := self.running.pop(slot, None):
-            self.members.end(leaver, signal.SIGTERM)
-            assert self.members.wait_end(leaver, TIMEOUT_S) == 0, self.members.logs()
-        name = "-".join(map(str, (slot, version, *code, len(self.members.members))))
+            self.remove(leaver)
+        name = "-".join(map(str, (slot, version, *code, len(self.members))))
         source = self.old if version == "old" else release.ROOT
-        port = free_port()
-        with mock.patch.dict(os.environ, release.environment(source)):
-            member = self.running[slot] = self.members.start(
-                name,
-                port=port,
-                seeds=[each.address for each in self.running.values()],
-                app=f"{declared_app.__name__}:setup",
-                http=True,
-                arguments=[*TIMINGS, "--journal", self.url, "--http-token-file", str(self.token)],
-            )
-        wanted = {each.address for each in self.running.values()}
-        self.members.wait(f"{name} is up", lambda: wanted <= member.up_members(), TIMEOUT_S)
+        member = self.running[slot] = self.launch(name, source)
+        wanted = {each.address for each in self.alive}
+        self.wait(f"{name} is up", lambda: wanted <= member.up_members(), TIMEOUT_S)
 
     def tenure(self, *arguments):
-        http = ["--http", self.running["a"].http, "--token-file", str(self.token)]
+        http = self.http_flags(self.running["a"])
         command = [sys.executable, "-m", "node", *arguments, *http, "--timeout-s=60"]
         return subprocess.check_output(command, text=True, timeout=TIMEOUT_S)
 
@@ -66,8 +53,8 @@ class Site:
 
 
 @pytest.fixture
-def members(tmp_path):
-    with Members(tmp_path) as started:
+def site(tmp_path, url):
+    with Site(tmp_path, url, release.extract(tmp_path / "release")) as started:
         yield started
 
 
@@ -76,8 +63,7 @@ def period_of(at):
 
 
 @pytest.mark.postgresql
-def test_no_run_is_doubled_lost_or_undeclared(members, url, tmp_path):
-    site = Site(members, url, release.extract(tmp_path / "release"))
+def test_no_run_is_doubled_lost_or_undeclared(site):
     first = Code("pre_start")
     plan = list(itertools.islice(deploys(random.Random(SEED), first, 2), DEPLOYS))
     assert {each.action for each in plan} >= {"add", "change", "remove", "rename", "roll back"}
@@ -93,7 +79,7 @@ def test_no_run_is_doubled_lost_or_undeclared(members, url, tmp_path):
         for slot in "ab":
             site.replace(slot, deploy.code, "old" if deploy.code.form == "pre_start" else "new")
         period = period_of(time.time()) + 1
-        members.wait("the next period", lambda period=period: period_of(time.time() - 3) >= period)
+        site.wait("the next period", lambda period=period: period_of(time.time() - 3) >= period)
         if "none" in (previous.form, deploy.code.form):
             excused |= set(range(period_of(began_at) - 1, period + (deploy.code.form == "none")))
         previous = deploy.code
@@ -104,7 +90,7 @@ def test_no_run_is_doubled_lost_or_undeclared(members, url, tmp_path):
             runs = site.runs(name)
             return runs and period_of(runs[-1][0]) >= period and runs
 
-        runs = members.wait(f"{name} has its last run", caught_up, TIMEOUT_S)
+        runs = site.wait(f"{name} has its last run", caught_up, TIMEOUT_S)
         periods = [period_of(due_at) for due_at, *_ in runs]
         assert len(set(periods)) == len(periods), f"doubled: {runs}"
         for due_at, _, member in runs:
