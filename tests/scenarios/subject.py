@@ -7,7 +7,8 @@ from typing import Any
 
 from node import Actor, ActorRef, ActorSystem, Ask, Settings, message, on
 from node.actors.supervision import StopReason
-from node.testkit import StepLog, TwoOnlyWhileViewsDiffer, World
+from node.testkit import StepLog, TwoOnlyWhileViewsDiffer
+from tests.support.sim_cluster import SimCluster
 
 SUBJECT = "ledger"
 STEP_S = 0.1
@@ -66,7 +67,7 @@ class Ledger(Actor):
             await asyncio.sleep(STEP_S)
 
 
-class LedgerWorld(World):
+class LedgerWorld(SimCluster):
     """A world in which every node hosts the ledger. Without `settings`, it is at level none."""
 
     def __init__(self, seed: int = 11, nodes: int | str = 5, *, watch: bool = True, **kw: Any):

@@ -52,8 +52,7 @@ class Cluster(Downing):
 
     def replace(self, old, new):
         for name in new.split():
-            self.start(name)
-            self.run(self.system(name).cluster.up(), node=name)
+            self.join(name)
         for name in old.split():
             self.leave(name)
         self.run_for(s=2)

@@ -1,11 +1,10 @@
 """A cluster whose counters a client calls at a fixed rate, however long earlier calls take."""
 
 import asyncio
-import dataclasses
 from collections import Counter
 
 from node import Entity, Settings, Singleton, command, query
-from node.testkit import World
+from tests.support.sim_cluster import SimCluster
 
 STORE = "postgresql://app@127.0.0.1/app"
 LEVELS = {
@@ -42,19 +41,19 @@ class CoveredTotal(Total):
     stand_in = True
 
 
-class Tallies(World):
+class Tallies(SimCluster):
     """`a` is the oldest member, and hosts the singleton and the coordinator."""
 
-    def __init__(self, level="lease", setup=(Tally, Total), spare="", seed=1, **options):
+    def __init__(
+        self, level="lease", setup=(Tally, Total), spare="", seed=1, common=None, **options
+    ):
         settings, absent = Settings(**LEVELS[level]), f"b c {spare}"
+        options["common"] = {"seeds": ()} | (common or {})
         super().__init__(
             seed, f"a {absent}", absent=absent, settings=settings, setup=setup, **options
         )
         self.calls, self.waits, self.counts = [], [], Counter()
         self.is_calling = True
-
-    def settings_of(self, where):
-        return dataclasses.replace(super().settings_of(where), seeds=())
 
     def __enter__(self):
         super().__enter__()

@@ -2,7 +2,6 @@
 
 import asyncio
 import contextlib
-import dataclasses
 
 import pytest
 
@@ -10,10 +9,10 @@ from lease import from_url
 from node import AskTimeoutError, ConnectError, Settings
 from node.journal.memory import MemoryJournal
 from node.journal.store import Journal, Name
-from node.testkit import World
 from node.testkit.stores import SimStore
 from tests.node.persistence.accounts import Account, Deposit
 from tests.scenarios.persistence.tallies import IDS, LEVELS, STORE, Tallies, Tally
+from tests.support.sim_cluster import SimCluster
 
 pytestmark = pytest.mark.slow
 
@@ -30,13 +29,8 @@ class Site(Tallies):
     """Any URL leads to the original database, unless a node's stores were pointed at the copy."""
 
     def __init__(self, level="lease", seed=1, **changes):
-        self.common, self.changes = changes, {}
         self.journal_of, self.leases_of, self.connections = {}, {}, {}
-        super().__init__(level, spare="d e f", seed=seed)
-
-    def settings_of(self, where):
-        changes = self.common | self.changes.get(self[where].name, {})
-        return dataclasses.replace(super().settings_of(where), **changes)
+        super().__init__(level, spare="d e f", seed=seed, common=changes)
 
     def _open_store(self, node, url):
         store = self.leases_of.get(node.name, self.lease_store)
@@ -109,7 +103,7 @@ class Site(Tallies):
         return name in self.ready() and bool(self.shards(name))
 
     def add_through(self, name):
-        client = self.client(f"near-{name}", seeds=[self.system(name).cluster.self_id.address])
+        client = self.client_through(name, f"near-{name}")
         self.run(client.entities(Tally)[IDS[0]].add(), node=f"near-{name}", within_s=60)
 
 
@@ -197,13 +191,12 @@ class Spawning(Site):
                 if use is not None:
                     self.replies.append(await use(self.accounts[name]))
 
-        self.common, self.changes = {}, {}
         self.journal_of, self.leases_of, self.connections = {}, {}, {}
-        settings = Settings(**LEVELS["lease"])
-        World.__init__(self, seed=1, nodes="a b d", absent="b d", settings=settings, setup=setup)
+        options = {"settings": Settings(**LEVELS["lease"]), "common": {"seeds": ()}}
+        SimCluster.__init__(self, 1, "a b d", absent="b d", setup=setup, **options)
 
     def __enter__(self):
-        World.__enter__(self)
+        SimCluster.__enter__(self)
         self.until_all_up()
         self.start("b")
         self.until_all_up().run_for(s=3)
@@ -212,7 +205,7 @@ class Spawning(Site):
     def deposit(self, name):
         return self.run(self.accounts[name].ask(Deposit(1), 15), node=name, within_s=60)
 
-    def join(self, **options):
+    def launch_spawner(self, **options):
         self.launch("d", **options)
         self.run_until(lambda: "d" in self.accounts)
 
@@ -232,7 +225,7 @@ def test_a_spawned_actor_never_starts_on_a_copy(spawners, hosts, use):
     """Covers I-1823."""
     with Spawning(spawners, hosts=hosts, use=use) as site:
         site.copy_database()
-        site.join(copies="journal")
+        site.launch_spawner(copies="journal")
         site.run_until(lambda: site["d"].opened)
         with pytest.raises(AskTimeoutError):
             site.deposit("d")
@@ -251,7 +244,7 @@ def test_a_spawned_actor_may_have_the_clusters_journal_or_its_own(spawners, jour
         if journal == "own":
             site.journal_of["d"] = MemoryJournal(lambda: site.now, identity="own")
             site.journal_of["d"]._memory.fingerprint = "own"
-        site.join()
+        site.launch_spawner()
         for total in (1, 2):
             assert {site.deposit(name) for name in spawners} == {total}
             site.restart_database()
@@ -263,7 +256,7 @@ def test_a_spawned_actor_may_have_the_clusters_journal_or_its_own(spawners, jour
 @pytest.mark.core
 def test_a_long_setup_is_told_that_its_spawned_actor_waits(caplog):
     with Spawning("d", use=lambda _: asyncio.sleep(20)) as site:
-        site.join()
+        site.launch_spawner()
         site.run_until(lambda: site["d"].opened)
         assert caplog.text.count("starts only after the setup") == 1
 
@@ -271,7 +264,7 @@ def test_a_long_setup_is_told_that_its_spawned_actor_waits(caplog):
 @pytest.mark.core
 def test_a_setup_may_wait_for_its_spawned_actor():
     with Spawning("d", use=lambda account: account.ask(Deposit(1), 5)) as site:
-        site.join()
+        site.launch_spawner()
         site.until(lambda: site.ready() == "abd")
         assert (site.replies, site.deposit("d")) == ([1], 2)
 

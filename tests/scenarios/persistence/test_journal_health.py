@@ -1,6 +1,5 @@
 """A member hosts a persistent type only if the journal admits it and its code reads the events."""
 
-import dataclasses
 import random
 import re
 
@@ -11,9 +10,9 @@ from node.journal.store import Commit, Kind, Name
 from node.persistence.hosting import deployment, event_samples
 from node.persistence.hosting.catalog import Catalog
 from node.storage.formats.records import encode_event
-from node.testkit import World
 from tests.node.persistence.accounts import Balance, Deposit, Deposited, ask
 from tests.scenarios.persistence.old_accounts import Old
+from tests.support.sim_cluster import SimCluster
 
 BLUE, GREEN = "postgresql://db:5432/blue", "postgresql://db:5432/green"
 
@@ -33,22 +32,17 @@ class New(Old):
         return self.state
 
 
-class Site(World):
-    """Members find each other through their lease store. `changes` has each one's own settings."""
+class Site(SimCluster):
+    """Members find each other through their lease store."""
 
-    def __init__(self, nodes="a b", actor=Old, changes=None, **options):
-        self.actor, self.changes, self.refs = actor, changes or {}, {}
-
-        super().__init__(1, nodes, settings=Settings(), setup=self.set_up, **options)
-
-    def settings_of(self, where):
-        settings = super().settings_of(where)
-        own = {"lease": BLUE, "discovery": "lease", "seeds": ()} | self.changes.get(
-            settings.name, {}
-        )
-        if own["discovery"] == "seeds":
-            own["seeds"] = (self[where].address,)
-        return dataclasses.replace(settings, **own)
+    def __init__(self, nodes="a b", actor=Old, **options):
+        self.actor = actor
+        self.refs = {}
+        common = {"lease": BLUE, "discovery": "lease", "seeds": ()}
+        super().__init__(1, nodes, settings=Settings(), setup=self.set_up, common=common, **options)
+        for name, own in self.changes.items():
+            if own.get("discovery") == "seeds":
+                own["seeds"] = (self[name].address,)
 
     def set_up(self, system):
         cluster = system.cluster

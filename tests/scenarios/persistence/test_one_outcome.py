@@ -30,6 +30,7 @@ from tests.scenarios.persistence.wallets import (
     Wallet,
 )
 from tests.support.marks import slow_after_first
+from tests.support.sim_cluster import SimCluster
 
 
 class Purse(Actor):
@@ -58,17 +59,14 @@ class Teller(Wallet):
         self.context.forward(self.vault, replace(msg, key=None))
 
 
-class Cluster(World):
+class Cluster(SimCluster):
     def __init__(self, size=3, actor=Wallet, **options):
         settings = Settings(protection="downing")
-        super().__init__(1, size, settings=settings, setup=self.set_up)
+        roles = {"common": {"roles": ("host",)}, "changes": {"a": {"roles": ()}}}
+        super().__init__(1, size, settings=settings, setup=self.set_up, **roles)
         self.actor, self.options = actor, {"role": "host", **options}
         self.refs, self.handled, self.ended = {}, [], []
         self.end, self.is_fixed = self.crash, False
-
-    def settings_of(self, where):
-        settings = super().settings_of(where)
-        return replace(settings, roles=() if settings.name == "a" else ("host",))
 
     def set_up(self, system):
         name, cluster = system.settings.name, system.cluster

@@ -30,6 +30,7 @@ from node import (
 from node.placement.stand_ins import instances
 from node.testkit import World
 from tests.docs.pages import load
+from tests.support.sim_cluster import SimCluster
 
 LIMIT_S = 1.0
 both_kinds = pytest.mark.parametrize("kind", ["singleton", "entity"])
@@ -133,7 +134,7 @@ class PlainDiary(Diary):
     stand_in = False
 
 
-class Cluster(World):
+class Cluster(SimCluster):
     """One diary, with the line "first". `classes` has another class for a member, or None."""
 
     def __init__(self, kind="singleton", nodes=3, level="downing", classes=None):
@@ -163,7 +164,7 @@ class Cluster(World):
     def begin(self, request, name=None, timeout_s=30):
         node = self[name or self.caller]
         ask = node.call(self.ref, node.name).ask(request, timeout_s)
-        return node.call(node.loop.create_task, ask)
+        return self.start_task(ask, node)
 
     def result(self, task):
         self.run_until(task.done)
@@ -176,12 +177,6 @@ class Cluster(World):
         node = self[name or self.caller]
         for note in notes:
             node.call(node.call(self.ref, node.name).tell, note)
-
-    def lose(self, names):
-        self.crash(names, silent=True)
-
-    def count(self, what):
-        return sum(each.system.counters().get(f"stand-ins: {what}", 0) for each in self.running)
 
     @contextlib.contextmanager
     def false_alarm(self, text="second"):
@@ -201,7 +196,7 @@ class Cluster(World):
                 async for _, item in feed:
                     items.extend([item])
 
-        self.reader = self[name].call(self[name].loop.create_task, read())
+        self.reader = self.start_task(read(), name)
         self.run_until(lambda: bool(items))
         return items
 
@@ -281,7 +276,7 @@ def test_a_slow_handler_and_a_failed_link_start_none():
         world.cut(world.caller, from_=world.host)
         world.after(1.5, world.heal_all)
         assert world.ask(Add("second"), timeout_s=5) == world.host
-        assert world.count("started") == 0
+        assert world.total("stand-ins: started") == 0
 
 
 def test_a_minority_starts_none_even_without_downing():
@@ -290,7 +285,7 @@ def test_a_minority_starts_none_even_without_downing():
         task = world.begin(Get())
         world.run_for(s=7)
         assert not task.done()
-        assert world.count("started") == 0
+        assert world.total("stand-ins: started") == 0
 
 
 @pytest.mark.slow
@@ -447,7 +442,7 @@ def test_false_alarms_use_no_attempt_of_a_job_and_lengthen_the_threshold():
             is_stand_in = world.ask(Add(str(number)), timeout_s=2) != world.host
             waits_s += [world.now - began_s] * is_stand_in
             world.run_for(s=1.5)
-        assert len(waits_s) == world.count("false alarms") / len(world.others) == 3
+        assert len(waits_s) == world.total("stand-ins: false alarms") / len(world.others) == 3
         assert waits_s[2] > waits_s[0] + 0.25
         world.run_for(s=12)
         assert world.ask(Get())[-1] == "done"

@@ -6,16 +6,16 @@ import random
 from collections import Counter
 
 from node import ActorFailedError, TenureError
-from node.testkit import World
 from tests.scenarios.persistence.model.app import IDS, Box, Recording, RefusedError
 from tests.scenarios.persistence.model.plain import Model
+from tests.support.sim_cluster import SimCluster
 
 MEMBERS = "abc"
 FAULTS = ("crash", "leave", "lost replies", "outage", "pause")
 PLANNED_FAILURES = {"ZeroDivisionError", "RefusedError", "TimeoutError", "ActorFailedError"}
 
 
-class Cluster(World):
+class Cluster(SimCluster):
     box = Box
 
     def __init__(self, seed, settings):
@@ -78,15 +78,12 @@ class Cluster(World):
                 self.heal_all()
         self.until_all_up(within_s=120)
 
-    def begin(self, coroutine):
-        return self["web"].call(asyncio.ensure_future, coroutine)
-
     def finish_work(self):
         self.skip(s=2000)
 
     def call_through(self, faults, callers=6):
         """Return the final state of each entity, after its stored work has had time to end."""
-        tasks = [self.begin(self.keep_calling()) for _ in range(callers)]
+        tasks = [self.start_task(self.keep_calling(), "web") for _ in range(callers)]
         for fault in self.dice.sample(faults, len(faults)):
             for name in MEMBERS:
                 self.journal_faults(name).delay_s = self.dice.choice([0, 0.002, 0.05])

@@ -72,7 +72,7 @@ class Drawn(Cluster):
     def play(self):
         """Return the final state of each entity."""
         followed = IDS * 2 if "feed" in self.features else ""
-        self.subscribers = [self.begin(self.follow(name)) for name in followed]
+        self.subscribers = [self.start_task(self.follow(name), "web") for name in followed]
         changes = [each for each in ("repair", "migration") if each in self.features]
         if self.features >= {"repair", "history"}:
             changes += ["correction"] * 2

@@ -1,10 +1,9 @@
 """An application that records what it does and where, and a cluster that runs it."""
 
 import asyncio
-import dataclasses
 
 from node import Entity, Feed, Joined, Left, Run, Settings, Singleton, command, job, on, query
-from node.testkit import World
+from tests.support.sim_cluster import SimCluster
 
 PRODUCTION = {
     "store": "postgresql://app@127.0.0.1/app",
@@ -112,25 +111,24 @@ def actor(source, name):
     return source.singleton(Boss) if name == BOSS else source.entities(Clerk)[name]
 
 
-class Site(World):
+class Site(SimCluster):
     """`oldest` has the singleton and the coordinator. `ids` has an entity of each member."""
 
     current = None
 
     def __init__(self, nodes=3, more=(), **settings):
-        Site.current, self.log, self.tasks = self, [], []
+        Site.current = self
+        self.log = []
+        self.readers = []
         self.blow = self.kill_container
         settings = Settings(**settings or PRODUCTION)
-        super().__init__(1, nodes, settings=settings, setup=[Clerk, Boss, *more])
+        common = {"seeds": ()} if settings.store else {}
+        super().__init__(1, nodes, settings=settings, setup=[Clerk, Boss, *more], common=common)
         self.until_all_up(within_s=60).run_for(s=4)
         self.web = self.client("web")
         self.oldest = self.call(BOSS, "where", within_s=30)
         self.ids = {self.call(f"x/{n}", "where", within_s=30): f"x/{n}" for n in range(16)}
         self.others = [node.name for node in self.nodes if node.name != self.oldest]
-
-    def settings_of(self, where):
-        settings = super().settings_of(where)
-        return dataclasses.replace(settings, seeds=()) if settings.store else settings
 
     def pick(self, role):
         """Return an actor and its host."""
@@ -153,10 +151,6 @@ class Site(World):
     def source(self, caller):
         return self.web if caller == "web" else self[caller].system
 
-    def spawn(self, caller, work):
-        self.tasks.append(self[caller].call(self[caller].loop.create_task, work))
-        return self.tasks[-1]
-
     async def calling(self, name, method, *args, caller="web", within_s=1.0):
         bound = getattr(actor(self.source(caller), name), method)
         return await bound.options(timeout_s=within_s)(*args)
@@ -176,19 +170,12 @@ class Site(World):
                 async for _, item in reader:
                     items.extend([item])
 
-        self.spawn(caller, read())
+        self.readers.append(self.start_task(read(), caller))
         self.run_until(lambda: bool(opened), within_s=2)
         return items
-
-    def lose(self, name):
-        self.crash(name, silent=True)
 
     def kill_container(self, name, back_after_s=1.5):
         self.restart(name, after_s=back_after_s)
 
     def explode(self):
         self.after(0.1, self.blow, self.did("explosion"))
-
-    def count(self, what):
-        systems = (each.system for each in self.running if each.opened)
-        return sum(each.counters().get(f"stand-ins: {what}", 0) for each in systems)

@@ -33,7 +33,7 @@ def test_a_call_ends_no_second_member_before_the_first_is_removed(route):
         if route == "gateway":
             site.cut("web", from_=host)
             site.run_for(s=4)
-        task = site.spawn(caller, site.calling(name, "explode", caller=caller, within_s=60))
+        task = site.start_task(site.calling(name, "explode", caller=caller, within_s=60), caller)
         site.run_for(s=0.2)
         assert site.call(name, "note", "later calls are not held back") != host
         site.run_until(task.done, within_s=40)
@@ -88,7 +88,7 @@ def test_handled_posts_hold_up_no_later_one(recipient):
 def test_neither_do_posts_that_wait_for_a_surviving_member():
     with Site() as site:
         name, host = site.pick("entity")
-        site.spawn("web", site.calling(BOSS, "linger", 0.5))
+        site.start_task(site.calling(BOSS, "linger", 0.5), "web")
         for text in "abc":
             site.call(name, "post", BOSS, text)
         site.run_for(s=0.05)

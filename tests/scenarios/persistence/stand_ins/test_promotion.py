@@ -148,7 +148,7 @@ def test_a_false_alarm_repeats_nothing_and_reports_nobody_as_gone(role, is_membe
                 await asyncio.sleep(60)
 
         for number in range(12):
-            site.spawn(caller, keep_link(number))
+            site.start_task(keep_link(number), caller)
         items = site.follow(name, caller)
         site.follow(name, host, "local")
         site.call(name, "remind", "reminder", 0.2)
@@ -168,8 +168,8 @@ def test_a_subscriber_that_ends_on_a_stand_in_is_reported_by_the_host():
         site.run_for(s=0.1)
         site.pause(site.oldest, s=2.2)
         site.run_for(s=1.9)
-        assert site.count("promoted")
-        site["web"].call(site.tasks[0].cancel)
+        assert site.total("stand-ins: promoted")
+        site["web"].call(site.readers[0].cancel)
         site.run_for(s=14)
         assert site.call(BOSS, "lines") == ["+ann", "-ann"]
 
@@ -180,7 +180,7 @@ def test_a_short_pause_moves_no_work_and_no_subscriber():
         site.call(BOSS, "remind", "reminder", 0.1)
         site.pause(site.oldest, s=0.8)
         site.run_for(s=2)
-        assert (items, site.count("started")) == (["reminder"], 0)
+        assert (items, site.total("stand-ins: started")) == (["reminder"], 0)
 
 
 def test_a_pause_does_not_interrupt_a_job_that_no_stand_in_would_run():
@@ -210,4 +210,4 @@ def test_routine_inquiries_do_not_slow_down_a_skip():
         site.call(BOSS, "remind", "reminder", 30 * 86_400.0)
         site.skip(s=31 * 86_400)
         assert site.places("reminder") == [site.oldest]
-        assert site.count("silences") == 0
+        assert site.total("stand-ins: silences") == 0

@@ -59,7 +59,7 @@ def test_in_a_partition_an_exclusive_job_never_runs_without_contact(starts_after
         site.run_for(s=starts_after_s)
         site.call(BOSS, "begin", "exclusive", 60, caller=host)
         if is_busy:  # so the instance cannot be replaced in time
-            site.spawn(host, keep_busy())
+            site.start_task(keep_busy(), host)
         site.run_until(lambda: site.places("exclusive done"), within_s=30)
         assert not [at for at in site.times("exclusive") if 2.5 < at - cut_at < 5]
 
