@@ -5,6 +5,7 @@ import itertools
 from dataclasses import dataclass, field
 
 from node import Ask, DurableActor, message, on
+from tests.support.sim_cluster import SimCluster
 
 HOOKS = {}  # by key, what its handler does first
 
@@ -56,24 +57,28 @@ def setup(system):
         system.cluster.sharding.start(type_name=name, actor=actor, shard_count=10)
 
 
-class Site:
+class Site(SimCluster):
     """The leader `a` hosts the singleton and the coordinators."""
 
-    def __init__(self, world):
-        self.world, self.keys = world, map(str, itertools.count())
-        world.until_all_up().run_for(s=2)
+    def __init__(self, nodes, settings):
+        super().__init__(1, nodes, setup=setup, settings=settings)
+        self.keys = map(str, itertools.count())
+
+    def settle(self):
+        self.until_all_up().run_for(s=2)
+        return self
 
     def entity_on(self, name, kind="covered"):
-        system = self.world.system(name)
+        system = self.system(name)
         for ref in (system.cluster.sharding.get(kind)[str(n)] for n in range(100)):
-            self.world.run(ref.ask(Notes()), node=name)
+            self.run(ref.ask(Notes()), node=name)
             if system.runtime.cell_at(ref.path, 0):
                 return ref.path.rpartition("/")[2]
         raise AssertionError(f"{name} hosts no entity")
 
-    def client(self, seed):
-        client = self.world.client(seeds=[self.world[seed].address])
-        self.world.run_for(s=1.3)
+    def connect(self, seed):
+        client = self.client_through(seed)
+        self.run_for(s=1.3)
         return client
 
     def add(self, *refs):
@@ -82,8 +87,5 @@ class Site:
         async def add():
             return await asyncio.gather(*(ref.ask(Add(next(self.keys)), 40) for ref in refs))
 
-        began = self.world.now
-        return self.world.run(add(), node="client"), self.world.now - began
-
-    def stand_ins(self):
-        return sum(n.system.counters().get("stand-ins: started", 0) for n in self.world.running)
+        began = self.now
+        return self.run(add(), node="client"), self.now - began

@@ -47,13 +47,6 @@ class Cluster(Downing):
             for entity_id in ENTITIES:
                 self[name].call(entities[entity_id].tell, Work())
 
-    def down(self, name, by):
-        self.run(self.system(by).cluster.down(self[name].address), node=by)
-
-    def join(self, name):
-        self.start(name)
-        self.run(self.system(name).cluster.up(), node=name)
-
     def check_only(self, names, *, after_s=15.0):
         """Only these members are left, one hosts, and no subject ever ran twice."""
         self.run_for(s=after_s)

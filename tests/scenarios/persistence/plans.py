@@ -70,9 +70,9 @@ def in_feed(cls, keep=2):
 
 
 class Site(World):
-    def __init__(self, actor):
+    def __init__(self, actor, nodes=1, **options):
         self.actor = actor
-        super().__init__(seed=1, nodes=1, setup=self.set_up)
+        super().__init__(seed=1, nodes=nodes, setup=self.set_up, **options)
 
     def set_up(self, system):
         start = system.cluster.sharding.start

@@ -10,7 +10,6 @@ from node.errors import MessageError
 from node.persistence.hosting.event_samples import Samples
 from node.serialization.reading_rules import reading_rules
 from node.serialization.schema import value_schema
-from node.testkit import World
 from tests.scenarios.persistence import plans
 from tests.scenarios.persistence.plans import (
     Buy,
@@ -42,24 +41,20 @@ def model(*tiers, seats=int):
     return pydantic.create_model("Plan", kind=(union, ...))
 
 
-class Cluster(World):
-    def __init__(self, actor):
-        self.actor = actor
-        super().__init__(seed=1, nodes="a b", setup=self.set_up, one_host=True)
+def two_hosts(actor):
+    return Site(actor, "a b", one_host=True)
 
-    def set_up(self, system):
-        system.cluster.sharding.start(type_name="account", actor=self.actor, shard_count=2)
 
-    def buy(self, node, entity_id, command):
-        accounts = self.system(node).cluster.sharding.get("account")
-        self.run(accounts[entity_id].ask(command), node=node)
+def buy(world, node, entity_id, command):
+    accounts = world.system(node).cluster.sharding.get("account")
+    world.run(accounts[entity_id].ask(command), node=node)
 
-    def replace(self, node, actor):
-        if node in self.running:
-            self.leave(node)
-        self.actor = actor
-        self.restart(node)
-        self.until_all_up().run_for(s=2)
+
+def restart(world, node, actor):
+    """Kill the node if it runs, and start it with other code."""
+    world.actor = actor
+    world.restart(node)
+    world.until_all_up().run_for(s=2)
 
 
 @pytest.fixture
@@ -101,35 +96,35 @@ def test_the_json_form_is_searched_only_by_other_classes(stored, scans, monkeypa
 
 
 def test_the_end_of_a_rolling_deploy_stores_the_result(scans):
-    with Cluster(in_state(plan("GOLD"))) as world:
-        world.until_all_up().buy("a", "0", Buy())
+    with two_hosts(in_state(plan("GOLD"))) as world:
+        buy(world.until_all_up(), "a", "0", Buy())
         for searches in (3, 0):
             scans.clear()
             for node in "ab":
-                world.replace(node, in_state(plan()))
+                restart(world, node, in_state(plan()))
             assert len(scans) == searches
 
 
 def test_a_value_that_an_old_host_writes_after_the_search_of_a_new_one_is_found():
-    with Cluster(in_state(plan("GOLD"))) as world:
-        world.until_all_up().buy("a", "0", Buy())
-        world.replace("a", in_state(plan()))
+    with two_hosts(in_state(plan("GOLD"))) as world:
+        buy(world.until_all_up(), "a", "0", Buy())
+        restart(world, "a", in_state(plan()))
         world.leave("a")
-        world.buy("b", "1", Buy("GOLD"))
-        world.replace("a", in_state(plan()))
+        buy(world, "b", "1", Buy("GOLD"))
+        restart(world, "a", in_state(plan()))
         assert "account/1" in world.system("a").ready()[1]
 
 
 def test_a_host_that_finds_an_unreadable_value_stores_no_result():
-    with Cluster(in_state(plan("GOLD"))) as world:
-        world.until_all_up().buy("a", "0", Buy())
-        world.replace("a", in_state(plan()))
+    with two_hosts(in_state(plan("GOLD"))) as world:
+        buy(world.until_all_up(), "a", "0", Buy())
+        restart(world, "a", in_state(plan()))
         for number in range(1, 6):  # only those on the old host succeed
             world.system("b").cluster.sharding.get("account")[str(number)].tell(Buy("GOLD"))
         world.run_for(s=1)
         world.leave("b")
         world.run_for(s=5)
-        world.replace("b", in_state(plan()))
+        restart(world, "b", in_state(plan()))
         assert "no member 'GOLD'" in world.system("b").ready()[1]
 
 

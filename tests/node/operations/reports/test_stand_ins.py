@@ -7,8 +7,7 @@ import pytest
 
 from node import Settings
 from node.management.metrics import families
-from node.testkit import World
-from tests.node.client.stand_ins import Notes, Site, setup
+from tests.node.client.stand_ins import Notes, Site
 from tests.support.entity_commands import Operator
 
 
@@ -16,8 +15,8 @@ from tests.support.entity_commands import Operator
 def operator(tmp_path, monkeypatch, capsys, caplog):
     """No successor starts, so the stand-ins last as long as they are asked."""
     caplog.set_level(logging.CRITICAL)
-    with World(1, "a b c", setup=setup, settings=Settings(hand_over_timeout_s=600)) as world:
-        yield Operator(Site(world).world, "b", tmp_path, monkeypatch, capsys)
+    with Site("a b c", Settings(hand_over_timeout_s=600)) as world:
+        yield Operator(world.settle(), "b", tmp_path, monkeypatch, capsys)
 
 
 def keep_asking(world, *refs):
@@ -27,7 +26,7 @@ def keep_asking(world, *refs):
             await asyncio.sleep(0.5)
 
     for ref in refs:
-        world["b"].call(world["b"].loop.create_task, ask(ref))
+        world.start_task(ask(ref), "b")
     world.run_for(s=1.5)
 
 
@@ -39,7 +38,7 @@ def total(world, name):
 @pytest.mark.slow
 def test_the_commands_and_metrics_show_a_stand_in_until_the_host_is_back(operator):
     world = operator.world
-    entity_id, host = Site(world).entity_on("a"), world["a"].address
+    entity_id, host = world.settle().entity_on("a"), world["a"].address
     name = f"covered/{entity_id}"
     world.cut("a")
     keep_asking(world, world.system("b").cluster.sharding.get("covered")[entity_id])
