@@ -19,7 +19,7 @@ WAIT_S = 120.0
 NAMES = [str(number) for number in range(24)]
 
 
-class Site(MixedMembers):
+class LimitedMembers(MixedMembers):
     poll_s = 0.1
 
     def __init__(self, directory, journal, capsys):
@@ -71,7 +71,7 @@ class Site(MixedMembers):
 
 @pytest.fixture
 def site(tmp_path, server, capsys):
-    with Site(tmp_path, server.url(f"schema={tmp_path.name}"), capsys) as made:
+    with LimitedMembers(tmp_path, server.url(f"schema={tmp_path.name}"), capsys) as made:
         yield made
 
 

@@ -17,7 +17,7 @@ def libpq_variables(server):
     return {**address, "PGDATABASE": "app", "PGUSER": "app", "PGPASSWORD": PASSWORD}
 
 
-class Site(ProcessGroup):
+class DjangoProject(ProcessGroup):
     poll_s = 0.1
 
     def __init__(self, directory, **variables):

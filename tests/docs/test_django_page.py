@@ -13,7 +13,7 @@ import pytest
 from bench.harness.ports import free_port, ports_in_a_row
 from bench.harness.processes import clean_environment
 from node import Settings, embed
-from tests.docs.django_site import EXAMPLE, Site
+from tests.docs.django_site import EXAMPLE, DjangoProject
 from tests.docs.pages import block, blocks, markers
 from tests.support.servers.postgresql import Postgresql
 
@@ -120,7 +120,7 @@ def test_a_hung_task_leaves_slots_and_a_domain_error_is_not_retried(cluster, mon
 
 @pytest.fixture
 def site(tmp_path):
-    with Site(tmp_path) as copy:
+    with DjangoProject(tmp_path) as copy:
         yield copy
 
 

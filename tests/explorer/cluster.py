@@ -54,7 +54,7 @@ class Process:
         self.agreed = self.entries
 
 
-class Cluster:
+class SplitCluster:
     """Replays the history of `situation`, and cuts the network at time 0.
 
     `rules_of(name)` gives a member's code. `fault` decides what happens then (`faults.Fault`).

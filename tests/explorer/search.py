@@ -16,7 +16,7 @@ from typing import NamedTuple
 from downing.strategies import parse
 from gossip.membership import Status
 from tests.explorer import faults, histories, lists
-from tests.explorer.cluster import Cluster
+from tests.explorer.cluster import SplitCluster
 from tests.explorer.histories import Situation
 
 STRATEGIES = (
@@ -82,7 +82,7 @@ class Search:
         def rules_of(name):
             return self._older if name in older else self._rules
 
-        cluster = Cluster(situation, self._strategy, rules_of, copy.copy(fault))
+        cluster = SplitCluster(situation, self._strategy, rules_of, copy.copy(fault))
         pair = cluster.play()
         self.counts["runs"] += 1
         self.counts["takeovers"] += cluster.has_taken_over

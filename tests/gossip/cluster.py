@@ -19,9 +19,9 @@ DELAY_S = (0.0005, 0.002)
 class Node(Process[GossipMachine]):
     """One member. `facts` holds everything that it published."""
 
-    net: Cluster
+    net: GossipNetwork
 
-    def __init__(self, net: Cluster, name: str, machine: GossipMachine) -> None:
+    def __init__(self, net: GossipNetwork, name: str, machine: GossipMachine) -> None:
         super().__init__(net, machine)
         self.name = name
         self.exit: Exit | None = None
@@ -76,7 +76,7 @@ class Node(Process[GossipMachine]):
         self.take(Dialled(effect.peer, effect.attempt, outcome, data))
 
 
-class Cluster(Network):
+class GossipNetwork(Network):
     """Nodes `a b c …` at 10.0.0.1 and up, with FIFO links. `frames` holds every frame sent."""
 
     def __init__(self, seed: int = 1, settings: GossipSettings | None = None) -> None:
@@ -199,8 +199,8 @@ def _letter(host: str) -> str:
     return chr(ord("a") + int(host.rsplit(".", 1)[1]) - 1)
 
 
-def formed(names: str, *, same_kernel: bool = False) -> Cluster:
-    cluster = Cluster()
+def formed(names: str, *, same_kernel: bool = False) -> GossipNetwork:
+    cluster = GossipNetwork()
     for name in names.split():
         cluster.start(name, "a", same_kernel=same_kernel)
     cluster.wait(cluster.all_up(names), within_s=5)
@@ -208,7 +208,7 @@ def formed(names: str, *, same_kernel: bool = False) -> Cluster:
     return cluster
 
 
-def view_of(cluster: Cluster, name: str) -> MembershipView:
+def view_of(cluster: GossipNetwork, name: str) -> MembershipView:
     view = cluster.nodes[name].view
     assert view is not None
     return view

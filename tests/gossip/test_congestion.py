@@ -9,31 +9,31 @@ import pytest
 from gossip.events import CongestionChanged, MembersDowned, PortRefused
 from gossip.membership import Cause
 from gossip.messages import Gossip, Ping, Suspicion, WhoAreYou
-from tests.gossip.cluster import DELAY_S, Cluster, formed, view_of
+from tests.gossip.cluster import DELAY_S, GossipNetwork, formed, view_of
 
 NAMES = "a b c d e f g h i j k l m n o p"
 
 
-def logged(names: str = NAMES) -> Cluster:
+def logged(names: str = NAMES) -> GossipNetwork:
     cluster = formed(names)
     cluster.run_for(5)  # local health starts low
     cluster.log = []
     return cluster
 
 
-def accusers(cluster: Cluster, name: str) -> set[str]:
+def accusers(cluster: GossipNetwork, name: str) -> set[str]:
     subject = cluster.nodes[name].id
     sent = (news for _, to, news in cluster.log if isinstance(news, Gossip) and to != subject)
     return {s.accuser.host for news in sent for s in news.suspicions if s.subject == subject}
 
 
-def pings_per_s(cluster: Cluster, for_s: float = 4.0) -> float:
+def pings_per_s(cluster: GossipNetwork, for_s: float = 4.0) -> float:
     cluster.log.clear()
     cluster.run_for(for_s)
     return sum(isinstance(message, Ping) for _, _, message in cluster.log) / for_s
 
 
-def congested(cluster: Cluster) -> set[str]:
+def congested(cluster: GossipNetwork) -> set[str]:
     def is_congested(facts: list[object]) -> bool:
         changes = [fact.is_congested for fact in facts if isinstance(fact, CongestionChanged)]
         return changes[-1:] == [True]

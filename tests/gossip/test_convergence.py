@@ -18,11 +18,11 @@ from gossip.events import (
 from gossip.membership import Cause, Member, MembershipView, NodeId, Status, Tombstone
 from gossip.messages import Gossip, ViewSeen, ViewSeenAck
 from gossip.reachability import Record
-from tests.gossip.cluster import Cluster
+from tests.gossip.cluster import GossipNetwork
 
 
-def formed(names: str, seed: int = 1) -> Cluster:
-    cluster = Cluster(seed)
+def formed(names: str, seed: int = 1) -> GossipNetwork:
+    cluster = GossipNetwork(seed)
     for name in names.split():
         cluster.start(name, "a")
     cluster.wait(cluster.all_up(names), within_s=5)
@@ -30,7 +30,7 @@ def formed(names: str, seed: int = 1) -> Cluster:
     return cluster
 
 
-def view_of(cluster: Cluster, name: str) -> MembershipView:
+def view_of(cluster: GossipNetwork, name: str) -> MembershipView:
     view = cluster.nodes[name].view
     assert view is not None
     return view
@@ -276,7 +276,7 @@ def test_remembered_addresses_follow_the_members() -> None:
 
 def test_all_members_prune_old_tombstones_together() -> None:
     """I-73."""
-    cluster = Cluster(settings=replace(Cluster().settings, tombstone_ttl_s=30.0))
+    cluster = GossipNetwork(settings=replace(GossipNetwork().settings, tombstone_ttl_s=30.0))
     for name in "abc":
         cluster.start(name, "a")
     cluster.wait(cluster.all_up("a b c"), within_s=5)

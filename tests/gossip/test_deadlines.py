@@ -9,17 +9,17 @@ from typing import Any
 import pytest
 
 from gossip.events import LeaveRequested
-from tests.gossip.cluster import Cluster, Node
+from tests.gossip.cluster import GossipNetwork, Node
 from tests.support.marks import slow_after_first
 
 AT_ONE_INSTANT_MAX = 50
 
 
-class Patient(Cluster):
+class Patient(GossipNetwork):
     """A cluster that limits how often a machine may run at one instant."""
 
     def __init__(self, seed: int = 1, **settings: Any) -> None:
-        super().__init__(seed, replace(Cluster().settings, **settings))
+        super().__init__(seed, replace(GossipNetwork().settings, **settings))
         self._acted: Counter[tuple[str, float]] = Counter()
         self.observer = self._look
 

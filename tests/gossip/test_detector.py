@@ -13,7 +13,7 @@ from gossip.membership import Member, NodeId, Status
 from gossip.messages import Gossip, Nack, Notice, Ping, PingRequest, Suspicion
 from gossip.reachability import Record
 from gossip.settings import GossipSettings
-from tests.gossip.cluster import Cluster
+from tests.gossip.cluster import GossipNetwork
 from tests.gossip.subject import OTHER, PEER, SUBJECT, J, Subject
 from tests.support.marks import slow_after_first
 
@@ -173,7 +173,7 @@ def test_unhealthy_node_accuses_only_a_few_members() -> None:
     """One of twenty members receives nothing, and no other node marks a member unreachable for
     it."""
     names = " ".join("abcdefghijklmnopqrst")
-    cluster = Cluster(3)
+    cluster = GossipNetwork(3)
     for name in names.split():
         cluster.start(name, "a")
     cluster.wait(cluster.all_up(names), within_s=10)
@@ -197,7 +197,7 @@ def test_unhealthy_node_accuses_only_a_few_members() -> None:
 
 def test_stream_of_refutations_does_not_multiply_the_gossip_of_a_large_cluster() -> None:
     names = "abcdefghijkl"
-    cluster = Cluster(3)
+    cluster = GossipNetwork(3)
     for name in names:
         cluster.start(name, "a")
     cluster.wait(cluster.all_up(" ".join(names)), within_s=10)
@@ -226,7 +226,7 @@ def test_paused_node_confirms_its_membership_before_acting_as_a_helper() -> None
 
 @pytest.mark.parametrize("seed", slow_after_first(range(4)))
 def test_crashed_joiners_do_not_hide_a_lost_voter(seed: int) -> None:
-    cluster = Cluster(seed)
+    cluster = GossipNetwork(seed)
     observer, _, lost = (cluster.start(name, "a") for name in "abc")
     cluster.wait(cluster.all_up("a b c"), 10.0)
     cluster.run_for(5.0)

@@ -5,14 +5,14 @@ import pytest
 from gossip.events import LeaveRequested, MembersAgreed, MembersDoomed, MembersDowned
 from gossip.membership import Cause, Status
 from gossip.settings import GossipSettings
-from tests.gossip.cluster import Cluster
+from tests.gossip.cluster import GossipNetwork
 
 B = "10.0.0.2:25520"
 
 
 def formed(names):
     settings = GossipSettings(downing=True, leave_timeout_s=60.0)
-    net = Cluster(settings=settings)
+    net = GossipNetwork(settings=settings)
     for name in names.split():
         net.start(name, "a")
     net.wait(net.all_up(names), 10)

@@ -20,7 +20,7 @@ from gossip.events import (
 )
 from gossip.membership import Cause, Status
 from gossip.messages import LinkAnswer
-from tests.gossip.cluster import Cluster, Node, formed, view_of
+from tests.gossip.cluster import GossipNetwork, Node, formed, view_of
 
 
 @pytest.mark.parametrize("names", ["a b", "a b c", "a b c d e"])
@@ -77,7 +77,7 @@ def test_unsolicited_link_answer_is_ignored() -> None:
     assert c not in view_of(cluster, "a").unreachable
 
 
-def watch_effects(cluster: Cluster) -> list[WatchProcess]:
+def watch_effects(cluster: GossipNetwork) -> list[WatchProcess]:
     """Return a list that collects the process-watching effects from now on."""
     orders: list[WatchProcess] = []
 
@@ -108,7 +108,7 @@ def test_process_is_unwatched_after_its_proven_exit() -> None:
 
 @pytest.mark.parametrize("same_kernel", [True, False])
 def test_a_process_of_our_kernel_is_watched_when_it_joins(same_kernel: bool) -> None:
-    cluster = Cluster()
+    cluster = GossipNetwork()
     orders = watch_effects(cluster)
     cluster.start("a", "a", same_kernel=same_kernel)
     cluster.start("b", "a", same_kernel=same_kernel)
@@ -181,8 +181,8 @@ def test_own_pause_causes_no_accusations() -> None:
 
 
 def test_crash_evidence_never_watches_nothing() -> None:
-    settings = replace(Cluster().settings, crash_evidence="never")
-    cluster = Cluster(settings=settings)
+    settings = replace(GossipNetwork().settings, crash_evidence="never")
+    cluster = GossipNetwork(settings=settings)
     orders = watch_effects(cluster)
     cluster.start("a", "a", same_kernel=True)
     cluster.start("b", "a", same_kernel=True)

@@ -13,12 +13,12 @@ from gossip.events import MembersDowned
 from gossip.membership import Cause
 from gossip.messages import Invite, JoinRequest
 from gossip.settings import GossipSettings
-from tests.gossip.cluster import Cluster
+from tests.gossip.cluster import GossipNetwork
 
 TTL_S = 30.0
 
 
-class Pruning(Cluster):
+class Pruning(GossipNetwork):
     """The floor in messages of the type `unchecked` is replaced by one that always passes."""
 
     def __init__(self, unchecked=None):

@@ -6,7 +6,7 @@ from gossip.events import MembersAgreed
 from gossip.membership import Cause
 from gossip.messages import YouAreGone
 from gossip.settings import GossipSettings
-from tests.gossip.cluster import Cluster
+from tests.gossip.cluster import GossipNetwork
 
 
 @pytest.mark.parametrize(
@@ -14,7 +14,7 @@ from tests.gossip.cluster import Cluster
     [(Cause.NEVER_UP, True, False), (Cause.NEVER_UP, False, True), (Cause.DOWNED, True, True)],
 )
 def test_joiner_cannot_end_an_agreed_member_as_never_up(cause, is_agreed, exits):
-    cluster = Cluster(settings=GossipSettings(downing=True))
+    cluster = GossipNetwork(settings=GossipSettings(downing=True))
     member = cluster.start("a", "a")
     cluster.start("b", "a")
     cluster.wait(cluster.all_up("a b"), within_s=10)

@@ -32,10 +32,10 @@ from gossip.messages import (
     WhoAreYou,
 )
 from gossip.settings import GossipSettings
-from tests.gossip.cluster import Cluster
+from tests.gossip.cluster import GossipNetwork
 
 
-def founders(cluster: Cluster) -> list[str]:
+def founders(cluster: GossipNetwork) -> list[str]:
     return [
         name
         for name, node in cluster.nodes.items()
@@ -43,7 +43,7 @@ def founders(cluster: Cluster) -> list[str]:
     ]
 
 
-def formed(cluster: Cluster, names: str, seeds: str) -> Cluster:
+def formed(cluster: GossipNetwork, names: str, seeds: str) -> GossipNetwork:
     for name in names.split():
         cluster.start(name, seeds)
     cluster.wait(cluster.all_up(names), within_s=5)
@@ -51,13 +51,13 @@ def formed(cluster: Cluster, names: str, seeds: str) -> Cluster:
 
 
 def test_sole_seed_bootstraps_at_once() -> None:
-    cluster = Cluster()
+    cluster = GossipNetwork()
     cluster.start("a", "a")
     assert cluster.nodes["a"].statuses() == {"10.0.0.1:25520": Status.UP}
 
 
 def test_joiners_are_numbered_by_age() -> None:
-    cluster = formed(Cluster(), "a b c", "a")
+    cluster = formed(GossipNetwork(), "a b c", "a")
     view = cluster.nodes["c"].view
     assert view is not None
     assert sorted(member.up_number for member in view.members) == [1, 2, 3]
@@ -67,7 +67,7 @@ def test_joiners_are_numbered_by_age() -> None:
 @pytest.mark.parametrize("seed", range(30))
 def test_a_symmetric_seed_list_forms_exactly_one_cluster(seed: int) -> None:
     """I-82: started within 0.3 s in any order."""
-    cluster = Cluster(seed)
+    cluster = GossipNetwork(seed)
     for name in "abcde":
         cluster.after(cluster.rng.uniform(0, 0.3), partial(cluster.start, name, "a b c d e"))
     cluster.run_for(0.31)
@@ -77,7 +77,7 @@ def test_a_symmetric_seed_list_forms_exactly_one_cluster(seed: int) -> None:
 
 
 def test_silence_never_allows_a_bootstrap() -> None:
-    cluster = Cluster()
+    cluster = GossipNetwork()
     cluster.cut("a", "b")
     cluster.start("a", "a b")
     cluster.run_for(60)
@@ -87,7 +87,7 @@ def test_silence_never_allows_a_bootstrap() -> None:
 
 def test_process_that_is_not_a_seed_does_not_bootstrap() -> None:
     """The seed's port on this host is closed, because the seed starts a moment later."""
-    cluster = Cluster()
+    cluster = GossipNetwork()
     seed = NodeId("10.0.0.1", 25520, 0)
     cluster.start("d", "a")
     cluster.feed("d", Dialled(seed, 0, DialOutcome.REFUSED, None))
@@ -98,7 +98,7 @@ def test_process_that_is_not_a_seed_does_not_bootstrap() -> None:
 
 
 def test_processes_that_name_only_each_other_form_one_cluster() -> None:
-    cluster = Cluster()
+    cluster = GossipNetwork()
     cluster.start("a", "b")
     cluster.start("b", "a")
     cluster.wait(cluster.all_up("a b"), within_s=3)
@@ -106,14 +106,14 @@ def test_processes_that_name_only_each_other_form_one_cluster() -> None:
 
 
 def test_operator_can_force_a_bootstrap() -> None:
-    cluster = Cluster()
+    cluster = GossipNetwork()
     cluster.start("a", "a b", found=True)
     assert len(cluster.clusters()) == 1
 
 
 def test_seed_restarted_behind_a_partition_does_not_bootstrap() -> None:
     """It is its own seed, but it remembers the other members."""
-    cluster = formed(Cluster(), "a b c", "a")
+    cluster = formed(GossipNetwork(), "a b c", "a")
     remembered = cluster.nodes["a"].remembered
     assert len(remembered) == 3
     cluster.cut("a", "b c")
@@ -129,7 +129,7 @@ def test_seed_restarted_behind_a_partition_does_not_bootstrap() -> None:
 
 def test_all_seeds_restarted_on_one_side_do_not_bootstrap() -> None:
     """Every seed replies that it has no cluster, but the remembered members are silent."""
-    cluster = formed(Cluster(), "a b c d e", "a b")
+    cluster = formed(GossipNetwork(), "a b c d e", "a b")
     remembered = cluster.nodes["a"].remembered
     cluster.cut("a b", "c d e")
     for name in "ab":
@@ -146,7 +146,7 @@ def test_all_seeds_restarted_on_one_side_do_not_bootstrap() -> None:
 
 def test_restarted_first_seed_joins_the_running_cluster() -> None:
     """It joins even though it remembers nothing."""
-    cluster = formed(Cluster(), "a b c", "a b")
+    cluster = formed(GossipNetwork(), "a b c", "a b")
     cluster.crash("a")
     cluster.run_for(0.2)
     cluster.start("a", "a b")
@@ -157,7 +157,7 @@ def test_restarted_first_seed_joins_the_running_cluster() -> None:
 
 def test_seed_without_a_cluster_is_invited() -> None:
     """The remaining member is not a seed, and asks the seeds outside its view."""
-    cluster = formed(Cluster(), "a b c", "a b")
+    cluster = formed(GossipNetwork(), "a b c", "a b")
     for name in "ab":
         cluster.feed(name, LeaveRequested())
     cluster.run_for(3)
@@ -168,7 +168,7 @@ def test_seed_without_a_cluster_is_invited() -> None:
 
 def test_process_that_heard_of_a_cluster_does_not_bootstrap() -> None:
     """It waits for 10 s, even if no peer has a cluster."""
-    cluster = Cluster()
+    cluster = GossipNetwork()
     cluster.start("a", "a b")
     b, c = NodeId("10.0.0.2", 25520, 2), NodeId("10.0.0.3", 25520, 3)
     cluster.feed("a", PeerFrame(c, Head(9), (WhoAreYou("test", 9, 1, 1),)))
@@ -182,7 +182,7 @@ def test_process_that_heard_of_a_cluster_does_not_bootstrap() -> None:
 
 def test_join_at_the_address_of_a_running_member_is_refused() -> None:
     """I-131: the established identity is never displaced."""
-    cluster = formed(Cluster(), "a b c", "a")
+    cluster = formed(GossipNetwork(), "a b c", "a")
     twin = NodeId("10.0.0.2", 25520, 4711)
     cluster.log = []
     # The twin is driven directly, because frames to its address reach the old member.
@@ -198,7 +198,7 @@ def test_join_at_the_address_of_a_running_member_is_refused() -> None:
 
 def test_restart_before_failure_detection_supersedes_the_old_member() -> None:
     """The cause shows that this is not a proof, so a hand-over keeps waiting."""
-    cluster = formed(Cluster(), "a b c", "a")
+    cluster = formed(GossipNetwork(), "a b c", "a")
     old = cluster.nodes["b"].id
     cluster.crash("b", sockets_close=False)
     cluster.start("b", "a")
@@ -210,7 +210,7 @@ def test_restart_before_failure_detection_supersedes_the_old_member() -> None:
 
 
 def test_a_one_way_joiner_never_enters_the_view() -> None:
-    cluster = formed(Cluster(), "a b", "a")
+    cluster = formed(GossipNetwork(), "a b", "a")
     cluster.cuts |= {("a", "c"), ("b", "c")}  # c can send but not receive
     cluster.start("c", "a")
     cluster.run_for(30)
@@ -219,7 +219,7 @@ def test_a_one_way_joiner_never_enters_the_view() -> None:
 
 def test_stale_join_request_after_a_partition_is_not_admitted() -> None:
     """The requester has stopped since, so it never echoes the challenge."""
-    cluster = formed(Cluster(), "a b", "a")
+    cluster = formed(GossipNetwork(), "a b", "a")
     ghost = NodeId("10.0.0.3", 25520, 99)
     cluster.feed("a", PeerFrame(ghost, Head(), (JoinRequest(Member(ghost), "test", (), ()),)))
     cluster.run_for(30)
@@ -227,7 +227,7 @@ def test_stale_join_request_after_a_partition_is_not_admitted() -> None:
 
 
 def test_a_member_ignores_every_other_welcome() -> None:
-    cluster = formed(Cluster(), "a b", "a")
+    cluster = formed(GossipNetwork(), "a b", "a")
     b = cluster.nodes["b"]
     before = b.machine.head.cluster_id
     stranger = NodeId("10.0.0.9", 25520, 9)
@@ -248,7 +248,7 @@ def test_refusal_names_both_values(
     cluster_name: str, agreement: tuple[tuple[str, str], ...], words: tuple[str, ...]
 ) -> None:
     """I-104: a joiner is refused explicitly and never partly admitted."""
-    cluster = formed(Cluster(), "a", "a")
+    cluster = formed(GossipNetwork(), "a", "a")
     node = cluster.start("b", "a", cluster_name=cluster_name, agreement=agreement)
     cluster.run_for(1)
     assert node.exit is not None
@@ -259,7 +259,7 @@ def test_refusal_names_both_values(
 
 
 def test_joiner_with_a_removed_uid_rejoins_with_a_new_one() -> None:
-    cluster = formed(Cluster(), "a b", "a")
+    cluster = formed(GossipNetwork(), "a b", "a")
     old = cluster.nodes["a"].machine
     node = cluster.start("c", "a")
     first = node.id
@@ -291,7 +291,7 @@ def test_new_identity_is_passed_to_the_driver() -> None:
 
 def test_two_clusters_meet_and_do_not_merge() -> None:
     """I-75: both report it, and every member of the smaller one stops."""
-    cluster = Cluster()
+    cluster = GossipNetwork()
     cluster.cut("a b c", "d e")
     for name in "abc":
         cluster.start(name, "a d", found=name == "a")
@@ -317,7 +317,7 @@ def test_two_clusters_meet_and_do_not_merge() -> None:
 def test_later_of_two_equal_clusters_stops() -> None:
     """A restarted seed that bootstraps again must not stop its running cluster."""
     for seed in range(10):
-        cluster = Cluster(seed)
+        cluster = GossipNetwork(seed)
         cluster.cut("a", "b")
         cluster.start("b", "b a", found=True)
         cluster.run_for(2)
@@ -337,7 +337,7 @@ def test_later_of_two_equal_clusters_stops() -> None:
 
 def test_gracefully_stopped_cluster_restarts_as_one() -> None:
     """Each member remembers those that left after it, so only the last one bootstraps."""
-    cluster = formed(Cluster(), "a b c", "a")
+    cluster = formed(GossipNetwork(), "a b c", "a")
     for name in "bca":
         cluster.feed(name, LeaveRequested())
         cluster.run_for(2)
@@ -352,7 +352,7 @@ def test_gracefully_stopped_cluster_restarts_as_one() -> None:
 
 def test_downed_process_that_still_runs_is_notified() -> None:
     """I-71: any member that hears from it notifies it, and it exits."""
-    cluster = formed(Cluster(), "a b c", "a")
+    cluster = formed(GossipNetwork(), "a b c", "a")
     victim = cluster.nodes["c"].id
     member = Member(victim, status=Status.DOWN, cause=Cause.DOWNED)
     cluster.cut("c", "a b")

@@ -11,14 +11,14 @@ import pytest
 from gossip.events import Exit, LeaveRequested, MemberChanged, MemberRemoved
 from gossip.membership import MembershipView, Status
 from gossip.messages import Gossip, Suspicion
-from tests.gossip.cluster import Cluster
+from tests.gossip.cluster import GossipNetwork
 from tests.gossip.subject import ME, OTHER, PEER, Subject
 from tests.support.marks import slow_after_first
 
 
-def eventful(seed: int) -> Cluster:
+def eventful(seed: int) -> GossipNetwork:
     """Run joins, a refuted suspicion, a crash, a restart and a leave, and then settle."""
-    cluster = Cluster(seed)
+    cluster = GossipNetwork(seed)
     for name in "abcde":
         cluster.start(name, "a")
     cluster.wait(cluster.all_up("a b c d e"), within_s=10)
@@ -34,7 +34,7 @@ def eventful(seed: int) -> Cluster:
     return cluster
 
 
-def snapshots(cluster: Cluster) -> dict[str, object]:
+def snapshots(cluster: GossipNetwork) -> dict[str, object]:
     """Return the state of each running member, without its current suspects."""
     found: dict[str, object] = {}
     for name, node in cluster.nodes.items():
@@ -118,7 +118,7 @@ def test_late_joiner_gets_the_current_members() -> None:
     assert sorted(first.by_id) == sorted(cluster.nodes[name].id for name in "abcdf")
 
 
-def _view(cluster: Cluster, name: str) -> MembershipView:
+def _view(cluster: GossipNetwork, name: str) -> MembershipView:
     view = cluster.nodes[name].view
     assert view is not None
     return view

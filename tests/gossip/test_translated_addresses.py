@@ -18,7 +18,7 @@ from tests.gossip import cluster as harness
 VIRTUAL = "v"
 
 
-class Balanced(harness.Cluster):
+class Balanced(harness.GossipNetwork):
     """The address of `v` leads to a random one of `backends`."""
 
     backends = ""
@@ -113,7 +113,7 @@ def test_refused_ports_prove_no_crash_behind_a_mapping(mapped, monkeypatch):
         return replace(member, pid_ns=member.pid, net_ns=net_ns)
 
     monkeypatch.setattr(harness, "Member", record)
-    cluster = harness.Cluster()
+    cluster = harness.GossipNetwork()
     a, b = (cluster.start(name, "a", same_kernel=True) for name in "ab")
     cluster.wait(cluster.all_up("a b"), within_s=10)
     cluster.crash("b")  # the forwarder's death looks the same

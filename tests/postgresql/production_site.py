@@ -51,7 +51,7 @@ def shell(tmp_path, monkeypatch):
         sys.stderr.write(LOG.read_text())  # pytest shows it after a failure
 
 
-class Site:
+class ProductionSite:
     """The page's files and commands, with a loopback address for each host."""
 
     def __init__(self, shell, url, capsys):

@@ -16,7 +16,7 @@ UNREADABLE = quoted(PAGE, "could not restore file")
 BEFORE_TARGET = quoted(PAGE, "recovery ended before")
 
 
-class Site:
+class ArchivedRows:
     """A base backup, and then five rows, each in a WAL file of its own."""
 
     def __init__(self, server):
@@ -76,7 +76,7 @@ class Site:
 @pytest.fixture(scope="module")
 def shared_site():
     with Postgresql() as server:
-        yield Site(server)
+        yield ArchivedRows(server)
 
 
 @pytest.fixture

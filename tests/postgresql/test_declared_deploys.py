@@ -20,7 +20,7 @@ DEPLOYS = 8
 NAMES = ("compat-declared-office", "compat-declared/x", "compat-declared/y", "compat-declared/z")
 
 
-class Site(MixedMembers):
+class ScheduledMembers(MixedMembers):
     """A member's name tells `declared_app` which schedule to have."""
 
     def __init__(self, directory, url, old):
@@ -54,7 +54,7 @@ class Site(MixedMembers):
 
 @pytest.fixture
 def site(tmp_path, url):
-    with Site(tmp_path, url, release.extract(tmp_path / "release")) as started:
+    with ScheduledMembers(tmp_path, url, release.extract(tmp_path / "release")) as started:
         yield started
 
 

@@ -12,7 +12,7 @@ import pytest
 from bench.harness.ports import free_port, free_ports
 from bench.harness.processes import Members
 from node import BlockingClient, DomainError
-from tests.docs.django_site import Site, libpq_variables
+from tests.docs.django_site import DjangoProject, libpq_variables
 from tests.docs.pages import quoted
 from tests.postgresql.django_app import Querier
 from tests.support.servers.postgresql import Postgresql
@@ -85,7 +85,7 @@ def test_no_connection_outlives_its_job_or_step(jobs, pool, database, tmp_path, 
 @pytest.mark.core
 def test_a_host_that_is_paused_in_a_fenced_write_does_not_block_its_successor(database, tmp_path):
     advice = quoted("docs/leases.md", "SET LOCAL idle")
-    with Site(tmp_path, **libpq_variables(database)) as site:
+    with DjangoProject(tmp_path, **libpq_variables(database)) as site:
         site.run("manage.py", "migrate")
         program = PAUSED_HOST.format(advice.replace("15s", "2s"))
         former = site.start("former", "manage.py", "shell", "-c", program)
@@ -100,7 +100,7 @@ def test_a_host_that_is_paused_in_a_fenced_write_does_not_block_its_successor(da
 @pytest.mark.core
 def test_the_tests_of_the_example_pass(database, tmp_path):
     database.ask("ALTER ROLE app CREATEDB")
-    with Site(tmp_path, **libpq_variables(database)) as site:
+    with DjangoProject(tmp_path, **libpq_variables(database)) as site:
         assert "8 passed" in site.run("-m", "pytest", "-p", "no:asyncio", "-p", "no:schemathesis")
 
 
@@ -132,7 +132,10 @@ def test_orders_are_billed_once_and_in_order_through_faults(database, tmp_path):
         site.wait("their invoices", lambda: not rows(database, unbilled), 3 * PATIENCE_S)
 
     accepted, stopped = [], threading.Event()
-    with ThreadPoolExecutor(1) as thread, Site(tmp_path, **libpq_variables(database)) as site:
+    with (
+        ThreadPoolExecutor(1) as thread,
+        DjangoProject(tmp_path, **libpq_variables(database)) as site,
+    ):
         with (site.project / "billing/tasks.py").open("a") as tasks:
             tasks.write(SLOW_BILLING)
         site.run("manage.py", "migrate")

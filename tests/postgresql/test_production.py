@@ -17,7 +17,7 @@ from tests.docs.pages import block, page, quoted
 from tests.postgresql import exports_app
 from tests.postgresql.archive import SET_ASIDE
 from tests.postgresql.exports_app import Report, Total
-from tests.postgresql.production_site import BACKUPS, Site, child_of, shell
+from tests.postgresql.production_site import BACKUPS, ProductionSite, child_of, shell
 from tests.support.servers.postgresql import Postgresql, find_programs
 from tests.support.waiting import PATIENCE_S, block_until, until
 
@@ -45,7 +45,7 @@ async def test_the_table_rejects_an_earlier_leader(database_url):
 
 @pytest.fixture
 def site(shell, url, capsys):
-    return Site(shell, url, capsys)
+    return ProductionSite(shell, url, capsys)
 
 
 @pytest.fixture
@@ -156,7 +156,7 @@ async def test_the_manuals_restore_brings_back_the_backup_and_keeps_what_it_repl
         set_aside = f"\\connect app\n{SET_ASIDE}"
         kept = "\\connect app\nTABLE tenure_replaced.newer"
     with Postgresql(tcp=True) as server:
-        site = Site(shell, server.url("" if has_own_schema else "schema=public"), capsys)
+        site = ProductionSite(shell, server.url("" if has_own_schema else "schema=public"), capsys)
         site.save_password()
         store = tomllib.loads(site.shown("settings"))["store"]
         await add(b"saved")

@@ -6,7 +6,7 @@ import json
 import pytest
 
 from tests.postgresql import renders_app
-from tests.postgresql.production_site import HOSTS, Site, shell
+from tests.postgresql.production_site import HOSTS, ProductionSite, shell
 from tests.postgresql.renders_app import CALLS, STEPS, Film
 from tests.support.waiting import block_until, until
 
@@ -19,7 +19,7 @@ JOB_EVERY_S = 0.4
 
 @pytest.mark.parametrize("is_paused", [pytest.param(False, marks=pytest.mark.core), True])
 async def test_a_rolling_update_repeats_no_step(shell, url, capsys, is_paused):
-    site = Site(shell, url, capsys)
+    site = ProductionSite(shell, url, capsys)
     lines = site.shown("pause", page="docs/production.md").splitlines()
     http = f"--http {site.http(HOSTS[0])}"
     pause, show, resume = (f"{line} {http}" for line in lines if not line.startswith("#"))

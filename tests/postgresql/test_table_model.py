@@ -175,7 +175,7 @@ class PostgresqlApplication:
         await self._connection.close()
 
 
-class Site:
+class TableRounds:
     """One member, the application's tables, and the events that begin a round."""
 
     def __init__(self, url, application, rng):
@@ -299,7 +299,7 @@ class Site:
 
 async def play(url, application, rounds):
     """Return how often each event and outcome has occurred."""
-    site = Site(url, application, random.Random(SEED))
+    site = TableRounds(url, application, random.Random(SEED))
     async with contextlib.AsyncExitStack() as stack:
         stack.push_async_exit(site.members)
         stack.push_async_callback(application.close)  # first, because it may hold a lock

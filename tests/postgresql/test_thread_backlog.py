@@ -12,7 +12,7 @@ from tests.compat import backlog_app
 from tests.compat.backlog_app import THREADS, failed_among, file, noted, submit
 from tests.postgresql import metered_backlog_app
 from tests.postgresql.metered_backlog_app import COMMIT
-from tests.postgresql.production_site import HOSTS, Site, shell
+from tests.postgresql.production_site import HOSTS, ProductionSite, shell
 from tests.support.waiting import block_until
 
 __all__ = ["shell"]
@@ -46,7 +46,7 @@ async def test_no_job_is_lost_or_fails_without_a_thread(shell, url, capsys, tmp_
 
     monkeypatch.setenv("BACKLOG", str(tmp_path))
     killed, began_on_victims = set(), set()
-    site = Site(shell, url, capsys)
+    site = ProductionSite(shell, url, capsys)
     site.install(backlog_app)
     await asyncio.to_thread(site.start)
     file("hold").touch()
@@ -81,7 +81,7 @@ async def test_only_jobs_that_run_or_have_just_returned_fail(
         return noted("returned", victim)
 
     monkeypatch.setenv("BACKLOG", str(tmp_path))
-    site = Site(shell, url, capsys)
+    site = ProductionSite(shell, url, capsys)
     site.install(metered_backlog_app)
     await asyncio.to_thread(site.start)
     size, all_failed, report = JOBS // KILLS, set(), []

@@ -46,7 +46,7 @@ def lines_run(action):
     return count
 
 
-class Cluster:
+class ShardMachines:
     """Machines on a perfect network. Every shard is requested and stops in a step of its own."""
 
     def __init__(self, shard_count, **settings):
@@ -137,7 +137,7 @@ class Cluster:
 def test_work_is_linear_in_the_number_of_shards(change):
     work = []
     for shard_count in (100, 800):
-        cluster = Cluster(shard_count)
+        cluster = ShardMachines(shard_count)
         if change != "allocate":
             cluster.allocate()
         work.append(lines_run(getattr(cluster, change)))

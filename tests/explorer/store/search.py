@@ -3,7 +3,7 @@
 from collections import deque
 from typing import NamedTuple
 
-from tests.explorer.store.cluster import Cluster, violation
+from tests.explorer.store.cluster import StoreModel, violation
 
 STATES_MAX = 3_000_000
 
@@ -22,7 +22,7 @@ class Result(NamedTuple):
 
 def search(bounds):
     """Return the first violation, or the result of visiting all states."""
-    cluster = Cluster(bounds)
+    cluster = StoreModel(bounds)
     parents = {cluster.first: None}
     queue = deque(parents)
     outcomes = set()

@@ -4,7 +4,7 @@ import pytest
 
 from bench.harness.ports import free_port
 from node.client import channels
-from tests.node.client.support import LONG_S, Cluster
+from tests.node.client.support import LONG_S, LoopbackCluster
 
 
 @pytest.fixture
@@ -12,7 +12,7 @@ async def cluster(monkeypatch):
     # A stall of a busy machine must not look like a paused member.
     monkeypatch.setattr(channels, "FRESH_S", LONG_S)
     monkeypatch.setattr(channels, "SILENCE_S", LONG_S)
-    started = Cluster()
+    started = LoopbackCluster()
     async with started.stack:
         yield started
 

@@ -57,7 +57,7 @@ def setup(system):
         system.cluster.sharding.start(type_name=name, actor=actor, shard_count=10)
 
 
-class Site(SimCluster):
+class Counters(SimCluster):
     """The leader `a` hosts the singleton and the coordinators."""
 
     def __init__(self, nodes, settings):

@@ -12,7 +12,7 @@ from tests.node.client import app
 LONG_S = 60.0
 
 
-class Cluster:
+class LoopbackCluster:
     """Starts members and clients, and closes them all at the end."""
 
     def __init__(self):

@@ -8,7 +8,7 @@ import pytest
 from node import HostLostError, Settings
 from node.client.channels import FRESH_S
 from node.client.connection import Connection
-from tests.node.client.stand_ins import HOOKS, Note, Notes, Site
+from tests.node.client.stand_ins import HOOKS, Counters, Note, Notes
 from tests.support.marks import slow_after_first
 
 
@@ -21,7 +21,7 @@ def start(caplog):
         def start(nodes="a b c", level="downing"):
             lease = {"lease": "sqlite:leases.db"} if "lease" in level else {}
             settings = Settings(protection=level, **lease)
-            return stack.enter_context(Site(nodes, settings)).settle()
+            return stack.enter_context(Counters(nodes, settings)).settle()
 
         yield start
 

@@ -5,7 +5,7 @@ import sys
 
 from node.journal.store import Range
 from node.storage.state.history import now_us, time_text
-from tests.node.operations.states.sites import Site
+from tests.node.operations.states.sites import StateEditor
 
 PARCELS = """
 import asyncio
@@ -133,7 +133,7 @@ def before_each():
 """
 
 
-class Depot(Site):
+class Depot(StateEditor):
     def __init__(self, world, tmp_path, monkeypatch, capsys):
         super().__init__(world, tmp_path, monkeypatch, capsys)
         monkeypatch.setattr("node.cli.migrate.PAUSE_MAX_S", 0)

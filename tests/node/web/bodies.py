@@ -24,7 +24,7 @@ import pydantic
 
 from node import Singleton, message, query
 from node.testkit import World
-from tests.node.web.sites import JSON, Site, serve
+from tests.node.web.sites import JSON, WebApp, serve
 
 BUILT = collections.Counter()
 Narrow = pydantic.create_model("Narrow", **{f"f{n}": (int, ...) for n in range(8)})
@@ -173,7 +173,7 @@ def relative_cost(site, seed):
 
 def main(rounds, *, with_cpu):
     with World(seed=1, nodes="a", setup=[Sink]) as world:
-        site, statuses, times_s = Site(world), collections.Counter(), collections.Counter()
+        site, statuses, times_s = WebApp(world), collections.Counter(), collections.Counter()
         serve(site, Sink, Sink.plain, Sink.folder, Sink.sheet, public=True)
         resource.setrlimit(resource.RLIMIT_AS, ((memory_mb("VmSize") + 500) << 20,) * 2)
         resource.setrlimit(resource.RLIMIT_CPU, (60 + rounds,) * 2)

@@ -52,7 +52,7 @@ EVERYTHING = {
 }
 
 
-class Site:
+class WebApp:
     """Sends requests to an application in the process of its client."""
 
     def __init__(self, world, **settings):

@@ -11,13 +11,13 @@ import pytest
 from node.serialization import model_input
 from node.testkit import World
 from tests.node.web.bodies import BUILT, Sink, nested
-from tests.node.web.sites import Site, refusal, serve
+from tests.node.web.sites import WebApp, refusal, serve
 
 
 @pytest.fixture(scope="module")
 def site():
     with World(seed=1, nodes="a", setup=[Sink]) as world:
-        yield Site(world)
+        yield WebApp(world)
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from node import Entity, Singleton, query
 from node.testkit import World
 from node.web import router
 from tests.node.web.claims import Budget, Claim, application, current_user, nothing
-from tests.node.web.sites import EVERYTHING, JSON, Site, refusal, serve
+from tests.node.web.sites import EVERYTHING, JSON, WebApp, refusal, serve
 
 ANN = {"x-user": "ann"}
 
@@ -21,7 +21,7 @@ ANN = {"x-user": "ann"}
 @pytest.fixture(scope="module")
 def shared():
     with World(seed=1, nodes="a", setup=[Claim, Budget]) as world:
-        yield Site(world)
+        yield WebApp(world)
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from node import DomainError, Entity, command, query
 from node.testkit import World
 from node.web import router
 from tests.node.web.claims import current_user
-from tests.node.web.sites import Site, refusal, serve
+from tests.node.web.sites import WebApp, refusal, serve
 
 NUMBERS = itertools.count()
 
@@ -43,7 +43,7 @@ async def request_number():
 @pytest.fixture
 def site():
     with World(seed=1, nodes="a", setup=[Buyer]) as world:
-        yield Site(world)
+        yield WebApp(world)
 
 
 def buying(site, item, user="ann", key="k", **fields):

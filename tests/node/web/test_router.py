@@ -18,14 +18,14 @@ from node.testkit import World
 from node.web import router
 from node.web.routes import _scoped
 from tests.node.web.claims import Address, Budget, Claim, application, current_user, nothing
-from tests.node.web.sites import EVERYTHING, JSON, LINE, Site, refusal, serve
+from tests.node.web.sites import EVERYTHING, JSON, LINE, WebApp, refusal, serve
 
 
 @pytest.fixture(scope="module")
 def shared():
     """Each test uses ids of its own."""
     with World(seed=1, nodes="a", setup=[Claim, Budget]) as world:
-        yield Site(world)
+        yield WebApp(world)
 
 
 @pytest.fixture

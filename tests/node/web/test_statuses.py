@@ -8,7 +8,7 @@ from fastapi import FastAPI
 from node import DomainError, Entity, Run, command, job, query
 from node.testkit import World
 from node.web import router
-from tests.node.web.sites import Site, refusal
+from tests.node.web.sites import WebApp, refusal
 
 
 class MissingError(DomainError, name="status-test.missing", status=HTTPStatus.NOT_FOUND):
@@ -63,7 +63,7 @@ class Shelf(Entity[int], name="shelf"):
 @pytest.fixture(scope="module")
 def site():
     with World(seed=1, nodes="a", setup=[Shelf]) as world:
-        site = Site(world)
+        site = WebApp(world)
         site.app = FastAPI()
         expose = [Shelf.find, Shelf.take, Shelf.order, Shelf.fetch]
         site.app.include_router(router(site.client, Shelf, expose=expose, public=True))

@@ -31,7 +31,15 @@ from tests.postgresql.first_year.books import (
     poll,
     read_all,
 )
-from tests.postgresql.production_site import BACKUPS, CLUSTER, HOSTS, LOG, PAGE, Site, shell
+from tests.postgresql.production_site import (
+    BACKUPS,
+    CLUSTER,
+    HOSTS,
+    LOG,
+    PAGE,
+    ProductionSite,
+    shell,
+)
 from tests.support.servers.pgbouncer import PgBouncer
 from tests.support.servers.postgresql import Postgresql, find_programs
 from tests.support.waiting import PATIENCE_S
@@ -93,7 +101,7 @@ def year(own_server, shell, tmp_path, monkeypatch, capsys):
     monkeypatch.delenv("PGCONNECT_TIMEOUT")  # the members have only the manual's settings
     monkeypatch.syspath_prepend(tmp_path)
     Archive(own_server).begin()
-    site = Site(shell, own_server.url(), capsys)
+    site = ProductionSite(shell, own_server.url(), capsys)
     site.install(payouts_app)
     vouchers.install()
     site.run(site.shown("start").splitlines()[0])

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from node import TenureError
-from tests.scenarios.downing.replaced import Cluster
+from tests.scenarios.downing.replaced import DowningWithStore
 from tests.scenarios.subject import Entry
 
 
 def ordered(names, strategy="keep-majority"):
     """A cluster whose members joined in this order, so that the first one hosts."""
     first, *rest = names.split()
-    world = Cluster(" ".join(sorted([first, *rest])), strategy, absent=" ".join(rest))
+    world = DowningWithStore(" ".join(sorted([first, *rest])), strategy, absent=" ".join(rest))
     for name in rest:
         world.join(name)
     assert world.ready() == first

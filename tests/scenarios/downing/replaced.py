@@ -19,7 +19,7 @@ class Entity(Subject):
         super().__init__(log, entity_id, 0.25)
 
 
-class Cluster(Downing):
+class DowningWithStore(Downing):
     """Runs a singleton and, if `sharded`, entities. Every member has a simulated lease store."""
 
     def __init__(self, nodes, strategy="keep-majority", seed=1, *, sharded=False, **world):

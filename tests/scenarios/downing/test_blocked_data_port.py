@@ -6,7 +6,7 @@ import pytest
 
 from downing.events import DowningDecided
 from tests.scenarios.downing.links import check_downed, is_answered, ordered
-from tests.scenarios.downing.replaced import LEASE, Cluster
+from tests.scenarios.downing.replaced import LEASE, DowningWithStore
 from tests.support.marks import slow_after_first
 
 
@@ -66,7 +66,7 @@ def test_both_ends_name_the_port_until_it_is_open_again(caplog):
 
 @pytest.mark.parametrize("direction", slow_after_first(["in", "out"]))
 def test_joiner_stays_outside_until_its_data_lane_works(direction):
-    with Cluster("a b c", absent="c") as world:
+    with DowningWithStore("a b c", absent="c") as world:
         world.ready()
         for member in "ab":
             if direction == "in":

@@ -9,7 +9,7 @@ import pytest
 from downing.events import DowningDecided
 from tests.scenarios.downing.links import check_downed, is_answered, ordered
 from tests.scenarios.downing.partitions import FIVE
-from tests.scenarios.downing.replaced import LEASE, Cluster
+from tests.scenarios.downing.replaced import LEASE, DowningWithStore
 from tests.support.marks import slow, slow_after_first
 
 STRATEGIES = [
@@ -25,7 +25,7 @@ STRATEGIES = [
 @pytest.mark.slow
 @pytest.mark.parametrize("strategy", slow_after_first(STRATEGIES))
 def test_the_younger_end_is_downed_and_all_asks_succeed(strategy):
-    with Cluster(FIVE, strategy) as world:
+    with DowningWithStore(FIVE, strategy) as world:
         host = world.ready()
         youngest = world.younger(host)[-1]
         world.cut(host, from_=youngest)
@@ -68,7 +68,7 @@ def test_the_referee_is_kept_although_it_is_younger():
 
 @pytest.mark.slow
 def test_a_host_with_several_failed_links_is_downed_instead_of_its_peers():
-    with Cluster(FIVE) as world:
+    with DowningWithStore(FIVE) as world:
         host = world.ready()
         world.cut(host, from_=world.younger(host)[1:])
         check_downed(world, host)

@@ -24,7 +24,7 @@ class FewTombstones(Settings):
         return dataclasses.replace(super().gossip(), tombstones_max=1)
 
 
-class Cluster(Downing):
+class Absence(Downing):
     def __init__(self, nodes, strategy="keep-majority", **world):
         super().__init__(nodes, strategy, into_cut="lost", **world)
 
@@ -81,7 +81,7 @@ class Cluster(Downing):
 
 @pytest.mark.parametrize("strategy", LEVELS)
 def test_paused_host_exits_after_a_day(strategy):
-    with Cluster("a b c", strategy) as world:
+    with Absence("a b c", strategy) as world:
         assert world.ready() == "a"
         world.send_away("a")
         world.until_removed(by="b")
@@ -93,7 +93,7 @@ def test_paused_host_exits_after_a_day(strategy):
 
 @pytest.mark.parametrize("strategy", slow_after_first(LEVELS))
 def test_paused_host_exits_after_many_other_removals(strategy):
-    with Cluster("a b c d", strategy, absent="d", settings=FewTombstones()) as world:
+    with Absence("a b c d", strategy, absent="d", settings=FewTombstones()) as world:
         assert world.ready() == "a"
         world.send_away("a")
         world.until_removed(by="b")
@@ -104,7 +104,7 @@ def test_paused_host_exits_after_many_other_removals(strategy):
 
 def test_isolated_host_exits_when_a_partition_of_a_day_heals():
     """Under a strategy it would have exited during the partition."""
-    with Cluster("a b c", "none") as world:
+    with Absence("a b c", "none") as world:
         assert world.ready() == "a"
         world.send_away("a", paused=False)
         world.until_removed(by="b")
@@ -114,7 +114,7 @@ def test_isolated_host_exits_when_a_partition_of_a_day_heals():
 
 @pytest.mark.parametrize("seen_by", ["d", "a"], ids=["joining", "up without knowing it"])
 def test_paused_joiner_exits_after_a_day(seen_by):
-    with Cluster("a b c d", absent="d") as world:
+    with Absence("a b c d", absent="d") as world:
         world.ready()
         world.start("d")
         world.run_until(lambda: world["d"].view is not None)
@@ -131,7 +131,7 @@ def test_paused_joiner_exits_after_a_day(seen_by):
 
 
 def test_paused_weakly_up_member_exits_after_a_day():
-    with Cluster("a b c d", "none", absent="d") as world:
+    with Absence("a b c d", "none", absent="d") as world:
         world.ready()
         world.cut("c")
         world.run_for(s=5)
@@ -147,7 +147,7 @@ def test_paused_weakly_up_member_exits_after_a_day():
 
 
 def test_paused_leaver_exits_after_a_day():
-    with Cluster("a b c") as world:
+    with Absence("a b c") as world:
         world.ready()
         view = world["c"].view
         world["c"].call(world["c"].loop.create_task, world.system("c").leave())
@@ -166,7 +166,7 @@ def test_host_does_not_stop_the_one_member_that_has_replaced_all_others(
     strategy, paused, is_pruned
 ):
     """By size and age alone, the successor would have to stop."""
-    with Cluster("a b c d", strategy, seeds="a b", absent="d") as world:
+    with Absence("a b c d", strategy, seeds="a b", absent="d") as world:
         assert world.ready() == "a"
         world.send_away("a", paused=paused)
         world.until_removed(by="b")
@@ -180,7 +180,7 @@ def test_host_does_not_stop_the_one_member_that_has_replaced_all_others(
 
 @pytest.mark.parametrize("strategy", slow_after_first(LEVELS))
 def test_paused_host_exits_after_the_cluster_was_restarted(strategy):
-    with Cluster("a b c", strategy, seeds="b c") as world:
+    with Absence("a b c", strategy, seeds="b c") as world:
         world.ready()
         world.replace(old="b", new="")
         world.replace(old="c", new="b")
@@ -200,7 +200,7 @@ def test_paused_host_exits_after_the_cluster_was_restarted(strategy):
 @pytest.mark.parametrize("away", ["e", "d e"])
 def test_paused_members_are_not_ready_once_successors_have_their_peers_addresses(away):
     """The successors answer dials, drop all frames, and have no reason to contact them."""
-    with Cluster("a b c d e", seeds="a b") as world:
+    with Absence("a b c d e", seeds="a b") as world:
         world.ready()
         rest = [name for name in "abcde" if name not in away]
         for name in away.split():
@@ -226,7 +226,7 @@ def test_paused_members_are_not_ready_once_successors_have_their_peers_addresses
 
 
 def test_paused_member_stays_ready_if_its_peers_are_only_silent():
-    with Cluster("a b c d", "none") as world:
+    with Absence("a b c d", "none") as world:
         world.ready()
         world.pause("d", s=2)
         world.pause("a b c", s=6)
@@ -238,7 +238,7 @@ def test_paused_member_stays_ready_if_its_peers_are_only_silent():
 
 
 def test_pause_of_an_isolated_member_does_not_extend_its_later_suspicions():
-    with Cluster("a b c d", "none") as world:
+    with Absence("a b c d", "none") as world:
         world.ready()
         world.send_away("d")
         world.crash("a b c", silent=True)

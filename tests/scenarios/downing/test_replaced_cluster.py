@@ -13,7 +13,7 @@ import pytest
 from node import Settings
 from node.testkit.campaigns.partition import PartitionWorld
 from node.testkit.stores import SimStore
-from tests.scenarios.downing.replaced import LEASE, Cluster
+from tests.scenarios.downing.replaced import LEASE, DowningWithStore
 from tests.support.marks import slow_after_first
 
 REFEREE_A = "keep-referee:referee=127.0.0.1:25520"
@@ -25,7 +25,9 @@ QUORUM = "static-quorum:quorum_size=2"
     "strategy", slow_after_first(["keep-majority", "keep-oldest", REFEREE_A, QUORUM])
 )
 def test_member_downed_by_an_operator_exits_when_the_others_crash(strategy, sharded):
-    with Cluster("a b c d e", strategy, sharded=sharded, one_host=True, absent="c d e") as world:
+    with DowningWithStore(
+        "a b c d e", strategy, sharded=sharded, one_host=True, absent="c d e"
+    ) as world:
         world.ready()
         world.join("c")
         world.run_for(s=1)
@@ -41,7 +43,7 @@ def test_member_downed_by_an_operator_exits_when_the_others_crash(strategy, shar
 
 
 def test_member_of_a_pair_that_was_downed_exits_when_the_other_crashes():
-    with Cluster("a b c", one_host=True, absent="c") as world:
+    with DowningWithStore("a b c", one_host=True, absent="c") as world:
         world.ready()
         world.cut("b")
         world.down("b", by="a")
@@ -52,7 +54,7 @@ def test_member_of_a_pair_that_was_downed_exits_when_the_other_crashes():
 
 
 def test_joiner_admitted_by_a_downed_member_exits_with_it():
-    with Cluster("a b c d e", seeds="b c d", one_host=True, absent="a e") as world:
+    with DowningWithStore("a b c d e", seeds="b c d", one_host=True, absent="a e") as world:
         world.ready()
         world.partition("a b | c d e")
         world.down("b", by="c")
@@ -69,7 +71,7 @@ def test_joiner_admitted_by_a_downed_member_exits_with_it():
 )
 @pytest.mark.parametrize("absence", slow_after_first(["paused", "isolated"]))
 def test_majority_downed_by_a_minority_with_the_lease_exits(absence, one_host):
-    with Cluster("a b c d", LEASE, sharded=True, one_host=one_host, absent="d") as world:
+    with DowningWithStore("a b c d", LEASE, sharded=True, one_host=one_host, absent="d") as world:
         world.ready()
         world.wake_entities()
         world.run_for(s=1)
@@ -93,7 +95,7 @@ def test_majority_downed_by_a_minority_with_the_lease_exits(absence, one_host):
 
 @pytest.mark.parametrize("store_down_s", [0.0, 20.0])
 def test_lease_majority_survives_a_member_that_hangs_and_is_killed(store_down_s):
-    with Cluster("a b c", LEASE, one_host=True) as world:
+    with DowningWithStore("a b c", LEASE, one_host=True) as world:
         host = world.ready()
         world.pause(host, s=60)
         world.run_for(s=4)
@@ -111,7 +113,7 @@ def test_lease_majority_survives_a_member_that_hangs_and_is_killed(store_down_s)
 )
 @pytest.mark.parametrize("nodes", slow_after_first(["a b", "a b c d"]))
 def test_hosts_killed_one_after_another_fail_over_at_once(nodes, strategy):
-    with Cluster(nodes, strategy, one_host=True) as world:
+    with DowningWithStore(nodes, strategy, one_host=True) as world:
         host = world.ready()
         world.store.down = True
         for _ in nodes.split()[1:]:
@@ -124,7 +126,7 @@ def test_hosts_killed_one_after_another_fail_over_at_once(nodes, strategy):
 @pytest.mark.slow
 def test_downed_member_stops_after_a_long_partition_although_it_knows_no_member():
     """At level none, where a member does not exit for being isolated."""
-    with Cluster("a b c d e", "none", seeds="a b", absent="d e") as world:
+    with DowningWithStore("a b c d e", "none", seeds="a b", absent="d e") as world:
         world.ready()
         world.cut("c")
         world.run_for(s=20)

@@ -69,7 +69,7 @@ def in_feed(cls, keep=2):
     return Account
 
 
-class Site(World):
+class Accounts(World):
     def __init__(self, actor, nodes=1, **options):
         self.actor = actor
         super().__init__(seed=1, nodes=nodes, setup=self.set_up, **options)

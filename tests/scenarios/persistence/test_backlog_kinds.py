@@ -10,7 +10,7 @@ from node.journal.memory import MemoryJournal
 from node.journal.store import Journal
 from node.storage.due import poller, turns
 from node.testkit import World
-from tests.scenarios.persistence.stand_ins.site import Site
+from tests.scenarios.persistence.stand_ins.site import Clerks
 
 pytestmark = pytest.mark.slow
 COUNT, LIMIT, SLOTS, JOB_S, DOWN_S = 150, 30, 3, 1.0, 20.0
@@ -214,7 +214,7 @@ def test_timers_of_another_kind_pass_a_herd_but_not_those_of_their_own_actor(mon
 
 
 def test_stand_ins_start_only_the_throttled_jobs_whose_turn_is_near():
-    with Site(more=[Covered]) as site:
+    with Clerks(more=[Covered]) as site:
 
         async def begin(what, ids):
             for each in ids:

@@ -25,7 +25,7 @@ def first_in_ci(names, first, *others):
     return pytest.mark.parametrize(names, [pytest.param(*values, marks=pytest.mark.core), *others])
 
 
-class Site(Tallies):
+class TwoDatabases(Tallies):
     """Any URL leads to the original database, unless a node's stores were pointed at the copy."""
 
     def __init__(self, level="lease", seed=1, **changes):
@@ -109,7 +109,7 @@ class Site(Tallies):
 
 @first_in_ci("level", "lease", "none")
 def test_a_member_on_a_copied_journal_never_hosts(level, caplog):
-    with Site(level) as site:
+    with TwoDatabases(level) as site:
         site.copy_database()
         copied = site.commits_in(site.copy)
         site.launch("d", copies="journal")
@@ -133,7 +133,7 @@ def test_a_member_on_a_copied_journal_never_hosts(level, caplog):
 
 @first_in_ci("is_lost", True, False)
 def test_a_known_copy_takes_over_only_when_its_members_are_restarted(is_lost):
-    with Site() as site:
+    with TwoDatabases() as site:
         site.longest_wait_s()
         site.copy_database()
         copied = site.commits_in(site.copy)
@@ -162,7 +162,7 @@ def test_a_spawned_actor_pauses_while_its_member_is_on_a_copy():
     def deposit():
         return site.run(account.ask(Deposit(1), 5), node="d", within_s=60)
 
-    with Site() as site:
+    with TwoDatabases() as site:
         site.copy_database()
         site.launch("d", copies="journal")
         account = site["d"].call(site.system("d").spawn, Account, persistence_id="a/1")
@@ -176,7 +176,7 @@ def test_a_spawned_actor_pauses_while_its_member_is_on_a_copy():
         assert deposit() >= 1
 
 
-class Spawning(Site):
+class Spawning(TwoDatabases):
     """The members in `spawners` host no type, and spawn an account in their setup."""
 
     def __init__(self, spawners, *, hosts=False, use=None):
@@ -271,7 +271,7 @@ def test_a_setup_may_wait_for_its_spawned_actor():
 
 @first_in_ci("lead_s", 2, 1, 1.5, 2.5, 3)
 def test_a_switch_while_the_hosts_reject_green_leaves_all_ready(lead_s):
-    with Site() as site:
+    with TwoDatabases() as site:
         site.longest_wait_s()
         site.copy_database()
         site.launch("d", copies="journal")
@@ -284,7 +284,7 @@ def test_a_switch_while_the_hosts_reject_green_leaves_all_ready(lead_s):
 
 @first_in_ci("copies, url", ("journal", STORE), ("journal leases", OTHER))
 def test_a_copy_does_not_take_over_during_an_outage(copies, url):
-    with Site() as site:
+    with TwoDatabases() as site:
         site.copy_database()
         site.reach("abc", False, leases="leases" in copies)
         site.launch("d", url, copies=copies)
@@ -303,7 +303,7 @@ def test_a_copy_does_not_take_over_during_an_outage(copies, url):
     ("journal", STORE, "store"),
 )
 def test_stopping_the_old_members_moves_a_cluster_whose_database_is_lost(copies, url, downing):
-    with Site(downing=downing) as site:
+    with TwoDatabases(downing=downing) as site:
         site.longest_wait_s()
         site.copy_database()
         copied = site.commits_in(site.copy)
@@ -321,7 +321,7 @@ def test_stopping_the_old_members_moves_a_cluster_whose_database_is_lost(copies,
 @pytest.mark.core
 @pytest.mark.parametrize("url", [STORE, OTHER])
 def test_a_drill_neither_joins_nor_calls_production(url):
-    with Site() as site:
+    with TwoDatabases() as site:
         site.copy_database()
         site.launch("d", url, copies="journal leases")
         site.leases_of["drill"] = site.copied_leases
@@ -337,7 +337,7 @@ def test_a_drill_neither_joins_nor_calls_production(url):
 
 @pytest.mark.core
 def test_members_that_cannot_reach_their_store_refuse_the_client_of_a_copy():
-    with Site() as site:
+    with TwoDatabases() as site:
         site.copy_database()
         site.reach("abc", False)
         site.run_for(s=2)
@@ -348,7 +348,7 @@ def test_members_that_cannot_reach_their_store_refuse_the_client_of_a_copy():
 
 @pytest.mark.core
 def test_an_isolated_drill_that_still_names_the_original_journal_never_hosts():
-    with Site(journal="postgresql://app@journal.test/app") as site:
+    with TwoDatabases(journal="postgresql://app@journal.test/app") as site:
         site.copy_database()
         site.partition("a b c web | d")
         site.launch("d", OTHER, copies="leases")
@@ -359,7 +359,7 @@ def test_an_isolated_drill_that_still_names_the_original_journal_never_hosts():
 
 @pytest.mark.core
 def test_a_cluster_on_a_copy_does_not_stop_the_one_that_it_seems_to_have_replaced():
-    with Site() as site:
+    with TwoDatabases() as site:
         site._report_violation = lambda violation: None  # each cluster runs the singleton
         site.copy_database()
         site.partition("a b c web | d")
@@ -373,7 +373,7 @@ def test_a_cluster_on_a_copy_does_not_stop_the_one_that_it_seems_to_have_replace
 
 @first_in_ci("changes", {}, {"downing": "store"}, {"journal": "postgresql://app@journal.test/app"})
 def test_a_rolling_update_changes_the_address(changes, caplog):
-    with Site(**changes) as site:
+    with TwoDatabases(**changes) as site:
         for old, new in zip("abc", "def", strict=True):
             site.launch(new, OTHER)
             site.until(lambda new=new: new in site.ready())
@@ -386,7 +386,7 @@ def test_a_rolling_update_changes_the_address(changes, caplog):
 
 @first_in_ci("seed", *range(4))
 def test_restarts_of_the_database_during_a_join_refuse_no_member_or_client(seed, caplog):
-    with Site(seed=seed) as site:
+    with TwoDatabases(seed=seed) as site:
         site.launch("d")
         site.launch("e", OTHER)
         for _ in range(8):
@@ -400,7 +400,7 @@ def test_restarts_of_the_database_during_a_join_refuse_no_member_or_client(seed,
 
 @pytest.mark.core
 def test_a_member_that_starts_during_a_failover_needs_only_one_host_to_follow():
-    with Site() as site:
+    with TwoDatabases() as site:
         site.reach("abc", False)
         site.restart_database()
         site.launch("d")
@@ -412,7 +412,7 @@ def test_a_member_that_starts_during_a_failover_needs_only_one_host_to_follow():
 
 
 def test_a_member_replaces_hosts_that_are_locked_out_of_the_same_database():
-    with Site() as site:
+    with TwoDatabases() as site:
         site.reach("abc", False)
         site.run_for(s=3)
         site.launch("d", OTHER)
@@ -421,7 +421,7 @@ def test_a_member_replaces_hosts_that_are_locked_out_of_the_same_database():
 
 @pytest.mark.core
 def test_a_member_that_is_on_green_early_hosts_after_the_switch():
-    with Site() as site:
+    with TwoDatabases() as site:
         site.longest_wait_s()
         site.copy_database()
         site.launch("d", copies="journal")
@@ -435,7 +435,7 @@ def test_a_member_that_is_on_green_early_hosts_after_the_switch():
 
 @first_in_ci("moved", "a", "bc")
 def test_running_hosts_that_are_led_to_two_databases_keep_that_of_the_majority(moved):
-    with Site() as site:
+    with TwoDatabases() as site:
         site.longest_wait_s()
         site.copy_database()
         site.point(moved, site.copy)
@@ -450,7 +450,7 @@ def test_running_hosts_that_are_led_to_two_databases_keep_that_of_the_majority(m
 
 @first_in_ci("seed", *range(3))
 def test_members_that_start_together_on_two_databases_choose_one(seed):
-    with Site(seed=seed) as site:
+    with TwoDatabases(seed=seed) as site:
         site.longest_wait_s()
         for name in "abc":
             site.leave(name)
@@ -465,7 +465,7 @@ def test_members_that_start_together_on_two_databases_choose_one(seed):
 @pytest.mark.core
 def test_a_journal_without_a_fingerprint_is_not_compared(monkeypatch):
     monkeypatch.setattr(MemoryJournal, "_fingerprint", Journal._fingerprint)
-    with Site() as site:
+    with TwoDatabases() as site:
         site.longest_wait_s()
         site.copy_database()
         site.launch("d", copies="journal")

@@ -76,7 +76,7 @@ def implementation(base, code):
     return type(base)(base.__name__, (base,), body)
 
 
-class Site(World):
+class Rentals(World):
     def __init__(self, seed, code):
         self.codes = dict.fromkeys("ab", code)
         settings = Settings(downing="keep-majority")
@@ -111,7 +111,7 @@ def play(seed):
     first = Code(rng.choice(("declared", "pre_start")))
     plan, waiting = deploys(rng, first, len(TIMES)), []
     owed = {name: set() for name in ("office", "called", "idle", "idle-2")}
-    with Site(seed, first) as site:
+    with Rentals(seed, first) as site:
         for name in owed:
             site.run(site.actor(name).begin(), node="a")
         for day in range(DAYS):

@@ -32,7 +32,7 @@ class New(Old):
         return self.state
 
 
-class Site(SimCluster):
+class DiscoveredAccounts(SimCluster):
     """Members find each other through their lease store."""
 
     def __init__(self, nodes="a b", actor=Old, **options):
@@ -89,7 +89,7 @@ class Site(SimCluster):
 
 @pytest.mark.parametrize("green", [{"lease": GREEN}, {"lease": None, "discovery": "seeds"}])
 def test_a_second_deployment_is_refused_even_while_the_first_is_stopped(green):
-    with Site(changes={"b": green}, absent="b") as world:
+    with DiscoveredAccounts(changes={"b": green}, absent="b") as world:
         assert world.ask("a", "1", Deposit(1)) == 1
         world.start("b")
         assert world.ready() == "a"
@@ -102,7 +102,7 @@ def test_a_second_deployment_is_refused_even_while_the_first_is_stopped(green):
 
 
 def test_a_refused_deployment_starts_no_cluster_until_it_adopts_the_journal():
-    with Site(changes={"b": {"lease": GREEN}}, absent="b") as world:
+    with DiscoveredAccounts(changes={"b": {"lease": GREEN}}, absent="b") as world:
         assert world.ask("a", "1", Deposit(1)) == 1
         world.leave("a")
         world.start("b")
@@ -114,7 +114,7 @@ def test_a_refused_deployment_starts_no_cluster_until_it_adopts_the_journal():
 
 
 def test_one_of_two_simultaneous_deployments_is_admitted_and_an_operator_moves_the_journal():
-    with Site(changes={"b": {"lease": GREEN}}) as world:
+    with DiscoveredAccounts(changes={"b": {"lease": GREEN}}) as world:
         for name in "ab":
             world.journal_faults(name).delay_s = 0.05
         winner = world.ready(s=5)
@@ -138,7 +138,7 @@ def test_one_of_two_simultaneous_deployments_is_admitted_and_an_operator_moves_t
 )
 def test_a_lease_store_may_be_added_and_etcd_endpoints_may_change(stores, is_admitted):
     own = {"lease": stores[0], "discovery": "seeds"}
-    with Site(changes={"a": own}, absent="b") as world:
+    with DiscoveredAccounts(changes={"a": own}, absent="b") as world:
         for store in stores[1:]:
             assert world.ready() == "a"
             own["lease"] = store
@@ -155,7 +155,7 @@ def test_a_store_that_moves_with_the_journal_keeps_its_name():
 
 @pytest.mark.slow
 def test_the_steps_in_the_message_replace_a_lost_journal_without_stopping_the_cluster():
-    with Site("a b c", absent="c") as world:
+    with DiscoveredAccounts("a b c", absent="c") as world:
         world.ask("a", "1", Deposit(5))
         cluster_id = world.system("a").cluster.view.cluster_id
         world.journal.delete()
@@ -176,7 +176,7 @@ def test_the_steps_in_the_message_replace_a_lost_journal_without_stopping_the_cl
 
 
 def test_an_adopted_journal_yields_while_members_host_with_the_old_one():
-    with Site(changes={"b": {"journal": "sqlite:new.db"}}, absent="b") as world:
+    with DiscoveredAccounts(changes={"b": {"journal": "sqlite:new.db"}}, absent="b") as world:
         world.ask("a", "1", Deposit(5))
         catalog = Catalog(world._journal_at("sqlite:new.db"), "tenure", random.Random(1))
         in_use = world.run(world.journal.identity(), node="a")
@@ -188,7 +188,7 @@ def test_an_adopted_journal_yields_while_members_host_with_the_old_one():
 
 def test_a_rollback_past_a_new_event_class_is_never_ready_and_fails_no_ask(monkeypatch, caplog):
     monkeypatch.setattr(event_samples, "SEARCH_PAGES_MAX", 0)  # as in a very long journal
-    with Site(actor=New, absent="b") as world:
+    with DiscoveredAccounts(actor=New, absent="b") as world:
         world.ask("a", "", Deposit(1))
         assert [world.ask("a", key, Deposit(1)) for key in "123"] == [1, 1, 1]
         world.actor, world.journal_faults("b").delay_s = Old, 0.5
@@ -212,7 +212,7 @@ def test_a_rollback_past_a_new_event_class_is_never_ready_and_fails_no_ask(monke
 def test_events_of_release_0_2_are_checked_and_the_override_limits_the_failure(change):
     kind, data = encode_event(Rewarded(1))[0]
     names = {"unknown class": "health.removed", "other fields": "bank.deposited"}
-    with Site("a b", absent="b") as world:
+    with DiscoveredAccounts("a b", absent="b") as world:
         world.until_up()
         world.store("1", encode_event(Deposited(1))[0])
         world.store("2", (Kind(names.get(change, kind.name), kind.shape), data))
@@ -229,7 +229,7 @@ def test_events_of_release_0_2_are_checked_and_the_override_limits_the_failure(c
 
 
 def test_a_member_becomes_ready_once_the_last_unreadable_stream_is_erased():
-    with Site("a", actor=New) as world:
+    with DiscoveredAccounts("a", actor=New) as world:
         for key in "12":
             world.ask("a", key, Deposit(1))
         world.actor = Old
@@ -243,7 +243,7 @@ def test_a_member_becomes_ready_once_the_last_unreadable_stream_is_erased():
 
 
 def test_damaged_streams_and_records_never_make_a_member_unready():
-    with Site("a") as world:
+    with DiscoveredAccounts("a") as world:
         for key in "12":
             world.ask("a", key, Deposit(1))
         world.store("3", (Kind("health.garbled", b"\xc1"), b"\xc1"))

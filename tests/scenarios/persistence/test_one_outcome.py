@@ -59,7 +59,7 @@ class Teller(Wallet):
         self.context.forward(self.vault, replace(msg, key=None))
 
 
-class Cluster(SimCluster):
+class Wallets(SimCluster):
     def __init__(self, size=3, actor=Wallet, **options):
         settings = Settings(protection="downing")
         roles = {"common": {"roles": ("host",)}, "changes": {"a": {"roles": ()}}}
@@ -106,7 +106,7 @@ DECLINED = {
 
 @pytest.mark.parametrize("how", slow_after_first(DECLINED))
 def test_the_copy_of_a_declined_ask_is_declined_and_a_new_call_runs_again(how):
-    with Cluster() as world:
+    with Wallets() as world:
         _, caller, ref = world.begin("entity")
         world[caller].call(ref.tell, Busy(3))
         withdrawal = start(world, ref, Change(-100, "w", how), caller, 30)
@@ -121,7 +121,7 @@ def test_the_copy_of_a_declined_ask_is_declined_and_a_new_call_runs_again(how):
 @pytest.mark.parametrize("actor", [Purse, Teller])
 @pytest.mark.parametrize("how", ["refuse", "raise"])
 def test_copies_share_an_outcome_that_has_no_receipt(actor, how):
-    with Cluster(2, actor, supervision=Resume()) as world:
+    with Wallets(2, actor, supervision=Resume()) as world:
         _, caller, ref = world.begin("entity")
         world[caller].call(ref.tell, Busy(3))
         changes = Change(-100, "w", how), Change(150, "d")
@@ -166,7 +166,7 @@ def test_a_keyed_ask_that_is_forwarded_back_is_handled_again():
 
 @kinds
 def test_a_refusal_whose_reply_is_lost_in_a_crash_is_repeated_by_the_successor(kind):
-    with Cluster() as world:
+    with Wallets() as world:
         host, caller, ref = world.begin(kind)
         faults = world.journal_faults(host)
         faults.only, faults.reply_delay_s = "append", 0.3
@@ -182,7 +182,7 @@ def test_a_refusal_whose_reply_is_lost_in_a_crash_is_repeated_by_the_successor(k
 
 
 def test_a_call_that_names_an_earlier_request_shares_its_outcome():
-    with Cluster() as world:
+    with Wallets() as world:
         _, caller, ref = world.begin("entity")
         runtime = world.system(caller).runtime
 
@@ -200,7 +200,7 @@ def test_a_call_that_names_an_earlier_request_shares_its_outcome():
 
 
 def test_a_copy_that_finds_the_mailbox_full_does_not_fail_an_ask_that_is_queued():
-    with Cluster(mailbox_max=1) as world:
+    with Wallets(mailbox_max=1) as world:
         _, caller, ref = world.begin("singleton")
         world[caller].call(ref.tell, Busy(3))
         world.run_for(s=0.1)
@@ -209,7 +209,7 @@ def test_a_copy_that_finds_the_mailbox_full_does_not_fail_an_ask_that_is_queued(
 
 @kinds
 def test_an_ask_that_never_left_is_routed_to_the_successor(kind):
-    with Cluster() as world:
+    with Wallets() as world:
         host, caller, ref = world.begin(kind)
         lost = world.system(host).cluster.self_id
         world.crash(host, silent=True)
@@ -226,7 +226,7 @@ def test_an_ask_that_never_left_is_routed_to_the_successor(kind):
 @kinds
 @pytest.mark.parametrize("how", ["crash", pytest.param("block", marks=pytest.mark.slow)])
 def test_an_ask_that_ends_its_hosts_ends_two(kind, how):
-    with Cluster(5) as world:
+    with Wallets(5) as world:
         _, caller, ref = world.begin(kind)
         if how == "block":
             world.end = lambda name: world.pause(name, s=25)
@@ -242,7 +242,7 @@ def test_an_ask_that_ends_its_hosts_ends_two(kind, how):
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["entity", pytest.param("singleton", marks=pytest.mark.slow)])
 def test_a_reminder_that_ends_its_hosts_is_postponed_and_reported(kind, caplog):
-    with Cluster(4) as world:
+    with Wallets(4) as world:
         _, caller, ref = world.begin(kind)
         ask(world, ref, Remind(), caller)
         world.run_for(s=100)

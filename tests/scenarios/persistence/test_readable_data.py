@@ -17,8 +17,8 @@ from node.serialization.shapes import describe, strict_shape
 from node.storage.state import stored_events
 from tests.scenarios.persistence import plans
 from tests.scenarios.persistence.plans import (
+    Accounts,
     Buy,
-    Site,
     in_events,
     in_feed,
     in_snapshots,
@@ -38,14 +38,14 @@ from tests.scenarios.persistence.plans import (
     ],
 )
 def test_a_rollback_is_refused_once_one_entity_has_used_what_is_new(stored, rare, text):
-    with Site(stored(plan("GOLD", seats=0))) as world:
+    with Accounts(stored(plan("GOLD", seats=0))) as world:
         world.buy(Buy(), rare, Buy())
         assert re.search(text, world.deploy(stored(plan())))
 
 
 @pytest.mark.parametrize("stored", [in_state, in_feed])
 def test_a_rollback_is_ready_if_what_is_new_is_no_longer_stored(stored):
-    with Site(stored(plan("GOLD", seats=0))) as world:
+    with Accounts(stored(plan("GOLD", seats=0))) as world:
         for commands in ([Buy("GOLD")] * 2, [Buy()] * 2, [Buy()] * 2):
             world.buy(*commands)
         assert world.deploy(stored(plan())) == ""
@@ -61,7 +61,7 @@ def test_a_union_of_models_is_searched_although_its_shape_never_changes(stored, 
     old = pydantic.create_model("Plan", kind=(basic | silver, ...))
     new = pydantic.create_model("Plan", kind=(basic | silver | gold, ...))
     monkeypatch.setattr(plans, "bought", lambda cls, buy: cls(kind={"tier": buy.tier}))
-    with Site(stored(new)) as world:
+    with Accounts(stored(new)) as world:
         world.buy(Buy(), Buy("GOLD"))
         assert "account/1" in world.deploy(stored(old))
 
@@ -71,7 +71,7 @@ RENAMED = make_dataclass("Plan", [("level", str)])
 
 def test_an_item_is_found_by_its_sample_also_after_newer_ones_have_replaced_it(monkeypatch):
     monkeypatch.setattr(event_samples, "SEARCH_PAGES_MAX", 0)  # as in a very large journal
-    with Site(in_feed(plan())) as world:
+    with Accounts(in_feed(plan())) as world:
         for _ in range(4):
             world.buy(Buy())
         assert "item 3 of the feed plans" in world.deploy(in_feed(RENAMED))
@@ -81,7 +81,7 @@ def test_an_item_is_found_by_its_sample_also_after_newer_ones_have_replaced_it(m
 
 def test_items_without_samples_are_searched_as_far_as_the_feed_keeps_them(monkeypatch):
     monkeypatch.setattr(event_samples.Samples, "wrote", lambda *_: None)  # as in release 0.3
-    with Site(in_feed(plan("GOLD"))) as world:
+    with Accounts(in_feed(plan("GOLD"))) as world:
         world.buy(Buy(), Buy("GOLD"))
         world.buy(Buy(), Buy())
         assert "item 1 of the feed plans of tenure/account/1" in world.deploy(in_feed(plan()))
@@ -91,7 +91,7 @@ def test_items_without_samples_are_searched_as_far_as_the_feed_keeps_them(monkey
 def test_only_a_doubtful_deploy_searches_and_it_warns_at_the_limit(monkeypatch, caplog):
     monkeypatch.setattr(event_samples, "DOUBT_PAGES_MAX", 0)
     caplog.set_level(logging.WARNING)
-    with Site(in_state(plan("GOLD"))) as world:
+    with Accounts(in_state(plan("GOLD"))) as world:
         world.buy(Buy(), Buy())
         assert world.deploy(in_state(plan("GOLD", "SILVER", seats=0))) == ""
         assert "too much stored data" not in caplog.text
@@ -115,7 +115,7 @@ def test_a_rollback_finds_a_new_event_behind_more_history_than_is_searched(monke
 
         return Account
 
-    with Site(with_history(plan("GOLD"))) as world:
+    with Accounts(with_history(plan("GOLD"))) as world:
         world.buy(Buy(), Buy("GOLD"))
         assert "event 1 of tenure/account/1" in world.deploy(with_history(plan()))
 

@@ -134,7 +134,7 @@ class PlainDiary(Diary):
     stand_in = False
 
 
-class Cluster(SimCluster):
+class Diaries(SimCluster):
     """One diary, with the line "first". `classes` has another class for a member, or None."""
 
     def __init__(self, kind="singleton", nodes=3, level="downing", classes=None):
@@ -210,7 +210,7 @@ class Cluster(SimCluster):
     [("singleton", "none"), ("singleton", "downing+lease"), ("entity", "downing")],
 )
 def test_every_ask_is_answered_within_a_second_until_the_successor_runs(kind, level):
-    with Cluster(kind, level=level) as world:
+    with Diaries(kind, level=level) as world:
         world.lose(world.host)
         texts = ["work", *map(str, range(36))]
         for number, text in enumerate(texts):
@@ -226,7 +226,7 @@ def test_the_guide_prints_what_it_says(capsys):
 
 
 def test_the_host_and_the_member_that_would_stand_in_are_lost_together():
-    with Cluster(nodes=5) as world:
+    with Diaries(nodes=5) as world:
         with world.false_alarm() as deputy:
             world.others.remove(deputy)
         world.lose([world.host, deputy])
@@ -234,7 +234,7 @@ def test_the_host_and_the_member_that_would_stand_in_are_lost_together():
 
 
 def test_a_proxy_that_starts_after_the_loss_knows_a_host_that_is_not_the_oldest():
-    with Cluster(classes={"c": None}) as world:
+    with Diaries(classes={"c": None}) as world:
         singleton = world["a"].system.cluster.singleton
         world.run(singleton.move(type_name="diary", to=world["b"].address), node="a")
         world.run_for(s=0.2)
@@ -244,7 +244,7 @@ def test_a_proxy_that_starts_after_the_loss_knows_a_host_that_is_not_the_oldest(
 
 @pytest.mark.slow
 def test_a_message_that_ends_its_host_ends_only_two_members():
-    with Cluster(nodes=5, classes={"e": None}) as world:
+    with Diaries(nodes=5, classes={"e": None}) as world:
         with pytest.raises(HostLostError):
             world.ask(Add("poison"), "e", 40)
         assert len(world.running) == 3
@@ -252,7 +252,7 @@ def test_a_message_that_ends_its_host_ends_only_two_members():
 
 @pytest.mark.slow
 def test_a_backlog_longer_than_one_check_moves_to_the_stand_in():
-    with Cluster() as world:
+    with Diaries() as world:
         world.lose(world.host)
         tasks = [world.begin(Get(), timeout_s=LIMIT_S) for _ in range(700)]
         world.run_for(s=LIMIT_S)
@@ -261,7 +261,7 @@ def test_a_backlog_longer_than_one_check_moves_to_the_stand_in():
 
 def test_asks_beyond_the_limit_of_stand_ins_wait_for_the_host(monkeypatch, caplog):
     monkeypatch.setattr(instances, "RUNNING_MAX", 0)
-    with Cluster() as world:
+    with Diaries() as world:
         world.pause(world.host, s=1.0)
         assert world.ask(Add("second"), timeout_s=3) == world.host
         assert "too many stand-ins" in caplog.text
@@ -271,7 +271,7 @@ def test_asks_beyond_the_limit_of_stand_ins_wait_for_the_host(monkeypatch, caplo
 
 
 def test_a_slow_handler_and_a_failed_link_start_none():
-    with Cluster() as world:
+    with Diaries() as world:
         assert world.ask(Add("slow"), timeout_s=5) == world.host
         world.cut(world.caller, from_=world.host)
         world.after(1.5, world.heal_all)
@@ -280,7 +280,7 @@ def test_a_slow_handler_and_a_failed_link_start_none():
 
 
 def test_a_minority_starts_none_even_without_downing():
-    with Cluster(nodes=5, level="none") as world:
+    with Diaries(nodes=5, level="none") as world:
         world.cut(world.others[-2:], from_=[world.host, *world.others[:-2]])
         task = world.begin(Get())
         world.run_for(s=7)
@@ -291,7 +291,7 @@ def test_a_minority_starts_none_even_without_downing():
 @pytest.mark.slow
 @both_kinds
 def test_a_type_has_them_only_between_the_end_of_a_deploy_and_the_start_of_a_rollback(kind):
-    with Cluster(kind, classes={"b": PlainDiary}) as world:
+    with Diaries(kind, classes={"b": PlainDiary}) as world:
         for step, actor in enumerate([PlainDiary, Diary, PlainDiary]):
             if step:
                 world.classes["b"] = actor
@@ -310,7 +310,7 @@ def test_a_type_has_them_only_between_the_end_of_a_deploy_and_the_start_of_a_rol
 
 @both_kinds
 def test_tells_and_plain_asks_take_effect_once_and_in_order(kind):
-    with Cluster(kind) as world:
+    with Diaries(kind) as world:
         with world.false_alarm():
             # On the host's stale state, one changes nothing and one fails.
             world.tell(Note("ignored", "second"), Note("refused", "second"), Note("told"))
@@ -322,7 +322,7 @@ def test_tells_and_plain_asks_take_effect_once_and_in_order(kind):
 
 @pytest.mark.parametrize("text", ["ignored", "refused"])
 def test_a_tell_that_a_stale_state_declines_is_handled_again(text):
-    with Cluster() as world:
+    with Diaries() as world:
         fence_unnoticed(world)
         world.tell(Note(text, "second"), name=world.host)
         world.run_for(s=0.1)
@@ -336,7 +336,7 @@ def fence_unnoticed(world):
 
 
 def test_a_repeated_tell_is_not_changed_by_its_first_run():
-    with Cluster() as world:
+    with Diaries() as world:
         fence_unnoticed(world)
         world.tell(Replace(["new"]), Note("told"), name=world.host)
         world.run_for(s=0.1)
@@ -344,7 +344,7 @@ def test_a_repeated_tell_is_not_changed_by_its_first_run():
 
 
 def test_a_fenced_tell_survives_a_passivation():
-    with Cluster("entity") as world:
+    with Diaries("entity") as world:
         fence_unnoticed(world)
         world.tell(Note("passivate"), Note("told"), name=world.host)
         world.run_for(s=0.1)
@@ -353,7 +353,7 @@ def test_a_fenced_tell_survives_a_passivation():
 
 @both_kinds
 def test_fenced_tells_survive_a_leave(kind):
-    with Cluster(kind) as world:
+    with Diaries(kind) as world:
         world.journal_faults(world.host).delay_s = 1.2
         world.tell(Note("one"), Note("two"))
         world.run_for(s=0.01)
@@ -366,7 +366,7 @@ def test_fenced_tells_survive_a_leave(kind):
 
 @pytest.mark.parametrize("is_stored", [False, True])
 def test_a_tell_whose_commit_had_no_outcome_takes_effect_once(is_stored):
-    with Cluster() as world:
+    with Diaries() as world:
         faults = world.journal_faults(world.host)
         faults.lost_replies, faults.unavailable = 100 * is_stored, not is_stored
         world.tell(Note("told"))
@@ -380,7 +380,7 @@ def test_a_tell_whose_commit_had_no_outcome_takes_effect_once(is_stored):
 
 
 def test_tells_that_share_a_commit_without_an_outcome_take_effect_once():
-    with Cluster() as world:
+    with Diaries() as world:
         faults = world.journal_faults(world.host)
         faults.lost_replies = 100
         world.tell(Note("one"), Note("two"), name=world.host)
@@ -391,7 +391,7 @@ def test_tells_that_share_a_commit_without_an_outcome_take_effect_once():
 
 
 def test_a_tell_whose_commit_had_no_outcome_survives_the_stop_of_its_entity():
-    with Cluster("entity") as world:
+    with Diaries("entity") as world:
         faults = world.journal_faults(world.host)
         faults.unavailable = True
         world.tell(Note("passivate"))
@@ -404,7 +404,7 @@ def test_a_tell_whose_commit_had_no_outcome_survives_the_stop_of_its_entity():
 
 @both_kinds
 def test_the_host_runs_the_work_and_sends_the_items_that_a_stand_in_has_stored(kind):
-    with Cluster(kind) as world:
+    with Diaries(kind) as world:
         items = world.subscribe(world.caller)
         with world.false_alarm("work"):
             world.run_for(s=0.3)
@@ -418,7 +418,7 @@ def test_the_host_runs_the_work_and_sends_the_items_that_a_stand_in_has_stored(k
 
 @pytest.mark.parametrize("is_lost", [False, True])
 def test_an_idle_host_learns_of_a_stand_in_even_if_that_is_lost(is_lost):
-    with Cluster("entity") as world:
+    with Diaries("entity") as world:
         items = world.subscribe(world.host)
         world.ask(Add("long job"))
         world.pause(world.host, s=1.0)
@@ -433,7 +433,7 @@ def test_an_idle_host_learns_of_a_stand_in_even_if_that_is_lost(is_lost):
 
 @pytest.mark.slow
 def test_false_alarms_use_no_attempt_of_a_job_and_lengthen_the_threshold():
-    with Cluster() as world:
+    with Diaries() as world:
         world.ask(Add("long job"))
         waits_s = []
         for number in range(4):

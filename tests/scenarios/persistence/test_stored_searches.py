@@ -12,8 +12,8 @@ from node.serialization.reading_rules import reading_rules
 from node.serialization.schema import value_schema
 from tests.scenarios.persistence import plans
 from tests.scenarios.persistence.plans import (
+    Accounts,
     Buy,
-    Site,
     in_events,
     in_feed,
     in_snapshots,
@@ -42,7 +42,7 @@ def model(*tiers, seats=int):
 
 
 def two_hosts(actor):
-    return Site(actor, "a b", one_host=True)
+    return Accounts(actor, "a b", one_host=True)
 
 
 def buy(world, node, entity_id, command):
@@ -73,7 +73,7 @@ def scans(monkeypatch):
 
 @pytest.mark.parametrize("stored", [in_state, in_map, in_feed, in_events, in_snapshots])
 def test_narrowed_classes_are_searched_again_only_after_other_classes_have_run(stored, scans):
-    with Site(stored(plan("GOLD"))) as world:
+    with Accounts(stored(plan("GOLD"))) as world:
         world.buy(Buy(), Buy())
         assert world.deploy(stored(plan())) == ""
         assert scans
@@ -88,7 +88,7 @@ def test_narrowed_classes_are_searched_again_only_after_other_classes_have_run(s
 @pytest.mark.parametrize("stored", [in_state, in_map, in_feed])
 def test_the_json_form_is_searched_only_by_other_classes(stored, scans, monkeypatch):
     monkeypatch.setattr(plans, "bought", lambda cls, buy: cls(kind={"tier": buy.tier}))
-    with Site(stored(model("GOLD"))) as world:
+    with Accounts(stored(model("GOLD"))) as world:
         world.buy(Buy(), Buy("GOLD"))
         scans.clear()
         assert (world.deploy(stored(model("GOLD"))), scans) == ("", [])

@@ -7,7 +7,7 @@ import pytest
 
 from node import Settings
 from node.management.metrics import families
-from tests.node.client.stand_ins import Notes, Site
+from tests.node.client.stand_ins import Counters, Notes
 from tests.support.entity_commands import Operator
 
 
@@ -15,7 +15,7 @@ from tests.support.entity_commands import Operator
 def operator(tmp_path, monkeypatch, capsys, caplog):
     """No successor starts, so the stand-ins last as long as they are asked."""
     caplog.set_level(logging.CRITICAL)
-    with Site("a b c", Settings(hand_over_timeout_s=600)) as world:
+    with Counters("a b c", Settings(hand_over_timeout_s=600)) as world:
         yield Operator(world.settle(), "b", tmp_path, monkeypatch, capsys)
 
 

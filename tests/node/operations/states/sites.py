@@ -6,7 +6,7 @@ from tests.node.persistence.tenants import Releases
 from tests.support.work_commands import Operator
 
 
-class Site(Releases):
+class StateEditor(Releases):
     def __init__(self, world, tmp_path, *fixtures):
         super().__init__(world, tmp_path)
         self.fixtures = tmp_path, *fixtures

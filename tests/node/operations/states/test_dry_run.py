@@ -7,7 +7,7 @@ import pytest
 from node import Settings
 from node.management.checklist.stored_data import Code, StoredType, check_stored_data
 from node.testkit import World
-from tests.node.operations.states.sites import Site
+from tests.node.operations.states.sites import StateEditor
 from tests.support.marks import slow_after_first
 
 OLD = """
@@ -114,7 +114,7 @@ def site(tmp_path, monkeypatch, capsys, caplog):
     caplog.set_level(logging.CRITICAL)
     monkeypatch.setattr("node.cli.migrate.PAUSE_MAX_S", 0)
     with World(seed=1, nodes="a", settings=Settings(allow_unreadable_events=True)) as world:
-        made = Site(world, tmp_path, monkeypatch, capsys)
+        made = StateEditor(world, tmp_path, monkeypatch, capsys)
         made.deploy(OLD + APP)
         yield made
 

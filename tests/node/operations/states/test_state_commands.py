@@ -9,7 +9,7 @@ import pytest
 from node import ActorFailedError
 from node.storage.state import rewriting
 from node.testkit import World
-from tests.node.operations.states.sites import Site
+from tests.node.operations.states.sites import StateEditor
 from tests.node.persistence.tenants import CENTS, EUROS, IN_CENTS
 
 
@@ -17,7 +17,7 @@ from tests.node.persistence.tenants import CENTS, EUROS, IN_CENTS
 def site(request, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr("node.cli.migrate.PAUSE_MAX_S", 0)
     with World(seed=1, nodes=getattr(request, "param", "a")) as world:
-        made = Site(world, tmp_path, monkeypatch, capsys)
+        made = StateEditor(world, tmp_path, monkeypatch, capsys)
         made.deploy(EUROS)
         made.call("ann", "open")
         yield made

@@ -117,7 +117,7 @@ def setup(system):
         system.host(Log)
 
 
-class Site(Operator):
+class BillOperator(Operator):
     def call(self, entity_id, method, *arguments, cls=Bill):
         entities = self.world.system("a").entities
 
@@ -147,7 +147,7 @@ def start(tmp_path, monkeypatch, capsys, caplog):
     def start_site(nodes):
         world = World(seed=1, nodes=nodes, setup=setup, settings=Settings(downing="keep-majority"))
         worlds.append(world.__enter__())
-        return Site(world.until_all_up(), nodes.split()[-1], tmp_path, monkeypatch, capsys)
+        return BillOperator(world.until_all_up(), nodes.split()[-1], tmp_path, monkeypatch, capsys)
 
     yield start_site
     worlds.pop().__exit__(None, None, None)

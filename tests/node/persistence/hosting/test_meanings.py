@@ -92,7 +92,7 @@ def times(factor):
 """
 
 
-class Site:
+class CheckedDeploys:
     def __init__(self, world, folder):
         self.world = world
         self._path = folder / "shop.py"
@@ -145,7 +145,7 @@ class Site:
 def site(request, tmp_path, caplog):
     caplog.set_level(logging.CRITICAL)
     with World(seed=1, **{"nodes": "a"} | getattr(request, "param", {})) as world:
-        yield Site(world, tmp_path)
+        yield CheckedDeploys(world, tmp_path)
 
 
 @pytest.fixture(autouse=True)
@@ -371,7 +371,7 @@ def test_the_order_is_free_after_a_rollback_or_without_data(site):
 def test_code_that_cannot_read_the_data_leaves_the_recorded_order(tmp_path, caplog, is_lenient):
     caplog.set_level(logging.CRITICAL)
     with World(1, "a", settings=Settings(allow_unreadable_events=is_lenient)) as world:
-        site = Site(world, tmp_path)
+        site = CheckedDeploys(world, tmp_path)
         site.upgrade("cents, fee")
         site.call("put")
         assert bool(site.upgrade("cents")) != is_lenient

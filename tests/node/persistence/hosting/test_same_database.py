@@ -15,7 +15,7 @@ def id_of(name):
     return NodeId(name, 1, 1)
 
 
-class Cluster:
+class Rounds:
     """In a round, each member reads once and hears once from each other member."""
 
     def __init__(self, hosts, seed=0):
@@ -70,7 +70,7 @@ class Cluster:
 
 
 def with_copies(seed=0):
-    cluster = Cluster("ab", seed)
+    cluster = Rounds("ab", seed)
     for name in "xyz":
         cluster.start(name, "green")
     assert cluster.run(6) == "ab"
@@ -81,7 +81,7 @@ def with_copies(seed=0):
 def test_hosts_settle_on_one_database_and_all_return_when_their_addresses_agree(how_many):
     for seed in range(how_many(short=25, long=1500)):
         names = "abcde"[: 2 + seed % 4]
-        cluster = Cluster(names, seed)
+        cluster = Rounds(names, seed)
         rng = cluster.rng
         for _ in range(4):
             cluster.point(rng.choices(names, k=3), rng.choice(["blue", "green", "red"]))
@@ -94,7 +94,7 @@ def test_hosts_settle_on_one_database_and_all_return_when_their_addresses_agree(
 @pytest.mark.parametrize("lead", [1, 2, 3])
 def test_a_switch_just_after_one_member_has_reached_green_leaves_all_hosting(lead):
     for seed in SEEDS:
-        cluster = Cluster("abc", seed)
+        cluster = Rounds("abc", seed)
         cluster.start("d", "green")
         cluster.run(lead)
         cluster.point("abc", "green")
@@ -104,7 +104,7 @@ def test_a_switch_just_after_one_member_has_reached_green_leaves_all_hosting(lea
 
 def test_restarts_and_outages_of_one_database_make_no_member_a_copy():
     for seed in SEEDS:
-        cluster = Cluster("ab", seed)
+        cluster = Rounds("ab", seed)
         for name in "cde":
             cluster.start(name, f"run-{name}")
             cluster.point(cluster.machines, f"run-{name}")
@@ -150,14 +150,14 @@ def test_a_member_that_has_left_its_copy_keeps_no_member_off_the_original():
 
 
 def test_hosts_that_cannot_commit_reject_no_successor():
-    cluster = Cluster("abc")
+    cluster = Rounds("abc")
     cluster.can_commit = False
     cluster.point("c", "green")
     assert cluster.run(8) == "abc"
 
 
 def test_a_read_that_began_before_a_rejection_does_not_confirm_it():
-    cluster = Cluster("ab")
+    cluster = Rounds("ab")
     slow = cluster.machines["b"]
     slow.read_began()
     cluster.point("a", "restarted")

@@ -77,7 +77,7 @@ class Unique(Entity[Varying], name="cut-unique", shard_count=2):
         self.erase()
 
 
-class Site(World):
+class Pages(World):
     def __init__(self, actor=Page, nodes="a b", **settings):
         super().__init__(1, nodes, setup=[actor], settings=Settings(**settings))
         self.actor = actor
@@ -119,7 +119,7 @@ def cut(tmp_path, monkeypatch, capsys):
 @pytest.mark.parametrize("how", ["erase", "repair", "a", "b"])
 def test_subscriptions_and_cursors_from_before_get_a_gap(how, is_running, cut):
     """Covers I-981."""
-    with Site() as site:
+    with Pages() as site:
         cursors = [site.do(site.page.see())[2]]
         for text in "12":
             site.do(site.page.say(text))
@@ -144,7 +144,7 @@ def test_subscriptions_and_cursors_from_before_get_a_gap(how, is_running, cut):
 
 @pytest.mark.parametrize("how", ["erase", "repair"])
 def test_a_feed_without_items_has_a_gap_each_time(how, cut):
-    with Site(nodes="a") as site:
+    with Pages(nodes="a") as site:
         for _ in range(2):
             site.do(site.page.rest())
             listener = site.listen()
@@ -154,7 +154,7 @@ def test_a_feed_without_items_has_a_gap_each_time(how, cut):
 
 
 def test_a_subscriber_that_was_away_finds_the_gap_on_another_host():
-    with Site(nodes="a b c", protection="downing") as site:
+    with Pages(nodes="a b c", protection="downing") as site:
         site.do(site.page.say("1"))
         listener = site.listen()
         listener.until(1)
@@ -170,7 +170,7 @@ def test_a_subscriber_that_was_away_finds_the_gap_on_another_host():
 @pytest.mark.parametrize("event", ["message", "pause"])
 def test_an_erasure_by_another_process_is_noticed_at_a_message_or_after_a_pause(event):
     """A host that was paused looks for what a stand-in or the other side of a split has stored."""
-    with Site(nodes="a") as site:
+    with Pages(nodes="a") as site:
         site.do(site.page.say("1"))
         listener = site.listen()
         listener.until(1)
@@ -188,7 +188,7 @@ def test_an_erasure_by_another_process_is_noticed_at_a_message_or_after_a_pause(
 @pytest.mark.parametrize("actor", [Page, Greeting, Unique])
 def test_no_subscriber_revives_an_erased_entity(actor, feed):
     """Covers I-982. Bob joins while the erasing command runs, and Ann returns after her gap."""
-    with Site(actor, nodes="a") as site:
+    with Pages(actor, nodes="a") as site:
         site.do(site.page.say("1"))
         listeners = [site.listen(feed, name="ann")]
         deleting = site["web"].loop.create_task(site.page.delete(0.5))
@@ -206,7 +206,7 @@ def test_no_subscriber_revives_an_erased_entity(actor, feed):
 
 @pytest.mark.parametrize("feed", ["lines", "marks"])
 def test_a_successor_gets_joined_for_those_who_are_present(feed):
-    with Site(nodes="a") as site:
+    with Pages(nodes="a") as site:
         site.do(site.page.say("1"))
         gone = site.listen(feed, name="ann")
         site.do(site.page.delete())

@@ -18,7 +18,7 @@ from node import (
     query,
 )
 from node.testkit import World
-from tests.node.operations.states.sites import Site
+from tests.node.operations.states.sites import StateEditor
 
 BERLIN = ZoneInfo("Europe/Berlin")
 MONDAY = datetime(2027, 3, 22, 9, tzinfo=BERLIN)  # summer time begins on Sunday
@@ -148,7 +148,7 @@ class T(Entity[list[datetime]], name="migrated"):
 
 def test_an_operator_can_move_an_export_to_another_entity(tmp_path, monkeypatch, capsys):
     with World(seed=1, nodes="a") as world:
-        site = Site(world, tmp_path, monkeypatch, capsys)
+        site = StateEditor(world, tmp_path, monkeypatch, capsys)
         site.deploy(APP)
         site.call("ann", "add", MONDAY)
         site.call("bob", "add", MONDAY.astimezone(UTC))

@@ -99,7 +99,7 @@ def set_fee(self):
         self.reminders.cron("fee", "0 2 * * *", self.charge.message())
 
 
-class Site(World):
+class Rentals(World):
     """It begins at noon of 1 January. Its entities passivate at once."""
 
     def __init__(self, cls, names="x"):
@@ -137,7 +137,7 @@ class Site(World):
 
 def test_only_an_entity_that_exists_has_the_schedule():
     """Covers I-1922."""
-    with Site(code(**NIGHTLY), "xe") as site:
+    with Rentals(code(**NIGHTLY), "xe") as site:
         site.run(site.rental("queried").look())
         with pytest.raises(DomainError):
             site.run(site.rental("refused").refuse())
@@ -216,13 +216,13 @@ CHANGES = {
 def test_no_run_takes_place_at_a_former_time(name, called):
     """Covers I-1920."""
     old, when, new, runs = CHANGES[name]
-    with Site(code(**old)) as site:
+    with Rentals(code(**old)) as site:
         site.change(when, code(**new), called)
         assert site.go_to("04 12:00") == [f"x {each}" for each in runs.split(", ")]
 
 
 def test_a_passivated_entity_makes_up_for_a_time_that_has_moved_forward():
-    with Site(code(**LATER)) as site:
+    with Rentals(code(**LATER)) as site:
         site.change("01 13:00", code(**NIGHTLY))
         assert site.go_to("03 12:00") == ["x 02 03:00", "x 03 02:00"]
 
@@ -237,7 +237,7 @@ def test_a_passivated_entity_makes_up_for_a_time_that_has_moved_forward():
     ],
 )
 def test_a_run_that_has_begun_ends_once_and_repeats_no_call(old, new):
-    with Site(old) as site:
+    with Rentals(old) as site:
         site.change("01 13:00", old, "x")
         site.error, site.pays = KeyError("down"), True
         site.change("02 02:05", new, "x")
@@ -248,7 +248,7 @@ def test_a_run_that_has_begun_ends_once_and_repeats_no_call(old, new):
 
 def test_a_rollback_resumes_a_removed_schedule_and_a_week_deletes_it():
     """Covers I-1921."""
-    with Site(code(**NIGHTLY)) as site:
+    with Rentals(code(**NIGHTLY)) as site:
         site.change("01 13:00", code())
         site.change("08 12:00", code(**NIGHTLY))
         site.change("09 12:00", code())
@@ -259,7 +259,7 @@ def test_a_rollback_resumes_a_removed_schedule_and_a_week_deletes_it():
 
 
 def test_a_pre_start_with_another_time_takes_over_the_run_that_has_started_it():
-    with Site(code(cron="0 1 * * *")) as site:
+    with Rentals(code(cron="0 1 * * *")) as site:
         site.change("01 13:00", code(pre_start=set_fee))
         assert site.go_to("03 12:00") == ["x 02 01:00", "x 03 02:00"]
 
@@ -284,14 +284,14 @@ def test_a_rollback_between_an_interval_and_a_cron_keeps_one_run_in_a_period(
     declared, when, pre_start, runs
 ):
     """Covers I-1921."""
-    with Site(code(**declared)) as site:
+    with Rentals(code(**declared)) as site:
         site.change(when, code(pre_start=pre_start), "x")
         assert site.go_to("04 11:00") == [f"x {each}" for each in runs.split(", ")]
 
 
 def test_a_former_name_can_be_declared_again_beside_the_new_one():
     both = type(Rental)("Rental", (code(**LATER),), {"bill": vars(code("bill", **NIGHTLY))["bill"]})
-    with Site(code(**NIGHTLY)) as site:
+    with Rentals(code(**NIGHTLY)) as site:
         site.change("01 13:00", code("bill", **NIGHTLY))
         site.change("02 12:00", both, "x")
         assert site.go_to("03 12:00") == ["x 02 02:00", "x 03 02:00", "x 03 03:00"]
@@ -299,7 +299,7 @@ def test_a_former_name_can_be_declared_again_beside_the_new_one():
 
 def test_the_key_of_a_schedule_that_was_taken_over_is_free():
     """Covers I-1923."""
-    with Site(code()) as site:
+    with Rentals(code()) as site:
         site.run(site.rental().remind("cron"))
         site.change("01 13:00", code(**NIGHTLY))
         assert not site.run(site.rental().remind("cancel"))
@@ -342,14 +342,14 @@ def test_a_pre_start_that_awaits_and_cancels_the_old_key_loses_no_run():
         await asyncio.sleep(1)
         self.reminders.cancel("fee")
 
-    with Site(code()) as site:
+    with Rentals(code()) as site:
         site.run(site.rental().remind("cron"))
         site.change("01 13:00", code(pre_start=cancel, **LATER))
         assert site.go_to("03 12:00") == ["x 02 03:00", "x 03 03:00"]
 
 
 def test_a_refused_run_is_skipped_once_the_next_is_due():
-    with Site(code(cron="*/5 * * * *")) as site:
+    with Rentals(code(cron="*/5 * * * *")) as site:
         site.error = DomainError("closed")
         site.go_to("01 12:13")
         site.error = None
@@ -362,7 +362,7 @@ def test_an_override_keeps_replaces_or_ends_the_schedule():
     def override(**timing):
         return type(base)("Rental", (base,), {"charge": vars(code(**timing))["charge"]})
 
-    with Site(override()) as site:
+    with Rentals(override()) as site:
         site.change("02 12:00", override(**DAILY), "x")
         site.change("03 12:00", override(cron=None))
         assert site.go_to("05 12:00") == ["x 02 02:00", "x 03 02:00"]
@@ -409,7 +409,7 @@ def operate(tmp_path, monkeypatch, capsys):
 def test_reschedule_reaches_all_stored_entities(operate, monkeypatch):
     """Covers I-1922."""
     monkeypatch.setattr("node.operations.work.rescheduling.PAGE_STREAMS", 2)
-    with Site(code(), "uvwxy") as site:
+    with Rentals(code(), "uvwxy") as site:
         site.run(site.rental("u").end())
         site.run(site.rental("typo").look())
         site.change("01 13:00", code(**NIGHTLY), "v")
@@ -440,7 +440,7 @@ def test_reschedule_reports_an_unfinished_deploy_and_an_entity_that_cannot_start
 
 
 def test_an_operator_discards_one_run_and_not_the_schedule(operate):
-    with Site(code(**NIGHTLY)) as site:
+    with Rentals(code(**NIGHTLY)) as site:
         site.error = KeyError("down")
         site.go_to("02 02:01")
         operator = operate(site)

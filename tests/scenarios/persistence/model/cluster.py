@@ -15,7 +15,7 @@ FAULTS = ("crash", "leave", "lost replies", "outage", "pause")
 PLANNED_FAILURES = {"ZeroDivisionError", "RefusedError", "TimeoutError", "ActorFailedError"}
 
 
-class Cluster(SimCluster):
+class Boxes(SimCluster):
     box = Box
 
     def __init__(self, seed, settings):

@@ -17,7 +17,7 @@ import pytest
 from node import FeedGapError, Limit, TenureError
 from node.storage.state.history import time_text
 from tests.scenarios.persistence.model.app import IDS, OPERATIONS, WORK_OPERATIONS, Log, Step
-from tests.scenarios.persistence.model.cluster import FAULTS, MEMBERS, Cluster, check, check_work
+from tests.scenarios.persistence.model.cluster import FAULTS, MEMBERS, Boxes, check, check_work
 from tests.scenarios.persistence.model.features import FEATURES, Extras, FullBox, release
 from tests.scenarios.persistence.model.plain import Model
 from tests.support.drawn_settings import SURVIVE_A_CRASH, draw_for_process, draw_settings
@@ -39,7 +39,7 @@ def journal_time(at_s):
     return time_text(int(at_s * 1e6))
 
 
-class Drawn(Cluster):
+class Drawn(Boxes):
     box = FullBox
 
     def __init__(self, seed, tmp_path, monkeypatch, capsys):

@@ -6,14 +6,14 @@ from node import Settings
 from node.storage.maps.contents import Contents
 from node.testkit.campaigns.sabotage import sabotage
 from tests.scenarios.persistence.model.app import OPERATIONS, Box
-from tests.scenarios.persistence.model.cluster import FAULTS, Cluster, check
+from tests.scenarios.persistence.model.cluster import FAULTS, Boxes, check
 
 CAUSES = {"call", "ring", "progress", "ended", "post", "returned"}
 
 
 def play(seed, level="downing", faults=FAULTS):
     """Check one run, and return the kinds of handlers and operations that it committed."""
-    with Cluster(seed, Settings(protection=level)) as world:
+    with Boxes(seed, Settings(protection=level)) as world:
         models = check(world, world.call_through(faults))
     steps = [step for model in models.values() for step in model.steps]
     return {kind for step in steps for kind, *_ in (step.cause, *step.operations)}

@@ -16,7 +16,7 @@ BOSS = "boss"  # the singleton, among the ids of entities
 class Duties:
     @property
     def site(self):
-        return Site.current
+        return Clerks.current
 
     @command
     def note(self, text: str) -> str:
@@ -111,13 +111,13 @@ def actor(source, name):
     return source.singleton(Boss) if name == BOSS else source.entities(Clerk)[name]
 
 
-class Site(SimCluster):
+class Clerks(SimCluster):
     """`oldest` has the singleton and the coordinator. `ids` has an entity of each member."""
 
     current = None
 
     def __init__(self, nodes=3, more=(), **settings):
-        Site.current = self
+        Clerks.current = self
         self.log = []
         self.readers = []
         self.blow = self.kill_container

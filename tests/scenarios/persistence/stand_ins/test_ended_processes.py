@@ -3,7 +3,7 @@
 import pytest
 
 from node import AskTimeoutError, Entity, HostLostError, command
-from tests.scenarios.persistence.stand_ins.site import BOSS, Site, actor
+from tests.scenarios.persistence.stand_ins.site import BOSS, Clerks, actor
 
 pytestmark = pytest.mark.slow
 REMOVAL_S = 2.5  # no member is removed sooner without a proof of its exit
@@ -12,7 +12,7 @@ REMOVAL_S = 2.5  # no member is removed sooner without a proof of its exit
 @pytest.mark.parametrize("back_after_s", [0.05, 1.5])
 @pytest.mark.parametrize("role", ["singleton", "entity"])
 def test_stand_ins_outlast_a_restart_at_the_same_address(role, back_after_s):
-    with Site() as site:
+    with Clerks() as site:
         name, host = site.pick(role)
         items = site.follow(name)
         site.call(name, "remind", "reminder", 0.3)
@@ -27,7 +27,7 @@ def test_stand_ins_outlast_a_restart_at_the_same_address(role, back_after_s):
 
 @pytest.mark.parametrize("route", ["direct", "gateway", "member"])
 def test_a_call_ends_no_second_member_before_the_first_is_removed(route):
-    with Site(3 if route != "member" else 5) as site:
+    with Clerks(3 if route != "member" else 5) as site:
         name, host = site.pick("entity")
         caller = site.others[-1] if route == "member" else "web"
         if route == "gateway":
@@ -46,7 +46,7 @@ def test_a_call_ends_no_second_member_before_the_first_is_removed(route):
 
 @pytest.mark.parametrize("is_member", [False, True])
 def test_a_caller_that_repeats_its_key_after_a_timeout_is_held_back_too(is_member):
-    with Site() as site:
+    with Clerks() as site:
         name, _ = site.pick("entity")
         caller = site.oldest if is_member else "web"
         explode = site[caller].call(actor, site.source(caller), name).explode
@@ -58,7 +58,7 @@ def test_a_caller_that_repeats_its_key_after_a_timeout_is_held_back_too(is_membe
 
 @pytest.mark.parametrize("how", ["reminder", "job", "own post", "post"])
 def test_neither_does_stored_work(how):
-    with Site() as site:
+    with Clerks() as site:
         name, host = site.pick("entity")
         site.call(BOSS if how == "post" else name, "plant", how, name)
         site.run_for(s=0.3)
@@ -72,7 +72,7 @@ def test_neither_does_stored_work(how):
 
 @pytest.mark.parametrize("recipient", ["same member", "other member"])
 def test_handled_posts_hold_up_no_later_one(recipient):
-    with Site() as site:
+    with Clerks() as site:
         name, host = site.pick("entity")
         target = name if recipient == "same member" else BOSS
         for text in "abc":
@@ -86,7 +86,7 @@ def test_handled_posts_hold_up_no_later_one(recipient):
 
 
 def test_neither_do_posts_that_wait_for_a_surviving_member():
-    with Site() as site:
+    with Clerks() as site:
         name, host = site.pick("entity")
         site.start_task(site.calling(BOSS, "linger", 0.5), "web")
         for text in "abc":
@@ -100,7 +100,7 @@ def test_neither_do_posts_that_wait_for_a_surviving_member():
 
 
 def test_a_fatal_post_still_waits_between_a_handled_and_a_later_one():
-    with Site() as site:
+    with Clerks() as site:
         name, _ = site.pick("entity")
         site.call(name, "post", name, "handled")
         site.call(name, "plant", "own post", name)
@@ -114,7 +114,7 @@ def test_a_fatal_post_still_waits_between_a_handled_and_a_later_one():
 
 @pytest.mark.parametrize("how", ["reminder", "job"])
 def test_work_that_hangs_machines_ends_no_more_of_them_than_without_stand_ins(how):
-    with Site(7) as site:
+    with Clerks(7) as site:
         site.blow = site.lose
         site.call(BOSS, "plant", how, BOSS)
         site.run_for(s=25)
@@ -126,7 +126,7 @@ class Brittle(Entity[int], name="stand-ins-brittle", shard_count=1):
     stand_in = True
 
     def __init__(self, _entity_id):
-        site = Site.current
+        site = Clerks.current
         if site.places("armed"):
             site.journal_faults(site.here().name).delay_s = 1  # so that the start never ends
             site.explode()
@@ -134,11 +134,11 @@ class Brittle(Entity[int], name="stand-ins-brittle", shard_count=1):
     @command
     def arm(self) -> str:
         self.reminders.once("wake", 0.5, self.arm.message())
-        return Site.current.did("armed")
+        return Clerks.current.did("armed")
 
 
 def test_a_start_that_hangs_machines_ends_only_one_deputy():
-    with Site(7, more=[Brittle]) as site:
+    with Clerks(7, more=[Brittle]) as site:
         site.blow = site.lose
         site.lose(site.run(site["web"].call(site.web.entities, Brittle)["x"].arm(), node="web"))
         site.run_for(s=4)  # until just before the takeover, whose host starts it too

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node import Entity, Feed, command, job
-from tests.scenarios.persistence.stand_ins.site import BOSS, Duties, Site, actor
+from tests.scenarios.persistence.stand_ins.site import BOSS, Clerks, Duties, actor
 
 pytestmark = pytest.mark.slow
 ROLES = ["singleton", "entity", "coordinator's entity"]
@@ -14,7 +14,7 @@ ROLES = ["singleton", "entity", "coordinator's entity"]
 @pytest.mark.parametrize("nodes", [3, 2])
 @pytest.mark.parametrize("role", ROLES)
 def test_all_work_resumes_without_a_call_to_its_actor(role, nodes):
-    with Site(nodes) as site:
+    with Clerks(nodes) as site:
         name, host = site.pick(role)
         other = site.besides(host)
         feeds = [site.follow(name), site.follow(name, other, "bob")]
@@ -38,7 +38,7 @@ def test_all_work_resumes_without_a_call_to_its_actor(role, nodes):
 @pytest.mark.parametrize("role", ["singleton", "entity"])
 @pytest.mark.parametrize("level", ["none", "downing"])
 def test_due_work_alone_starts_a_stand_in(role, level):
-    with Site(protection=level) as site:
+    with Clerks(protection=level) as site:
         name, host = site.pick(role)
         site.call(name, "remind", "soon", 0.1)
         site.call(name, "remind", "later", 5.5)
@@ -48,7 +48,7 @@ def test_due_work_alone_starts_a_stand_in(role, level):
 
 
 def test_a_backlog_of_due_work_is_done_once():
-    with Site() as site:
+    with Clerks() as site:
 
         async def remind_all():
             await asyncio.gather(*(actor(site.web, f"n{n}").remind("due", 0.5) for n in range(450)))
@@ -61,7 +61,7 @@ def test_a_backlog_of_due_work_is_done_once():
 
 
 def test_a_client_that_only_subscribes_and_knows_only_the_lost_member():
-    with Site(protection="downing") as site:
+    with Clerks(protection="downing") as site:
         lone = site.client("lone", seeds=[site[site.oldest].address])
         items = site.follow(BOSS, "lone", source=lone)
         site.call(BOSS, "remind", "reminder", 1.1)
@@ -71,7 +71,7 @@ def test_a_client_that_only_subscribes_and_knows_only_the_lost_member():
 
 
 def test_work_and_subscribers_leave_a_stand_in_that_is_lost_too():
-    with Site(5) as site:
+    with Clerks(5) as site:
         items = site.follow(BOSS)
         site.lose(site.oldest)
         site.run_for(s=1.6)
@@ -81,7 +81,7 @@ def test_work_and_subscribers_leave_a_stand_in_that_is_lost_too():
 
 
 def test_a_member_that_joins_without_a_coordinator_does_its_share():
-    with Site() as site:
+    with Clerks() as site:
         newcomer = site.others[0]
         site.leave(newcomer)
         site.run_for(s=1)
@@ -97,7 +97,7 @@ def test_a_member_that_joins_without_a_coordinator_does_its_share():
 
 
 def test_a_member_that_cannot_commit_is_no_deputy():
-    with Site(protection="downing") as site:
+    with Clerks(protection="downing") as site:
         names = [f"x/{n}" for n in range(16) if site.call(f"x/{n}", "where") == site.oldest]
         broken, healthy = site.others
         site.journal_faults(broken).unavailable = True
@@ -112,7 +112,7 @@ class Lone(Duties, Entity[list[str]], name="stand-ins-lone", shard_count=1):
 
 
 def test_a_deputy_without_shards_starts_all_work_as_soon_as_it_gets_one():
-    with Site(2, more=[Lone]) as site:
+    with Clerks(2, more=[Lone]) as site:
         lone = site["web"].call(site.web.entities, Lone)
         host = site.run(lone["busy"].where(), node="web")
         site.run(lone["busy"].begin("shared", 300), node="web")
@@ -138,7 +138,7 @@ class Quiet(Entity[int], name="stand-ins-quiet", shard_count=6):
 @pytest.mark.parametrize("is_member", [False, True])
 @pytest.mark.parametrize("role", ["singleton", "entity"])
 def test_a_false_alarm_repeats_nothing_and_reports_nobody_as_gone(role, is_member):
-    with Site(more=[Quiet]) as site:
+    with Clerks(more=[Quiet]) as site:
         name, host = site.pick(role)
         caller = site.besides(host) if is_member else "web"
 
@@ -163,7 +163,7 @@ def test_a_false_alarm_repeats_nothing_and_reports_nobody_as_gone(role, is_membe
 
 
 def test_a_subscriber_that_ends_on_a_stand_in_is_reported_by_the_host():
-    with Site() as site:
+    with Clerks() as site:
         site.follow(BOSS)
         site.run_for(s=0.1)
         site.pause(site.oldest, s=2.2)
@@ -175,7 +175,7 @@ def test_a_subscriber_that_ends_on_a_stand_in_is_reported_by_the_host():
 
 
 def test_a_short_pause_moves_no_work_and_no_subscriber():
-    with Site() as site:
+    with Clerks() as site:
         items = site.follow(BOSS)
         site.call(BOSS, "remind", "reminder", 0.1)
         site.pause(site.oldest, s=0.8)
@@ -184,7 +184,7 @@ def test_a_short_pause_moves_no_work_and_no_subscriber():
 
 
 def test_a_pause_does_not_interrupt_a_job_that_no_stand_in_would_run():
-    with Site() as site:
+    with Clerks() as site:
         site.call(BOSS, "begin", "exclusive", 10)
         site.pause(site.oldest, s=2)
         site.run_for(s=4)
@@ -192,7 +192,7 @@ def test_a_pause_does_not_interrupt_a_job_that_no_stand_in_would_run():
 
 
 def test_a_false_alarm_does_not_fail_a_job_in_its_last_attempt():
-    with Site() as site:
+    with Clerks() as site:
         site.call(BOSS, "begin", "single", 10)
         site.pause(site.oldest, s=2)
         site.run_for(s=5)
@@ -206,7 +206,7 @@ def test_the_option_of_a_job_is_checked():
 
 
 def test_routine_inquiries_do_not_slow_down_a_skip():
-    with Site() as site:
+    with Clerks() as site:
         site.call(BOSS, "remind", "reminder", 30 * 86_400.0)
         site.skip(s=31 * 86_400)
         assert site.places("reminder") == [site.oldest]

@@ -5,7 +5,7 @@ import contextlib
 import pytest
 
 from node import AskTimeoutError, DeadActorError, Singleton, query
-from tests.scenarios.persistence.stand_ins.site import BOSS, Site
+from tests.scenarios.persistence.stand_ins.site import BOSS, Clerks
 from tests.support.marks import slow
 
 
@@ -17,7 +17,7 @@ class Unique(Singleton[int], name="stand-ins-unique"):
 
 @pytest.mark.parametrize("role", [slow("singleton"), "entity"])
 def test_calls_and_feeds_go_on_even_beside_a_job_that_needs_contact(role):
-    with Site(2) as site:
+    with Clerks(2) as site:
         _, lost = site.pick(role)
         names = [BOSS, *site.ids.values()]
         feeds = [site.follow(name) for name in names]
@@ -35,7 +35,7 @@ def test_calls_and_feeds_go_on_even_beside_a_job_that_needs_contact(role):
 
 @pytest.mark.slow
 def test_a_type_without_stand_ins_is_suspended_as_before():
-    with Site(2, more=[Unique]) as site:
+    with Clerks(2, more=[Unique]) as site:
         site.lose(site.others[0])
         site.run_for(s=3)
         assert site.call(BOSS, "where") == site.oldest
@@ -48,7 +48,7 @@ def test_a_type_without_stand_ins_is_suspended_as_before():
 @pytest.mark.parametrize("starts_after_s", [0, 3])
 @pytest.mark.parametrize("is_busy", [False, True])
 def test_in_a_partition_an_exclusive_job_never_runs_without_contact(starts_after_s, is_busy):
-    with Site(2) as site:
+    with Clerks(2) as site:
         host, cut_at = site.oldest, site.now
 
         async def keep_busy():
@@ -66,7 +66,7 @@ def test_in_a_partition_an_exclusive_job_never_runs_without_contact(starts_after
 
 @pytest.mark.slow
 def test_an_isolated_member_of_three_gets_no_reprieve():
-    with Site() as site:
+    with Clerks() as site:
         site.cut(site.oldest, from_=site.others)
         site.run_for(s=3)
         with pytest.raises(AskTimeoutError):
