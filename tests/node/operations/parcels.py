@@ -5,7 +5,7 @@ import sys
 
 from node.journal.store import Range
 from node.storage.state.history import now_us, time_text
-from tests.node.operations.states.sites import StateEditor
+from tests.node.operations.states.editor import StateEditor
 
 PARCELS = """
 import asyncio

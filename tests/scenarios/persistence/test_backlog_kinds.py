@@ -10,7 +10,7 @@ from node.journal.memory import MemoryJournal
 from node.journal.store import Journal
 from node.storage.due import poller, turns
 from node.testkit import World
-from tests.scenarios.persistence.stand_ins.site import Clerks
+from tests.scenarios.persistence.stand_ins.clerks import Clerks
 
 pytestmark = pytest.mark.slow
 COUNT, LIMIT, SLOTS, JOB_S, DOWN_S = 150, 30, 3, 1.0, 20.0

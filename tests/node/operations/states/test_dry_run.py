@@ -7,7 +7,7 @@ import pytest
 from node import Settings
 from node.management.checklist.stored_data import Code, StoredType, check_stored_data
 from node.testkit import World
-from tests.node.operations.states.sites import StateEditor
+from tests.node.operations.states.editor import StateEditor
 from tests.support.marks import slow_after_first
 
 OLD = """

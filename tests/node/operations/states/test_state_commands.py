@@ -9,7 +9,7 @@ import pytest
 from node import ActorFailedError
 from node.storage.state import rewriting
 from node.testkit import World
-from tests.node.operations.states.sites import StateEditor
+from tests.node.operations.states.editor import StateEditor
 from tests.node.persistence.tenants import CENTS, EUROS, IN_CENTS
 
 

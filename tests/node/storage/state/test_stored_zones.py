@@ -18,7 +18,7 @@ from node import (
     query,
 )
 from node.testkit import World
-from tests.node.operations.states.sites import StateEditor
+from tests.node.operations.states.editor import StateEditor
 
 BERLIN = ZoneInfo("Europe/Berlin")
 MONDAY = datetime(2027, 3, 22, 9, tzinfo=BERLIN)  # summer time begins on Sunday

@@ -3,7 +3,7 @@
 import pytest
 
 from node import AskTimeoutError, Entity, HostLostError, command
-from tests.scenarios.persistence.stand_ins.site import BOSS, Clerks, actor
+from tests.scenarios.persistence.stand_ins.clerks import BOSS, Clerks, actor
 
 pytestmark = pytest.mark.slow
 REMOVAL_S = 2.5  # no member is removed sooner without a proof of its exit

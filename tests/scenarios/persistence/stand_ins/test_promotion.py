@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from node import Entity, Feed, command, job
-from tests.scenarios.persistence.stand_ins.site import BOSS, Clerks, Duties, actor
+from tests.scenarios.persistence.stand_ins.clerks import BOSS, Clerks, Duties, actor
 
 pytestmark = pytest.mark.slow
 ROLES = ["singleton", "entity", "coordinator's entity"]

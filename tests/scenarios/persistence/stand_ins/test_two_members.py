@@ -5,7 +5,7 @@ import contextlib
 import pytest
 
 from node import AskTimeoutError, DeadActorError, Singleton, query
-from tests.scenarios.persistence.stand_ins.site import BOSS, Clerks
+from tests.scenarios.persistence.stand_ins.clerks import BOSS, Clerks
 from tests.support.marks import slow
 
 
