@@ -69,7 +69,7 @@ class LazyPersistence:
     @property
     def refusal(self) -> str:
         """Why the journal belongs to another deployment; empty unless that is known."""
-        return "" if self.opened is None else self.opened.refusal
+        return "" if self.opened is None else self.opened.journal_choice.refusal
 
     def actor_of(self, type_name: str) -> type | None:
         """See `Persistence.actor_of`."""

@@ -67,7 +67,7 @@ _HOUSEKEEPING = {
     "node.persistence.hosting.database_watch.": Timer.FROZEN,
     "node.persistence.hosting.fitness_watch.": Timer.FROZEN,
     "node.persistence.hosting.hosted_types.": Timer.FROZEN,
-    "node.persistence.service.": Timer.FROZEN,
+    "node.persistence.hosting.journal_choice.": Timer.FROZEN,
     "node.storage.work.attempts.Attempts.confirm": Timer.FROZEN,
     "node.storage.due.poller.DuePoller.run": Timer.POLL,
     "node.placement.stand_ins.lookout.": Timer.FROZEN,

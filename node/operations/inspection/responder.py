@@ -418,7 +418,7 @@ class Responder:
     async def _journal(self) -> Journal:
         persistence = self._sources.persistence()
         assert persistence is not None  # the inspector has seen `has_journal`
-        await persistence.check_shared()
+        await persistence.journal_choice.check_shared()
         return persistence.client.journal
 
     async def _on_states(
@@ -428,7 +428,7 @@ class Responder:
         region = self._sources.regions.by_type.get(type_name)
         if persistence is None or (keeper := keeper_of(persistence, type_name, region)) is None:
             return self._knowledge(type_name, is_sharded=region is not None)
-        await persistence.check_shared()
+        await persistence.journal_choice.check_shared()
         return await keeper.handlers()[action](request)
 
     async def _on_streams(self, type_name: str, after: str, limit: int) -> Page[StreamRow]:

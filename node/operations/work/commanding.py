@@ -67,7 +67,7 @@ class Order:
             item = await _with_id(leading_items(work), wanted)
             if item is None or item.is_known:
                 return item
-        await self._persistence.check_shared()
+        await self._persistence.journal_choice.check_shared()
         journal = self._persistence.client.journal
         head = await journal.head(self._stream)
         items = [] if head is None else (await read_rows(journal, head, 0.0)).items

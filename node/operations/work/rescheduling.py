@@ -58,7 +58,7 @@ async def reschedule_page(
     persistence: Persistence, type_name: str, after: str, timeout_s: float
 ) -> Rescheduled:
     """Call the stored entities whose ids follow `after`."""
-    await persistence.check_shared()
+    await persistence.journal_choice.check_shared()
     runtime = persistence.client.runtime
     start = Name(persistence.cluster, type_name, after.encode())
     journal = persistence.client.journal

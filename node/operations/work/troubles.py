@@ -171,7 +171,7 @@ class Search:
             candidates = Candidates(self._persistence, self._query, scopes)
             roster = Roster(candidates, filter(self._is_wanted, running))
         async with self._reading():
-            await self._persistence.check_shared()
+            await self._persistence.journal_choice.check_shared()
             last = await self._read_page(roster, after)
             rosters.keep(key, roster)
         self._rows.sort(key=lambda row: row["place"])
@@ -252,7 +252,7 @@ class Search:
         """Search the actors of `scopes` that may have more to show than `running` has found."""
         candidates = Candidates(self._persistence, self._query, scopes)
         async with self._reading():
-            await self._persistence.check_shared()
+            await self._persistence.journal_choice.check_shared()
             async for page in candidates.pages():
                 streams = [each for each in dict.fromkeys(page) if each not in self._read]
                 room = (

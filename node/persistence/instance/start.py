@@ -127,8 +127,8 @@ class Start:
         """Also return the queries for which the claim serves as the check."""
         executor = self._executor
         persistence = executor.persistence
-        if not persistence.start_checks.has_passed:
-            await persistence.start_checks.admit(executor.name)
+        if not persistence.journal_choice.start_checks.has_passed:
+            await persistence.journal_choice.start_checks.admit(executor.name)
         await persistence.holds.wait(executor.name)
         async with persistence.recoveries:
             if type(actor) not in DURABLE_CLASSES:

@@ -211,7 +211,7 @@ class Projections:
                 f"cannot remove projection {name!r}: {', '.join(offers) or 'this member'} would "
                 "register it again; first remove its start() from the code, or stop() it there"
             )
-        await persistence.check_shared()
+        await persistence.journal_choice.check_shared()
         journal = persistence.client.journal
         if name not in await journal.readers(persistence.cluster, type_name):
             return False

@@ -81,7 +81,7 @@ class Source:
         return Batch(items, items[-1].position)
 
     async def _read_journal(self, after: int, limit: int) -> Batch:
-        await self._persistence.check_shared()
+        await self._persistence.journal_choice.check_shared()
         journal = self._persistence.client.journal
         read = journal.read_remaining if self._skip_deleted else journal.read
         try:
