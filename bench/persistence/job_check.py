@@ -74,7 +74,7 @@ async def store_jobs(url: str, jobs: int) -> None:
     """Let a member run the jobs up to their waits."""
     async with ActorSystem(port=0, found=True, journal=url) as system, asyncio.timeout(HANG_S):
         orders = system.host(job_check_app.Order, entities_max=4 * BATCH)
-        working = cast("Persistence", system.runtime.persistence()).working
+        working = cast("Persistence", system.runtime.persistence()).work_tables.working
         await orders["idle"].fill(1)
         for numbers in itertools.batched(range(jobs), BATCH, strict=False):
             await asyncio.gather(*(orders[f"{each}-job"].place(each) for each in numbers))

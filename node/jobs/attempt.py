@@ -356,7 +356,7 @@ class Attempt(Execution):
 
     def hold(self, why: str, for_s: float = inf) -> None:
         """Keep the job from running again on this member, once it is parked."""
-        self.work.held_jobs[self.entry.key] = why, self._runtime.wall_clock() + for_s
+        self.work.job_tables.held[self.entry.key] = why, self._runtime.wall_clock() + for_s
 
     def _note_undo(self, name: str) -> None:
         """Remember a call that the job makes while it handles an exception, for `warn_of_undo`."""

@@ -46,7 +46,7 @@ def fail_if_blocked(job: JobEntry) -> None:
     """Give an ending attempt an error if it has caused its own interruption; see `blocking.py`."""
     attempt = job.attempt
     block, job.block = job.block, None
-    if attempt and attempt.outcome is None and block and not block.is_stored(job.log):
+    if attempt and attempt.outcome is None and block and not block.is_stored(job.log.stored):
         attempt.outcome = None, TimeoutError(block.text)
 
 
@@ -79,7 +79,7 @@ def conclude(job: JobEntry, result: object, error: BaseException | None) -> None
         return
     is_untried = attempt.drop_failures(error, is_excused=is_excused)
     # An untried step uses no attempt. A job that blocks gets its failures only in replays, though.
-    if is_untried and job.origin not in job.work.persistence.blockers:
+    if is_untried and job.origin not in job.work.tables.blockers:
         job.work.interrupted(job)
         job.work.arm(job)
         return
@@ -116,7 +116,7 @@ def _excuse(job: JobEntry, attempt: Attempt, error: BaseException) -> None:
         if is_last_attempt(job) or job.log.awaits_permit:
             job.status = job.status.spared()
     elif is_last_attempt(job):  # a new step must not run more often than the job allows
-        job.work.held_jobs[job.key] = text, until
+        job.work.job_tables.held[job.key] = text, until
         job.work.park(job, describe(MessageError(text)))
         return
     job.work.failed(job, text, cause=error)

@@ -6,11 +6,10 @@ from node.jobs.api import Declared
 from node.journal.store import Kind, RowKind
 from node.serialization.definitions import nearest_base
 from node.serialization.messages import message_class
-from node.storage.due.slots import Slots
 from node.storage.errors import PersistError
 from node.storage.formats import records
 from node.storage.formats.job_rows import JOB_PREFIX
-from node.storage.work.pending import PendingWork, WorkHost
+from node.storage.work.pending import PendingWork
 
 
 def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
@@ -22,19 +21,6 @@ def encode_request(work: PendingWork, request: object) -> tuple[Kind, bytes]:
             f"with @job({type(request).__name__})"
         )
     return encoded
-
-
-def slots_of(host: WorkHost, cls: type, kind: RowKind) -> Slots | None:
-    """Return the slots of an actor class's rows, if those are jobs with a `running_max`."""
-    if kind.prefix != JOB_PREFIX:
-        return None
-    declared = declared_for(cls, message_class(kind.name) or object)
-    if declared is None or declared.running_max is None:
-        return None
-    method = getattr(cls, declared.name)
-    if method not in host.slots:
-        host.slots[method] = Slots(declared.running_max, host.client.runtime.loop.time)
-    return host.slots[method]
 
 
 def is_exclusive_row(cls: type, key: bytes, kind: Kind | RowKind) -> bool:

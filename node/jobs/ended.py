@@ -10,6 +10,7 @@ from node.actors.calls.execution import hash_of
 from node.actors.parts import State
 from node.actors.supervision import describe
 from node.errors import MessageError
+from node.jobs.actor_work import ActorWork
 from node.jobs.api import JobEnded, JobOutcome
 from node.jobs.awaiting.outcomes import Starter, keep_listed
 from node.jobs.awaiting.result_queries import schema_of_job, store_outcome
@@ -20,7 +21,7 @@ from node.storage.commits.transaction import COMMIT_BYTES_MAX, Transaction
 from node.storage.errors import JobCancelledError
 from node.storage.formats.job_rows import JOB_PREFIX
 from node.storage.work import payloads
-from node.storage.work.pending import MessageEntry, PendingWork, WorkItem
+from node.storage.work.pending import MessageEntry, WorkItem
 
 if TYPE_CHECKING:
     from node.jobs.entry import JobEntry
@@ -43,13 +44,14 @@ class EndedEntry(MessageEntry):
     WHAT = "the end of a job"
     EXTRA_BYTES = COMMIT_BYTES_MAX  # a full state must not keep a job from ending
 
+    work: ActorWork
     name: bytes
     outcome: str
     starter_hold: Starter = None  # the job that has started this one; not stored in the row
     is_urgent: bool = True
 
     @classmethod
-    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> EndedEntry:
+    def read(cls, work: ActorWork, key: bytes, row: Reminder, due: float) -> EndedEntry:
         """Build the entry of a stored row."""
         try:
             outcome = payloads.split(row.data, bytes, str, bytes, bytes)[1]
@@ -142,13 +144,13 @@ def queue_key(name: bytes) -> bytes:
     return QUEUE_PREFIX + blake2b(name, digest_size=16).digest()
 
 
-def is_taken(work: PendingWork, transaction: Transaction | None, name: bytes) -> bool:
+def is_taken(work: ActorWork, transaction: Transaction | None, name: bytes) -> bool:
     """Return whether a user's key has a job or a `JobEnded` after the transaction."""
     groups = JOB_PREFIX, EndedEntry.PREFIX
     return any(each.group in groups for each in work.named(name, transaction))
 
 
-def unblock_queue(work: PendingWork, transaction: Transaction, name: bytes) -> None:
+def unblock_queue(work: ActorWork, transaction: Transaction, name: bytes) -> None:
     """Let the next job of a queue start, if the transaction frees its key."""
     if not work.rows(QUEUE_PREFIX):
         return

@@ -20,6 +20,7 @@ from node.actors.pipe import Pipe
 from node.actors.reporting.figures import INTERRUPTED, outcome_of
 from node.actors.supervision import StopCause, describe, failure_for_asker
 from node.errors import ActorFailedError, MessageError, TenureError
+from node.jobs.actor_work import ActorWork
 from node.jobs.api import JOB_RULES, Declared, JobOutcome
 from node.jobs.attempt import Attempt, Fate
 from node.jobs.awaiting.outcomes import Starter, note_start
@@ -27,7 +28,6 @@ from node.jobs.conclusion import attempt_ended, conclude, fail_if_blocked
 from node.jobs.declarations import (
     declared_for,
     is_exclusive_row,
-    slots_of,
     why_no_method,
 )
 from node.jobs.ended import QUEUE_PREFIX, EndedEntry, keep_outcome, unblock_queue
@@ -46,7 +46,7 @@ from node.storage.formats.job_rows import JOB_PREFIX, PLAIN, WITH_STEPS, WITH_WA
 from node.storage.receipts.run_keys import RUN_ID_BYTES, hold_of
 from node.storage.work import payloads
 from node.storage.work.life_cycle import NEW, Phase, Rules, Status
-from node.storage.work.pending import PendingWork, WorkItem
+from node.storage.work.pending import WorkItem
 from node.storage.work.withholding import bind_to_contact
 
 JOBS_MAX = 1000
@@ -66,6 +66,7 @@ class JobEntry(WorkItem):
     WHAT = "a job"
     IS_ACTIVE = True
 
+    work: ActorWork
     name: bytes
     attempt: Attempt | None = None  # the attempt that counts
     pipe: Pipe | None = None
@@ -89,7 +90,7 @@ class JobEntry(WorkItem):
         self.rest = Rest(ref(self))
 
     @classmethod
-    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> JobEntry:
+    def read(cls, work: ActorWork, key: bytes, row: Reminder, due: float) -> JobEntry:
         """Build the entry of a stored row."""
         name, log = payloads.first_part(row.data, b""), StepLog(key, is_loaded=False)
         if name.startswith(_HIDDEN):
@@ -103,13 +104,13 @@ class JobEntry(WorkItem):
         """Raise `MessageError` if the request is unreadable, has no method, or the job is held."""
         if why := why_no_method(self.work.cell.cls, self.request):
             raise MessageError(why)
-        why, until = self.work.held_jobs.get(self.key, ("", 0.0))
+        why, until = self.work.job_tables.held.get(self.key, ("", 0.0))
         if self.work.runtime.wall_clock() < until:
             raise MessageError(why)
 
     def started(self) -> Status:
         """A job whose hold is over ends, because its step has run as often as it may."""
-        was_held = self.key in self.work.held_jobs and self.status.is_excused
+        was_held = self.awaits_operator and self.status.is_excused
         return (self.status.exhausted(self.rules) if was_held else self.status).started(self.rules)
 
     @property
@@ -152,6 +153,10 @@ class JobEntry(WorkItem):
         return is_exclusive_row(self.work.cell.cls, self.key, self.kind)
 
     @property
+    def awaits_operator(self) -> bool:
+        return self.key in self.work.job_tables.held
+
+    @property
     def has_finished(self) -> bool:
         """Whether the job's method has returned or refused, and only that commit is missing."""
         outcome = self.attempt.outcome if self.attempt else None
@@ -169,7 +174,7 @@ class JobEntry(WorkItem):
         """Whether the job can begin no step until it has moved or is retried."""
         if self.has_record:
             return self.attempt is not None and self.attempt.ending.has_begun
-        return not self.work.persistence.drains.admits(self)
+        return not self.work.job_tables.drains.admits(self)
 
     def set_request(self, kind: Kind, payload: bytes) -> None:
         """Encode the row again in memory with this request. Its key, status and steps stay."""
@@ -178,7 +183,7 @@ class JobEntry(WorkItem):
 
     def require(self, form: str, transaction: Transaction) -> None:
         """Store the row in the form for steps or for waits, before a step has an effect."""
-        self.work.persistence.jobs_with_steps.add(self.kind.name)
+        self.work.job_tables.with_steps.add(self.kind.name)
         if self.form != WITH_WAITS:
             self.form = form
         if self.form == WITH_WAITS:
@@ -218,7 +223,7 @@ class JobEntry(WorkItem):
         """Request a `running_max` slot if the job needs one, and return whether the job may run.
         The slot precedes the record, so that a crash while the job waits uses no attempt."""
         declared, work = self.declared, self.work
-        if not self.has_record and not work.persistence.drains.admits(self):
+        if not self.has_record and not work.job_tables.drains.admits(self):
             self._hold_back()
             return False
         if work.writer.has_stand_ins and self.is_exclusive:
@@ -226,7 +231,7 @@ class JobEntry(WorkItem):
         if declared is None or declared.running_max is None:
             return True
         if self.slot is None:
-            slots = slots_of(work.persistence, work.cell.cls, self.row_kind)
+            slots = work.job_tables.slots_of(work.cell.cls, self.row_kind)
             assert slots is not None
             self.slot = slots.request(work.name, self.next_at, functools.partial(work.arm, self))
             if not self.slot.is_granted:
@@ -236,7 +241,7 @@ class JobEntry(WorkItem):
 
     def attempt_begins(self, transaction: Transaction) -> None:
         self.rest.store_end(transaction)
-        self.work.persistence.drains.began(self)
+        self.work.job_tables.drains.began(self)
         # An attempt that continues after a rest is a coroutine, and takes no further thread.
         if self.needs_thread and self.has_record and self.attempt is None:
             self._reserve_thread(transaction)
@@ -245,7 +250,7 @@ class JobEntry(WorkItem):
     def needs_thread(self) -> bool:
         """Whether the job's method is called in a thread."""
         declared = self.declared
-        return bool(declared and declared.is_blocking) and not self.work.persistence.is_simulated
+        return bool(declared and declared.is_blocking) and not self.work.job_tables.is_simulated
 
     def _reserve_thread(self, transaction: Transaction) -> None:
         """Take a free thread with the record, or else store the job as due until it has one.
@@ -255,13 +260,13 @@ class JobEntry(WorkItem):
         work = self.work
         # A slow start must not hold up the jobs of other actors.
         if not self.has_thread and work.cell.state is State.RUNNING:
-            self.has_thread = work.persistence.threads.reserve()
+            self.has_thread = work.job_tables.threads.reserve()
         if not self.has_thread:
             work.record_as_due(transaction, self)
 
     def _hold_back(self) -> None:
         """Leave the due job to its next host."""
-        drains = self.work.persistence.drains
+        drains = self.work.job_tables.drains
         drains.hold_back(self)
         # A `Backlog` passes over a withheld job, which lets the jobs of other shards use the
         # slots. On a leaving member, it would load all throttled entities in vain.
@@ -288,8 +293,10 @@ class JobEntry(WorkItem):
         """Whether the entity may passivate: the job's slot is far off, and no caller awaits it."""
         if self.slot is None or self.slot.is_near:
             return False
+        # Otherwise, the poller could not start the entity in time for its turn.
+        knows_kinds = self.work.tables.poller.knows_kinds
         waiters = self.work.waiters
-        return self.work.persistence.calls_throttled and (waiters is None or waiters.is_empty)
+        return knows_kinds and (waiters is None or waiters.is_empty)
 
     def removed(self, transaction: Transaction, successor: WorkItem | None) -> None:
         """Drop the attempt's messages from now on, and cancel it after the commit."""
@@ -297,7 +304,7 @@ class JobEntry(WorkItem):
             self.attempt.decide(Fate.CANCELLED)
             transaction.emit(self.pipe.end, self.attempt.supersede)
         self.forget_attempt()
-        self.work.held_jobs.pop(self.key, None)
+        self.work.job_tables.held.pop(self.key, None)
         self.work.with_waits.pop(self, None)
         self.work.with_conditions.pop(self, None)
         if successor is not None:  # a `FailedJob` takes over its steps
@@ -313,7 +320,7 @@ class JobEntry(WorkItem):
             slot.release()
         if self.has_thread:
             self.has_thread = False
-            self.work.persistence.threads.release()
+            self.work.job_tables.threads.release()
 
     def forget_attempt(self) -> None:
         """Detach the current attempt, if any, so that it can store nothing more."""
@@ -474,6 +481,7 @@ class JobEntry(WorkItem):
         self.work.progressed(self, transaction, self.status.idled(None))
 
     def rows_deleted(self, transaction: Transaction | None) -> None:
+        """Check the waits of all the actor's jobs, because the runtime has deleted some rows."""
         recheck(self.work, transaction)
 
     def halt(self) -> None:
@@ -553,7 +561,7 @@ class FailedJob(JobEntry):
         work = self.work
         if transaction is not None:
             work.record(transaction, self)
-            mark = functools.partial(work.persistence.mark_failing, work.name)
+            mark = functools.partial(work.tables.mark_failing, work.name)
             mark()  # a crash could follow the commit, and nothing would start the entity again
             transaction.emit(mark)  # a sweep could have preceded the commit
         work.arm(self)
@@ -577,7 +585,7 @@ class FailedJob(JobEntry):
             self.log.delete(transaction)
 
 
-def check_count(work: PendingWork, transaction: Transaction) -> None:
+def check_count(work: ActorWork, transaction: Transaction) -> None:
     """Raise `PersistError` if the actor cannot have another job or queue."""
     count = work.count(transaction, JOB_PREFIX, QUEUE_PREFIX)
     if count + len(work.rows(EndedEntry.PREFIX)) >= JOBS_MAX:
@@ -594,24 +602,24 @@ def starter_of(transaction: Transaction) -> bytes:
 
 
 def new_job(
-    work: PendingWork, name: bytes, kind: Kind, payload: bytes, starter: bytes = b""
+    work: ActorWork, name: bytes, kind: Kind, payload: bytes, starter: bytes = b""
 ) -> JobEntry:
     """Return the row of a new job, which is due now and has a random run id."""
     row_key = JOB_PREFIX + work.runtime.rng.randbytes(RUN_ID_BYTES)
     job = JobEntry(work, row_key, kind, b"", work.now(), name, log=StepLog(row_key, is_loaded=True))
     job.starter = starter
-    if kind.name in work.persistence.jobs_with_steps:
+    if kind.name in work.job_tables.with_steps:
         job.form = WITH_STEPS  # which saves it a commit
     job.set_request(kind, payload)
     return job
 
 
-def find_job(work: PendingWork, transaction: Transaction | None, name: bytes) -> JobEntry | None:
+def find_job(work: ActorWork, transaction: Transaction | None, name: bytes) -> JobEntry | None:
     """Return the job under a user's key, as it will be after the transaction."""
     return next((each for each in work.named(name, transaction) if type(each) is JobEntry), None)
 
 
-def failed_jobs(work: PendingWork, transaction: Transaction, name: bytes) -> list[FailedJob]:
+def failed_jobs(work: ActorWork, transaction: Transaction, name: bytes) -> list[FailedJob]:
     """Return the failed jobs under a user's key after the transaction, oldest first."""
     return _failed_among(work.named(name, transaction))
 

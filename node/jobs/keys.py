@@ -5,6 +5,7 @@ import functools
 from node.actors.calls.ask import Asker
 from node.actors.parts import State
 from node.errors import MessageError
+from node.jobs.actor_work import ActorWork
 from node.jobs.api import JobOutcome
 from node.jobs.awaiting.result_queries import ResultWaiters
 from node.jobs.awaiting.run_result import Watch, serve_ended, serve_watch
@@ -27,18 +28,18 @@ from node.storage.commits.transaction import Transaction
 from node.storage.errors import PersistError
 from node.storage.work import payloads
 from node.storage.work.life_cycle import Status
-from node.storage.work.pending import PendingWork, encode_key
+from node.storage.work.pending import encode_key
 
 _CANCELLED: tuple[JobOutcome, bytes] = "cancelled", payloads.encode_result(None)
 
 
-def start_job(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
+def start_job(work: ActorWork, transaction: Transaction, key: str, request: object) -> None:
     """Add a job to the transaction."""
     _stage_start(work, transaction, key, *encode_request(work, request))
 
 
 def _stage_start(
-    work: PendingWork, transaction: Transaction, key: str, kind: Kind, payload: bytes
+    work: ActorWork, transaction: Transaction, key: str, kind: Kind, payload: bytes
 ) -> None:
     """Stage a new job under `key` and end the old one, unless the old one `_continues`."""
     name = encode_key(key, "job")
@@ -96,7 +97,7 @@ def _continues(
     return True
 
 
-def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
+def cancel_job(work: ActorWork, transaction: Transaction, key: str) -> bool:
     """Add the end of a job to the transaction, and return whether there was one."""
     name = encode_key(key, "job")
     entry = find_job(work, transaction, name)
@@ -107,7 +108,7 @@ def cancel_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
     return entry is not None
 
 
-def resume_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
+def resume_job(work: ActorWork, transaction: Transaction, key: str) -> bool:
     """Add the next attempt of a failed job to the transaction, and return whether there was one."""
     name = encode_key(key, "job")
     if not (failed := failed_jobs(work, transaction, name)):
@@ -124,7 +125,7 @@ def resume_job(work: PendingWork, transaction: Transaction, key: str) -> bool:
     return True
 
 
-def _discard_failed(work: PendingWork, transaction: Transaction, name: bytes) -> None:
+def _discard_failed(work: ActorWork, transaction: Transaction, name: bytes) -> None:
     for each in failed_jobs(work, transaction, name):
         work.stage(transaction, each.key, None)
 
@@ -138,7 +139,7 @@ def _stage_end(
     entry.work.stage_uncounted(transaction, notice.key, notice)
 
 
-def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> bool:
+def is_active(work: ActorWork, transaction: Transaction | None, key: str) -> bool:
     """Return whether a job has not ended, or an earlier `JobEnded` of it is yet to be handled."""
     name, ended = encode_key(key, "job"), work.rows(EndedEntry.PREFIX)
     if work.get(queue_key(name), transaction):
@@ -147,11 +148,11 @@ def is_active(work: PendingWork, transaction: Transaction | None, key: str) -> b
     return any(type(each) is JobEntry or each.key in ended for each in rows)
 
 
-def _has_job_or_queue(work: PendingWork, name: bytes) -> bool:
+def _has_job_or_queue(work: ActorWork, name: bytes) -> bool:
     return bool(find_job(work, None, name) or work.get(queue_key(name), None))
 
 
-def _status_of(work: PendingWork, name: bytes) -> Status | None:
+def _status_of(work: ActorWork, name: bytes) -> Status | None:
     job = find_job(work, None, name)
     return None if job is None else job.status
 
@@ -161,7 +162,7 @@ def is_about_jobs(query: object) -> bool:
     return hasattr(query, "_tenure_job") or type(query) in (Watch, Ended, NeedsPermit)
 
 
-def serve(work: PendingWork, query: object, asker: Asker) -> None:
+def serve(work: ActorWork, query: object, asker: Asker) -> None:
     """Answer a proxy's `JOB.result(key)` once there is an outcome, or a message about a wait."""
     if isinstance(query, Watch):
         serve_watch(work, query, asker, is_pending=_has_job_or_queue(work, query.name))

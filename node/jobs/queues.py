@@ -14,6 +14,7 @@ from node.actors.calls.execution import hash_of
 from node.errors import MessageError
 from node.jobs import ended
 from node.jobs import entry as jobs
+from node.jobs.actor_work import ActorWork
 from node.jobs.awaiting import watcher_rows
 from node.jobs.awaiting.outcomes import note_end, note_start
 from node.jobs.declarations import encode_request
@@ -24,7 +25,7 @@ from node.storage.commits.transaction import StoredMessage, Transaction
 from node.storage.errors import JobCancelledError, PersistError
 from node.storage.work import payloads
 from node.storage.work.life_cycle import NEW
-from node.storage.work.pending import PendingWork, WorkItem, encode_key
+from node.storage.work.pending import WorkItem, encode_key
 
 WAITING_MAX = 200_000
 WAITING_BYTES_MAX = 1 << 30
@@ -48,6 +49,7 @@ class QueueEntry(WorkItem):
     PREFIX = ended.QUEUE_PREFIX
     WHAT = "a job queue"
 
+    work: ActorWork
     name: bytes
     extent: Extent | None  # None if it cannot be read
     promotion: Promotion | None = None  # of the first job; a successor with that job takes it over
@@ -56,7 +58,7 @@ class QueueEntry(WorkItem):
     is_fresh: bool = False  # the queue is new, or this transaction has cleared it first
 
     @classmethod
-    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> QueueEntry:
+    def read(cls, work: ActorWork, key: bytes, row: Reminder, due: float) -> QueueEntry:
         """Build the entry of a stored row."""
         try:
             extent = Extent(*payloads.split(row.data, bytes, int, int, int)[1:])
@@ -134,7 +136,7 @@ class Promotion(StoredMessage):
 
     __slots__ = ("_key", "_last_starter", "_position", "_starter", "_value", "_work")
 
-    def __init__(self, work: PendingWork, key: bytes, position: int) -> None:
+    def __init__(self, work: ActorWork, key: bytes, position: int) -> None:
         self._work = work
         self._key = key
         self._position = position
@@ -188,7 +190,7 @@ class Promotion(StoredMessage):
         work.write({queue.key: following, job.key: job})
 
 
-def enqueue(work: PendingWork, transaction: Transaction, key: str, request: object) -> None:
+def enqueue(work: ActorWork, transaction: Transaction, key: str, request: object) -> None:
     """Add a job to the transaction, behind the others under `key`."""
     name = encode_key(key, "job")
     kind, payload = encode_request(work, request)
@@ -223,7 +225,7 @@ def enqueue(work: PendingWork, transaction: Transaction, key: str, request: obje
         new.starter = starter
 
 
-def clear(work: PendingWork, transaction: Transaction, key: str) -> int:
+def clear(work: ActorWork, transaction: Transaction, key: str) -> int:
     """Add the deletion of the waiting jobs to the transaction, and return their number."""
     queue = _queue_row(work, ended.queue_key(encode_key(key, "job")), transaction)
     if queue is None:
@@ -234,7 +236,7 @@ def clear(work: PendingWork, transaction: Transaction, key: str) -> int:
     return queue.count
 
 
-def pending(work: PendingWork, transaction: Transaction | None, key: str) -> int:
+def pending(work: ActorWork, transaction: Transaction | None, key: str) -> int:
     """Return the number of jobs under `key` that have not ended."""
     name = encode_key(key, "job")
     queue = _queue_row(work, ended.queue_key(name), transaction)
@@ -254,11 +256,11 @@ def read_value(data: bytes) -> tuple[Kind, bytes]:
     return Kind(type_name, shape), payload
 
 
-def _queue_row(work: PendingWork, key: bytes, transaction: Transaction | None) -> QueueEntry | None:
+def _queue_row(work: ActorWork, key: bytes, transaction: Transaction | None) -> QueueEntry | None:
     return cast("QueueEntry | None", work.get(key, transaction))
 
 
-def _new_entry(work: PendingWork, name: bytes, extent: Extent, *, is_blocked: bool) -> QueueEntry:
+def _new_entry(work: ActorWork, name: bytes, extent: Extent, *, is_blocked: bool) -> QueueEntry:
     due = work.now() + (DELAY_MAX_S if is_blocked else 0.0)
     data = payloads.join(name, *extent)
     return QueueEntry(work, ended.queue_key(name), _KIND, data, due, name, extent)

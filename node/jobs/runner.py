@@ -92,7 +92,7 @@ async def _run_method(job: JobEntry, method: Any, request: object, attempt: Atte
                 owner = threads.Owner(job.work.cell.path, job.label, job.kind.name)
                 await _take_thread(job, attempt)
                 wait = functools.partial(_wait_as_due, job, attempt)
-                result = await job.work.persistence.threads.run(call, begin, end, owner, wait)
+                result = await job.work.job_tables.threads.run(call, begin, end, owner, wait)
             else:
                 begin()
                 attempt.waits.begin()
@@ -141,11 +141,11 @@ async def _take_thread(job: JobEntry, attempt: Attempt) -> None:
         job.has_thread = False
         return
     work = job.work
-    await work.persistence.threads.acquire()
+    await work.job_tables.threads.acquire()
     try:
         await _store_as_running(job, attempt)
     except BaseException:
-        work.persistence.threads.release()
+        work.job_tables.threads.release()
         raise
 
 

@@ -25,7 +25,7 @@ class JobMoves:
 
     def drain_shards(self, effect: DrainJobs) -> None:
         """Drain each shard by itself, so that a long job delays no other shard."""
-        name, drains = effect.type_name, self._persistence.get().drains
+        name, drains = effect.type_name, self._persistence.get().job_tables.drains
         drains.shard_of[name] = self._regions.by_type[name].shard_of
         drains.request(
             {(name, each): partial(self._feed, JobsDrained(name, each)) for each in effect.shards},
@@ -38,10 +38,12 @@ class JobMoves:
         if (persistence := self._persistence.opened) is None:
             asyncio.get_running_loop().call_soon(drained)
         else:
-            persistence.drains.request({(effect.type_name, None): drained}, effect.within_s)
+            persistence.job_tables.drains.request(
+                {(effect.type_name, None): drained}, effect.within_s
+            )
 
     def stopped(self, type_name: str, shards: Iterable[int | None]) -> None:
         """End the drains of actors that have stopped, and may soon return to this member."""
         if (persistence := self._persistence.opened) is not None:
             for shard in shards:
-                persistence.drains.end((type_name, shard))
+                persistence.job_tables.drains.end((type_name, shard))

@@ -52,8 +52,8 @@ class LazyPersistence:
                 self._lease_store,
                 self.url,
                 self._environment.stand_in_database,
+                is_simulated=not self._environment.is_real_time,
             )
-            self.opened.is_simulated = not self._environment.is_real_time
         return self.opened
 
     @property

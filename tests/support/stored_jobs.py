@@ -194,10 +194,11 @@ async def main():
         os._exit(0)
 
 def is_settled(persistence):
-    jobs = [job for work in persistence.working for job in work.rows(b"\\xffJ").values()]
+    working = persistence.work_tables.working
+    jobs = [job for work in working for job in work.rows(b"\\xffJ").values()]
     resting = [job for job in jobs if job.rest.waiting]
     failing = [job for job in jobs if job.status.error]
-    is_stored = all(work.writer.is_settled for work in persistence.working)
+    is_stored = all(work.writer.is_settled for work in working)
     return len(resting) == 45 and len(failing) == 2 and is_stored
 
 asyncio.run(main())

@@ -15,6 +15,7 @@ from node.cli.job_check.dry_run import DryRuns
 from node.cli.job_check.placeholders import Placeholders
 from node.cli.job_check.verdicts import Job, Result, Verdict, method_name, unchecked
 from node.errors import MessageError
+from node.jobs.actor_work import ActorWork
 from node.jobs.attempt import Attempt
 from node.jobs.entry import JobEntry
 from node.jobs.runner import start_attempt
@@ -30,7 +31,6 @@ from node.placement.entities.router import Regions
 from node.placement.singletons.declaration import SingletonType
 from node.placement.singletons.proxy import SingletonProxies
 from node.settings.model import Settings
-from node.storage.work.pending import PendingWork
 from node.system.actor_system import ActorSystem
 from node.testkit.sim_node import SimNode
 from node.testkit.world import World
@@ -171,14 +171,14 @@ class _Member(World):
             return Verdict(Result.BREAKS, f"would be parked, because {error}")
         return self._attempt(entry)
 
-    def _start_entity(self, name: Name) -> PendingWork | str:
+    def _start_entity(self, name: Name) -> ActorWork | str:
         """Return the work of a running instance, or why there is none."""
         node, runtime = self[0], self[0].system.runtime
         ref = node.call(self._ref_of, name)
         self.failures.clear()
         self.dead_letters.clear()
 
-        async def start() -> PendingWork:
+        async def start() -> ActorWork:
             await ref.ask(_NO_JOBS_QUESTION, START_S)
             return cast("Persistence", runtime.persistence()).executors[name].work
 

@@ -31,15 +31,15 @@ from node.storage.receipts.run_keys import hold_of
 from node.storage.work import payloads
 
 if TYPE_CHECKING:
+    from node.jobs.actor_work import ActorWork
     from node.jobs.awaiting.watcher_rows import Watched
-    from node.storage.work.pending import PendingWork
 
 _KEY_BYTES = len(OUTCOME_PREFIX) + DIGEST_BYTES
 
 Starter = Hold | Literal["unknown"] | None
 
 
-def outcome_key(work: PendingWork, name: bytes) -> bytes:
+def outcome_key(work: ActorWork, name: bytes) -> bytes:
     """Return the receipt key of the last outcome under `name`. An erasure changes the key."""
     return _outcome_key(name, _erased(work))
 
@@ -48,13 +48,13 @@ def _outcome_key(name: bytes, erased: int) -> bytes:
     return OUTCOME_PREFIX + hash_of(name, b"%d" % erased)
 
 
-def _erased(work: PendingWork) -> int:
+def _erased(work: ActorWork) -> int:
     assert work.writer.claim is not None
     return work.writer.claim.head.erased
 
 
 def keep_listed(
-    work: PendingWork, transaction: Transaction, name: bytes, kept: Receipt, *, is_dated: bool
+    work: ActorWork, transaction: Transaction, name: bytes, kept: Receipt, *, is_dated: bool
 ) -> None:
     """Store `listed`, unless the outcome's own receipt `is_dated` and cannot be an erased one.
 
@@ -116,7 +116,7 @@ def note_end(transaction: Transaction, name: bytes, starter: Starter, kept: Rece
 
 
 def read_for_step(
-    work: PendingWork,
+    work: ActorWork,
     watched: Watched,
     then: Callable[[bytes | JournalDamagedError], None],
     fenced: Action,
@@ -149,7 +149,7 @@ def read_for_step(
 
 
 def read_outcome(
-    work: PendingWork, name: bytes, then: Callable[..., None], fenced: Action, *more: bytes
+    work: ActorWork, name: bytes, then: Callable[..., None], fenced: Action, *more: bytes
 ) -> None:
     """Read a kept outcome and `more` receipts, after a check that no commit is missing."""
     claim = work.writer.claim

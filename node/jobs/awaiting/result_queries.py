@@ -26,7 +26,7 @@ from node.storage.receipts.keys import Found
 from node.storage.work.life_cycle import Phase, Status
 
 if TYPE_CHECKING:
-    from node.storage.work.pending import PendingWork
+    from node.jobs.actor_work import ActorWork
 
 CHECK_S = 5.0  # finds expired asks, and queues that were cleared between two jobs
 EXPLAIN_PART = 0.1  # of a caller's timeout that is left when it is told its job's error
@@ -41,7 +41,7 @@ def schema_of_job(kind: Kind) -> ValueSchema | None:
 
 
 def store_outcome(
-    work: PendingWork,
+    work: ActorWork,
     transaction: Transaction,
     name: bytes,
     receipt: Receipt,
@@ -66,7 +66,7 @@ class ResultWaiters:
 
     def __init__(
         self,
-        work: PendingWork,
+        work: ActorWork,
         is_pending: Callable[[bytes], bool],
         status_of: Callable[[bytes], Status | None],
     ) -> None:

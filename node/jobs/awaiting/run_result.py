@@ -20,6 +20,7 @@ from node.actors.calls.execution import EXECUTION
 from node.actors.ref import ActorRef
 from node.actors.supervision import describe, failure_for_asker
 from node.errors import ActorFailedError, AuthorityLostError, MessageError, TenureError
+from node.jobs.actor_work import ActorWork
 from node.jobs.awaiting.outcomes import read_for_step
 from node.jobs.awaiting.watcher_rows import Ended, Watched, WatcherEntry
 from node.jobs.steps.failures import passed_on
@@ -34,7 +35,6 @@ from node.storage.commits.transaction import Transaction
 from node.storage.errors import JobNotFoundError, PersistError
 from node.storage.formats.job_rows import Waiting
 from node.storage.work import payloads
-from node.storage.work.pending import PendingWork
 
 if TYPE_CHECKING:
     from node.jobs.attempt import Attempt
@@ -163,7 +163,7 @@ def _log_and_wake(job: JobEntry, transaction: Transaction, label: str, outcome: 
 
 
 def _commit_and_reply(
-    work: PendingWork, transaction: Transaction, asker: Asker, value: object
+    work: ActorWork, transaction: Transaction, asker: Asker, value: object
 ) -> None:
     transaction.emit(lambda: asker.answer(value), lambda: _fail_as_moved(asker))
     work.writer.submit(transaction)
@@ -173,7 +173,7 @@ def _fail_as_moved(asker: Asker) -> None:
     asker.fail(AuthorityLostError("the job's actor has moved or stopped"))
 
 
-def serve_watch(work: PendingWork, watch: Watch, asker: Asker, *, is_pending: bool) -> None:
+def serve_watch(work: ActorWork, watch: Watch, asker: Asker, *, is_pending: bool) -> None:
     """Answer `Watch` with the outcome, or add a watcher if the key's job `is_pending`."""
 
     def found(outcome: bytes | JournalDamagedError) -> None:
@@ -200,7 +200,7 @@ def serve_watch(work: PendingWork, watch: Watch, asker: Asker, *, is_pending: bo
         _commit_and_reply(work, Transaction(work.cell), asker, None)
 
 
-def serve_ended(work: PendingWork, ended: Ended, asker: Asker) -> None:
+def serve_ended(work: ActorWork, ended: Ended, asker: Asker) -> None:
     """Store an outcome for the awaiting job, unless that has ended."""
 
     def add(job: JobEntry | None, transaction: Transaction) -> None:
@@ -211,7 +211,7 @@ def serve_ended(work: PendingWork, ended: Ended, asker: Asker) -> None:
 
 
 def serve_with_log(
-    work: PendingWork,
+    work: ActorWork,
     row_key: bytes,
     asker: Asker,
     answer: Callable[[JobEntry | None, Transaction], object],

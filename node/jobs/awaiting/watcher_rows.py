@@ -12,6 +12,7 @@ from node.actors.calls.execution import hash_of
 from node.actors.calls.pending_call import start_ask
 from node.actors.supervision import describe
 from node.errors import MessageError, TenureError
+from node.jobs.actor_work import ActorWork
 from node.jobs.awaiting.outcomes import read_for_step
 from node.journal.errors import JournalDamagedError
 from node.journal.store import DELAY_MAX_S, Kind, Receipt, Reminder
@@ -22,7 +23,7 @@ from node.storage.errors import JobNotFoundError
 from node.storage.work import payloads
 from node.storage.work.life_cycle import DELAYS_S, Rules
 from node.storage.work.outbox import ref_at
-from node.storage.work.pending import PendingWork, WorkItem
+from node.storage.work.pending import WorkItem
 
 TIMEOUT_S = 60.0
 _KIND = Kind("tenure.job-watcher", b"")
@@ -71,13 +72,15 @@ class WatcherEntry(WorkItem):
     PREFIX = b"\xffW"
     WHAT = "the outcome for an awaiting job"
 
+    work: ActorWork
+
     @classmethod
-    def read(cls, work: PendingWork, key: bytes, row: Reminder, due: float) -> WatcherEntry:
+    def read(cls, work: ActorWork, key: bytes, row: Reminder, due: float) -> WatcherEntry:
         """Build the entry of a stored row."""
         return cls(work, key, row.kind, row.data, due)
 
     @classmethod
-    def of(cls, work: PendingWork, watched: Watched) -> WatcherEntry:
+    def of(cls, work: ActorWork, watched: Watched) -> WatcherEntry:
         """Return a new watcher's row, which is not due until `notify` is called."""
         return cls(work, watched.key, _KIND, payloads.join(*watched), work.now() + DELAY_MAX_S)
 
@@ -133,12 +136,12 @@ class WatcherEntry(WorkItem):
             self.work.write({self.key: None})
 
 
-def is_watched(work: PendingWork, name: bytes) -> bool:
+def is_watched(work: ActorWork, name: bytes) -> bool:
     """Return whether a `run.result` step awaits the key `name`."""
     return any(isinstance(each, WatcherEntry) for each in work.named(name, None))
 
 
-def notify(work: PendingWork, transaction: Transaction, name: bytes, kept: Receipt | None) -> None:
+def notify(work: ActorWork, transaction: Transaction, name: bytes, kept: Receipt | None) -> None:
     """Make the watchers of a key due, in a transaction that `commit` is applying.
 
     Without `kept`, its queue was cleared between two jobs, and they read the earlier outcome.

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 import msgpack
 
+from node.jobs.actor_work import ActorWork
 from node.jobs.steps.labels import WITHIN, steps_around
 from node.journal.errors import JournalDamagedError
 from node.journal.store import PAGE_EVENTS, Head, Range
@@ -20,7 +21,6 @@ from node.storage.commits.transaction import Transaction
 from node.storage.errors import PersistError
 from node.storage.formats.job_rows import JOB_PREFIX
 from node.storage.work import payloads
-from node.storage.work.pending import PendingWork
 
 ENTRIES_MAX = 100_000
 BYTES_MAX = 64 << 20
@@ -109,7 +109,7 @@ class StepLog:
         self._size = 0
         self._uncounted = 0  # `DEADLINE`, `SLEPT` and `WAIVED` take no room from steps
 
-    async def load(self, work: PendingWork) -> None:
+    async def load(self, work: ActorWork) -> None:
         """Read what earlier instances have stored. Raises `JournalDamagedError`."""
         assert work.writer.claim is not None
         client, rest = work.client, range_of(work.writer.claim.head, self._row_key)
@@ -136,6 +136,10 @@ class StepLog:
     def failure_of(self, step: str) -> bytes | None:
         """Return a step's stored failures, for `Kept.read`, or None if it has none."""
         return self._entries[FAILURE + step.encode()].outcome if step in self.failed_steps else None
+
+    def stored(self, step: str) -> object:
+        """Return a step's result or else its failures, or None if it has stored neither."""
+        return self.get(step) or self.failure_of(step)
 
     def first_failure(self, step: str) -> Logged | None:
         """Return the value with a step's failures, which has the place of its first one."""

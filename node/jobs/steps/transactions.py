@@ -164,7 +164,7 @@ class _Run:
 
     async def _decide_in_thread(self) -> _Decided:
         """Both transactions share one call, after which Django's connections are closed."""
-        if self._attempt.work.persistence.is_simulated:  # a `World` has no threads
+        if self._attempt.work.job_tables.is_simulated:  # a `World` has no threads
             return await self._decide()
         work = functools.partial(contextvars.copy_context().run, lambda: _result_of(self._decide()))
         self._thread = asyncio.get_running_loop().run_in_executor(None, work)

@@ -24,6 +24,7 @@ from node.actors.calls.ask import Asker
 from node.actors.calls.execution import cancel_caller
 from node.actors.supervision import describe
 from node.errors import TenureError
+from node.jobs.actor_work import ActorWork
 from node.jobs.awaiting.run_result import PAUSE_MAX_S, PAUSE_PART, PAUSE_S, serve_with_log
 from node.jobs.replay.order import Asked, Begun
 from node.jobs.steps.labels import WITHIN, steps_around
@@ -36,7 +37,6 @@ from node.serialization.registry import Ask
 from node.storage.commits.transaction import Transaction
 from node.storage.formats.job_rows import WITH_WAITS, Waiting
 from node.storage.work.life_cycle import Phase
-from node.storage.work.pending import PendingWork
 
 if TYPE_CHECKING:
     from node.jobs.attempt import Attempt
@@ -127,7 +127,7 @@ class Permit:
 
     async def run(self, function: Callable[[], Awaitable[bytes]]) -> bytes:
         """Wait for the permit, call the step's function, and free the permit unless that raises."""
-        permits, key = self._job.work.persistence.permits, (self._job.key, self._wait)
+        permits, key = self._job.work.job_tables.permits, (self._job.key, self._wait)
         await check_outer_rates(self._step, self._issuer.limit_name)
         # An earlier attempt may still run the step. Its end has no event if it is abandoned.
         while key in permits and permits[key].is_in_use():  # noqa: ASYNC110
@@ -277,7 +277,7 @@ class Permit:
 # The issuer's question
 
 
-def serve_needs_permit(work: PendingWork, question: NeedsPermit, asker: Asker) -> None:
+def serve_needs_permit(work: ActorWork, question: NeedsPermit, asker: Asker) -> None:
     """Answer an issuer. A step that gets its permit or loses its place has to ask again."""
 
     def answer(job: JobEntry | None, transaction: Transaction) -> bool | None:
@@ -298,13 +298,13 @@ def _wake_step(job: JobEntry, wait: str, transaction: Transaction) -> None:
     if (queued := _Queued.read(job, wait)).has_place:
         queued._replace(ask_at=0.0).write(job, wait, transaction)
         job.rest.rouse(transaction)
-    if permit := job.work.persistence.permits.get((job.key, wait)):
+    if permit := job.work.job_tables.permits.get((job.key, wait)):
         permit.wake()
 
 
-def _is_needed(work: PendingWork, question: NeedsPermit) -> bool:
+def _is_needed(work: ActorWork, question: NeedsPermit) -> bool:
     """Return whether a step is running or waiting, or is expected to ask again."""
-    permit = work.persistence.permits.get((question.row_key, question.wait))
+    permit = work.job_tables.permits.get((question.row_key, question.wait))
     if permit is not None and permit.is_in_use():
         return True
     job = cast("JobEntry | None", work.get(question.row_key, None))
@@ -359,12 +359,12 @@ def _is_needed_by_next_attempt(job: JobEntry, label: str, question: NeedsPermit)
     return job.log.has_steps_within(label) or has_only_place
 
 
-def _would_stay_unused(work: PendingWork, question: NeedsPermit) -> bool:
+def _would_stay_unused(work: ActorWork, question: NeedsPermit) -> bool:
     """Return whether a granted permit's step is held back, and has no begun work to protect."""
     job = cast("JobEntry | None", work.get(question.row_key, None))
     if job is None or not question.is_granted or not job.is_held_back:
         return False
-    permit = work.persistence.permits.get((question.row_key, question.wait))
+    permit = work.job_tables.permits.get((question.row_key, question.wait))
     if permit is not None and permit.is_in_use() and not permit.is_awaited:
         return False  # the step's function is running
     return not _has_begun_inner_step(job, _step_of(question.wait))

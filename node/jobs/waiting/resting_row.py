@@ -6,16 +6,15 @@
 from __future__ import annotations
 
 import weakref
-from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, cast
 
 from node.actors.reporting.figures import WAITING
+from node.jobs.actor_work import ActorWork
 from node.jobs.runner import renew_time_limit, start_attempt
 from node.storage.commits.transaction import StoredMessage, Transaction
 from node.storage.formats.job_rows import JobRow, Waiting
 from node.storage.work.life_cycle import Phase
-from node.storage.work.pending import PendingWork
 from node.storage.work.withholding import bind_to_contact
 
 if TYPE_CHECKING:
@@ -120,7 +119,7 @@ class Rest:
 class Recheck(StoredMessage):
     """Checks the conditions between two messages, since one may read `jobs` or the outbox."""
 
-    work: PendingWork
+    work: ActorWork
 
     def open(self) -> None:
         """Evaluate the conditions of the waiting jobs, and commit the values of those that hold."""
@@ -130,7 +129,7 @@ class Recheck(StoredMessage):
             self.work.writer.submit(transaction)
 
 
-def recheck(work: PendingWork, transaction: Transaction | None) -> None:
+def recheck(work: ActorWork, transaction: Transaction | None) -> None:
     """Evaluate the jobs' wait conditions in `transaction`, or else queue a `Recheck`."""
     mailbox = work.cell.mailbox
     if not _jobs_with_conditions(work):
@@ -149,30 +148,29 @@ def _has_condition(job: JobEntry) -> bool:
     return any(each.has_condition for each in job.rest.waiting)
 
 
-def _jobs_with_conditions(work: PendingWork) -> list[JobEntry]:
+def _jobs_with_conditions(work: ActorWork) -> list[JobEntry]:
     """Return the jobs whose waits a commit can end, in the order in which they first waited."""
-    known = cast("Iterable[JobEntry]", work.with_conditions)
-    jobs = [job for job in known if _has_condition(job) and job in work.with_waits]
+    jobs = [job for job in work.with_conditions if _has_condition(job) and job in work.with_waits]
     if len(jobs) < len(work.with_conditions):
         work.with_conditions = dict.fromkeys(jobs)
     return sorted(jobs, key=work.with_waits.__getitem__)
 
 
-def replay_jobs(work: PendingWork) -> bool:
+def replay_jobs(work: ActorWork) -> bool:
     """Replay the resting jobs, and return whether all are at their waits. If not, the last to
     arrive resumes the mailbox.
 
     A command then meets their conditions, and a cancellation their `finally`, as if the actor had
     stayed in memory.
     """
-    jobs = cast("list[JobEntry]", list(work.with_waits))
+    jobs = list(work.with_waits)
     for job in jobs:
         job.rest.replay()
     work.must_replay = any(job.attempt and job.attempt.is_catching_up for job in jobs)
     return not work.must_replay
 
 
-def wake_jobs(work: PendingWork, transaction: Transaction) -> None:
+def wake_jobs(work: ActorWork, transaction: Transaction) -> None:
     """End the waits that a handler's changes satisfy, in its commit, so no wake-up is lost."""
     now = work.runtime.wall_clock()
     for job in _jobs_with_conditions(work):

@@ -56,7 +56,7 @@ class BacklogCounter:
         """Return the latest count."""
         if persistence is None or (self._task is not None and not self._task.done()):
             return self._latest
-        books = list(persistence.working)
+        books = list(persistence.work_tables.working)
         if len(books) <= SLICE:
             self._latest = _added(Backlog(), books)
         else:
@@ -68,7 +68,7 @@ class BacklogCounter:
         backlog = Backlog()
         for start in range(0, len(books), SLICE):
             some = books[start : start + SLICE]
-            backlog = _added(backlog, [each for each in some if each in each.persistence.working])
+            backlog = _added(backlog, [each for each in some if each in each.tables.working])
             await asyncio.sleep(0)
         self._latest = backlog
 

@@ -20,7 +20,7 @@ from node.storage.formats.job_rows import JOB_PREFIX
 from node.storage.receipts.run_keys import RUN_ID_BYTES
 
 if TYPE_CHECKING:
-    from node.storage.work.pending import PendingWork
+    from node.jobs.actor_work import ActorWork
 
 # A larger result is not decoded.
 RESULT_BYTES_MAX = 16 << 10
@@ -41,7 +41,7 @@ async def stored_steps(
                 raise page
             entries = [read_value(data) for _, data in reversed(page)]
             count += entries[-1].steps if entries else 0
-            name = JobEntry.read(cast("PendingWork", None), key, job, 0.0).label
+            name = JobEntry.read(cast("ActorWork", None), key, job, 0.0).label
             rows += filter(None, (_row(name, each) for each in entries if is_private))
     except (JournalDamagedError, MessageError) as error:
         return {"problem": f"its jobs cannot be read: {error}"}

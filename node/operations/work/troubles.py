@@ -18,6 +18,7 @@ from itertools import batched
 from typing import TYPE_CHECKING, NamedTuple
 
 from node.actors.parts import State
+from node.jobs.actor_work import ActorWork
 from node.jobs.ended import EndedEntry
 from node.jobs.entry import JobEntry
 from node.jobs.queues import QueueEntry
@@ -100,7 +101,7 @@ def leading_items(work: PendingWork) -> list[WorkItem]:
     return list(dict.fromkeys([*work.failing.values(), *items]))
 
 
-def loaded_work(persistence: Persistence, stream: Name) -> PendingWork | None:
+def loaded_work(persistence: Persistence, stream: Name) -> ActorWork | None:
     """Return the work of a local actor whose instance has recovered and is not ending."""
     executor = persistence.executors.get(stream)
     if executor is None or executor.cell.state not in (State.STARTING, State.RUNNING):
@@ -167,7 +168,7 @@ class Search:
         last = None
         self._add_others()
         if (roster := rosters.take(key)) is None:
-            running = (work.name for work in self._persistence.working if not is_rest)
+            running = (work.name for work in self._persistence.work_tables.working if not is_rest)
             candidates = Candidates(self._persistence, self._query, scopes)
             roster = Roster(candidates, filter(self._is_wanted, running))
         async with self._reading():
@@ -206,7 +207,7 @@ class Search:
     async def running(self) -> None:
         """Search the actors that have jobs, an outbox or a failing reminder."""
         self._add_others()
-        for work in list(self._persistence.working):
+        for work in list(self._persistence.work_tables.working):
             if self._is_wanted(work.name):
                 await self._in_memory(work.name)
 

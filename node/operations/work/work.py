@@ -25,6 +25,7 @@ from node.storage.work.pending import WorkItem, prefix_of
 from node.storage.work.reminders import ReminderEntry
 
 if TYPE_CHECKING:
+    from node.jobs.actor_work import ActorWork
     from node.storage.work.pending import PendingWork
 
 # A list ends with the row that brings it to this size.
@@ -80,7 +81,7 @@ async def stored_work(
         records = await journal.receipts([(head, record_key(key)) for key in keys]) if keys else []
         rows = []
         for key, record in zip(keys, records, strict=True):
-            item = read_row(cast("PendingWork", None), key, stored[key], stored[key].delay_s)
+            item = read_row(cast("ActorWork", None), key, stored[key], stored[key].delay_s)
             row = _row(key, stored[key], is_private)
             row |= step_of(item, 0.0, time_s, is_private=is_private)
             rows.append(row | _trouble(read_record(record).status, is_private))

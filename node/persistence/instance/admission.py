@@ -30,6 +30,7 @@ from node.actors.mailbox import (
 from node.actors.pipe import Pipe
 from node.actors.supervision import StopCause, StopReason
 from node.actors.turns import BackgroundKey
+from node.jobs.actor_work import ActorWork
 from node.jobs.api import JobEnded
 from node.jobs.entry import JobEntry
 from node.jobs.mistakes.state_watch import JobPipe, WatchedPipe
@@ -43,7 +44,7 @@ from node.storage.commits.transaction import StoredMessage
 from node.storage.receipts.keys import Receipts, valid_key_of
 from node.storage.work.begun import BegunEntry
 from node.storage.work.inbox import Inbox, keyed_content
-from node.storage.work.pending import MessageEntry, PendingWork
+from node.storage.work.pending import MessageEntry
 from node.storage.work.reminders import ReminderEntry
 
 if TYPE_CHECKING:
@@ -323,7 +324,7 @@ class Admission:
             self.receipts = None
 
 
-def _waits_for_replay(work: PendingWork, item: object, message: object) -> bool:
+def _waits_for_replay(work: ActorWork, item: object, message: object) -> bool:
     """Replay the resting jobs before a command, and return whether one is not at its wait yet."""
     if not (work.must_replay and _may_change(item, message)):
         return False

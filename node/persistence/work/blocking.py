@@ -10,46 +10,19 @@ The member also remembers the item, because an instance that was fenced meanwhil
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from node.actors.calls.execution import EXECUTION
 from node.jobs.attempt import Attempt
 from node.jobs.steps.labels import steps_around
-from node.jobs.steps.log import StepLog
 from node.jobs.steps.step import Step
+from node.storage.work.blocks import Block
 from node.storage.work.pending import MessageEntry, WorkItem
 
 if TYPE_CHECKING:
     from node.storage.commits.transaction import Transaction
 
 BLOCKERS_MAX = 1000  # the number of blamed items that a member remembers
-
-
-@dataclass(slots=True, eq=False)
-class Block:
-    """A stretch that has outlasted its actor's authority."""
-
-    took_s: float
-    # These steps may have ended in the stretch. Each has what the log held for it at that time.
-    steps: dict[str, object]
-
-    @property
-    def text(self) -> str:
-        """The error that the blamed item gets."""
-        return (
-            f"it blocked the event loop for {self.took_s:.1f} s, so its member lost authority; "
-            f"make the blocking call with asyncio.to_thread, or in a job that is a plain def. "
-            f"If it makes no such call, the whole process may have been paused"
-        )
-
-    def is_stored(self, log: StepLog) -> bool:
-        """Return whether the stretch has ended a step, which the next attempt does not repeat."""
-        return any(_stored(log, step) not in (None, before) for step, before in self.steps.items())
-
-
-def _stored(log: StepLog, step: str) -> object:
-    return log.get(step) or log.failure_of(step)
 
 
 def blame_running_code(handler: Transaction | None, took_s: float) -> None:
@@ -68,7 +41,7 @@ def blame_running_code(handler: Transaction | None, took_s: float) -> None:
 
 def _blame_job(attempt: Attempt, took_s: float, steps: list[str]) -> None:
     if attempt.is_current:
-        block = Block(took_s, {step: _stored(attempt.log, step) for step in steps})
+        block = Block(took_s, {step: attempt.log.stored(step) for step in steps})
         _blame(attempt.entry, block, attempt)
 
 
@@ -77,7 +50,7 @@ def _blame(item: WorkItem, block: Block, attempt: Attempt | None) -> None:
     if authority is None or not authority._is_outlasted_by(block.took_s):
         return
     item.block = block
-    blockers = item.work.persistence.blockers
+    blockers = item.work.tables.blockers
     blockers[item.origin] = None
     if len(blockers) > BLOCKERS_MAX:
         del blockers[next(iter(blockers))]

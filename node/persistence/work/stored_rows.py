@@ -4,12 +4,13 @@ import contextlib
 from itertools import batched
 from typing import NamedTuple, cast
 
+from node.jobs.actor_work import ActorWork
 from node.journal.reminder_pages import OutdatedHeadError, reminder_pages, reminders_from, rows_of
 from node.journal.store import REMINDERS_END, Head, Journal, Reminder
 from node.persistence.work.rows import read_row
 from node.storage.work.attempts import read_record, record_key
 from node.storage.work.outbox import OutboxEntry
-from node.storage.work.pending import SLICE, PendingWork, WorkItem
+from node.storage.work.pending import SLICE, WorkItem
 
 PAGES_MAX = 16  # of the rows that are not reminders
 END = b"\xff\xff"  # follows all keys
@@ -49,7 +50,7 @@ async def read_rows(journal: Journal, head: Head, now: float, end: bytes = END) 
 
 
 def _item(key: bytes, row: Reminder, now: float) -> WorkItem:
-    return read_row(cast(PendingWork, None), key, row, now + row.delay_s)
+    return read_row(cast(ActorWork, None), key, row, now + row.delay_s)
 
 
 def _leading(items: list[WorkItem], queued: dict[str, int]) -> list[WorkItem]:

@@ -14,7 +14,7 @@ import asyncio
 import contextlib
 import functools
 import math
-from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -25,9 +25,7 @@ from node.storage.commits.client import JournalClient
 from node.storage.due.backlog import Backlog, Wakeable
 from node.storage.due.due_queue import DueQueue, DueRow
 from node.storage.due.slots import Slots
-from node.storage.due.surveys import has_running_job, longest_drain_s
 from node.storage.due.turns import Turns
-from node.storage.work.pending import PendingWork
 
 POLL_S = 1.0
 NEXT_PAGE_S = 0.1  # while a type has more due reminders than one page
@@ -94,6 +92,7 @@ class _Page(NamedTuple):
 class DuePoller:
     """Polls `sources`, by type name, for running actors and for entities that could run.
 
+    `busy` returns the argument of `PolledType.report_busy` for each type with running jobs.
     `slots_of` returns the slots that a type's rows of one kind need, if any.
     """
 
@@ -103,7 +102,7 @@ class DuePoller:
         turns: Turns,
         cluster: str,
         executors: Mapping[Name, Wakeable],
-        working: Iterable[PendingWork],
+        busy: Callable[[], Mapping[str, dict[str, float]]],
         slots_of: Callable[[str, RowKind], Slots | None],
     ) -> None:
         self.knows_kinds = True  # until the journal shows otherwise
@@ -117,7 +116,7 @@ class DuePoller:
         self._turns = turns
         self._cluster = cluster
         self._executors = executors
-        self._working = working
+        self._busy = busy
         self._slots_of = slots_of
         self._turn = 0
         self._report_at = 0.0
@@ -187,12 +186,7 @@ class DuePoller:
         if (now := self._runtime.clock()) < self._report_at:
             return
         self._report_at = now + POLL_S / 2
-        busy = dict[str, dict[str, float]]()
-        for work in self._working:
-            if has_running_job(work):
-                drains_s = busy.setdefault(work.name.type_name, {})
-                drains_s[work.name.entity_id.decode()] = float(longest_drain_s(work))
-        for type_name, drains_s in busy.items():
+        for type_name, drains_s in self._busy().items():
             if (source := self.sources.get(type_name)) and source.report_busy is not None:
                 source.report_busy(drains_s)
 

@@ -10,15 +10,14 @@ reminder, `JobEnded` or `Undeliverable` has a row of its own, which this one onl
 A command that cannot be finished is *abandoned*: its row is deleted, and an error is logged.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import Any, NamedTuple, Protocol, cast
 
 from node.actors.calls.ask import COPY_BYTES, request_id
 from node.actors.calls.posts import Post
+from node.actors.lifecycle import Lifecycle
 from node.actors.mailbox import ChildFailed, Delivery, SiblingFailed
 from node.errors import MessageError
 from node.journal.store import RECEIPT_TTL_S, Event, Kind, Reminder
@@ -31,9 +30,6 @@ from node.storage.receipts.keys import RerunAsk
 from node.storage.work import payloads
 from node.storage.work.life_cycle import Phase, Rules
 from node.storage.work.pending import MessageEntry, PendingWork, WorkItem
-
-if TYPE_CHECKING:
-    from node.persistence.instance.executor import PersistentExecutor
 
 logger = logging.getLogger(__name__)
 
@@ -57,6 +53,18 @@ class Begun(NamedTuple):
 
 
 _TYPES = str, bytes, int, list, bool, list, bytes, bytes, bytes
+
+
+class _Admission(Protocol):
+    begun: BegunEntry | None
+
+
+class _Executor(Protocol):
+    """`node.persistence.instance.executor` implements and documents it."""
+
+    admission: _Admission
+    lifecycle: Lifecycle
+    transaction: Transaction | None
 
 
 @dataclass(slots=True, eq=False)
@@ -109,8 +117,8 @@ class BegunEntry(WorkItem):
         return entry
 
     @property
-    def _executor(self) -> PersistentExecutor:
-        return cast("PersistentExecutor", self.work.cell.executor)
+    def _executor(self) -> _Executor:
+        return cast(_Executor, self.work.cell.executor)
 
     @property
     def label(self) -> str:

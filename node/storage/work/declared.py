@@ -67,7 +67,7 @@ class DeclaredSchedules:
         """Find the runs that an earlier instance has begun. This instance must have begun none."""
         if keys := [each.key for each in self._rows(None) if not self._is_up_to_date(each)]:
             work = self._work()
-            found = await Attempts(work.persistence, work.writer).look_up(keys)
+            found = await Attempts(work.tables.member, work.writer).look_up(keys)
             statuses = (read_record(each).status for each in found)
             self._statuses = dict(zip(keys, statuses, strict=True))
 

@@ -36,7 +36,7 @@ def review_schedules(work: PendingWork) -> None:
             work.note_orphan()
             _warn(work, entry.label)
     # Each start claims the marker again, because a crash may have lost it.
-    mark = functools.partial(work.persistence.mark_failing, work.name)
+    mark = functools.partial(work.tables.mark_failing, work.name)
     if changed:
         work.write(changed, mark if work.has_orphans else None)
     elif work.has_orphans:
@@ -59,7 +59,7 @@ def _is_renamed(entry: ReminderEntry) -> bool:
 
 def _warn(work: PendingWork, key: str) -> None:
     type_name = work.name.type_name
-    warned = work.persistence.orphans_warned.setdefault(type_name, set())
+    warned = work.tables.orphans_warned.setdefault(type_name, set())
     if key in warned or len(warned) == WARNED_MAX:
         return
     warned.add(key)

@@ -268,7 +268,7 @@ class OutboxQueue:
             self._retry_later(entries[0], error)
             return
         self._queues.sending += 1
-        if work.persistence.left_rounds and self._take_over_round():
+        if work.tables.left_rounds and self._take_over_round():
             return
         size, after, runtime = 0, b"", ref._runtime
         stream = 0 if work.writer.claim is None else work.writer.claim.head.id
@@ -300,11 +300,11 @@ class OutboxQueue:
             expiry = work.loop.call_later(LEFT_S, self._drop_left_round)
             asks, self._asks = self._asks, []
             left = LeftRound(keys, asks, self._is_direct, self._timeout_s, expiry)
-            work.persistence.left_rounds[self._id] = left
+            work.tables.left_rounds[self._id] = left
 
     def _take_over_round(self) -> bool:
         """Go on with the round that an earlier instance has left, if its rows still come first."""
-        rounds = self._work.persistence.left_rounds
+        rounds = self._work.tables.left_rounds
         left: LeftRound | None = rounds.get(self._id)
         if left is None:
             return False
@@ -320,7 +320,7 @@ class OutboxQueue:
         return True
 
     def _drop_left_round(self) -> None:
-        left: LeftRound = self._work.persistence.left_rounds.pop(self._id)
+        left: LeftRound = self._work.tables.left_rounds.pop(self._id)
         left.expiry.cancel()
         self._asks, self._is_direct = left.asks, left.is_direct
         self.cancel()
@@ -562,7 +562,7 @@ def _append(
 def next_number(work: PendingWork) -> bytes:
     """Return a number above all earlier ones of this actor, also of its earlier instances."""
     assert work.writer.claim is not None
-    return _NUMBER.pack(work.writer.claim.head.epoch, next(work.persistence.numbers))
+    return _NUMBER.pack(work.writer.claim.head.epoch, next(work.tables.numbers))
 
 
 def pending(work: PendingWork, recipient: ActorRef[Any] | None) -> int:

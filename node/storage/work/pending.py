@@ -8,8 +8,6 @@ An actor may have very many reminders. So they share one timer, and whatever mus
 does that in slices, between which the event loop runs.
 """
 
-from __future__ import annotations
-
 import asyncio
 import functools
 import logging
@@ -18,34 +16,25 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import chain, islice
 from math import inf
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol
-from weakref import WeakValueDictionary
+from typing import Any, ClassVar, Protocol
 
 from node.actors.cell import Cell
 from node.actors.gating.authority import ALWAYS
 from node.actors.supervision import describe
 from node.errors import MessageError
-from node.jobs.threads import JobThreads
 from node.journal.store import DELAY_MAX_S, Hold, Kind, Name, Reminder, RowKind
 from node.storage.commits.client import JournalClient
 from node.storage.commits.transaction import StoredMessage, Transaction
 from node.storage.commits.writer import StreamWriter
-from node.storage.due.slots import Slots
-from node.storage.due.turns import Turns
 from node.storage.stop_marks import stop_in
 from node.storage.work import withholding
 from node.storage.work.alarms import UNDER_WAY_MAX, Alarms
-from node.storage.work.attempts import Attempts, Member, Record, read_record
+from node.storage.work.attempts import Attempts, Record, read_record
+from node.storage.work.blocks import Block
 from node.storage.work.inbox import Inbox
 from node.storage.work.life_cycle import NEW, Phase, Rules, Status
 from node.storage.work.row_index import RowIndex, reminder_size
-
-if TYPE_CHECKING:
-    from node.jobs.attempt import Attempt
-    from node.jobs.awaiting.result_queries import ResultWaiters
-    from node.jobs.drains import Drains
-    from node.jobs.waiting.permits import Permit
-    from node.persistence.work.blocking import Block
+from node.storage.work.tables import WorkTables
 
 KEY_MAX = 256
 DELETE_AFTER_S = 0.25  # unless a commit that changes other rows comes sooner
@@ -54,34 +43,9 @@ WATCH_S = 10.0
 AFTER_HOLD_S = 0.05  # a timer that rang early would release only some, out of order
 _TIMER_MAX_S = 86_400.0  # a longer wait is made of several timers
 _RULES = Rules()
-_NO_ROWS: Mapping[bytes, WorkItem] = {}
-_NO_KEYS: Mapping[bytes, bool] = {}
+_NO_ROWS: Mapping[bytes, WorkItem] = frozendict()
+_NO_KEYS: Mapping[bytes, bool] = frozendict()
 _NO_ALARMS = Alarms()
-
-
-class WorkHost(Member, Protocol):
-    """What the stored work of a member shares. `Persistence` implements and documents it."""
-
-    blockers: dict[bytes, None]
-    drains: Drains
-    held_jobs: dict[bytes, tuple[str, float]]
-    is_simulated: bool
-    jobs_with_steps: set[str]
-    left_rounds: dict[bytes, Any]
-    numbers: Iterator[int]
-    orphans_warned: dict[str, set[str]]
-    permits: dict[tuple[bytes, str], Permit]
-    slots: dict[object, Slots]
-    threads: JobThreads
-    turns: Turns
-    working: dict[PendingWork, None]
-
-    @property
-    def calls_throttled(self) -> bool: ...
-
-    def rewind(self, type_name: str, kind: RowKind) -> None: ...
-    def mark_failing(self, name: Name) -> None: ...
-    def note_stop(self, name: Name) -> None: ...
 
 
 class Queues(Protocol):
@@ -123,7 +87,7 @@ class WorkItem(StoredMessage):
     is_withheld: bool = field(default=False, kw_only=True)  # until `PendingWork.release`
     is_cleared: bool = field(default=False, kw_only=True)  # the row did not crash its host
     retry_at: float = field(default=0.0, kw_only=True)  # the end of a backoff
-    block: Block | None = field(default=None, kw_only=True)  # see `blocking.py`
+    block: Block | None = field(default=None, kw_only=True)  # see `blocks.py`
     timer: asyncio.TimerHandle | None = field(default=None, kw_only=True)  # not of a reminder
     turn: object = field(default=None, kw_only=True)  # its place in the queue of `Turns`
 
@@ -193,6 +157,11 @@ class WorkItem(StoredMessage):
         return False
 
     @property
+    def awaits_operator(self) -> bool:
+        """Whether the row stays parked, although this code can read it, until it is retried."""
+        return False
+
+    @property
     def may_rest(self) -> bool:
         """Whether the entity may passivate although this row is due and `is_starting`."""
         return False
@@ -227,9 +196,6 @@ class WorkItem(StoredMessage):
     def attempt_begins(self, transaction: Transaction) -> None:
         """Add what else this kind of row must store to the commit that records an attempt."""
 
-    def rows_deleted(self, transaction: Transaction | None) -> None:
-        """Check the waits of all the actor's jobs, because the runtime has deleted some rows."""
-
     def withheld(self) -> None:
         """React to the row being due while this instance may not attempt it; see `withholding`."""
 
@@ -247,7 +213,10 @@ class WorkItem(StoredMessage):
 
 
 class PendingWork:
-    """An actor's rows. It outlives the instances, so that a failing row keeps its backoff."""
+    """An actor's rows. It outlives the instances, so that a failing row keeps its backoff.
+
+    The subclass in `node.jobs.actor_work` adds what only jobs need.
+    """
 
     __slots__ = (
         "_alarms",
@@ -266,22 +235,17 @@ class PendingWork:
         "inbox",
         "loop",
         "mentioned",
-        "must_replay",
         "name",
-        "persistence",
         "queues",
         "reminder_bytes",
-        "returned",
         "runtime",
+        "tables",
         "unclaimed",
-        "waiters",
-        "with_conditions",
-        "with_waits",
         "writer",
     )
 
-    def __init__(self, persistence: WorkHost, name: Name, writer: StreamWriter) -> None:
-        self.persistence = persistence
+    def __init__(self, tables: WorkTables, name: Name, writer: StreamWriter) -> None:
+        self.tables = tables
         self.name = name
         self.writer = writer
         self.runtime = writer.cell.runtime
@@ -289,13 +253,6 @@ class PendingWork:
         self.failing: dict[bytes, WorkItem] = {}  # the rows whose status has an error
         self.queues: Queues | None = None  # of the outbox, while it has entries
         self.inbox: Inbox | None = None  # created for the first post that the instance gets
-        self.waiters: ResultWaiters | None = None  # created for the first `JOB.result` query
-        self.with_waits: dict[WorkItem, int] = {}  # the jobs that have ever waited, with a rank
-        # These include all jobs whose waits a commit can end, so it need not visit the others.
-        self.with_conditions: dict[WorkItem, None] = {}
-        self.must_replay = False  # some of those jobs rest, and are not replayed yet
-        # By key, the attempts that have returned and still have tasks.
-        self.returned: WeakValueDictionary[bytes, Attempt] | None = None
         # These are the keys of the reminders that `pre_start` has set (True) or only read (False).
         self.mentioned = _NO_KEYS
         # These are the keys of the loaded schedules that no handler has set.
@@ -304,7 +261,7 @@ class PendingWork:
         self.reminder_bytes = 0
         self.has_seen_existence = False  # `pre_start` has found `self.exists` true
         self.has_orphans = False
-        self._attempts = Attempts(persistence, writer)
+        self._attempts = Attempts(tables.member, writer)
         self._deleted: list[bytes] | None = None  # the keys that wait for a commit to delete them
         self._rows: dict[bytes, dict[bytes, WorkItem]] = {}  # by prefix and key; none is empty
         self._index: RowIndex | None = None  # of `_rows` but the reminders, once they were searched
@@ -347,12 +304,7 @@ class PendingWork:
     @property
     def client(self) -> JournalClient:
         """The member's connection to the journal."""
-        return self.persistence.client
-
-    @property
-    def held_jobs(self) -> dict[bytes, tuple[str, float]]:
-        """Why jobs stay parked on this member until an operator retries them, by row key."""
-        return self.persistence.held_jobs
+        return self.tables.member.client
 
     def now(self) -> float:
         """Return the loop's time."""
@@ -491,30 +443,29 @@ class PendingWork:
         if self.inbox is not None:
             self.inbox.cancel()
             self.inbox = None
-        alarms = self._alarms
-        # Only a reminder that is under way or backs off has anything to record.
-        for entry in [*self._reminders(alarms.under_way, alarms.delayed), *self.others()]:
-            entry.halt()
-        if self.waiters is not None:
-            self.waiters.close()
-            self.waiters = None
+        self._halt()
         if self._deleted:
             self.write({})
         # The poller's regular scan finds a kind of reminder that is not among the next ones.
         for entry in self.next_due()[0]:
-            self.persistence.rewind(self.name.type_name, entry.row_kind)
+            self.tables.poller.rewind(self.name.type_name, entry.row_kind)
         for entry in self.others():
             _disarm(entry)
         self._drop_reminders()
         self._rows = {}
         self._index = None
         self._version += 1
-        self.with_waits = {}
-        self.with_conditions = {}
         self.mentioned = _NO_KEYS
         self.has_seen_existence = False
         self.has_orphans = False
         self._update_working()
+
+    def _halt(self) -> None:
+        """End all that is in progress, while the rows are still known."""
+        alarms = self._alarms
+        # Only a reminder that is under way or backs off has anything to record.
+        for entry in [*self._reminders(alarms.under_way, alarms.delayed), *self.others()]:
+            entry.halt()
 
     def erase_reminders(self) -> None:
         """Forget all reminders at once, because a commit deletes them as one range."""
@@ -552,9 +503,9 @@ class PendingWork:
         """Keep this actor in the member's `working` while it has more than healthy reminders."""
         has_trouble = self.failing or self.has_orphans
         if len(self._rows) > (b"" in self._rows) or (self._rows and has_trouble):
-            self.persistence.working[self] = None
+            self.tables.working[self] = None
         else:
-            self.persistence.working.pop(self, None)
+            self.tables.working.pop(self, None)
 
     # Changes
 
@@ -589,8 +540,7 @@ class PendingWork:
         self.writer.submit(transaction)
 
     def _recheck_waits(self, transaction: Transaction | None) -> None:
-        if self.with_conditions:
-            next(iter(self.with_conditions)).rows_deleted(transaction)
+        """Let whatever waits for a change know that the runtime has deleted some rows."""
 
     def _own_transaction(self, changes: dict[bytes, WorkItem | None]) -> Transaction:
         """Apply changes that belong to no message, and return their transaction to submit."""
@@ -798,7 +748,7 @@ class PendingWork:
             is_queued = has_turn or cell.runtime.resumptions.has(cell)
             return entry.is_known and self.writer.is_settled and not is_queued
 
-        self.persistence.turns.take(self.name, entry.row_kind, begin, is_done)
+        self.tables.turns.take(self.name, entry.row_kind, begin, is_done)
 
     def _become_due(self, entry: WorkItem) -> None:
         """Attempt a row whose turn has come, unless it is withheld or its record must be read."""
@@ -832,11 +782,11 @@ class PendingWork:
     def _resume(self, entry: WorkItem, record: Record) -> None:
         """Adopt an earlier instance's record, count its member if lost, and schedule the row."""
         status = record.status
-        is_lost = functools.partial(withholding.counts_as_lost, self.persistence, self.writer)
+        is_lost = functools.partial(withholding.counts_as_lost, self.tables.member, self.writer)
         # Without downing, the two sides of a partition take each other for lost, in turns.
         # So do members that a row blocks in turns, and each of those knows that it is the cause.
         self._set_status(entry, status)  # the status has the origin of a reminder
-        may_acquit = status.lost and entry.origin not in self.persistence.blockers
+        may_acquit = status.lost and entry.origin not in self.tables.blockers
         if may_acquit and status.blamed and not is_lost(status.blamed):
             status = status.acquitted()
         if status.phase is Phase.RUNNING:
@@ -989,7 +939,7 @@ class PendingWork:
         if entry.status.phase is not Phase.PARKED:
             runtime.count("journal: work parked")
             text = "stored work is parked, because this code cannot read it"
-            if entry.key in self.held_jobs:
+            if entry.awaits_operator:
                 text = (
                     "stored work is parked, because another attempt would repeat a step or go wrong"
                 )
@@ -1019,7 +969,7 @@ class PendingWork:
         if status.is_wait_stored(entry.rules):
             entry.due = entry.retry_at
             transaction = self._own_transaction({entry.key: entry})
-            transaction.emit(functools.partial(self.persistence.mark_failing, self.name))
+            transaction.emit(functools.partial(self.tables.mark_failing, self.name))
         else:
             transaction = Transaction(self.cell)
         self.record(transaction, entry)
@@ -1031,7 +981,7 @@ class PendingWork:
             self.failing[entry.key] = entry
             self._update_working()
             if stop_in(status.error):
-                self.persistence.note_stop(self.name)
+                self.tables.note_stop(self.name)
         elif entry.key in self.failing:
             del self.failing[entry.key]
             self._update_working()

@@ -142,7 +142,7 @@ async def test_jobs_get_their_threads_in_order(work):
 
 async def test_a_stop_finishes_the_jobs_that_wait_for_a_thread(work, caplog):
     async with member() as (system, desks):
-        drains = system._persistence.opened.drains
+        drains = system._persistence.opened.job_tables.drains
         work.body = lambda _: block_until(lambda: drains.leave is not None)
         await desks["x"].begin("plain", [*"abcde"])
     assert work.began == [*"abcde"]
@@ -172,7 +172,7 @@ async def test_a_retry_that_waits_for_a_thread_keeps_its_count_through_a_crash(w
     work.body = body
     async with member(f"sqlite:{tmp_path}/live.db") as (system, desks):
         await desks["x"].begin("twice", ["fails", "holds"])
-        places = system._persistence.opened.threads._places
+        places = system._persistence.opened.job_tables.threads._places
         await until(lambda: "holds" in work.began and places.waiting)
         with contextlib.closing(sqlite3.connect(tmp_path / "live.db")) as live:
             live.execute("VACUUM INTO ?", [f"{tmp_path}/crashed.db"])
@@ -198,7 +198,7 @@ async def test_jobs_wait_out_a_shortage_of_threads(work, caplog, monkeypatch):
             await desks["x"].disturb("cancel", "b")
             assert not work.began
         await until(lambda: all(key in work.ended for key in "acd"))
-        pool = system._persistence.opened.threads
+        pool = system._persistence.opened.job_tables.threads
         assert [pool.reserve() for _ in range(4)] == [True] * 3 + [False]
     assert [work.ended[key] for key in "acd"] == ["done"] * 3
     assert sorted(work.began) == [*"acd"]
@@ -264,7 +264,7 @@ async def test_no_thread_is_lost_or_gained(work, monkeypatch, seed):
 
     work.body = body
     async with member() as (system, desks), asyncio.timeout(2 * PATIENCE_S):
-        pool = system._persistence.opened.threads
+        pool = system._persistence.opened.job_tables.threads
         for _ in range(20):
             calls = [call for _ in range(dice.choice([2, 15])) for call in act()]
             await asyncio.gather(*calls, return_exceptions=True)

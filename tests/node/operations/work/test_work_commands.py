@@ -188,7 +188,7 @@ def test_work_of_an_entity_that_cannot_start_is_listed_and_discarded(operator):
 def test_postponed_reminder_is_listed_whether_or_not_its_entity_runs(operator):
     operator.do("bill", "once", then_s=1.5)
     host = operator.host_of("shop/bill")
-    working = operator.world.system(host).reporter.sources.persistence().working
+    working = operator.world.system(host).reporter.sources.persistence().work_tables.working
     operator.world.run_until(lambda: working)
     (work,) = working
     operator.world[host].call(lambda: work.lost(*work.failing.values(), 0, count=2))

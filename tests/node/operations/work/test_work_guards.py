@@ -49,7 +49,7 @@ def operator(tmp_path, monkeypatch, capsys, caplog):
 def postponed_reminder(operator):
     """Return the row of a postponed reminder, whose entity has stopped."""
     operator.do("bill", "once", then_s=1.5)
-    (work,) = operator.world.system("a").reporter.sources.persistence().working
+    (work,) = operator.world.system("a").reporter.sources.persistence().work_tables.working
     operator.world["a"].call(lambda: work.lost(*work.failing.values(), 0, count=2))
     operator.world.run_for(s=10)
     (row,) = operator.items()

@@ -37,7 +37,7 @@ def test_a_backlog_arrives_in_order_in_few_commits_and_leaves_no_rows(world, cls
     assert (texts(world, b), texts(world, a)) == (notes, ["back"])
     assert stored_work(world) == []
     assert do(world, a, lambda actor: actor.outbox.pending()) == 0
-    assert not world.system().runtime.persistence().working
+    assert not world.system().runtime.persistence().work_tables.working
 
 
 def test_nothing_leaves_before_its_commit_or_from_a_handler_that_raises(world):

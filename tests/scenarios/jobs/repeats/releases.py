@@ -104,7 +104,7 @@ class Releases:
         return self.ends[-1].outcome if self.ends else self.why_parked()
 
     def why_parked(self):
-        held = self.world.system("a").runtime.persistence().working
+        held = self.world.system("a").runtime.persistence().work_tables.working
         statuses = [each.status for work in held for each in work.failing.values()]
         return "".join(each.error for each in statuses if each.phase.name == "PARKED")
 

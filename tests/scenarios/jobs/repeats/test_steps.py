@@ -200,7 +200,7 @@ def test_a_step_that_cannot_be_stored_runs_again_only_after_a_retry(case, name):
         assert (len(calls), rig.ends) == (1, [])
 
         def retry():
-            (work,) = rig.world.system("a").runtime.persistence().working
+            (work,) = rig.world.system("a").runtime.persistence().work_tables.working
             (job,) = work.failing.values()
             named = job.key, commands.item_id(job), job.status
             order = commands.Command("retry", *named, is_forced=False, finished=lambda *_: None)

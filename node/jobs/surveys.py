@@ -35,6 +35,16 @@ def longest_drain_s(work: PendingWork) -> float:
     return max((each.drain_s for each in jobs if each.has_record), default=0.0)
 
 
+def busy_entities(working: Iterable[PendingWork]) -> dict[str, dict[str, float]]:
+    """Return, by type and id, the longest `drain_s` of each actor that runs a job."""
+    busy = dict[str, dict[str, float]]()
+    for work in working:
+        if has_running_job(work):
+            drains_s = busy.setdefault(work.name.type_name, {})
+            drains_s[work.name.entity_id.decode()] = float(longest_drain_s(work))
+    return busy
+
+
 def longest_step_s(work: PendingWork) -> float:
     """Return the longest time for which a job of the actor has worked without storing anything."""
     jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
