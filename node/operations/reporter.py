@@ -21,10 +21,10 @@ from node.serialization.messages import message
 
 if TYPE_CHECKING:
     from gossip.membership import NodeId
-    from node.operations.inspection.responder import Responder
     from node.operations.reports.backlog import BacklogCounter
     from node.operations.reports.monitor import Monitor
     from node.operations.reports.report import Report
+    from node.operations.responder import Responder
 
 PATH = "/monitoring/reports"
 REUSE_S = 0.25  # a member builds at most one report in this time, however many members ask
@@ -159,7 +159,7 @@ class Reporter(PathRouter):
                 receiver(node, content)
 
     async def _reply(self, inquiry: Inquiry, node: NodeId) -> None:
-        from node.operations.inspection.responder import Responder
+        from node.operations.responder import Responder
 
         self._responder = self._responder or Responder(self._monitor, self.sources)
         text = await self._responder.reply(inquiry.what, inquiry.arguments)

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Any
 
 from node.errors import MessageError
 from node.operations.inspection.actor_inquiries import FeedRow
-from node.operations.states.preview import preview
-from node.operations.states.stored import DECODED_BYTES_MAX, MESSAGE_BYTES
+from node.operations.inspection.preview import preview
+from node.operations.inspection.stored import DECODED_BYTES_MAX, MESSAGE_BYTES
 from node.services.feeds import inspection
 from node.services.feeds.feed import Feed
 from node.services.feeds.host.stored import stored_feed

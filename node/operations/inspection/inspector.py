@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Final, TypedDict
 
 from gossip.membership import NodeId, Status
 from lease.typos import nearest
+from node.operations.inspection import replay
 from node.operations.inspection.actor_inquiries import (
     ACTOR,
     FIND,
@@ -35,12 +36,11 @@ from node.operations.inspection.actor_inquiries import (
     StreamRow,
     Table,
 )
-from node.operations.inspection.responder import JOURNAL_TIMEOUT_S
 from node.operations.inspection.topics import NoReply, Topic
 from node.operations.reports.collector import Collector, Peer
 from node.operations.reports.failovers import STAND_IN
 from node.operations.reports.target import Target, check_id, check_type, parse_target
-from node.operations.states import replay
+from node.operations.responder import JOURNAL_TIMEOUT_S
 from node.operations.work.work_inquiries import JobsReply, WorkReply
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Any
 
-from node.operations.states.preview import CUT, DEPTH_MAX, preview, shown_fields
+from node.operations.inspection.preview import CUT, DEPTH_MAX, preview, shown_fields
 from node.operations.states.state_inquiries import Difference
 from node.serialization.fields import ABSENT
 

@@ -11,10 +11,10 @@ from typing import Any
 
 from node.errors import MessageError
 from node.journal.store import Event
+from node.operations.inspection.preview import declared_fields, preview
+from node.operations.inspection.stored import MESSAGE_BYTES
 from node.operations.states.differences import differences, first_of, item_path
-from node.operations.states.preview import declared_fields, preview
 from node.operations.states.state_inquiries import Change, Difference, HistoryPage
-from node.operations.states.stored import MESSAGE_BYTES
 from node.serialization.fields import ABSENT
 from node.serialization.plain_types import kinds_within
 from node.serialization.schema import schema_of

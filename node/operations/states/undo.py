@@ -13,9 +13,9 @@ from typing import Any
 import msgpack
 
 from node.journal.store import Event, Head
+from node.operations.inspection.preview import declared_fields
 from node.operations.states.differences import are_equal, differences, first_of
 from node.operations.states.periods import BadCommits, ConflictError
-from node.operations.states.preview import declared_fields
 from node.operations.states.state_inquiries import Difference
 from node.serialization.fields import ABSENT
 from node.serialization.models import is_model

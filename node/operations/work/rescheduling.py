@@ -13,9 +13,9 @@ from node.actors.calls.pending_call import ask_with_retries
 from node.actors.supervision import describe
 from node.errors import TenureError
 from node.journal.store import Name
+from node.operations.inspection.stored import is_stored
 from node.operations.inspection.topics import Topic
 from node.operations.reports.target import parse_target
-from node.operations.states.stored import is_stored
 from node.storage.work.declared import Reschedule
 
 if TYPE_CHECKING:

@@ -13,9 +13,9 @@ from node.jobs.steps.log import Logged, range_of, read_value
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal
 from node.operations.inspection.actor_inquiries import StepRow, StreamReply
+from node.operations.inspection.preview import preview
+from node.operations.inspection.stored import MESSAGE_BYTES
 from node.operations.reports.texts import PATH_MAX, short
-from node.operations.states.preview import preview
-from node.operations.states.stored import MESSAGE_BYTES
 from node.storage.formats.job_rows import JOB_PREFIX
 from node.storage.receipts.run_keys import RUN_ID_BYTES
 

@@ -13,9 +13,9 @@ from node.jobs.queues import QueueEntry
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal, Reminder
 from node.operations.inspection.actor_inquiries import CurrentStep, StreamReply, WorkLists, WorkRow
+from node.operations.inspection.preview import preview
+from node.operations.inspection.stored import MESSAGE_BYTES
 from node.operations.reports.texts import PATH_MAX, error_class, short
-from node.operations.states.preview import preview
-from node.operations.states.stored import MESSAGE_BYTES
 from node.persistence.work.rows import describe_row, read_row
 from node.storage.work.attempts import read_record, record_key
 from node.storage.work.kept_refusals import KeptRefusal

@@ -11,7 +11,7 @@ import pytest
 from node import Actor, Settings, on
 from node.management.routes import Routes
 from node.operations.inspection import census
-from node.operations.states.preview import preview
+from node.operations.inspection.preview import preview
 from node.testkit import World
 from tests.support.entity_commands import CALLS, Account, Add, Hang, Operator
 from tests.support.marks import slow_after_first

@@ -6,8 +6,8 @@ from node.errors import MessageError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Head, Journal
 from node.operations.inspection.actor_inquiries import EntryRow, StreamReply
-from node.operations.states.preview import preview
-from node.operations.states.stored import DECODED_BYTES_MAX, MESSAGE_BYTES
+from node.operations.inspection.preview import preview
+from node.operations.inspection.stored import DECODED_BYTES_MAX, MESSAGE_BYTES
 from node.storage.errors import PersistError
 from node.storage.maps.declaration import map_form
 from node.storage.maps.stored import SUMMARY, Format, Rows, Scan

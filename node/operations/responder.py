@@ -14,6 +14,7 @@ from node.actors.parts import State
 from node.actors.supervision import describe
 from node.journal.errors import JournalError
 from node.journal.store import Head, Journal, Name
+from node.operations.inspection import replay
 from node.operations.inspection.actor_inquiries import (
     ACTOR,
     FIND,
@@ -35,15 +36,14 @@ from node.operations.inspection.actor_inquiries import (
 )
 from node.operations.inspection.census import Census
 from node.operations.inspection.feeds import served_feeds, stored_feeds
+from node.operations.inspection.maps import stored_map
+from node.operations.inspection.preview import preview
+from node.operations.inspection.stored import StaleHeadError, StreamView, is_stored
 from node.operations.reports.failovers import STAND_IN
 from node.operations.reports.target import Target, parse_target
 from node.operations.reports.texts import unquoted, unquoted_document
-from node.operations.states import replay
-from node.operations.states.maps import stored_map
-from node.operations.states.preview import preview
 from node.operations.states.state_inquiries import STATES
 from node.operations.states.states import keeper_of
-from node.operations.states.stored import StaleHeadError, StreamView, is_stored
 from node.operations.work.commanding import Order
 from node.operations.work.rescheduling import RESCHEDULE, RescheduleReply, reschedule_page
 from node.operations.work.sql_calls import waiting_calls

@@ -7,7 +7,7 @@ from node.errors import MessageError
 from node.journal.errors import JournalDamagedError, JournalTrimmedError
 from node.journal.store import Event, Head, Journal, Kind, Loaded, Span
 from node.operations.inspection.actor_inquiries import EventRow, StreamReply
-from node.operations.states.preview import preview
+from node.operations.inspection.preview import preview
 from node.serialization.json_form import json_form
 from node.serialization.shapes import Shape
 from node.storage.formats import records
