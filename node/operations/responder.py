@@ -38,7 +38,12 @@ from node.operations.inspection.census import Census
 from node.operations.inspection.feeds import served_feeds, stored_feeds
 from node.operations.inspection.maps import stored_map
 from node.operations.inspection.preview import preview
-from node.operations.inspection.stored import StaleHeadError, StreamView, is_stored
+from node.operations.inspection.stored import (
+    JOURNAL_TIMEOUT_S,
+    StaleHeadError,
+    StreamView,
+    is_stored,
+)
 from node.operations.reports.failovers import STAND_IN
 from node.operations.reports.target import Target, parse_target
 from node.operations.reports.texts import unquoted, unquoted_document
@@ -88,7 +93,6 @@ if TYPE_CHECKING:
     from node.placement.singletons.host import SingletonKind
 
 CONCURRENT_MAX = 16
-JOURNAL_TIMEOUT_S = 4.0
 REPLY_BYTES_MAX = 512 << 10
 STATE_BYTES_MAX = 64 << 10
 # This many characters are kept from the end of a traceback.

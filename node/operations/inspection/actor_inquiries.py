@@ -9,10 +9,15 @@ from typing import NotRequired, TypedDict
 from node.operations.inspection.topics import Topic
 
 
-class Knowledge(TypedDict):
-    """What a member knows of a type."""
+class AboutType(TypedDict):
+    """Any reply that says whether its member knows the requested type."""
 
     is_known: bool
+
+
+class Knowledge(AboutType):
+    """What a member knows of a type."""
+
     is_persistent: bool
     # Whether the member has a journal at all, whatever the type.
     has_journal: bool

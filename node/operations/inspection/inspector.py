@@ -20,6 +20,7 @@ from node.operations.inspection.actor_inquiries import (
     LIST,
     STREAM,
     STREAMS,
+    AboutType,
     ActorReply,
     ActorRequest,
     ActorSummary,
@@ -36,12 +37,11 @@ from node.operations.inspection.actor_inquiries import (
     StreamRow,
     Table,
 )
+from node.operations.inspection.stored import JOURNAL_TIMEOUT_S
 from node.operations.inspection.topics import NoReply, Topic
 from node.operations.reports.collector import Collector, Peer
 from node.operations.reports.failovers import STAND_IN
 from node.operations.reports.target import Target, check_id, check_type, parse_target
-from node.operations.responder import JOURNAL_TIMEOUT_S
-from node.operations.work.work_inquiries import JobsReply, WorkReply
 
 if TYPE_CHECKING:
     from node.operations.reporter import Reporter
@@ -191,9 +191,7 @@ class Inspector:
             "incomplete": survey.incomplete,
         }
 
-    def check_known(
-        self, survey: Survey, replies: Iterable[Knowledge | WorkReply | JobsReply], name: str
-    ) -> None:
+    def check_known(self, survey: Survey, replies: Iterable[AboutType], name: str) -> None:
         """Raise `LookupError` if all members have replied, and none knows the type."""
         if survey.incomplete or any(reply["is_known"] for reply in replies):
             return

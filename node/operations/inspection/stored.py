@@ -16,6 +16,7 @@ from node.storage.state.stored_states import StoredStates
 
 MESSAGE_BYTES = 1_000
 # A larger event is not decoded, because that would take too long.
+JOURNAL_TIMEOUT_S = 4.0  # for the reads of one inquiry
 DECODED_BYTES_MAX = 64 << 10
 
 

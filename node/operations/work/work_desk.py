@@ -24,9 +24,9 @@ from node.operations.inspection.inspector import (
     Survey,
     hosts_among,
 )
+from node.operations.inspection.stored import JOURNAL_TIMEOUT_S
 from node.operations.inspection.topics import NoReply
 from node.operations.reports.target import Target, check_id, check_type, parse_target
-from node.operations.responder import JOURNAL_TIMEOUT_S
 from node.operations.work.commanding import MOVED, NOT_APPLIED
 from node.operations.work.rescheduling import RESCHEDULE, RescheduleRequest
 from node.operations.work.troubles import SEARCH_S, Query
