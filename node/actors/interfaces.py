@@ -130,7 +130,7 @@ class Persisting(Protocol):
         shard_count: int,
         shards: Callable[[], list[int]],
         start: Starter,
-        report_busy: Callable[[dict[str, float]], None],
+        report_busy: Callable[[list[str]], None],
     ) -> Callable[[], None]: ...
 
 

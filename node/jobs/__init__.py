@@ -110,7 +110,8 @@ Read `api.py`, `steps/path.py` (one step) and `steps/log.py` (what is stored). T
 attempt through `entry.py` (the row), `runner.py`, `attempt.py` and `conclusion.py`.
 
 - Starting and ending: `keys.py`, `queues.py`, `declarations.py`, `threads.py` and `ended.py`.
-- Moves: `drains.py` and `ending.py`.
+- Moves: `drains.py`, `ending.py` and `surveys.py`.
+- What the jobs of one actor share: `actor_work.py`. Of one member: `tables.py`.
 - Each folder can be read by itself: `steps/`, `replay/`, `waiting/`, `awaiting/`, `forms/` and
   `mistakes/`.
 """

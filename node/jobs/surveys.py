@@ -29,19 +29,11 @@ def waiting_jobs(work: PendingWork) -> set[RowKind]:
     }
 
 
-def longest_drain_s(work: PendingWork) -> float:
-    """Return the longest `drain_s` of the actor's running jobs."""
-    jobs = cast("Iterable[JobEntry]", work.rows(JOB_PREFIX).values())
-    return max((each.drain_s for each in jobs if each.has_record), default=0.0)
-
-
-def busy_entities(working: Iterable[PendingWork]) -> dict[str, dict[str, float]]:
-    """Return, by type and id, the longest `drain_s` of each actor that runs a job."""
-    busy = dict[str, dict[str, float]]()
-    for work in working:
-        if has_running_job(work):
-            drains_s = busy.setdefault(work.name.type_name, {})
-            drains_s[work.name.entity_id.decode()] = float(longest_drain_s(work))
+def busy_entities(working: Iterable[PendingWork]) -> dict[str, list[str]]:
+    """Return the ids of the actors that run a job, by type."""
+    busy = dict[str, list[str]]()
+    for work in filter(has_running_job, working):
+        busy.setdefault(work.name.type_name, []).append(work.name.entity_id.decode())
     return busy
 
 

@@ -46,7 +46,7 @@ class PolledType:
     shard_count: int | None = None
     start: Starter | None = None
     backlog: Backlog | None = None  # from its first poll
-    report_busy: Callable[[dict[str, float]], None] | None = None  # `drain_s` by id
+    report_busy: Callable[[list[str]], None] | None = None  # takes entity ids
     # For stand-ins: which of the actors with due work to start.
     screen: Callable[[Sequence[DueRow]], Awaitable[list[Name]]] | None = None
     actors: int = 0
@@ -102,7 +102,7 @@ class DuePoller:
         turns: Turns,
         cluster: str,
         executors: Mapping[Name, Wakeable],
-        busy: Callable[[], Mapping[str, dict[str, float]]],
+        busy: Callable[[], Mapping[str, list[str]]],
         slots_of: Callable[[str, RowKind], Slots | None],
     ) -> None:
         self.knows_kinds = True  # until the journal shows otherwise
@@ -182,13 +182,13 @@ class DuePoller:
                 await self._client.attempt("poll", self._client.journal.identity)
 
     def _report_busy(self) -> None:
-        """Tell each sharded type which of its entities run jobs, and their longest `drain_s`."""
+        """Tell each sharded type which of its entities run jobs."""
         if (now := self._runtime.clock()) < self._report_at:
             return
         self._report_at = now + POLL_S / 2
-        for type_name, drains_s in self._busy().items():
+        for type_name, entity_ids in self._busy().items():
             if (source := self.sources.get(type_name)) and source.report_busy is not None:
-                source.report_busy(drains_s)
+                source.report_busy(entity_ids)
 
     def _next_sources(self) -> list[tuple[str, PolledType, list[int] | None]]:
         """Return the types to poll now: all with local shards, and the next few of the others."""
