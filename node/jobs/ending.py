@@ -51,7 +51,7 @@ class Ending:
         """Return once the calling step may begin, or cancel it when its attempt has ended."""
         attempt = self._attempt
         while self.has_begun:
-            released = attempt.work.loop.create_future()
+            released = attempt.work.runtime.loop.create_future()
             self._held[released] = None
             self.step_changed()
             try:

@@ -429,7 +429,7 @@ class JobEntry(WorkItem):
         attempt.outcome = None, error
         attempt.is_aborted = True
         attempt.decide(fate)
-        self.work.loop.call_soon(self.pipe.end)  # its task is still running
+        self.work.runtime.loop.call_soon(self.pipe.end)  # its task is still running
         self.work.cell.push(self)
 
     def _end_resumably(self, error: TenureError, *, is_urgent: bool) -> None:

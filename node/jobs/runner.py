@@ -232,7 +232,7 @@ def renew_time_limit(job: JobEntry, attempt: Attempt) -> None:
             else:
                 _time_out(job, attempt, timeout_s)
 
-        loop, context = job.work.loop, job.work.runtime.context.copy()
+        loop, context = job.work.runtime.loop, job.work.runtime.context.copy()
         job.deadline = loop.call_later(timeout_s, check, context=context)
 
 
@@ -247,14 +247,14 @@ def _time_out(job: JobEntry, attempt: Attempt, timeout_s: float) -> None:
         job.pipe.end()
         job.work.cell.push(job)
         if job.needs_thread:
-            job.work.loop.call_later(threads.REPORT_S, _warn_of_kept_slot, job, attempt)
+            job.work.runtime.loop.call_later(threads.REPORT_S, _warn_of_kept_slot, job, attempt)
 
 
 def _warn_of_kept_slot(job: JobEntry, attempt: Attempt) -> None:
     """Until a timed-out thread returns, report it whenever jobs wait for its slot."""
     if attempt.slot is None:
         return
-    job.work.loop.call_later(threads.REPORT_S, _warn_of_kept_slot, job, attempt)
+    job.work.runtime.loop.call_later(threads.REPORT_S, _warn_of_kept_slot, job, attempt)
     if attempt.slot.is_wanted:
         job.work.runtime.log(
             "jobs are waiting, while the thread of a timed-out attempt keeps its slot of "

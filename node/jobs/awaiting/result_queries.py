@@ -95,10 +95,12 @@ class ResultWaiters:
             return
         self._waiting.setdefault(name, []).append((query, asker))
         if self._timer is None:
-            self._timer = self._work.loop.call_later(CHECK_S, self._check)
+            self._timer = self._work.runtime.loop.call_later(CHECK_S, self._check)
         explain_s = time_left_s(asker, self._work.runtime.clock()) - EXPLAIN_PART * asker.life_s
         if explain_s < CHECK_S:  # otherwise a check comes first
-            self._work.loop.call_later(max(0.0, explain_s), self._explain, name, query, asker)
+            self._work.runtime.loop.call_later(
+                max(0.0, explain_s), self._explain, name, query, asker
+            )
 
     def _explain(self, name: bytes, query: Any, asker: Asker) -> None:
         """Tell a caller that will soon time out which error its job has, if any.

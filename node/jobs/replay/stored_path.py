@@ -61,7 +61,7 @@ class StoredPath:
         self._owner = weakref.ref(attempt)  # a cycle would keep a passivated actor in memory
         self._log = attempt.log
         self._waivers = attempt.waivers
-        self._loop = attempt.work.loop
+        self._loop = attempt.work.runtime.loop
         declared = attempt.entry.declared
         self.optional = OptionalSteps() if declared is None else declared.optional
         self._waits: dict[str, None] = {}  # those that are stored, and have not been reached

@@ -47,7 +47,7 @@ class Progress(StoredMessage):
         # A commit that is a whole step is also logged under this, whatever its arguments.
         self.step_label: bytes | None = None
         self.is_in_step = False
-        loop = attempt.work.loop
+        loop = attempt.work.runtime.loop
         self.asker = LocalAsk(loop.create_future(), ANSWERS[type(message)])
 
     @property

@@ -297,7 +297,7 @@ class OutboxQueue:
         """Keep the round in progress for the next instance on this member."""
         if self._asks:  # so this queue has taken over or dropped any earlier one
             work, keys = self._work, self._first_keys(len(self._asks))
-            expiry = work.loop.call_later(LEFT_S, self._drop_left_round)
+            expiry = work.runtime.loop.call_later(LEFT_S, self._drop_left_round)
             asks, self._asks = self._asks, []
             left = LeftRound(keys, asks, self._is_direct, self._timeout_s, expiry)
             work.tables.left_rounds[self._id] = left

@@ -233,7 +233,6 @@ class PendingWork:
         "has_orphans",
         "has_seen_existence",
         "inbox",
-        "loop",
         "mentioned",
         "name",
         "queues",
@@ -249,7 +248,6 @@ class PendingWork:
         self.name = name
         self.writer = writer
         self.runtime = writer.cell.runtime
-        self.loop = self.runtime.loop
         self.failing: dict[bytes, WorkItem] = {}  # the rows whose status has an error
         self.queues: Queues | None = None  # of the outbox, while it has entries
         self.inbox: Inbox | None = None  # created for the first post that the instance gets
@@ -308,7 +306,7 @@ class PendingWork:
 
     def now(self) -> float:
         """Return the loop's time."""
-        return self.loop.time()
+        return self.runtime.loop.time()
 
     def rows(self, prefix: bytes) -> Mapping[bytes, WorkItem]:
         """Return the rows of one kind by key, oldest first."""
@@ -492,7 +490,9 @@ class PendingWork:
         for _ in range(min(SLICE, len(rows))):
             alarms.remove(rows.popitem()[0])
         if rows:
-            self.loop.call_soon(self._free, rows, alarms, context=self.runtime.context.copy())
+            self.runtime.loop.call_soon(
+                self._free, rows, alarms, context=self.runtime.context.copy()
+            )
 
     def note_orphan(self) -> None:
         """Have searches look at this instance, because its start has found an orphaned schedule."""
@@ -561,7 +561,7 @@ class PendingWork:
             self._update_working()
         if self._deleted is None:
             self._deleted = []
-            self.loop.call_later(DELETE_AFTER_S, self._flush_deletions)
+            self.runtime.loop.call_later(DELETE_AFTER_S, self._flush_deletions)
         self._deleted.append(entry.key)
         self._recheck_waits(None)
 
@@ -569,7 +569,7 @@ class PendingWork:
         if not self._deleted:
             self._deleted = None
         elif self.writer.is_awaited:  # more commits would keep the next message waiting
-            self.loop.call_later(DELETE_AFTER_S, self._flush_deletions)
+            self.runtime.loop.call_later(DELETE_AFTER_S, self._flush_deletions)
         else:
             self.write({})
             self._deleted = None
@@ -629,7 +629,7 @@ class PendingWork:
         if not prefix_of(entry.key):
             self._arm_reminder(entry)
             return
-        loop = self.loop
+        loop = self.runtime.loop
         delay_s = max(0.0, entry.next_at - loop.time())
         if delay_s > _TIMER_MAX_S:
             entry.timer = loop.call_later(_TIMER_MAX_S, self.arm, entry)
@@ -663,7 +663,7 @@ class PendingWork:
         self._ring_at = min(at, now + _TIMER_MAX_S)
         context = self.runtime.context.copy()  # not that of the handler that has set one of them
         delay_s = max(0.0, self._ring_at - now)
-        self._timer = self.loop.call_later(delay_s, self._ring, context=context)
+        self._timer = self.runtime.loop.call_later(delay_s, self._ring, context=context)
 
     def _stop_timer(self) -> None:
         if self._timer is not None:
@@ -697,7 +697,7 @@ class PendingWork:
             entry.is_withheld = True
             if self._hold_timer is None:
                 held_s = min(self.runtime.held_s() + AFTER_HOLD_S, _TIMER_MAX_S)
-                self._hold_timer = self.loop.call_later(held_s, self._end_hold)
+                self._hold_timer = self.runtime.loop.call_later(held_s, self._end_hold)
         else:
             due = inf if entry.is_cleared else entry.due
             entry.is_withheld = self.writer.has_stand_ins and withholding.is_withheld(
@@ -730,7 +730,7 @@ class PendingWork:
         for entry in self._reminders([key for key in first if key in self._alarms.withheld]):
             self.arm(entry)
         if len(first) == SLICE:
-            self.loop.call_soon(self._release_reminders, keys)
+            self.runtime.loop.call_soon(self._release_reminders, keys)
 
     def _wait_for_turn(self, entry: WorkItem) -> None:
         """Queue a row whose timer has expired behind the member's other due work of its kind."""
@@ -844,7 +844,7 @@ class PendingWork:
             if entry.timer is timer and entry.is_current:
                 self.watch(entry)
 
-        loop = self.loop
+        loop = self.runtime.loop
         timer = entry.timer = loop.call_later(WATCH_S, self._attempts.confirm, entry.key, again)
 
     def progressed(self, entry: WorkItem, transaction: Transaction, status: Status) -> None:
