@@ -36,7 +36,7 @@ TOKEN = "t" * 32
 # Each is imported when a setting, a URL or a call of the application names it.
 CHOSEN = re.compile(
     r"tomllib|pydantic|.*\.(etcd|kubernetes)$"
-    r"|node\.(client\.(api|blocking)|embedding|management\.(registry|tracing))"
+    r"|node\.(client\.(api|blocking)|management\.(embedding|registry|tracing))"
 )
 LOADING = """
 import asyncio, json, sys, node
