@@ -24,8 +24,8 @@ def peer_rows() -> list[Row]:
     return [Row(**row) for row in published["rows"]]
 
 
-def level_gap_s(fault: str, level: str) -> float:
-    pattern = rf"`lan_{fault}_{level}_singleton_s` \| ([\d.]+) s"
+def level_gap_s(fault: str, level: str, subject: str = "singleton") -> float:
+    pattern = rf"`lan_{fault}_{level}_{subject}_s` \| ([\d.]+) s"
     [median] = re.findall(pattern, page("bench/results/failover-hosts.md"))
     return float(median)
 
@@ -51,8 +51,10 @@ def test_the_table_of_the_readme_has_the_measured_gaps() -> None:
     lines = section("README.md", "Protection levels").splitlines()
     for phrase, fault in HEADLINES:
         [line] = [line for line in lines if line.startswith("|") and phrase in line]
-        gaps_s = [level_gap_s(fault, level) for level in ("none", "downing", "lease")]
-        assert line.strip("| ").split(" | ")[1:] == [*map(rounded, gaps_s)]
+        assert line.strip("| ").split(" | ")[1:] == [
+            " / ".join(rounded(level_gap_s(fault, level, each)) for each in ("singleton", "entity"))
+            for level in ("none", "downing", "lease")
+        ]
 
 
 def test_the_published_run_has_no_late_act_under_the_defaults() -> None:
