@@ -43,7 +43,7 @@ def test_the_test_passes(program):
 def test_the_stated_limits_are_those_of_the_code():
     text = " ".join(page(PAGE).split())
     assert f"after {runner.RETRY_S:g} s at first and {runner.RETRY_MAX_S:g} s at most" in text
-    assert f"{api.PAGE_SIZE_MAX:,} (`page_size=` can lower it)" in page("docs/configuration.md")
+    assert f"{api.PAGE_SIZE_MAX:,} (`page_size=` can lower it)" in text
 
 
 @pytest.mark.slow
