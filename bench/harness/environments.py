@@ -67,7 +67,7 @@ PEERS = {
         Peer(name="xoscar", requirement="xoscar>=0.13.2,<0.14"),
         Peer(
             name="ray",
-            requirement="ray>=2.50,<3",
+            requirement="ray>=2.61,<3",
             python=(3, 14),
             parts=("drive",),
             alone=True,
@@ -80,7 +80,7 @@ PEERS = {
             rows=("ask1", "tell_100", "tell_1k", "tell_64k", "tell_1m"),
             alone=True,
         ),
-        Peer(name="pykka", requirement="pykka>=4.4,<5", parts=("local",)),
+        Peer(name="pykka", requirement="pykka>=4.6,<5", parts=("local",)),
         Peer(name="erlang", programs=("erl", "erlc"), parts=("drive",), alone=True, isolated=True),
     )
 }

@@ -23,7 +23,7 @@ class AdvisoryLock(Contestant):
     """With `is_planted`, a holder acts on without its session, which the run must report."""
 
     # The development environment has psycopg, so the tests install nothing.
-    peer = Peer(name="psycopg", requirement="" if find_spec("psycopg") else "psycopg[binary]>=3.2")
+    peer = Peer(name="psycopg", requirement="" if find_spec("psycopg") else "psycopg[binary]>=3.3")
     library = "psycopg"
     servers = ("postgresql",)
 

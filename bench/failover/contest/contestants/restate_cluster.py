@@ -48,7 +48,7 @@ class RestateCluster(Contestant):
 
     peer = Peer(
         name="restate",
-        requirement="restate-sdk>=1.5.5,<1.6 granian>=2.8,<3",
+        requirement="restate-sdk>=1.5.5,<1.6 granian>=3.0,<4",
         npm="@restatedev/restate-server@~1.8.1",
         programs=("npm",),
     )
