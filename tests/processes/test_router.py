@@ -69,10 +69,11 @@ def test_a_generated_typescript_client_type_checks_and_calls(site, tmp_path):
     url = f"http://{site[1]}"
     (tmp_path / "api.json").write_text(httpx.get(f"{url}/openapi.json", trust_env=False).text)
     generate = ["api.json", "--output=api.d.ts", "--default-non-nullable=false"]
-    output_of(tools / ".bin/openapi-typescript", *generate, cwd=tmp_path)
+    node = programs.find("node")  # the tools' own first line would take the one on PATH
+    output_of(node, tools / ".bin/openapi-typescript", *generate, cwd=tmp_path)
     options = ["--strict", "--module", "nodenext", "--target", "es2022", "router_client.mts"]
-    output_of(tools / ".bin/tsc", *options, cwd=tmp_path)
-    printed = output_of(programs.find("node"), "router_client.mjs", url, cwd=tmp_path)
+    output_of(node, tools / ".bin/tsc", *options, cwd=tmp_path)
+    printed = output_of(node, "router_client.mjs", url, cwd=tmp_path)
     assert printed == '[1,1,"web-test.too-high",["ann"],"0.10","0.12345678901234567890"]\n'
 
 

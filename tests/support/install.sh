@@ -9,15 +9,17 @@
 #         postgresql14 and postgresql18 (as root in /opt/tenure, which the user postgres can read),
 #         agents (ddtrace and OpenTelemetry, for the interpreter $PYTHON or else that of .venv)
 #
-# A program on PATH is preferred. Debian packages need root. conda-forge packages need micromamba,
-# mamba or conda, and go to ~/.cache/tenure/programs. With --find nothing is installed, and the
-# exit code is 1 if a program is missing. The tests start and stop their own servers.
+# A program on PATH is preferred, but Node.js only from version 26. Debian packages need root.
+# conda-forge packages need micromamba, mamba or conda, and go to ~/.cache/tenure/programs.
+# With --find nothing is installed, and the exit code is 1 if a program is missing.
+# The tests start and stop their own servers.
 set -euo pipefail
 
 programs=${XDG_CACHE_HOME:-$HOME/.cache}/tenure/programs
 postgresqls=$programs
 [ "$(id -u)" != 0 ] || postgresqls=/opt/tenure
 here=$(dirname "$0")
+node_major=26 # as in bench/harness/programs.py
 agents_python=${PYTHON:-$here/../../.venv/bin/python}
 known='etcd kube-apiserver helm docker-compose postgresql pgbouncer iproute2 tini systemd-analyze python3.15'
 known+=' redis chromium nginx promtool node uwsgi openapi-typescript'
@@ -48,7 +50,11 @@ candidates() {
     redis) candidates redis-server ;;
     nginx) command -v nginx || echo /usr/sbin/nginx ;;
     iproute2) command -v ip ;;
-    tini | systemd-analyze | chromium | node) command -v "$1" ;;
+    tini | systemd-analyze | chromium) command -v "$1" ;;
+    node)
+      command -v node || true
+      echo "$programs/node/bin/node"
+      ;;
     python3.*.*) echo "$programs/$1/bin/python" ;;
     python3.*)
       command -v "$1" || true
@@ -58,11 +64,18 @@ candidates() {
   esac
 }
 
+is_usable() {
+  case $1 in
+    # A pyenv shim is on PATH even when its version is not selected, and then fails to run.
+    python3.*) "$2" -c 'import ensurepip' 2>/dev/null ;;
+    node) [[ $("$2" --version) =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= node_major)) ;;
+  esac
+}
+
 locate() {
   local path
   while read -r path; do
-    # A pyenv shim is on PATH even when its version is not selected, and then fails to run.
-    if [ -x "$path" ] && { [[ $1 != python3.* ]] || "$path" -c 'import ensurepip' 2>/dev/null; }; then
+    if [ -x "$path" ] && is_usable "$1" "$path"; then
       echo "$path"
       return 0
     fi
@@ -124,7 +137,9 @@ install_agents() {
 }
 
 from_npm() {
-  command -v npm >/dev/null || from_debian npm
+  locate node >/dev/null || install node
+  local PATH=$(dirname "$(locate node)"):$PATH
+  command -v npm >/dev/null || fail "npm is missing: install it beside $(locate node)"
   local folder=$programs/$1
   mkdir -p "$folder"
   npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund "${@:2}"
@@ -147,7 +162,8 @@ install() {
     pgpool) from_debian pgpool2 ;;
     redis) from_debian redis-server ;;
     nginx) from_debian nginx-light ;;
-    node) from_debian nodejs ;;
+    node) from_conda_forge node "nodejs=$node_major" ;;
+    # openapi-typescript 7 accepts no later TypeScript.
     openapi-typescript) from_npm "$1" openapi-typescript@7 openapi-fetch@0.17 typescript@5 ;;
     promtool) unpack_promtool ;;
     python3.*) from_conda_forge "$1" "python=${1#python}" ;;

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
+from bench.harness import programs
 from bench.harness.processes import ROOT
 
 pytestmark = pytest.mark.slow
@@ -116,6 +118,28 @@ def test_a_missing_server_is_an_error_unless_skipping_is_requested(tmp_path: Pat
     assert code == 0
     assert "1 skipped" in output
     assert "install.sh etcd" in output
+
+
+@pytest.mark.parametrize(
+    ("on_path", "installed", "chosen"),
+    [(26, 26, "path"), (27, None, "path"), (25, 26, "cache"), (25, None, None), (None, 20, None)],
+)
+def test_only_a_recent_node_js_is_used(on_path, installed, chosen, tmp_path, monkeypatch) -> None:
+    folders = {"path": tmp_path / "bin", "cache": tmp_path / "tenure/programs/node/bin"}
+    for folder, major in zip(folders.values(), (on_path, installed), strict=True):
+        folder.mkdir(parents=True)
+        if major is not None:
+            (folder / "node").write_text(f"#!/bin/sh\necho v{major}.1.0\n")
+            (folder / "node").chmod(0o755)
+    for tool in ("bash", "id", "dirname"):
+        (folders["path"] / tool).symlink_to(shutil.which(tool))
+    monkeypatch.setenv("PATH", str(folders["path"]))
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    expected = chosen and str(folders[chosen] / "node")
+    assert programs.find("node") == expected
+    command = [Path(__file__).with_name("install.sh"), "--find", "node"]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=60)
+    assert (done.stdout.strip() or None, done.returncode) == (expected, 0 if chosen else 1)
 
 
 MARKED = """
