@@ -89,11 +89,13 @@ async def job_values(
     head: Head,
     rows: Collection[bytes],
     on_readable_step: Callable[[bytes], None] | None = None,
+    on_queued_request: Callable[[object], None] | None = None,
 ) -> AsyncIterator[tuple[str, str]]:
     """Yield the kind of each value that a stream's jobs have, and why it is unreadable if so."""
     parts: list[tuple[str, Range, Callable[[type, bytes], str]]] = []
     if any(key.startswith(QUEUE_PREFIX) for key in rows):
-        parts.append(("queued job", Range(head, *queues.VALUES), _read_queued))
+        read_queued = partial(_read_queued, on_request=on_queued_request)
+        parts.append(("queued job", Range(head, *queues.VALUES), read_queued))
     started = (key for key in rows if key.startswith(jobs.JobEntry.PREFIX))
     parts += [("step", step_log.range_of(head, key), _read_step) for key in started]
     for what, rest, read in parts:
@@ -109,8 +111,11 @@ async def job_values(
             rest = rest._replace(start=page[-1][0] + b"\0")
 
 
-def _read_queued(actor: type, value: bytes) -> str:
-    return why_no_method(actor, payloads.decode_message(*queues.read_value(value)))
+def _read_queued(actor: type, value: bytes, on_request: Callable[[object], None] | None) -> str:
+    request = payloads.decode_message(*queues.read_value(value))
+    if on_request:
+        on_request(request)
+    return why_no_method(actor, request)
 
 
 def _read_step(actor: type, value: bytes) -> str:

@@ -30,19 +30,19 @@ class Shop(Entity[Cart], name="shop"):
         self.state.total = total
         self.lines["tea"] = Line(2)
         self.sales.publish(Sold("tea"))
-        self.reminders.once("later", 3600, self.expire.message())
-        self.ship.enqueue("work")
-        self.bill.enqueue("work")
+        self.reminders.once("later", 3600, self.expire.message(5))
+        self.ship.enqueue("work", 5)
+        self.bill.enqueue("work", 5)
 
     @command
-    def expire(self) -> None: ...
+    def expire(self, days: int) -> None: ...
 
     @job
-    async def ship(self, run) -> None:
+    async def ship(self, run, kg: int) -> None:
         await asyncio.sleep(3600)
 
     @job
-    async def bill(self, run) -> None: ...
+    async def bill(self, run, euros: int) -> None: ...
 
 class Ledger(PersistentSingleton[int], name="ledger"):
     state = 0

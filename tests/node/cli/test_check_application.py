@@ -177,6 +177,40 @@ def test_what_a_member_would_leave_unused_does_not_pass(old, new, text, run):
     assert shows(data, "skipped", text), data
 
 
+def constrained(parameter, limit, default=""):
+    name, _, cls = parameter.partition(": ")
+    code = changed(parameter, f"{name}: Annotated[{cls}, Field({limit})]{default}")
+    return f"from typing import Annotated\nfrom pydantic import Field\n{code}"
+
+
+@pytest.mark.core
+@pytest.mark.parametrize(
+    ("parameter", "limit", "text"),
+    [
+        ("days: int", "gt=5", "Shop.expire would refuse the days"),
+        ("kg: int", "gt=5", "Shop.ship would refuse the kg"),
+        ("euros: int", "gt=5", "Shop.bill would refuse the euros"),
+        ("text: str", "max_length=4", "Mailer.mail would refuse the text"),
+    ],
+    ids=["reminder", "job", "queued job", "outbox"],
+)
+def test_stored_work_that_a_constraint_would_refuse_does_not_pass(parameter, limit, text, run):
+    """Covers I-2100."""
+    data = run(constrained(parameter, limit))[1]
+    assert shows(data, "skipped", text), data
+    assert data["explain"].count("would refuse") == 1
+
+
+@pytest.mark.parametrize(
+    ("limit", "default"),
+    [("gt=4", ""), ("gt=5", " = 5"), ("pattern='x'", "")],
+    ids=["satisfied", "a default is exempt", "left to the declarations"],
+)
+def test_another_constraint_lets_the_stored_work_pass(limit, default, run):
+    data = run(constrained("days: int", limit, default))[1]
+    assert data["status"] == "ok", data
+
+
 def test_a_reminder_without_a_handler_does_not_pass(run, tmp_path, capsys):
     async def remind():
         async with opened(url) as journal:
@@ -227,7 +261,7 @@ def test_a_class_that_only_the_setup_names_can_be_passed(run):
         (changed("count: int", "count: socket.socket"), "socket"),
         (changed("item: str", "item: socket.socket"), "socket"),
         (changed("total: int) -> None", "total: socket.socket) -> None"), "socket"),
-        (changed("expire(self) -> None", "expire(self) -> socket.socket"), "socket"),
+        (changed("days: int) -> None", "days: int) -> socket.socket"), "socket"),
     ],
     ids=range(11),
 )
