@@ -65,7 +65,7 @@ def test_the_table_of_formats_has_the_current_versions():
 def test_the_changelog_begins_with_the_safety_fixes_and_has_one_ordered_checklist():
     headings = re.findall(r"(?m)^###? (.+)", page("CHANGELOG.md"))
     assert headings[0].startswith(f"{VERSION.removesuffix('.dev0')} (")
-    assert headings[1] == "Safety fixes"
+    assert headings[1:3] == ["Safety fixes", f"Upgrading from {list(COMMITS)[-1]}"]
     numbers = [int(each.partition(".")[0]) for each in headings[1:] if each[0].isdecimal()]
     assert numbers == list(range(1, len(numbers) + 1))
-    assert headings[-1] == "Rolling back"
+    assert headings[3 + len(numbers)] == "Rolling back"
