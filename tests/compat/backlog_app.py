@@ -5,6 +5,7 @@ thread until that is gone. It uses only the API of release 0.10.
 """
 
 import asyncio
+import itertools
 import os
 import threading
 import time
@@ -15,7 +16,7 @@ from node import ActorFailedError, Entity, Run, Singleton, command, job
 METHODS = ("mail", "bill", "ship")
 THREADS = 32
 PER_ORDER = 20
-NEVER_HELD = 40  # The first jobs end, so that jobs which have waited get their threads.
+NEVER_HELD = 40  # The first jobs to begin end, so that jobs which have waited get their threads.
 LIMIT_S = 300
 
 
@@ -37,7 +38,7 @@ def noted(name, pid=None):
 def work(run, number):
     note("began", number)
     threading.Event().wait(0.1)  # This stands for the job's blocking call.
-    if number >= NEVER_HELD and file("hold").exists():
+    if file("hold").exists() and number not in noted("began")[:NEVER_HELD]:
         note("held", number)
         until = time.monotonic() + LIMIT_S
         while file("hold").exists() and time.monotonic() < until:
@@ -79,7 +80,7 @@ async def submit(client, count, start=0):
         await client.entities(Order)[str(first // PER_ORDER)].begin(first)
 
 
-async def failed_among(client, count, start=0):
+async def failed_among(client, numbers):
     """Wait for the end of each job, and return those that have failed. A lost job raises."""
     failed = set()
 
@@ -92,6 +93,6 @@ async def failed_among(client, count, start=0):
                 raise
             failed.add(number)
 
-    for first in range(start, start + count, PER_ORDER):
-        await asyncio.gather(*map(wait_for, range(first, first + PER_ORDER)))
+    for batch in itertools.batched(numbers, PER_ORDER, strict=True):
+        await asyncio.gather(*map(wait_for, batch))
     return failed

@@ -46,7 +46,8 @@ async def test_only_the_jobs_that_ran_in_a_crash_fail(
             if number == 0:
                 async with client_of(member) as client:
                     await submit(client, JOBS)
-                    assert not await failed_among(client, NEVER_HELD)
+                    await until(lambda: len(noted("returned")) == NEVER_HELD, "the first jobs")
+                    assert not await failed_among(client, noted("returned"))
             await until(lambda pid=pid: len(noted("held", pid)) == THREADS, "busy threads")
             member.signal(ENDINGS[ending])
             members.wait_end(member)
@@ -54,5 +55,5 @@ async def test_only_the_jobs_that_ran_in_a_crash_fail(
             assert ("abandons a job" in member.log()) == (ending == "stopped")
         file("hold").unlink()
         async with client_of(start(last)) as client:
-            assert await failed_among(client, JOBS) == set(running["killed"])
+            assert await failed_among(client, range(JOBS)) == set(running["killed"])
     assert sorted(noted("began")) == sorted([*range(JOBS), *running["stopped"]])

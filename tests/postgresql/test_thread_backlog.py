@@ -55,7 +55,7 @@ async def test_no_job_is_lost_or_fails_without_a_thread(shell, url, capsys, tmp_
         for _ in range(KILLS):
             await asyncio.to_thread(kill_and_work)
         file("hold").unlink()
-        failed = await failed_among(client, JOBS)
+        failed = await failed_among(client, range(JOBS))
     assert set(noted("began")) == set(range(JOBS))
     assert failed & killed
     assert failed <= began_on_victims
@@ -91,7 +91,7 @@ async def test_only_jobs_that_run_or_have_just_returned_fail(
             file("hold").touch()
             await submit(client, size, start)
             returned = await asyncio.to_thread(kill_at_full_speed, wave)
-            failed = await failed_among(client, size, start)
+            failed = await failed_among(client, wave)
             lost = wave - failed - set(noted("returned"))
             running = failed - set(returned)
             by_commits = Counter(
