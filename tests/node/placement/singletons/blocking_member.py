@@ -301,14 +301,14 @@ async def no_actor_has_run(system):
     say(ctypes.PyDLL(None).poll(None, 0, 1_500))
 
 
-@scene()
+@scene(peers=0)
 async def all_members_are_paused(system):
-    """The entity is busy, so the pause is likely to catch it inside a handler."""
+    """The pause catches a handler, so only the peer's thread can grant contact again."""
+    await ActorSystem.start(settings_with())
+    await has_agreed(system, 2)
     script = f"kill -STOP {os.getpid()}; sleep 5; kill -CONT {os.getpid()}"
-    await act_in_an_entity(system, lambda: block_for(0.005))
-    pausing = await asyncio.create_subprocess_shell(script)
-    while pausing.returncode is None:  # the script ends by itself
-        await call(system.entities(Pump)["a"].in_handler)
+    await act_in_an_entity(system, lambda: subprocess.run(["sh", "-c", script], check=True))
+    Script.act = lambda: None
     await call(system.entities(Pump)["a"].in_handler)
     say("entity")
 
