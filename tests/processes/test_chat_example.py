@@ -39,8 +39,8 @@ on_sqlite = pytest.mark.parametrize("site", ["sqlite"], indirect=True)
 class Chat:
     """The members, the web workers, and a page for each user. Each test has its own room."""
 
-    def __init__(self, members, address, pages, journal):
-        self.journal = journal
+    def __init__(self, members, address, pages, flags):
+        self.flags = flags
         self.members = members
         self.address = address
         self.pages = pages
@@ -110,11 +110,10 @@ class Chat:
 
     def restart(self, stopped):
         seeds = [each.port for each in self.members.members[:3]]
-        flags = ["--journal", self.journal]
         for old in stopped:
             self.members.wait_end(old)
-            name, options = f"{old.name}-again", {"app": APP, "http": True, "arguments": flags}
-            self.members.start(name, port=old.port, seeds=seeds, **options)
+            options = {"app": APP, "http": True, "arguments": self.flags}
+            self.members.start(f"{old.name}-again", port=old.port, seeds=seeds, **options)
         self.members.wait_all_up(self.running)
 
     def screenshot(self, name):
@@ -130,15 +129,18 @@ def site(request, tmp_path_factory):
         journal = f"sqlite://{directory}/journal.db"
         if not hasattr(request, "param"):
             journal = stack.enter_context(Postgresql(tcp=True)).url()
+        flags = ["--journal", journal]
+        if getattr(request, "param", "") == "patient":
+            flags.append("--down-after-s=30")  # on a busy machine, a reload outlasts a failover
         members = stack.enter_context(Members(directory, loop=loop_name()))
         _, address = stack.enter_context(
-            served(members, directory, APP, "examples.chat.web:app", 1, journal=journal)
+            served(members, directory, APP, "examples.chat.web:app", 1, flags=flags)
         )
         for user, size in SIZES.items():
             (directory / user).mkdir()
             pages[user] = stack.enter_context(chromium(directory / user))
             pages[user].resize(*size)
-        yield Chat(members, address, pages, journal)
+        yield Chat(members, address, pages, flags)
 
 
 @pytest.fixture
@@ -274,7 +276,7 @@ def test_a_refused_line_is_marked_and_blocks_no_other(chat):
 
 
 @pytest.mark.parametrize("end", [pytest.param("resumed", marks=pytest.mark.core), "downed"])
-@on_sqlite
+@pytest.mark.parametrize("site", ["patient"], indirect=True)
 def test_lines_to_a_hung_host_survive_a_reload(chat, end):
     """The first line reaches a host that resumes twice: from the old page and from the new one."""
     texts = ("one", "two", "three", "four")

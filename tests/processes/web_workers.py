@@ -17,9 +17,9 @@ MARKUP = "<img src=x onerror=alert(1)>"
 
 
 @contextlib.contextmanager
-def served(members, directory, app, web, workers, *options, journal=None):
+def served(members, directory, app, web, workers, *options, flags=None):
     """Start three members and the web workers, and yield the members and the workers' address."""
-    flags = ["--journal", journal or f"sqlite://{directory}/journal.db"]
+    flags = flags or ["--journal", f"sqlite://{directory}/journal.db"]
     started, port = members.start_three(http=True, app=app, arguments=flags), free_port()
     members.poll_s = 0.05
     uvicorn = members.spawn(
