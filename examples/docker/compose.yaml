@@ -77,13 +77,14 @@ services:
     volumes: ["key:/var/lib/tenure"]
 
   postgres:
-    image: postgres:17
+    image: postgres:18
     restart: unless-stopped
     environment:
       POSTGRES_USER: app
       POSTGRES_DB: app
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?choose a password for the database}
-    volumes: ["database:/var/lib/postgresql/data"]
+    # The image refuses a volume of an earlier major version: dump that, and restore it into a new one.
+    volumes: ["database:/var/lib/postgresql"]
     healthcheck:
       # Over TCP, because the server that initializes the database listens only on a socket.
       test: [CMD, pg_isready, --host, 127.0.0.1, --username, app]

@@ -65,8 +65,8 @@ def test_the_image_takes_its_time_zones_from_the_pinned_tzdata() -> None:
 
 def test_compose_keeps_the_database_in_a_named_volume(services) -> None:
     """The folder depends on the image's version. With another one, `down` loses the journal."""
-    assert services["postgres"]["image"] == "postgres:17"
-    assert services["postgres"]["volumes"] == ["database:/var/lib/postgresql/data"]
+    assert services["postgres"]["image"] == "postgres:18"
+    assert services["postgres"]["volumes"] == ["database:/var/lib/postgresql"]
 
 
 def test_compose_shares_a_guard_directory_that_the_images_user_owns(services) -> None:

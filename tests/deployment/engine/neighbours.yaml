@@ -6,7 +6,7 @@ database:
   spec:
     containers:
       - name: database
-        image: postgres:17
+        image: postgres:18
         imagePullPolicy: Never
         env:
           - { name: POSTGRES_USER, value: app }

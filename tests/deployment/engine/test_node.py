@@ -180,7 +180,7 @@ def api(built_image, home):
     for release, tag in enumerate(tags, 1):
         copy = "COPY meters.py shop.py ticker.py /app/"
         build(tag, f"FROM {built_image}\n{copy}\nENV RELEASE={release}", HERE)
-    with single_node(home, [*tags, "postgres:17"]) as api, pytest.MonkeyPatch.context() as patch:
+    with single_node(home, [*tags, "postgres:18"]) as api, pytest.MonkeyPatch.context() as patch:
         patch.setenv("KUBECONFIG", str(home / "kubeconfig"))
         patch.setenv("PATH", str(KUBECTL_FOLDER), prepend=os.pathsep)
         yield api

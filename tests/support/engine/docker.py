@@ -13,7 +13,7 @@ from tests.support.containers.sandbox import until
 from tests.support.engine.commands import daemon, run, succeeds
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "tenure/containers"
-STAND_INS = {"python:3.15-slim": "python.Dockerfile", "postgres:17": "postgres.Dockerfile"}
+STAND_INS = {"python:3.15-slim": "python.Dockerfile", "postgres:18": "postgres.Dockerfile"}
 
 
 @contextlib.contextmanager
@@ -26,7 +26,8 @@ def engine(folder: Path) -> Iterator[None]:
         (plugins / "docker-compose").symlink_to(programs.find("docker-compose"))
         run("docker", "import", CACHE / "root.tar", "localhost/debian")
         shutil.copytree(CACHE / "wheels", folder / "context/wheels")
-        shutil.copy(CACHE / "python3.15.tar", folder / "context")
+        for archive in ("python3.15.tar", "postgresql18.tar"):
+            shutil.copy(CACHE / archive, folder / "context")
         for tag, file in STAND_INS.items():
             build(tag, Path(__file__).with_name(file).read_text(), folder / "context")
         yield

@@ -1,7 +1,9 @@
-# A stand-in for postgres:17, with the same variables and data folder.
+# A stand-in for postgres:18, with the same variables and data folder.
 FROM localhost/debian
-ENV PATH=/usr/lib/postgresql/17/bin:/usr/bin PGDATA=/var/lib/postgresql/data
-RUN install --directory --owner postgres --mode 700 $PGDATA /run/postgresql
+ADD postgresql18.tar /usr/local
+ENV PATH=/usr/local/bin:/usr/bin PGDATA=/var/lib/postgresql/18/docker
+RUN (id postgres || /usr/sbin/useradd --system postgres) \
+    && install --directory --owner postgres /var/lib/postgresql
 USER postgres
 STOPSIGNAL SIGINT
 CMD set -e; \

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fill the current folder with the engine, a root file system, Python and wheels: prepare.sh REQUIREMENT...
+# Fill the current folder with the engine, a root file system, Python, PostgreSQL and wheels: prepare.sh REQUIREMENT...
 #
 # Packages come from conda-forge and the sources that apt and pip are configured with. A part leaves
 # `partial` only when it is complete, and later runs keep it. Delete the folder to get newer packages.
@@ -32,26 +32,25 @@ unpack_engine() {
   mv "$root" engine
 }
 
-# Debian 13 has PostgreSQL 17. The Dockerfile installs tini, so its package is kept.
+# The Dockerfile installs tini, so its package is kept.
 bootstrap_root() {
   local source
   source=$(apt indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
   TMPDIR=$partial PATH=$PWD/engine/usr/bin:$PATH mmdebstrap --quiet --mode=root --variant=apt \
-    --include=passwd,netbase,postgresql-17 --dpkgopt=force-unsafe-io \
-    --dpkgopt=path-exclude={'/usr/share/doc/*','/usr/share/locale/*','*/libLLVM*','*/libz3*','*/bitcode/*'} \
-    --setup-hook='mkdir "$1/etc/postgresql-common"' \
-    --setup-hook='echo create_main_cluster=false >"$1/etc/postgresql-common/createcluster.conf"' \
+    --include=passwd,netbase,tzdata --dpkgopt=force-unsafe-io \
+    --dpkgopt=path-exclude={'/usr/share/doc/*','/usr/share/locale/*'} \
     --customize-hook='cd "$1/opt" && APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq download tini' \
     trixie "$partial/root.tar" "deb ${source:?apt has no Debian source} trixie main"
   mv "$partial/root.tar" root.tar
 }
 
-# Debian 13 has only Python 3.13. Like the official image's Python, this one runs from /usr/local.
-pack_python() {
-  micromamba create --quiet --yes --prefix "$partial/python" --relocate-prefix /usr/local \
-    --override-channels -c conda-forge "python=$version"
-  tar -cf "$partial/python.tar" -C "$partial/python" .
-  mv "$partial/python.tar" "python$version.tar"
+# Debian 13 has only Python 3.13 and PostgreSQL 17. Like the official image's Python, these run from
+# /usr/local. The arguments are a package and its version.
+pack() {
+  micromamba create --quiet --yes --prefix "$partial/$1" --relocate-prefix /usr/local \
+    --override-channels -c conda-forge "$1=$2"
+  tar -cf "$partial/$1.tar" -C "$partial/$1" .
+  mv "$partial/$1.tar" "$1$2.tar"
 }
 
 download_wheels() {
@@ -68,6 +67,7 @@ if [ ! -e engine ] || [ ! -e root.tar ]; then
 fi
 [ -e engine ] || unpack_engine
 [ -e root.tar ] || bootstrap_root
-[ -e "python$version.tar" ] || pack_python
+[ -e "python$version.tar" ] || pack python "$version"
+[ -e postgresql18.tar ] || pack postgresql 18
 wanted="$version $* $(cksum <"$CONSTRAINTS")"
 grep -qsxF "$wanted" wheels/requirements || download_wheels "$@"
