@@ -145,6 +145,8 @@ def test_the_tables_show_failed_rounds_and_the_worst_overlap() -> None:
         ("tenure", set(FAULTS)),
         ("tenure-sidecar", set(FAULTS)),
         ("tenure-fast", set(FAULTS)),
+        ("tenure-entity", set(FAULTS)),
+        ("tenure-entity-fast", set(FAULTS)),
         ("tenure-stand-ins", set()),
         ("redis", set()),
     ],
@@ -267,7 +269,7 @@ def test_a_crash_guard_outlives_the_killed_container_and_gets_its_own_page(folde
 @pytest.mark.postgresql
 def test_blocked_code_acts_late_under_a_lock_but_not_under_the_defaults(folder: Path) -> None:
     command = [sys.executable, "-m", "bench", "failover-peers", "--quick", "--faults", "block,term"]
-    command += ["--only", "tenure,advisory-4", "--json", str(folder / "x.json")]
+    command += ["--only", "tenure,tenure-entity,advisory-4", "--json", str(folder / "x.json")]
     with ProcessGroup(folder) as group:
         run = group.spawn("run", command, TMPDIR=str(folder))
         assert group.wait_end(run, 500) == 0, run.log()

@@ -1,4 +1,4 @@
-"""A singleton of tenure, with the default protection and the supervisor."""
+"""A singleton or an entity of tenure, with the default protection and the supervisor."""
 
 from __future__ import annotations
 
@@ -15,24 +15,37 @@ from bench.failover.contest.contestants.base import START_TIMEOUT_S, Contestant
 from bench.failover.contest.deployment import Deployment
 from bench.failover.hosts_cluster import CrashGuard
 from bench.harness.environments import Peer
-from node import BlockingClient, Singleton, command
+from node import BlockingClient, Entity, Singleton, command
 from node.testkit.campaigns.failover import SETTLE_PROBES
 
 CLUSTER_NAME = "scheduler"
 HTTP_PORT = 8550
 
 
+async def _schedule() -> None:
+    recorder = acts.Recorder()
+    while True:
+        recorder.act()
+        await asyncio.sleep(acts.TICK_S)
+
+
 class Scheduler(Singleton[int], name="scheduler"):
     """Acts in a task, as the holder of a lock does."""
 
     def pre_start(self) -> None:
-        self.context.create_task(self._schedule())
+        self.context.create_task(_schedule())
 
-    async def _schedule(self) -> None:
-        recorder = acts.Recorder()
-        while True:
-            recorder.act()
-            await asyncio.sleep(acts.TICK_S)
+    @command
+    def add(self, amount: int) -> int:
+        self.state += amount
+        return self.state
+
+
+class EntityScheduler(Entity[int], name="entity-scheduler"):
+    """Acts in a task too. The client's calls start it on each host, and keep it awake."""
+
+    def pre_start(self) -> None:
+        self.context.create_task(_schedule())
 
     @command
     def add(self, amount: int) -> int:
@@ -76,21 +89,21 @@ class TenureCluster(Contestant):
         label: str,
         preset: str | None = None,
         *,
-        has_stand_ins: bool = False,
+        actor: type[Scheduler | EntityScheduler | StoredScheduler] = Scheduler,
         crash_guard: CrashGuard | None = None,
     ) -> None:
         super().__init__(label)
         settings = Config(values={"preset": preset} if preset else {}).settings()
         self._preset = preset
-        self._has_stand_ins = has_stand_ins
+        self._actor = actor
         self.crash_guard = crash_guard
         self.renewal_s = settings.lease_ttl_s / 3
         self.settle_s = SETTLE_PROBES * settings.gossip().probe_interval_s
-        self.handover_s = settings.lease_ttl_s if has_stand_ins else 0.0
+        self.handover_s = settings.lease_ttl_s if actor is StoredScheduler else 0.0
 
     def is_guarded(self, fault: str) -> bool:
         """Stand-ins allow two instances, so self-fencing does not cover them."""
-        return not self._has_stand_ins
+        return self._actor is not StoredScheduler
 
     def start(self, deployment: Deployment) -> None:
         tenure = [deployment.python, "-m", "node"]
@@ -102,9 +115,8 @@ class TenureCluster(Contestant):
         token_file.touch(0o600)
         token_file.write_text(secrets.token_hex(32))
         url = deployment.start_postgresql()
-        actor = StoredScheduler if self._has_stand_ins else Scheduler
         flags = [
-            *("--app", f"{__name__}:{actor.__name__}", "--store", f"{url}&schema=tenure"),
+            *("--app", f"{__name__}:{self._actor.__name__}", "--store", f"{url}&schema=tenure"),
             *("--cluster-name", CLUSTER_NAME, "--processes", "1", *cluster_key),
             *("--port", "25520", "--data-port", "25521", "--http-token-file", str(token_file)),
             *(["--preset", self._preset] if self._preset else []),
@@ -126,7 +138,9 @@ class TenureCluster(Contestant):
         seeds = list(deployment.addresses.values())
         client = BlockingClient(seeds=seeds, cluster_name=CLUSTER_NAME, client_key=key)
         deployment.resources.callback(client.close)
-        if self._has_stand_ins:
+        if self._actor is EntityScheduler:
+            return lambda: client.entities(EntityScheduler)["one"].add(1)
+        if self._actor is StoredScheduler:
             client.singleton(StoredScheduler).begin()
             return lambda: client.singleton(StoredScheduler).add(1)
         return lambda: client.singleton(Scheduler).add(1)
