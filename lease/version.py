@@ -1,3 +1,3 @@
 """The version of tenure. The build reads it from here."""
 
-VERSION = "0.15.0.dev0"
+VERSION = "0.15.0"
