@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
+import sys
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
@@ -20,7 +21,7 @@ from node.errors import ChangedCallError
 from node.journal.errors import JournalDamagedError
 from node.journal.store import Hold, Range
 from node.persistence.instance.executions import Command, Repeatable
-from node.persistence.instance.stops import note_on
+from node.persistence.instance.stops import causes_of, note_on
 from node.persistence.reader import EventEntry
 from node.services.projections.errors import ProjectionError
 from node.services.projections.messages import Page
@@ -161,34 +162,64 @@ class _PageExecution(Execution):
             raise PageInterruptedError
 
     def raised(self, error: BaseException) -> None:
-        """Store the logs. Only the entry that has raised may have undone its calls."""
-        culprit = self._unfinished if isinstance(error, Exception) else None
+        """Store the logs. Only an entry that has failed may have undone its calls."""
+        causes = set(map(id, causes_of(error)))
+        note = note_on(self.name, None, error)
         for each in self._entries.values():
-            if each is not culprit:
+            is_culprit = each is self._unfinished or each.has_failed_task(causes)
+            if is_culprit and isinstance(error, Exception):
+                note = each.failed(error) or note
+            else:
                 each.lose_commit()
-        note = note_on(self.name, None, error) if culprit is None else culprit.failed(error)
         self._owner.note = note
         self._owner.has_logs = any(each.log is not None for each in self._entries.values())
 
     def end(self) -> None:
         for each in self._entries.values():
-            each.has_ended = True
+            each.end()
         self._entries = {}
         self._unfinished = None
         self._is_running = False
 
 
 class _EntryExecution(Repeatable):
-    __slots__ = ("_is_stored", "_page")
+    __slots__ = ("_is_stored", "_page", "_tasks")
 
     def __init__(self, owner: Executions, page: _PageExecution, origin: bytes) -> None:
         super().__init__(owner.executor, owner.name, origin)
         self._page = page
         self._is_stored: asyncio.Future[bool] | None = None
+        # Each of its tasks, and whether that has called a command while it was being cancelled.
+        self._tasks: dict[asyncio.Task[Any], bool] = {}
 
     @property
     def is_superseded(self) -> bool:
         return self._page.is_interrupted
+
+    def started(self, item: Any, when: float | None) -> None:
+        if when is None and not self.has_ended:
+            self._tasks.setdefault(item, False)
+
+    def _note_clean_up(self, *, is_derived: bool) -> None:
+        super()._note_clean_up(is_derived=is_derived)
+        if self._tasks and isinstance(sys.exception(), asyncio.CancelledError):
+            with contextlib.suppress(RuntimeError):  # a thread has no task
+                if (task := asyncio.current_task()) in self._tasks:
+                    self._tasks[task] = True
+
+    def has_failed_task(self, causes: set[int]) -> bool:
+        """Return whether a task has raised one of the exceptions with these ids, or has cleaned up
+        after its cancellation. Any other cancelled one has undone nothing, as in a crash."""
+        return any(
+            has_cleaned_up if task.cancelled() else id(task.exception()) in causes
+            for task, has_cleaned_up in self._tasks.items()
+            if task.done()
+        )
+
+    def end(self) -> None:
+        """Note the end of its page."""
+        self.has_ended = True
+        self._tasks = {}
 
     def _place_of_log(self) -> tuple[bytes, Hold | None]:
         claim = self._executor.writer.claim
@@ -212,5 +243,5 @@ class _EntryExecution(Repeatable):
             self._store_log()
 
     def _request_for(self, key: str) -> bytes:
-        """A task's failure cannot be traced to its entry, so no retry may be given it again."""
+        """Not every failure can be traced to its entry, so no retry may be given it again."""
         return b""

@@ -8,7 +8,7 @@ import pytest
 from node import in_retry
 from tests.scenarios.jobs.repeats.projections import projecting
 from tests.scenarios.jobs.repeats.rig import Scripted, Wallet
-from tests.support.marks import slow_after_first
+from tests.support.marks import slow_after_first, slow_after_first_row
 
 
 @pytest.mark.parametrize("fault", slow_after_first(["crash", "leave"]))
@@ -44,6 +44,56 @@ def test_the_entry_that_raised_makes_its_call_again_only_in_a_block(action, expe
     with projecting(handler) as (rig, _):
         rig.world.run_for(s=3)
         assert (rig.entries(cls=Scripted), rig.warned()) == (expected, 0)
+
+
+def in_tasks(handle):
+    async def handler(page, total):
+        async with asyncio.TaskGroup() as group:
+            for entry in page:
+                group.create_task(handle(int(entry.entity_id), total))
+
+    return handler
+
+
+@pytest.mark.parametrize(
+    ("action", "repeated"), slow_after_first_row([("repeat", [1, -1, 2, -2]), (None, [])])
+)
+def test_an_entry_whose_task_has_failed_or_cleaned_up_does_not_go_on_without_its_lock(
+    action, repeated
+):
+    """The first task raises, the second is cancelled inside its lock, and the third has ended."""
+    errors = [ConnectionError()]
+
+    async def handle(number, total):
+        with in_retry(action) if action else contextlib.nullcontext():
+            await total.add(number)
+            try:
+                await asyncio.sleep([0.2, 0.4, 0][number - 1])
+                if number == 1 and errors:
+                    raise errors.pop()
+            finally:
+                await total.add(-number)
+
+    with projecting(in_tasks(handle)) as (rig, handles):
+        rig.world.run_for(s=3)
+        assert rig.entries(cls=Scripted) == [1, 2, 3, -3, -1, -2, *repeated]
+        status = rig.world.run(handles[-1].status(), node="a")
+        assert ("[stop " in status.error) == (action is None)
+
+
+def test_a_task_that_is_cancelled_without_a_clean_up_keeps_its_replies():
+    errors = [ConnectionError()]
+
+    async def handle(number, total):
+        with in_retry("repeat"):
+            await total.add(number)
+        await asyncio.sleep(number / 5)
+        if errors:
+            raise errors.pop()
+
+    with projecting(in_tasks(handle)) as (rig, _):
+        rig.world.run_for(s=3)
+        assert rig.entries(cls=Scripted) == [1, 2, 3, 1]
 
 
 def test_an_entry_cannot_change_its_call_after_a_later_one_has_raised():
