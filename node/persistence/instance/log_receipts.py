@@ -30,6 +30,11 @@ _PAGE, _ROUND, _DOUBTS = b"\xffL%d/", b"\xffN", b"\xffX"
 _UNDONE = b"\xff\x00again"  # follows the round in its receipt
 
 
+def empty_log(executor: PersistentExecutor, transaction: Transaction, place: bytes) -> None:
+    """Let a transaction that is certain to be submitted replace any log at a place with none."""
+    executor.admission.ensure_receipts().add(transaction, _PAGE % 0 + place, Receipt(b"", b""))
+
+
 class LogReceipts:
     """The stored log of the execution `key`. `loaded` has it once it is read.
 

@@ -557,6 +557,26 @@ def test_the_runs_of_a_schedule_share_one_stored_log():
         assert (rig.entries(), len(mails), rig.world.run(logs(), node="a")) == ([1] * 3, 3, 1)
 
 
+def test_a_schedule_whose_key_has_expired_does_not_get_the_replies_of_an_earlier_run():
+    class Plan(Wallet, name="stops-plan"):
+        @command
+        def begin(self) -> None:
+            self.reminders.every("fee", 10, self.renew.message("order 1"))
+
+        @command(key="order")
+        async def renew(self, order: str) -> None:
+            await self.context.entities(Wallet)["x"].add(100)
+            mail.send()
+
+    mail = Mail()
+    with cluster(Plan) as rig:
+        rig.call(rig.of(Plan).begin())
+        rig.world.run_for(s=12)
+        expire_receipts(rig)
+        rig.world.run_for(s=10)
+        assert rig.entries() == [100, 100]
+
+
 # Tests of applications
 
 
