@@ -83,6 +83,20 @@ def test_in_retry_refuses_another_action_and_is_no_decorator():
         in_retry("skip")(asyncio.sleep)
 
 
+def test_a_block_that_two_handlers_share_ends_for_each():
+    async def body(actor):
+        with block:
+            await asyncio.sleep(1)
+        await fee_and_tax(mails.setdefault(actor.context.entity_id, Mail()))(actor)
+
+    block, mails = in_retry("repeat"), {}
+    with handling(body) as rig:
+        for name in "xy":
+            rig.call(rig.of(Handler, name).through("reminder"))
+        rig.world.run_for(s=5)
+        assert [rig.entries(name) for name in "xy"] == [[100, 19]] * 2
+
+
 # Operators
 
 
