@@ -39,8 +39,9 @@ _REMEDIES = {
         f"steps of a job"
     ),
     Cause.INTERRUPTED: (
-        f"That call in {_REPEAT} may have undone another before its run was interrupted. Only a "
-        f"job with steps can go on from there by itself"
+        f"That call in {_REPEAT} may have undone another before its run was interrupted. If "
+        f"nothing undoes the commands before it, put those in {_SKIP}. Otherwise only a job with "
+        f"steps can go on from there by itself"
     ),
     Cause.FORGOTTEN: "Its recipient may have forgotten it, so check what has taken effect",
 }

@@ -97,6 +97,21 @@ def test_a_block_that_two_handlers_share_ends_for_each():
         assert [rig.entries(name) for name in "xy"] == [[100, 19]] * 2
 
 
+@pytest.mark.parametrize("first", slow_after_first(["repeat", "skip"]))
+def test_a_changing_value_after_another_command_is_told_the_block_that_it_needs(first):
+    async def body(actor):
+        with in_retry(first):
+            await actor.wallet.add(1)
+        with in_retry("repeat"):
+            await actor.context.entities(Wallet)["status"].add(1, str(actor.context.now()))
+
+    with handling(body, interrupt=True) as rig:
+        send(rig, "reminder")
+        assert outcome(rig, 2) == ([1], first == "skip")
+        remedy = 'the commands before it, put those in `with in_retry("skip"):`'
+        assert all(remedy in each.text for each in rig.world.failures)
+
+
 # Operators
 
 
