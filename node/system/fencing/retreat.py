@@ -13,6 +13,8 @@ from node.placement.singletons import PREFIX
 from node.placement.singletons.fenced_exit import is_unfenced
 from node.placement.singletons.leases import SingletonLeases
 
+COMMITS_SHARE = 0.1  # of the grace period
+
 
 def retreat(runtime: Runtime, leases: SingletonLeases) -> None:
     """Restart each instance that has cleanup. The next one starts only if contact returns."""
@@ -22,8 +24,19 @@ def retreat(runtime: Runtime, leases: SingletonLeases) -> None:
         return root.gate is not None and not (is_leased or is_unfenced(root.cls))
 
     cells = runtime.oldest_cells(runtime.actor_count)
-    for root in filter(is_due, dict.fromkeys(map(root_of, filter(_has_cleanup, cells)))):
+    roots = dict.fromkeys(filter(is_due, map(root_of, filter(_has_cleanup, cells))))
+    executors = [cell.executor for cell in cells if cell.executor and root_of(cell) in roots]
+    for root in roots:
         root.lifecycle.retreat()
+
+    def give_up_commits() -> None:
+        """Cleanup follows an instance's commits, and the journal may be cut off too."""
+        if not runtime.gate.is_open_now:
+            for executor in executors:
+                executor.give_up()
+
+    delay_s = COMMITS_SHARE * runtime.gate.grace_s
+    runtime.loop.call_later(delay_s, give_up_commits, context=runtime.context.copy())
 
 
 def _has_cleanup(cell: Cell) -> bool:
