@@ -69,7 +69,8 @@ class Threads:
 
     def __init__(self, runtime: Runtime) -> None:
         self.fenced: set[str] = set()  # the paths of the singletons for which a `Cut` is an exit
-        self.fence: Callable[[Cell, int], None] = lambda root, code: None  # may end the process
+        self.can_fence: Callable[[Cell], bool] = lambda root: False
+        self.fence: Callable[[Cell, int], None] = lambda root, code: None  # exits if `can_fence`
         self.outlasted_leave: Callable[[], None] = lambda: None  # called before that
         self._runtime = runtime
         self._running: dict[str, dict[Work, None]] = {}  # by the path of the topmost actor
@@ -116,7 +117,7 @@ class Threads:
 
     def _timer(self, cell: Cell, ends_at: float) -> asyncio.TimerHandle:
         runtime = self._runtime
-        if cell.path not in self.fenced:
+        if not (cell.path in self.fenced or (self._is_leaving and self.can_fence(cell))):
             ends_at = min(ends_at, self._until)
         return runtime.loop.call_at(ends_at, self.end_wait, cell, context=runtime.context.copy())
 

@@ -69,6 +69,7 @@ class Fencer:
             can_hold = self._alarm is not None
             self._blocks = BlockWatch(settings, environment, node, _in_thread, can_hold=can_hold)
             node.runtime.gate.watchers[self._gate_moved] = None
+            node.runtime.threads.can_fence = self._can_fence_thread
             node.runtime.threads.fence = self._fence_thread
         self._thread.start()
 
@@ -180,9 +181,12 @@ class Fencer:
         is_own = interpreter.package_of_callback(frame) in _OWN_PACKAGES
         return None if is_own else GATED_CELL.get()
 
-    def _fence_thread(self, root: Cell, code: int) -> None:
+    def _can_fence_thread(self, root: Cell) -> bool:
         view = self._node.view()
-        if view is not None and peers_of(view) and not is_unfenced(root.cls):
+        return view is not None and bool(peers_of(view)) and not is_unfenced(root.cls)
+
+    def _fence_thread(self, root: Cell, code: int) -> None:
+        if self._can_fence_thread(root):
             why = "a thread would go on beside its actor's successor; shorten it, or use Workers"
             exit_fenced(why, root.path, log_s=_THREAD_LOG_S, code=code)
 

@@ -24,6 +24,8 @@ from node import (
     job,
     query,
 )
+from node.system import shutdown
+from node.system.fencing import fencer
 from tests.node.network.zeromq.stage import on_both_loops
 from tests.support.waiting import PATIENCE_S, block_until, until
 
@@ -373,6 +375,25 @@ async def test_a_thread_does_not_use_up_the_time_of_a_leave(stage, caplog):
         await system.leave()
         assert (await system.terminated).exit_code == 0
     assert outlasted(caplog) == ["Stage.work"]
+
+
+async def test_a_thread_late_in_a_leave_gets_its_time_before_an_exit(stage, tmp_path, monkeypatch):
+    """A drain can use up the threads' part of the leave, and even a brief call then ended it."""
+    journal, exits = f"sqlite:{tmp_path}/journal.db", []
+    monkeypatch.setattr(shutdown, "THREADS_PART", -2)  # that part is over at once
+    monkeypatch.setattr(fencer, "exit_fenced", lambda why, *_, **__: exits.append(why))
+    stage.act = in_a_task
+    async with member(stage, Clerk, journal=journal, self_fencing=True) as first:
+        await first.entities(Clerk)["x"].act()
+        async with member(stage, Clerk, first, journal) as second:
+            await second.cluster.up()
+            await stage.reach("began")
+            leaving = asyncio.ensure_future(first.leave())
+            await stage.reach("stopped")
+            await asyncio.wait([leaving], timeout=0.2)
+            stage.go.set()
+            await leaving
+    assert exits == []
 
 
 @on_both_loops
