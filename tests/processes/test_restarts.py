@@ -225,3 +225,37 @@ def test_a_leave_that_a_thread_outlasts_is_not_undone(supervised):  # noqa: F811
     os.kill(two.pid(states().index("running")), signal.SIGTERM)
     two.wait("it has ended", lambda: "exit_code=13 starts_again" in two.log.read_text())
     assert "exit_code=13 starts_again=False" in two.log.read_text()
+
+
+class FailingWaiter(Waiter):
+    """Makes its member fail when a file asks for it, as the end of a task of tenure does."""
+
+    def __init__(self, system):
+        self.system = system
+
+    def pre_start(self):
+        super().pre_start()
+        self.context.create_task(self.fail())
+
+    async def fail(self):
+        blip = Path(os.environ["DIRECTORY"], "blip")
+        await until(blip.exists)
+        await asyncio.to_thread(blip.unlink)
+        self.system.runtime.diagnostics.note_ended_task("a task has ended")
+
+
+def with_failure(system):
+    start = system.cluster.singleton.start
+    start(type_name="waiter", actor=FailingWaiter, args=(system,), lease=False)
+
+
+def test_a_failed_member_restarts_although_a_thread_outlasts_its_leave(supervised, tmp_path):  # noqa: F811
+    two = supervised(2, "--app", f"{__name__}:with_failure", "--stop-timeout-s", "0.2")
+
+    def statuses():
+        return [row["status"] for row in two.ask(0, "/cluster")["members"]]
+
+    two.wait("both are up", lambda: statuses() == ["up", "up"])
+    (tmp_path / "blip").touch()
+    two.wait("it has ended", lambda: "exit_code=13 starts_again" in two.log.read_text())
+    assert "exit_code=13 starts_again=True" in two.log.read_text()
