@@ -28,7 +28,7 @@ class BlockDeadline:
         self.wait_s = CHECK_S
         self._settings = settings
         self._can_hold = can_hold
-        self._ran_at = now  # when the loop was last seen running
+        self._ran_at = now  # when the loop was last seen running, or with contact
         self._checked_at = now
         self._woke_at = -math.inf  # the first check after a stall
         self._seen_at = math.inf  # when an actor was first seen to block near the deadline
@@ -43,6 +43,8 @@ class BlockDeadline:
 
     def check(self, until: float, actor_blocks: Callable[[], bool], now: float) -> bool:
         """Return whether the process must exit now."""
+        if now < until:
+            self._ran_at = now  # a new view can end that contact early, but only if the loop runs
         settings, deadline = self._settings, self.at(until)
         if now > self._checked_at + self.wait_s + STALL_S and self._woke_at < deadline:
             self._woke_at = now  # so only one stall can postpone a missed deadline

@@ -98,3 +98,12 @@ def test_only_held_code_waits_for_new_grants_and_only_once():
     assert exit_time(stalls=[(1, 20)], can_hold=False) == pytest.approx(20.25, abs=0.03)
     assert exit_time(stalls=[(1, 20), (21, 30)]) == 30
     assert exit_time(stalls=[(1, 3)]) < 3.75
+
+
+def test_cleanup_gets_its_time_after_contact_has_ended_early():
+    """A sole member's contact ends at once when a second one is promoted."""
+    rule = BlockDeadline(SETTINGS, 0.0, can_hold=True)
+    assert not any(rule.check(math.inf, lambda: False, tenths / 10) for tenths in range(100))
+    ends = [rule.check(-math.inf, lambda: True, tenths / 10) for tenths in range(100, 113)]
+    assert not any(ends[:10])
+    assert ends[-1]
