@@ -5,9 +5,11 @@ The client counts the packed message before it sends it, and the member before i
 
 import contextlib
 import functools
-from collections import Counter
-from collections.abc import Iterator
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import chain
+from operator import itemgetter
 from typing import Any, get_origin
 
 import msgpack
@@ -26,27 +28,31 @@ from node.services.feeds import topics
 VALUES_MAX = 1_200_000
 # The weights follow the time that a member needs for a value.
 _COLLECTION = 2  # or a record
-_COSTLY_COLLECTION = 8  # a model is two of these: its fields, and the names of those that are set
+_COSTLY_COLLECTION = 8
+_MODEL = 14
 _COSTLY = 15  # a value that is parsed
 UNCOUNTED_BYTES_MAX = VALUES_MAX // _COSTLY  # a value takes at least one byte
 
-_PLAIN = (type(None), int, float, str, bytes, list, tuple, dict)
+_NESTED = (list, tuple, dict)
+_PLAIN = (type(None), int, float, str, bytes, *_NESTED)
 _MALFORMED = (ValueError, TypeError, RecursionError, msgpack.UnpackException)
 
-_Costly = tuple[type, ...]  # the types of packed values that are costly, apart from extensions
+# A value without a kind has instead the packed types that are costly in it, apart from extensions.
+_Type = FieldKind | tuple[type, ...]
+_IN_JSON = (str, list, dict)  # a model's field as pydantic has written it
+_IN_EXACT = (list,)  # or in its exact form
+
+_Column = tuple[_Type, Iterable[Any]]  # packed values of one type
 
 
 def check_values(tag: str, shape: Shape | None, fields: list[Any]) -> None:
     """Raise `MessageError` if the packed fields of a message have too many values."""
-    left = VALUES_MAX
-    for value, costly in _parts(tag, shape, fields):
-        left -= _count(value, costly, left)
-        if left < 0:
-            raise MessageError(
-                f"{tag}: a client's message may have at most {VALUES_MAX} values, where a "
-                f"collection or record counts twice, and a model, datetime or Decimal about "
-                f"{_COSTLY} times; send it in parts, or as bytes"
-            )
+    if _exceeds_limit(_of_message(tag, shape, fields)):
+        raise MessageError(
+            f"{tag}: a client's message may have at most {VALUES_MAX} values, where a "
+            f"collection or record counts twice, and a model, datetime or Decimal about "
+            f"{_COSTLY} times; send it in parts, or as bytes"
+        )
 
 
 @functools.lru_cache(maxsize=1024)
@@ -56,77 +62,115 @@ def may_have_collisions(cls: type) -> bool:
     return any(k.form in ("set", "frozenset", "pairs") and may_collide(k.parts[0]) for k in kinds)
 
 
-def _parts(tag: str, shape: Shape | None, fields: Any) -> Iterator[tuple[object, _Costly]]:
-    """Split a message into its fields, so that a model in one does not make the others costly."""
-    cls = message_class(tag)
-    if cls is None or shape is None or not shape.is_that_of(cls):
-        yield fields, ()  # the sender, which has this version of the class, has counted exactly
-        return
-    pending = _with_kinds(fields, cls)
-    for value, kind in pending:  # grows while it is read
-        if kind is not None and kind.form == "class" and len(pending) < 10_000:
-            pending += _with_kinds(value, kind.record)
-        elif type(value) is bytes and (cls is topics.Publish or (kind and kind.form == "adapted")):
-            yield from _inside(value, is_item=cls is topics.Publish)
-        else:
-            yield value, () if kind is None else _costly_in([kind])
+def _exceeds_limit(columns: Iterable[_Column]) -> bool:
+    """Count level by level, which takes a fraction of the conversion."""
+    left = VALUES_MAX
+    while True:
+        level: dict[int, tuple[_Type, list[Any]]] = {}
+        for declared, part in columns:
+            level.setdefault(id(declared), (declared, []))[1].extend(part)
+        count = sum(len(values) for _, values in level.values())
+        if not 0 < count <= left:
+            return count > left
+        below: list[Iterator[_Column]] = []
+        for declared, values in level.values():
+            counts = Counter(map(type, values))
+            for cls, count in counts.items():
+                member = _member(declared, cls)
+                left -= count * _weight(member, cls)
+                if issubclass(cls, (bytes, *_NESTED)) and cls is not msgpack.ExtType:
+                    alike = values if len(counts) == 1 else [e for e in values if type(e) is cls]
+                    below.append(_parts(member, alike))
+        if left < 0:
+            return True
+        columns = chain.from_iterable(below)
 
 
-def _with_kinds(fields: Any, record: Any) -> list[tuple[Any, FieldKind | None]]:
-    kinds = [kind for _, kind in schema_of(record).fields]
-    if type(fields) is list and len(fields) == len(kinds):
-        return list(zip(fields, kinds, strict=True))
-    return [(fields, None)]
+def _member(declared: _Type, cls: type) -> _Type:
+    """Return the type as which packed values of this class are read."""
+    if isinstance(declared, tuple):
+        return declared
+    if declared.form == "adapted":
+        return declared if cls is bytes else _IN_JSON
+    wire = list if issubclass(cls, tuple) else next((e for e in _PLAIN if issubclass(cls, e)), None)
+    if declared.form == "union":
+        return next((_member(each, cls) for each in declared.parts if wire in each.wires), ())
+    return declared if wire in declared.wires else ()
 
 
-def _inside(data: bytes, *, is_item: bool) -> Iterator[tuple[object, _Costly]]:
-    """A member also unpacks a topic's item, and a model's field in its exact form."""
-    with contextlib.suppress(*_MALFORMED):  # its reader reports that
-        match msgpack.unpackb(data, strict_map_key=False):
-            case [str(tag), bytes(shape), fields] if is_item:
-                if tag and message_class(tag) is not topics.Publish:
-                    yield from _parts(tag, Shape(shape), fields)
-            case other:
-                yield other, (list,)
-
-
-def _costly_in(kinds: list[FieldKind]) -> _Costly:
-    costly: set[type] = set()
-    records = set()
-    for kind in kinds:  # grows while it is read
-        kinds += kind.parts
-        if kind.form == "adapted":
-            costly |= {str, list, dict}
-        elif kind.form == "str" and kind.types != (str,):  # such as a path
-            costly.add(str)
-        elif kind.record is not None and kind.record not in records:
-            records.add(kind.record)
-            kinds += [each for _, each in schema_of(kind.record).fields]
-            cls = get_origin(kind.record) or kind.record
-            if is_model(cls) or is_pydantic_dataclass(cls):
-                costly.add(list)
-    return tuple(costly)
-
-
-@functools.lru_cache(maxsize=1024)
-def _weight(cls: type, costly: _Costly) -> int:
+def _weight(declared: _Type, cls: type) -> int:
     if cls is msgpack.ExtType or not issubclass(cls, _PLAIN):
         return _COSTLY
-    if issubclass(cls, list | tuple | dict):
-        return _COSTLY_COLLECTION if issubclass(cls, costly) else _COLLECTION
-    return _COSTLY if issubclass(cls, costly) else 1
+    if isinstance(declared, tuple):
+        is_costly = issubclass(cls, declared)
+    elif declared.form == "class":
+        record = get_origin(declared.record) or declared.record
+        if is_model(record):
+            return _MODEL
+        is_costly = is_pydantic_dataclass(record)
+    elif declared.form == "adapted":
+        return _COSTLY_COLLECTION
+    else:
+        is_costly = declared.form == "str" and declared.types != (str,)  # such as a path
+    if issubclass(cls, _NESTED):
+        return _COSTLY_COLLECTION if is_costly else _COLLECTION
+    return _COSTLY if is_costly else 1
 
 
-def _count(value: object, costly: _Costly, limit: int) -> int:
-    """Count level by level, which takes a fraction of the conversion, and stop beyond `limit`."""
-    total = 0
-    level: list[Any] = [value]
-    while level:
-        counts = Counter(map(type, level))
-        total += sum(count * _weight(cls, costly) for cls, count in counts.items())
-        nested = {cls for cls in counts if issubclass(cls, list | tuple | dict)} - {msgpack.ExtType}
-        level = [each for each in level if type(each) in nested] if nested else []
-        if (at_least := total + sum(map(len, level))) > limit:
-            return at_least
-        level = list(chain.from_iterable(e.values() if isinstance(e, dict) else e for e in level))
-    return total
+def _of_message(tag: str, shape: Shape | None, fields: Any) -> Iterator[_Column]:
+    cls = message_class(tag)
+    if cls is None or shape is None or not shape.is_that_of(cls) or type(fields) is not list:
+        yield (), [fields]  # the sender, which has this version of the class, has counted exactly
+    elif cls is topics.Publish:  # a member also unpacks its item
+        for item in _unpacked(fields[:1]):
+            match item:
+                case [str(name), bytes(written), inner]:
+                    if name and message_class(name) is not topics.Publish:
+                        yield from _of_message(name, Shape(written), inner)
+                case _:
+                    yield _IN_EXACT, [item]
+    else:
+        yield from _by_position([kind for _, kind in schema_of(cls).fields], [fields])
+
+
+def _parts(declared: _Type, values: list[Any]) -> Iterator[_Column]:
+    """Yield the parts of values with one class, so that a costly one makes no other costly."""
+    items = chain.from_iterable(map(dict.values, values) if isinstance(values[0], dict) else values)
+    if isinstance(values[0], bytes):
+        if not isinstance(declared, tuple) and declared.form == "adapted":
+            yield _IN_EXACT, (each[-1] for each in _unpacked(values) if type(each) is list and each)
+    elif isinstance(declared, tuple):
+        yield declared, items
+    elif declared.form == "class":
+        yield from _by_position([kind for _, kind in schema_of(declared.record).fields], values)
+    elif declared.form == "fixed":
+        yield from _by_position(declared.parts, values)
+    elif declared.form == "pairs":
+        yield replace(declared, form="fixed"), items
+    elif declared.form == "keys":
+        yield from _by_name(declared.parts_by_key(), chain.from_iterable(map(dict.items, values)))
+    elif declared.form == "tagged":
+        pairs = (each for each in values if len(each) == 2 and type(each[0]) is str)
+        yield from _by_name({each.tag: each for each in declared.parts}, pairs)
+    else:
+        yield declared.parts[-1] if declared.parts else (), items
+
+
+def _by_position(kinds: Sequence[FieldKind], rows: list[Any]) -> Iterator[_Column]:
+    rows = [each for each in rows if len(each) == len(kinds)]  # the reader stops at any other
+    for index, kind in enumerate(kinds):
+        yield kind, map(itemgetter(index), rows)
+
+
+def _by_name(kinds: Mapping[Any, FieldKind], pairs: Iterable[Any]) -> Iterator[_Column]:
+    found = defaultdict[object, list[object]](list)
+    for name, value in pairs:
+        found[name].append(value)
+    for name, values in found.items():
+        yield kinds.get(name, ()), values
+
+
+def _unpacked(values: list[Any]) -> Iterator[Any]:
+    for data in values:
+        with contextlib.suppress(*_MALFORMED):  # its reader reports that
+            yield msgpack.unpackb(data, strict_map_key=False)

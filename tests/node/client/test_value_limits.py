@@ -3,14 +3,16 @@
 import json
 import random
 from dataclasses import dataclass, make_dataclass
+from datetime import datetime
 from decimal import Decimal
 from pathlib import PurePosixPath
-from typing import Any
+from typing import Any, TypedDict
 from uuid import UUID
+from zoneinfo import ZoneInfo
 
 import msgpack
 import pytest
-from pydantic import BaseModel
+from pydantic import AwareDatetime, BaseModel, HttpUrl
 
 from node import Entity, MessageError, UnhandledMessageError, message, query
 from node.client import value_limit
@@ -23,6 +25,7 @@ from node.services.feeds import topics
 from node.testkit import World
 
 BUILT = []
+ZONED = datetime(2027, 1, 1, tzinfo=ZoneInfo("Europe/Berlin"))
 Wide = make_dataclass("Wide", [(f"f{n}", int, 0) for n in range(500)], module=__name__)
 
 
@@ -68,6 +71,23 @@ class Upload:
 @message("value-limits.nested")
 class Mixed:
     batch: Batch
+
+
+class Page(BaseModel):
+    url: HttpUrl = HttpUrl("https://example.com")
+    words: list[str] = []
+    times: list[AwareDatetime] = []
+
+
+class File(TypedDict):
+    path: PurePosixPath
+    words: list[str]
+
+
+@message("value-limits.crawl")
+class Crawl:
+    found: list[Page] | tuple[PurePosixPath, list[str]] | dict[str, File] | None = None
+    by_id: dict[tuple[int], Page | None] | None = None
 
 
 class Track(Entity[int], name="value-limits.track"):
@@ -123,8 +143,13 @@ def test_the_client_and_the_member_refuse_too_many_values(world, monkeypatch):
         (lambda n: Upload(anything={"a": [[None]] * n}), 329),
         (lambda n: Upload(amounts=[Decimal(1)] * n), 65),
         (lambda n: Upload(paths=[PurePosixPath("a")] * n), 65),
-        (lambda n: Upload(models=[Model()] * n), 57),
-        (lambda n: Mixed(Batch(Model(), PurePosixPath("a"), [["a"]] * n)), 326),
+        (lambda n: Upload(models=[Model()] * n), 58),
+        (lambda n: Mixed(Batch(Model(), PurePosixPath("a"), [["a"]] * n)), 321),
+        (lambda n: Crawl([Page(words=["a"] * n)]), 953),
+        (lambda n: Crawl((PurePosixPath("a"), ["a"] * n)), 978),
+        (lambda n: Crawl({"a": {"path": PurePosixPath("a"), "words": ["a"] * n}}), 978),
+        (lambda n: Crawl(by_id={(1,): Page(words=["a"] * n), (2,): None}), 944),
+        (lambda n: Crawl([Page(times=[ZONED] * n)]), 63),
         (lambda n: topics.publication(Upload(amounts=[Decimal(1)] * n)), 65),
     ],
 )
