@@ -83,6 +83,8 @@ class ClientAsk(LocalAsk):
             self.late_at = inf
             try:
                 self.session.reply(self, value)
+            except ActorFailedError as error:  # it is too large for JSON, which is no actor's fault
+                self.fail(error)
             except MessageError as error:
                 self.fail(ActorFailedError("MessageError", str(error)))
                 raise

@@ -1,6 +1,7 @@
 """Limit the values in a client's message, because a member builds them all on its event loop.
 
-The client counts the packed message before it sends it, and the member before it converts it.
+The client counts the packed message before it sends it, and the member before it converts it. The
+member also counts a reply before it converts that to JSON.
 """
 
 import contextlib
@@ -14,7 +15,7 @@ from typing import Any, get_origin
 
 import msgpack
 
-from node.errors import MessageError
+from node.errors import ActorFailedError, MessageError
 from node.serialization.class_fields import is_pydantic_dataclass
 from node.serialization.collisions import may_collide
 from node.serialization.fields import FieldKind
@@ -52,6 +53,16 @@ def check_values(tag: str, shape: Shape | None, fields: list[Any]) -> None:
             f"{tag}: a client's message may have at most {VALUES_MAX} values, where a "
             f"collection or record counts twice, and a model, datetime or Decimal about "
             f"{_COSTLY} times; send it in parts, or as bytes"
+        )
+
+
+def check_json_reply(kind: FieldKind, tag: str, shape: Shape, body: list[Any]) -> None:
+    """Raise `ActorFailedError` if a packed reply has too many values. A `tag` overrides `kind`."""
+    if _exceeds_limit(_of_message(tag, shape, body) if tag else [(kind, body)]):
+        raise ActorFailedError(
+            "MessageError",
+            f"the call has run, but a reply in JSON may have at most {VALUES_MAX} values, or fewer "
+            f"if they are costly to convert; read it with a Client",
         )
 
 

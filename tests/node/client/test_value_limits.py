@@ -14,7 +14,7 @@ import msgpack
 import pytest
 from pydantic import AwareDatetime, BaseModel, HttpUrl
 
-from node import Entity, MessageError, UnhandledMessageError, message, query
+from node import ActorFailedError, Entity, MessageError, UnhandledMessageError, message, query
 from node.client import value_limit
 from node.client.protocol import JsonCall
 from node.serialization.json_limits import has_more_values
@@ -25,6 +25,7 @@ from node.services.feeds import topics
 from node.testkit import World
 
 BUILT = []
+STARTS = []
 ZONED = datetime(2027, 1, 1, tzinfo=ZoneInfo("Europe/Berlin"))
 Wide = make_dataclass("Wide", [(f"f{n}", int, 0) for n in range(500)], module=__name__)
 
@@ -99,6 +100,13 @@ class Track(Entity[int], name="value-limits.track"):
     def cells(self, rows: list[list[None]]) -> int:
         return sum(map(len, rows))
 
+    @query
+    def pages(self, count: int) -> list[Page]:
+        return [Page(times=[ZONED] * 10)] * count
+
+    def pre_start(self) -> None:
+        STARTS.append(self)
+
 
 @pytest.fixture
 def world():
@@ -119,6 +127,24 @@ def test_a_member_refuses_json_before_it_converts_any(world):
         count(16_667)
     assert not BUILT
     assert count(3) == "3"
+
+
+def test_a_member_turns_no_reply_with_too_many_values_into_json(world, monkeypatch):
+    """Covers I-2150."""
+    monkeypatch.setattr(value_limit, "VALUES_MAX", 1_000)
+    client = world.client("web")
+    track = client.entities("value-limits.track")["1"]
+
+    def pages(count):
+        call = JsonCall("pages", json.dumps({"count": count}), "key")
+        return json.loads(world.run(track.ask(call, 5), node="web"))
+
+    STARTS.clear()
+    with pytest.raises(ActorFailedError, match=r"has run.* 1000 values.* Client"):
+        pages(6)
+    assert len(pages(4)) == 4
+    assert len(world.run(client.entities(Track)["1"].pages(6), node="web")) == 6
+    assert len(STARTS) == 1
 
 
 @pytest.mark.slow
