@@ -51,6 +51,18 @@ class Spelled:
 
 
 @dataclass
+class Unstated:
+    count: int = Field(default=0, gt=0)
+    tags: list[str] = Field(default_factory=list, min_length=1)  # noqa: RUF009
+
+
+@pydantic.with_config(regex_engine="python-re")
+@dataclass
+class Password:
+    text: Annotated[str, Field(pattern=r"(?=.*\d)")]
+
+
+@dataclass
 class Tree:
     count: PositiveInt
     children: list[Tree] = field(default_factory=list)
@@ -205,6 +217,8 @@ CASES = {
     "in a model's TypedDict": in_a_model(
         Basket, {"cents": 5, "line": Line(1)}, {"cents": 5, "line": Line(0)}
     ),
+    "default of a Field in a model": in_a_model(Unstated, {}, Unstated(-1, [])),
+    "Python's pattern in a model": in_a_model(Password, {"text": "a1"}, Password("a")),
     "generic in a model": in_a_model(Box[PositiveInt], Box(1), Box(0)),
     "metadata in a model": in_a_model(Tagged, Tagged(1), Tagged(0)),
     "beside pydantic's types": (
