@@ -6,6 +6,7 @@ hold a class or a function of that one.
 """
 
 import contextlib
+import functools
 import importlib.util
 import os
 import re
@@ -64,6 +65,7 @@ class Checkout:
         self._homes: dict[str, tuple[Path, str] | None] = {}
         self._owned: dict[str, bool] = {}  # by package, or by module outside any
         self._namespaces: set[str] = set()  # those that only this checkout has
+        self._is_installed_copy = functools.cache(_is_installed_copy)  # each module asks
         names = [self.name, *sys.modules, *(top for tops in self._roots.values() for top in tops)]
         self._different = {home[0] for n in names if (home := self._home(n)) and self._differs(n)}
         if self._different - {root}:  # the release's root imports from the others
@@ -134,7 +136,8 @@ class Checkout:
         home = self._home(name)
         assert home is not None
         root, package = home
-        if (origin := _origin_for_the_test(package)) and origin != _file_of(root, package):
+        origin, file = _origin_for_the_test(package), _file_of(root, package)
+        if origin and file and origin != file and not self._is_installed_copy(origin, file):
             return True
         module = sys.modules.get(name)
         # The deployed module itself is always run again.
@@ -154,6 +157,21 @@ def _file_of(root: Path, name: str) -> Path | None:
     base = root.joinpath(*name.split("."))
     files = (base / "__init__.py", base.with_name(f"{base.name}.py"))
     return next((each.resolve() for each in files if each.is_file()), None)
+
+
+def _is_installed_copy(origin: Path, file: Path) -> bool:
+    """Return whether `pip install .` has made a module or package from this one, as it is now."""
+    if not any(each in origin.parts for each in _INSTALLED):
+        return False
+    pairs = [(origin, file)]
+    if origin.name == file.name == "__init__.py":
+        found = [each.relative_to(origin.parent) for each in origin.parent.rglob("*")]
+        found += [each.relative_to(file.parent) for each in file.parent.rglob("*.py")]
+        pairs = [(origin.parent / e, file.parent / e) for e in found if e.suffix != ".pyc"]
+    try:
+        return all(one.is_dir() or one.read_bytes() == other.read_bytes() for one, other in pairs)
+    except OSError:  # one of them lacks a file
+        return False
 
 
 def _origin_for_the_test(name: str) -> Path | None:

@@ -167,6 +167,19 @@ def test_the_tests_own_checkout_keeps_its_patches(tmp_path, monkeypatch):
         assert [add(world, world.deploy(each)) for each in (source, "shop.app")] == [5, 10]
 
 
+@pytest.mark.parametrize(("step", "added"), [(1, 5), (10, 10)], ids=["same", "changed"])
+def test_an_installed_copy_of_a_checkout_keeps_its_patches(step, added, tmp_path, monkeypatch):
+    for folder, each in (("site-packages", 1), ("repository/src", step)):
+        write(tmp_path / folder, each)
+    (tmp_path / "repository/.git").mkdir()
+    (tmp_path / "repository/tests").mkdir()
+    (source := tmp_path / "repository/tests/v1.py").write_text(APP.format(package="shop."))
+    monkeypatch.syspath_prepend(tmp_path / "site-packages")
+    monkeypatch.setattr("shop.orders.STEP", 5)
+    with World(seed=1, nodes="a") as world:
+        assert add(world, world.deploy(source)) == added
+
+
 def test_modules_outside_the_checkout_are_shared_and_its_siblings_are_not(tmp_path, monkeypatch):
     (tmp_path / "fakes.py").write_text("loaded = []")
     monkeypatch.syspath_prepend(tmp_path)
