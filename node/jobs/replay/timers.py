@@ -9,7 +9,7 @@ belongs to the earlier one.
 A backlog of timeouts shares one commit. They then fire together, also in a replay, because the
 job's reaction to one could otherwise cancel another that is already stored.
 
-A timeout around an SQL step is late until that step has given up its commit, or has ended.
+A timeout around an SQL step is late until that step holds its commit back, or has ended.
 
 No other timer is stored. So each attempt restarts a timeout that had not expired, and repeats a
 plain `asyncio.sleep`, unless `sleeps.py` skips it.
@@ -413,8 +413,12 @@ class Timers:
         """Return whether a timeout around an awaited step is about to cancel it."""
         return any(timer.is_due or timer in self._late for timer in self._around(label))
 
+    def is_firing(self, label: str) -> bool:
+        """Like `is_expiring`, but only for a timeout that waits for no SQL step."""
+        return any(timer.is_due for timer in self._around(label))
+
     def _is_admitted(self, timer: Timer) -> bool:
-        """Return whether each SQL step within a timeout has given up its commit."""
+        """Return whether each SQL step within a timeout holds its commit back."""
         steps = filter(None, map(self._attempt.running.get, self._within(timer)[1]))
         return all(step.admits_timeout() for step in steps if step.admits_timeout)
 

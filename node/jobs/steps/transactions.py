@@ -16,6 +16,7 @@ import contextlib
 import contextvars
 import functools
 import inspect
+import time
 from collections.abc import Awaitable, Callable, Coroutine
 from typing import TYPE_CHECKING, Any, NoReturn, cast
 
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     from node.jobs.attempt import Attempt
 
 CANCEL_S = 5.0  # for which a cancelled or late run tries to learn whether it is committed
+HELD_POLL_S = 0.02
 FIRST_CHECK_S = 3600.0  # after which the reader asks whether the step's job still exists
 # No msgpack data starts with 0xc1. Only a function that commits by itself leaves `_BEGUN` behind.
 _TAGGED = b"\xc1"
@@ -98,25 +100,53 @@ class _Run:
         self._number = next_number(attempt.work)
         self._due = attempt.work.runtime.wall_clock() + FIRST_CHECK_S
         self._thread: asyncio.Future[_Decided] | None = None
-        # The loop sets one and then reads the other, and the thread does the reverse.
+        # The loop sets one of these two and then reads the third, and the thread does the reverse.
         self._is_cancelled = False
+        self._is_held = False  # until the job has reacted to a timeout
         self._is_in_function = False
         self._late_since: float | None = None  # while a timeout waits for the database's answer
 
     def admits_timeout(self) -> bool:
-        """Give up the commit if the function runs, which shows that no earlier run has committed.
+        """Hold the commit if the function runs, which shows that no earlier run has committed.
 
         At any other time the timeout has to wait: once it is stored, each attempt gets it.
         """
-        if self._is_in_function:
-            self._is_cancelled = True
-        if self._is_cancelled and self._is_in_function:
+        if self._is_in_function and not self._is_held:
+            self._is_held = True
+            self._check_hold_soon()
+        if self._is_held and self._is_in_function:
+            self._late_since = None
             return True
         now = self._attempt.work.now()
         self._late_since = self._late_since or now
         if now - self._late_since >= CANCEL_S:
             why = f"the step {self._step.label!r} has timed out, but may be committed"
             self._attempt.fail_now(PersistError(why))
+        return False
+
+    def _check_hold_soon(self) -> None:
+        runtime = self._attempt.work.runtime
+        runtime.loop.call_later(LATE_S, self._check_hold, context=runtime.context.copy())
+
+    def _check_hold(self) -> None:
+        """A timeout need not cancel the step: its task may only poll, or await something else."""
+        attempt, label = self._attempt, self._step.label
+        if self._is_cancelled or not attempt.is_running() or label not in attempt.waits.awaited:
+            self._is_cancelled = True
+        elif attempt.order.is_busy or attempt.timers.is_firing(label):
+            self._check_hold_soon()
+        else:
+            self._is_held = False
+
+    async def _may_commit(self) -> bool:
+        """Wait out a hold. A long one, as in an outage of the journal, would keep rows locked."""
+        for _ in range(round(CANCEL_S / HELD_POLL_S)):
+            if self._is_cancelled or not self._is_held:
+                return not self._is_cancelled
+            if self._is_async:
+                await asyncio.sleep(HELD_POLL_S)
+            else:
+                time.sleep(HELD_POLL_S)  # noqa: ASYNC251 - this is in a thread
         return False
 
     async def result(self) -> Any:
@@ -201,7 +231,7 @@ class _Run:
                 f"raise an exception instead, or use a savepoint"
             )
         self._is_in_function = False
-        if self._is_cancelled:  # a thread cannot be stopped, but it can be kept from committing
+        if not await self._may_commit():  # a thread cannot be stopped, only kept from committing
             raise TimeoutError("the step was cancelled or timed out")
 
     async def _settle(self, failure: Exception | None) -> bytes:

@@ -351,6 +351,25 @@ def test_a_function_that_ends_while_its_timeout_is_stored_commits_nothing(books)
     assert books.invoices() == []
 
 
+@pytest.mark.parametrize("how", ["polling", "another step"])
+def test_a_timeout_that_does_not_cancel_a_step_lets_it_commit(books, how):
+    async def slow(connection):
+        await asyncio.sleep(7.2)
+        return write(connection)
+
+    async def script(run):
+        async with asyncio.TaskGroup() as tasks:
+            task = tasks.create_task(run.transaction("invoice", slow_to_confirm(books, 1), slow))
+            while how == "polling" and not task.done():
+                await asyncio.wait([task], timeout=0.5)
+            with contextlib.suppress(TimeoutError):
+                await asyncio.wait_for(run.step("rate", asyncio.sleep, 9), 1)
+        return task.result().number, run.attempt
+
+    assert books.run(script) == "(1, 1)"
+    assert books.invoices() == [1]
+
+
 def commit(connection):
     write(connection)
     connection.commit()

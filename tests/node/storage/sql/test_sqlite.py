@@ -196,6 +196,30 @@ async def test_a_thread_whose_step_has_timed_out_commits_nothing(url, path, data
     assert commit(database, "SELECT name FROM sqlite_schema WHERE name = 'invoices'") == []
 
 
+async def test_a_timeout_that_does_not_cancel_a_thread_lets_it_commit(url, path):
+    is_in_function, may_return = threading.Event(), threading.Event()
+
+    @contextlib.contextmanager
+    def begin():
+        with contextlib.closing(connect(path)) as opened, opened:
+            yield opened
+
+    def write(_connection) -> None:
+        is_in_function.set()
+        may_return.wait(PATIENCE_S)
+
+    async def script(run):
+        async with asyncio.TaskGroup() as tasks:
+            task = tasks.create_task(run.transaction("a", begin, write))
+            await asyncio.to_thread(is_in_function.wait, PATIENCE_S)
+            await asyncio.wait([task], timeout=0.01)
+            may_return.set()
+        return run.attempt
+
+    async with member(url) as system:
+        assert await billed(system, script) == "1"
+
+
 async def test_a_timeout_during_the_commit_of_a_thread_gives_the_result(url, path):
     """Covers I-1965."""
     has_timed_out = threading.Event()
