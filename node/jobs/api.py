@@ -6,7 +6,12 @@ import functools
 import inspect
 import math
 from collections.abc import Awaitable, Callable, Coroutine, Sequence
-from contextlib import AbstractAsyncContextManager, AbstractContextManager
+from contextlib import (
+    AbstractAsyncContextManager,
+    AbstractContextManager,
+    AsyncContextDecorator,
+    ContextDecorator,
+)
 from dataclasses import dataclass
 from datetime import datetime
 from typing import (
@@ -205,7 +210,7 @@ def _time_limit(name: str, given: Any) -> datetime | float:
 
 def _is_block(value: object) -> bool:
     """Many context managers can be called, because they are decorators too."""
-    return isinstance(value, AbstractContextManager | AbstractAsyncContextManager)
+    return isinstance(value, ContextDecorator | AsyncContextDecorator)
 
 
 def _check_branches(branches: Sequence[object]) -> None:

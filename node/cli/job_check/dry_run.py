@@ -10,6 +10,7 @@ from node.cli.job_check.placeholders import NEEDS_SETUP, Placeholders, SetupPlac
 from node.cli.job_check.verdicts import Result, Verdict, unchecked
 from node.errors import TenureError
 from node.jobs.attempt import Attempt
+from node.jobs.steps.failures import chain_of
 from node.jobs.steps.step import sole_refusal
 from node.serialization.domain_errors import DomainError
 
@@ -101,7 +102,7 @@ class DryRuns:
             return self._of_unreadable(attempt.unreadable)
         is_fault = error is not None and not isinstance(sole_refusal(error), DomainError)
         if error is not None and is_fault and not self._has_reached_all:
-            return self._of_error(describe(error), _next_stored(attempt))
+            return self._of_error(error, _next_stored(attempt))
         # A job that gets this far may skip a stored wait.
         has_got_on = self._has_stopped or attempt.waits.is_resting or attempt.has_ended
         if self._has_reached_all or (has_got_on and not path.owed):
@@ -117,9 +118,10 @@ class DryRuns:
             )
         return Verdict(Result.BREAKS, f"would be parked, because {why}")
 
-    def _of_error(self, error: str, owed: str) -> Verdict:
-        if SetupPlaceholder.__name__ in error:
+    def _of_error(self, raised: BaseException, owed: str) -> Verdict:
+        if any(SetupPlaceholder.__name__ in describe(each) for each in chain_of(raised)):
             return unchecked(NEEDS_SETUP)
+        error = describe(raised)
         if self._confinement.has_cut_connections:
             return unchecked(f"it raises {error}, and may need a connection that the import opens")
         return Verdict(Result.BREAKS, f"would not reach the stored {owed!r}, but raise {error}")

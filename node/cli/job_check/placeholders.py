@@ -56,6 +56,9 @@ class SetupPlaceholder:
         self.__model = model
 
     def __repr__(self) -> str:
+        """The error of a method that rejects this value shows it, and a job may catch that."""
+        if EXECUTION.get() is not None:
+            self.__owner.confinement.note(NEEDS_SETUP)
         return f"<{type(self).__name__}>"
 
     def __getattr__(self, name: str) -> SetupPlaceholder:
@@ -81,4 +84,6 @@ class SetupPlaceholder:
     # Any other operator raises a `TypeError` that names this class.
     __bool__ = __contains__ = __eq__ = __format__ = __hash__ = __iter__ = __str__ = _refuse
     __aenter__ = __aexit__ = __await__ = __enter__ = __exit__ = __len__ = __setitem__ = _refuse
-    __float__ = __index__ = _refuse
+    __float__ = __index__ = __lt__ = __le__ = __gt__ = __ge__ = _refuse
+    __add__ = __radd__ = __sub__ = __rsub__ = __mul__ = __rmul__ = _refuse
+    __truediv__ = __rtruediv__ = __floordiv__ = __rfloordiv__ = _refuse

@@ -111,6 +111,28 @@ def test_harmless_changes_do_not_fail(run):
     assert "8 of 48 jobs" in row["explain"]
 
 
+def test_a_transaction_may_come_from_the_setup(run):
+    charge = 'run.transaction("charge", self.gateway.begin, self.gateway.charge)'
+    row = run(('run.step("charge", self.gateway.charge, 5)', charge))
+    assert row["status"] == "ok", row["explain"]
+
+
+def test_a_value_from_the_setup_fails_no_job_that_catches_or_wraps_the_error(run):
+    def swallowing(first, use):
+        return before(first, f"try: {use}\n        except Exception: return")
+
+    group = "async with asyncio.TaskGroup(): __import__('datetime').timedelta(mailer.days)"
+    row = run(
+        swallowing(FIRST, "run.limited(self.gateway.limit)"),
+        swallowing('await run.step(f"bill', "asyncio.timeout(mailer.timeout_s)"),
+        swallowing('await run.step(f"count', "await run.sleep('pause', mailer.pause_s)"),
+        swallowing('await run.step("before"', "mailer.retries > 1"),
+        before('await run.step("stored"', group),
+    )
+    assert row["status"] == "skipped", row["explain"]
+    assert sum(counts(row, f"{UNCHECKED}it needs a value from the setup").values()) == 45
+
+
 def test_effects_outside_steps_are_refused_even_if_the_job_catches_that(run, tmp_path):
     def swallowing(first, effect):
         return before(first, f"try: {effect}\n        except Exception: return")
