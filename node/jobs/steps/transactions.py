@@ -50,6 +50,14 @@ _DURABLY = (
     ", CASE WHEN current_setting('synchronous_commit') IN ('off', 'local') "
     "THEN set_config('synchronous_commit', 'on', true) END"
 )
+# By default, the server would keep a lost machine's locks for over two hours. A timeout for idle
+# transactions would also end slow functions.
+_WHILE_REACHABLE = (
+    ", CASE WHEN current_setting('tcp_user_timeout') = '0' "
+    "THEN set_config('tcp_user_timeout', '5000', true) "
+    "|| set_config('tcp_keepalives_idle', '2', true) "
+    "|| set_config('tcp_keepalives_interval', '1', true) END"
+)
 
 type _Execute = Callable[..., Awaitable[Any]]
 type _Decided = tuple[bytes | None, Exception | None]
@@ -269,7 +277,7 @@ class _Run:
             f"INSERT INTO {self._table(dialect)} (key, type_name, entity_id, outcome, due) "
             f"VALUES (%s, %s, %s, %s, %s) ON CONFLICT (key) DO UPDATE "
             f"SET due = excluded.due, is_gone = false "
-            f"RETURNING outcome{_DURABLY if dialect == 'postgresql' else ''}"
+            f"RETURNING outcome{_DURABLY + _WHILE_REACHABLE if dialect == 'postgresql' else ''}"
         )
 
     def _replacing(self, dialect: Dialect) -> str:
