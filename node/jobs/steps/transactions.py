@@ -72,8 +72,10 @@ def step_function(
 
     async def step() -> Any:
         running = cast(Step, EXECUTION.get())
-        # New steps could put off an expired timeout for ever.
-        while attempt.timers.is_expiring(running.label):  # noqa: ASYNC110 - it cancels this wait
+        # New steps could put off an expired timeout for ever. If a `World` repeats this function,
+        # the timeout waits for the step instead.
+        is_new = running.admits_timeout is None
+        while is_new and attempt.timers.is_expiring(running.label):  # noqa: ASYNC110 - it cancels
             await asyncio.sleep(LATE_S)
         run = _Run(attempt, begin, call, args, kwargs)
         running.admits_timeout = run.admits_timeout

@@ -288,6 +288,15 @@ def test_no_timeout_is_stored_for_a_step_that_has_committed(books, trouble):
     assert books.invoices() == [1]
 
 
+def test_a_repeated_step_does_not_wait_for_a_timeout_that_waits_for_it(caplog):
+    caplog.set_level(logging.CRITICAL)
+    with World(seed=1, nodes="a", setup=setup, interrupt=True) as world:
+        books = Books(world)
+        begin = slow_to_confirm(books, 4)
+        found = books.run(lambda run: asyncio.wait_for(run.transaction("a", begin, awaiting), 0.1))
+        assert found == "Invoice(number=1)"
+
+
 def test_a_timeout_ends_a_series_of_steps_between_two_of_them(books):
     begin = slow_to_confirm(books, *[2, 0] * 10)
 
