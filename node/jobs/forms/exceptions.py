@@ -178,6 +178,8 @@ class _Builder:
             # `traceback` reads attributes such as `__notes__`, and expects no placeholder.
             if isinstance(name, str) and not name.startswith("__"):
                 attributes[name] = self._http_value(form, f"{owner}.{name}")
+        if ("builtins", "SyntaxError") in map(tuple, classes):  # `traceback` also reads its slots
+            attributes |= {name: None for name in more if name in vars(SyntaxError)}
 
         def argument(at: int) -> object:
             form, what = more.get(at), f"{owner}.args[{at}]"

@@ -207,6 +207,14 @@ def test_what_a_copy_lacks_raises(call, provider):
             eval(text, {"e": copy, "r": vars(copy).get("response")})
 
 
+def test_the_copy_of_an_error_in_a_long_source_has_a_traceback():
+    with pytest.raises(SyntaxError) as caught:
+        compile("x y" + "z" * 9000, "<answer>", "exec")
+    assert "SyntaxError: invalid syntax" in "".join(
+        traceback.format_exception(copy_of(caught.value))
+    )
+
+
 class WrapperError(Exception):
     detail = None
 
