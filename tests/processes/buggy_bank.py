@@ -2,11 +2,11 @@
 
 import asyncio
 import contextlib
-import time
 from datetime import timedelta
 
 from examples.bank import actors as bank
 from node import Actor, Entity, Run, TenureError, command, job
+from tests.support.c_calls import wait_in_c
 
 ODD_IDS = ("x" * 255 + "y", "evil\u202egnp.exe", "<img src=x onerror=window.attacked=1>")
 
@@ -34,9 +34,7 @@ class Auditor(Actor):
     """Blocks the event loop."""
 
     def pre_start(self):
-        until = self.context.now() + 0.15
-        while self.context.now() < until:
-            time.sleep(0.01)
+        wait_in_c(0.15)
 
 
 async def open_accounts(system):

@@ -3,11 +3,11 @@
 import asyncio
 import contextlib
 import os
-import time
 from pathlib import Path
 
 from node import Actor, ActorFailedError, Entity, Limit, Run, command, job
 from tests.processes.dashboard_app import MARKUP
+from tests.support.c_calls import wait_in_c
 
 FAILED, HEALTHY, KEYS, BLOCKERS, NIGHTS = 60, 28, 25, 12, 52
 LAST_KEY = f"gateway/shop-{KEYS - 1:02}"
@@ -62,9 +62,7 @@ class Gate(Entity[int], name="gate", shard_count=2):
 
 class Blocker(Actor):
     def pre_start(self):
-        until = self.context.now() + 0.12
-        while self.context.now() < until:
-            time.sleep(0.01)
+        wait_in_c(0.12)  # in one call, because waits for a CPU between several would not count
 
 
 async def call(method, *arguments):

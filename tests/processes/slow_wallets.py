@@ -1,16 +1,14 @@
 """Wallets with a table, whose command and job block the event loop."""
 
 import asyncio
-import time
 
 from node import Entity, Run, command, job
+from tests.support.c_calls import wait_in_c
 
 
 class Purse(Entity[int], name="slow-wallet", shard_count=2):
     def block(self) -> None:
-        until = self.context.now() + 0.15
-        while self.context.now() < until:
-            time.sleep(0.01)
+        wait_in_c(0.15)
 
     @command
     def order(self) -> None:
