@@ -82,7 +82,8 @@ class LoopBlocked:
     """The actor at `path` blocked the event loop for `took_s` seconds.
 
     `handler` is `Worker.greet(Greet)`, or start, stop or restart. Fast actors are timed in batches,
-    so the cause is one of the last `messages_max` messages.
+    so the cause is one of the last `messages_max` messages. Waits for a CPU and garbage collections
+    are part of `took_s`, but cause no event.
     """
 
     path: str

@@ -107,7 +107,7 @@ class Pipe(Signal):
         now = runtime.clock()
         took_s = now - runtime.looked_at
         runtime.looked_at = now
-        if took_s >= runtime.blocked_after_s:
+        if took_s >= runtime.blocked_after_s and runtime.is_block(took_s):
             handler = f"{getattr(self._awaited, '__qualname__', '')} (pipe_to_self)"
             runtime.loop_blocked(self._cell.path, handler, took_s, 1)
 

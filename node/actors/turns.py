@@ -6,6 +6,9 @@ each other, and give way to the event loop after `PUMP_S`.
 The queue has two priorities. Turns for which no caller waits run in the *background*: when there
 are no others, and for a share of the time however many there are. Each kind of them has a queue,
 and those queues take turns.
+
+Code is blamed for a block by its *own time*: the time that it took, less the *delays* that
+`node.system.delays` measures.
 """
 
 import asyncio
@@ -25,6 +28,9 @@ ITERATION_S = 0.016  # the same for all slices of one iteration
 LONG_SLICE_S = 0.032  # see `lengthen_slice`
 BACKGROUND_SHARE = 0.25  # of the time that other turns get
 CREDIT_MAX_S = 0.25  # for which the background may then run without a break
+# One reading of the delays serves all code that begins within this time, so that no message pays
+# for its own. A delay in between is credited to that code too.
+READING_LASTS_S = 0.02
 THREAD_CHECKS_UNCACHED = 4
 SENDS_TOGETHER = 32  # calls of `send` before other tasks get a turn
 FORKED = (
@@ -49,7 +55,11 @@ class TurnQueue:
         "_is_spent",
         "_long_until",
         "_pump_context",
+        "_read_delays",
+        "_reading_s",
+        "_reading_until",
         "_send_count",
+        "_slice_reading_until",
         "_slices",
         "_thread",
         "_thread_checks",
@@ -62,6 +72,7 @@ class TurnQueue:
         "output",
         "resume_until",
         "running_turn",
+        "slice_delays_s",
         "turns",
         "until",
     )
@@ -92,6 +103,12 @@ class TurnQueue:
         self._long_until = 0.0  # the end of the latest slice that was lengthened
         self._send_count = 0
         self._slices = 0  # scheduled for the turns that earlier ones have left
+        self._read_delays: Callable[[], float] = float  # a simulation has none
+        self._reading_s = 0.0
+        self._reading_until = math.inf
+        # A slice keeps its reading, although code within it may take a newer one.
+        self.slice_delays_s = 0.0
+        self._slice_reading_until = math.inf
 
     @property
     def is_in_turn(self) -> bool:
@@ -150,7 +167,9 @@ class TurnQueue:
             return
         self._is_pumping = True
         self.is_idle = False
-        self.looked_at = now = self.clock()
+        self.looked_at = now = self.clock()  # `start_slice`, inlined
+        if now >= self._slice_reading_until:
+            self.looked_at = now = self._renew_slice_reading()
         self.until = now + PUMP_S
         round_left = len(turns)
         try:
@@ -220,7 +239,34 @@ class TurnQueue:
     def start_slice(self) -> None:
         """Start a new time slice, because the event loop has just resumed an actor."""
         self.looked_at = now = self.clock()
+        if now >= self._slice_reading_until:
+            self.looked_at = now = self._renew_slice_reading()
         self.until = now + PUMP_S
+
+    def _renew_slice_reading(self) -> float:
+        """Return the time afterwards, so that no handler is charged for the reading."""
+        self.slice_delays_s = self.recent_delays_s()
+        self._slice_reading_until = self._reading_until
+        return self.clock()
+
+    def excuse_delays(self, read_total_s: Callable[[], float]) -> None:
+        """From now on, blame no code for the time by which this running total grows."""
+        self._read_delays = read_total_s
+        self._reading_until = self._slice_reading_until = -math.inf
+
+    def recent_delays_s(self) -> float:
+        """Return the total of the delays, for code that is about to begin.
+
+        This may release the GIL, so call it before a check of authority, and not after.
+        """
+        if self.clock() >= self._reading_until:
+            self._reading_s = self._read_delays()
+            self._reading_until = self.clock() + READING_LASTS_S
+        return self._reading_s
+
+    def own_time_s(self, took_s: float, delays_before_s: float) -> float:
+        """Return the own time of the code that has just run for `took_s`."""
+        return took_s - (self._read_delays() - delays_before_s)
 
     def should_yield(self) -> bool:
         """Return whether a `send` that did not wait should let the event loop run once."""

@@ -4,6 +4,10 @@ An interruption normally costs an item nothing, so such work would run again wit
 is blamed if one *stretch* of its code, between two awaits, has outlasted the authority by itself.
 The blame ends if authority returns before the item is interrupted.
 
+A stretch with less own time (`node.actors.turns`) than `BLOCKED_S` was only delayed, and is not
+blamed. Any other counts with its delays: under a CPU limit, it would outlast the authority in every
+run although its own time does not.
+
 `conclusion.py` fails the attempt of a blamed job, and `MessageEntry.halt` postpones a message.
 The member also remembers the item, because an instance that was fenced meanwhile stores nothing.
 """

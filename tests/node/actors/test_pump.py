@@ -16,7 +16,7 @@ from node.actors.actor import Actor, on
 from node.actors.events import LoopBlocked
 from node.actors.mailbox import BATCH
 from node.actors.runtime import Runtime
-from node.actors.turns import PUMP_S
+from node.actors.turns import PUMP_S, READING_LASTS_S
 from node.serialization.messages import message
 from node.serialization.registry import Ask
 from tests.conftest import HowMany
@@ -347,6 +347,58 @@ def test_actor_that_blocks_the_loop_is_reported(
     assert line.__dict__["path"] == "/user/b"
     assert line.__dict__["handler"] == handler
     assert line.__dict__["took_s"] == 0.25
+
+
+@pytest.mark.parametrize("where", ["plain", "pre_start", "pipe"])
+@pytest.mark.parametrize(("delayed_share", "reports"), [(0.7, 0), (0.5, 1)])
+def test_actor_is_reported_only_for_its_own_time(
+    where: str, delayed_share: float, reports: int
+) -> None:
+    """Covers I-2110."""
+    hand = Hand()
+    hand.runtime.excuse_delays(lambda: delayed_share * hand.now)
+    ref = hand.runtime.spawn(Blocker, hand, where, name="b")
+    hand.stage.settle()
+    for msg in (Work(0.0), Greet("plain"), Add(1)):
+        ref.tell(msg)
+        hand.stage.run_for(0.1)
+    assert [round(event.took_s, 2) for event in hand.blocked] == [0.25] * reports
+
+
+@pytest.mark.parametrize("is_awaiting", [False, True])
+def test_earlier_delay_excuses_no_block(is_awaiting: bool) -> None:
+    """Covers I-2110."""
+    hand, delays_s = Hand(), [0.0]
+    hand.runtime.excuse_delays(lambda: sum(delays_s))
+    resumed = hand.stage.loop.create_future()
+
+    class Late(Worker):
+        @on(Greet)
+        async def greet(self, msg: Greet) -> None:
+            await resumed
+            hand.now += 0.2
+
+    ref = hand.runtime.spawn(Late, hand)
+    ref.tell(Greet("") if is_awaiting else Work(0.0))
+    hand.stage.settle()
+    hand.now += 5
+    delays_s.append(5)
+    resumed.set_result(None)
+    if not is_awaiting:
+        ref.tell(Work(0.2))
+    hand.stage.settle()
+    assert len(hand.blocked) == 1
+
+
+def test_messages_share_a_reading_of_the_delays() -> None:
+    """Covers I-2112."""
+    hand, readings = Hand(), []
+    hand.runtime.excuse_delays(lambda: readings.append(hand.now) or 0.0)
+    worker = hand.runtime.spawn(Worker, hand)
+    for _ in range(100):
+        worker.tell(Work(READING_LASTS_S / 40))
+        hand.stage.settle()
+    assert len(readings) == 3
 
 
 def test_slow_message_is_reported_within_its_batch_and_then_exactly() -> None:

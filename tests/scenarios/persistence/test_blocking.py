@@ -307,6 +307,55 @@ def test_a_reminder_that_outlasts_its_lease_is_postponed(method, tmp_path, monke
         assert (operator.items(), app.blocks) == ([], 3)
 
 
+def starve(world, share=1.0):
+    """From now on, the member waits for a CPU for this share of the time."""
+    runtime = world.system("a").runtime
+    runtime.excuse_delays(lambda: share * runtime.clock())
+
+
+@pytest.mark.parametrize("body", [in_the_method, in_a_step, in_a_task_group])
+def test_a_job_that_was_only_starved_keeps_its_attempt(body):
+    """Covers I-2111."""
+
+    async def in_the_first_run(run):
+        app.block_s = 0 if app.blocks else 6
+        await body(run)
+
+    with running(in_the_first_run) as world:
+        starve(world)
+        call(world, "begin", "once")
+        assert (outcome(world), app.blocks) == ("done", 2)
+
+
+def test_a_job_that_outlasts_its_lease_under_a_cpu_limit_uses_its_attempts():
+    """Covers I-2111."""
+
+    async def body(run):
+        await asyncio.gather(late())
+
+    async def late():
+        await asyncio.sleep(3)  # the delays of this time excuse nothing
+        await block_and_await()
+
+    with running(body) as world:
+        starve(world, 0.9)
+        call(world, "begin", "twice")
+        assert "blocked" in outcome(world)
+        assert app.blocks == 2
+
+
+@pytest.mark.parametrize("method", ["awaits", "raises"])
+def test_a_reminder_that_was_only_starved_is_not_blamed(method, tmp_path, monkeypatch, capsys):
+    """Covers I-2111."""
+    with running() as world:
+        starve(world)
+        call(world, "remind", method)
+        world.run_for(s=70)
+        (row,) = Operator(world, "a", tmp_path, monkeypatch, capsys).items()
+        assert "blocked the event loop" not in str(row["error"])
+        assert app.blocks > 2
+
+
 def test_a_reminder_that_blocks_and_commits_runs_once():
     with running() as world:
         call(world, "remind", "returns")
