@@ -62,7 +62,7 @@ class Gate(Entity[int], name="gate", shard_count=2):
 
 class Blocker(Actor):
     def pre_start(self):
-        wait_in_c(0.12)  # in one call, because waits for a CPU between several would not count
+        wait_in_c(0.15)  # in one call, because waits for a CPU between several would not count
 
 
 async def call(method, *arguments):
