@@ -168,8 +168,10 @@ def _parts(declared: _Type, values: list[Any]) -> Iterator[_Column]:
 
 
 def _by_position(kinds: Sequence[FieldKind], rows: list[Any]) -> Iterator[_Column]:
-    rows = [each for each in rows if len(each) == len(kinds)]  # the reader stops at any other
+    shortest = min(map(len, rows), default=0)
     for index, kind in enumerate(kinds):
+        if index >= shortest:  # the reader also takes a record with fewer or more fields
+            rows = [each for each in rows if len(each) > index]
         yield kind, map(itemgetter(index), rows)
 
 

@@ -201,6 +201,14 @@ def test_a_message_with_another_version_of_its_class_is_counted_too(monkeypatch)
         value_limit.check_values("value-limits.upload", other, [[1] * 1_000])
 
 
+@pytest.mark.parametrize("length", [1, 30])
+def test_a_record_with_fewer_or_more_fields_than_its_shape_is_counted(monkeypatch, length):
+    monkeypatch.setattr(value_limit, "VALUES_MAX", 1_000)
+    tag, fields = message_parts(Upload(numbers=[1] * 1_000))
+    with pytest.raises(MessageError, match="at most 1000 values"):
+        value_limit.check_values(tag, Shape(MESSAGE_SHAPES[Upload]), (fields * 30)[:length])
+
+
 def random_json(rng, depth=0):
     """Return a value, and how many it consists of."""
     if depth > 5 or rng.random() < 0.4:
