@@ -18,7 +18,7 @@ import msgpack
 from node.errors import ActorFailedError, MessageError
 from node.serialization.class_fields import is_pydantic_dataclass
 from node.serialization.collisions import may_collide
-from node.serialization.fields import FieldKind
+from node.serialization.fields import DEPTH_MAX, FieldKind
 from node.serialization.messages import message_class
 from node.serialization.models import is_model
 from node.serialization.plain_types import kinds_within
@@ -42,6 +42,8 @@ _MALFORMED = (ValueError, TypeError, RecursionError, msgpack.UnpackException)
 _Type = FieldKind | tuple[type, ...]
 _IN_JSON = (str, list, dict)  # a model's field as pydantic has written it
 _IN_EXACT = (list,)  # or in its exact form
+_EXACT_STARTS = (b"\x92\xc4", b"\x92\xc5", b"\x92\xc6")  # a pair that begins with bytes
+_LEVELS_MAX = 4 * DEPTH_MAX  # no valid message has more, and each may copy an exact form
 
 _Column = tuple[_Type, Iterable[Any]]  # packed values of one type
 
@@ -76,7 +78,7 @@ def may_have_collisions(cls: type) -> bool:
 def _exceeds_limit(columns: Iterable[_Column]) -> bool:
     """Count level by level, which takes a fraction of the conversion."""
     left = VALUES_MAX
-    while True:
+    for _ in range(_LEVELS_MAX):
         level: dict[int, tuple[_Type, list[Any]]] = {}
         for declared, part in columns:
             level.setdefault(id(declared), (declared, []))[1].extend(part)
@@ -95,6 +97,7 @@ def _exceeds_limit(columns: Iterable[_Column]) -> bool:
         if left < 0:
             return True
         columns = chain.from_iterable(below)
+    return True
 
 
 def _member(declared: _Type, cls: type) -> _Type:
@@ -148,8 +151,11 @@ def _parts(declared: _Type, values: list[Any]) -> Iterator[_Column]:
     """Yield the parts of values with one class, so that a costly one makes no other costly."""
     items = chain.from_iterable(map(dict.values, values) if isinstance(values[0], dict) else values)
     if isinstance(values[0], bytes):
-        if not isinstance(declared, tuple) and declared.form == "adapted":
-            yield _IN_EXACT, (each[-1] for each in _unpacked(values) if type(each) is list and each)
+        if declared is _IN_EXACT:  # a model in it may have a field in that form too
+            values = [each for each in values if each.startswith(_EXACT_STARTS)]
+        elif isinstance(declared, tuple) or declared.form != "adapted":
+            return
+        yield _IN_EXACT, (each[-1] for each in _unpacked(values) if type(each) is list and each)
     elif isinstance(declared, tuple):
         yield declared, items
     elif declared.form == "class":

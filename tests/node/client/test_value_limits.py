@@ -80,6 +80,15 @@ class Page(BaseModel):
     times: list[AwareDatetime] = []
 
 
+class Site(BaseModel):
+    start: Page | Model
+
+
+@message("value-limits.visit")
+class Visit:
+    site: Site
+
+
 class File(TypedDict):
     path: PurePosixPath
     words: list[str]
@@ -176,6 +185,7 @@ def test_the_client_and_the_member_refuse_too_many_values(world, monkeypatch):
         (lambda n: Crawl({"a": {"path": PurePosixPath("a"), "words": ["a"] * n}}), 978),
         (lambda n: Crawl(by_id={(1,): Page(words=["a"] * n), (2,): None}), 944),
         (lambda n: Crawl([Page(times=[ZONED] * n)]), 63),
+        (lambda n: Visit(Site(start=Page(times=[ZONED] * n))), 62),
         (lambda n: topics.publication(Upload(amounts=[Decimal(1)] * n)), 65),
     ],
 )
@@ -237,6 +247,16 @@ def test_a_long_invalid_text_is_refused(filler):
 
 def nested(value, wrap, depth):
     return value if depth == 0 else nested(wrap(value), wrap, depth - 1)
+
+
+def test_the_count_follows_the_deepest_valid_message_but_no_endless_exact_forms():
+    shape = Shape(MESSAGE_SHAPES[Upload])
+    deep = Upload(left=nested(Left([]), lambda inner: Left([inner]), 14))
+    tag, fields = message_parts(deep)
+    value_limit.check_values(tag, shape, fields)
+    endless = nested(b"", lambda inner: msgpack.packb([b"", inner]), 200)
+    with pytest.raises(MessageError):
+        value_limit.check_values("value-limits.visit", Shape(MESSAGE_SHAPES[Visit]), [[endless]])
 
 
 COLLIDING = [str(UUID(int=n * (2**61 - 1))) for n in range(20)]
