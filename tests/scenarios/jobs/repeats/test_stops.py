@@ -2,8 +2,11 @@
 
 import asyncio
 import contextlib
+import contextvars
+import gc
 import json
 import shlex
+import weakref
 
 import pytest
 
@@ -95,6 +98,21 @@ def test_a_block_that_two_handlers_share_ends_for_each():
             rig.call(rig.of(Handler, name).through("reminder"))
         rig.world.run_for(s=5)
         assert [rig.entries(name) for name in "xy"] == [[100, 19]] * 2
+
+
+def test_a_shared_block_keeps_nothing_of_the_tasks_that_are_inside_it():
+    """Each exit would have to search that, and an abandoned handler would stay in it."""
+
+    def body():
+        with block:
+            yield
+
+    block, variables, handler = in_retry("repeat"), contextvars.Context(), body()
+    variables.run(next, handler)
+    handler.close()
+    variables = weakref.ref(variables)
+    gc.collect()
+    assert variables() is None
 
 
 @pytest.mark.parametrize("first", slow_after_first(["repeat", "skip"]))
