@@ -166,9 +166,9 @@ class _PageExecution(Execution):
         causes = set(map(id, causes_of(error)))
         note = note_on(self.name, None, error)
         for each in self._entries.values():
-            is_culprit = each is self._unfinished or each.has_failed_task(causes)
-            if is_culprit and isinstance(error, Exception):
-                note = each.failed(error) or note
+            of_tasks = list(each.errors_of_tasks(causes))
+            if (each is self._unfinished or of_tasks) and isinstance(error, Exception):
+                note = each.failed(error, *of_tasks) or note
             else:
                 each.lose_commit()
         self._owner.note = note
@@ -189,8 +189,8 @@ class _EntryExecution(Repeatable):
         super().__init__(owner.executor, owner.name, origin)
         self._page = page
         self._is_stored: asyncio.Future[bool] | None = None
-        # Each of its tasks, and whether that has called a command while it was being cancelled.
-        self._tasks: dict[asyncio.Task[Any], bool] = {}
+        # Each of its tasks, and the last exception during which that has called a command.
+        self._tasks: dict[asyncio.Task[Any], BaseException | None] = {}
 
     @property
     def is_superseded(self) -> bool:
@@ -198,23 +198,25 @@ class _EntryExecution(Repeatable):
 
     def started(self, item: Any, when: float | None) -> None:
         if when is None and not self.has_ended:
-            self._tasks.setdefault(item, False)
+            self._tasks.setdefault(item, None)
 
     def _note_clean_up(self, *, is_derived: bool) -> None:
         super()._note_clean_up(is_derived=is_derived)
-        if self._tasks and isinstance(sys.exception(), asyncio.CancelledError):
+        if self._tasks and (error := sys.exception()) is not None:
             with contextlib.suppress(RuntimeError):  # a thread has no task
                 if (task := asyncio.current_task()) in self._tasks:
-                    self._tasks[task] = True
+                    self._tasks[task] = error
 
-    def has_failed_task(self, causes: set[int]) -> bool:
-        """Return whether a task has raised one of the exceptions with these ids, or has cleaned up
-        after its cancellation. Any other cancelled one has undone nothing, as in a crash."""
-        return any(
-            has_cleaned_up if task.cancelled() else id(task.exception()) in causes
-            for task, has_cleaned_up in self._tasks.items()
-            if task.done()
-        )
+    def errors_of_tasks(self, causes: set[int]) -> Iterator[BaseException]:
+        """Yield each exception that has ended a task, if it has one of these ids or the task has
+        cleaned up. Any other task has undone nothing, as in a crash."""
+        for task, handled in self._tasks.items():
+            if task.cancelled():
+                yield from (e for e in causes_of(handled) if isinstance(e, asyncio.CancelledError))
+                continue
+            error = task.exception() if task.done() else None
+            if error is not None and (handled is not None or id(error) in causes):
+                yield error
 
     def end(self) -> None:
         """Note the end of its page."""

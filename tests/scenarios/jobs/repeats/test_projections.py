@@ -81,6 +81,51 @@ def test_an_entry_whose_task_has_failed_or_cleaned_up_does_not_go_on_without_its
         assert ("[stop " in status.error) == (action is None)
 
 
+def test_a_task_that_has_cleaned_up_is_repeated_although_the_page_raises_anothers_error():
+    errors = [ConnectionError(), ConnectionError()]
+
+    async def handle(number, total):
+        with in_retry("repeat"):
+            await total.add(number)
+            try:
+                await asyncio.sleep(number / 5)
+                if errors:
+                    raise errors.pop()
+            finally:
+                await total.add(-number)
+
+    async def handler(page, total):
+        tasks = [asyncio.create_task(handle(int(entry.entity_id), total)) for entry in page]
+        for error in filter(None, await asyncio.gather(*tasks, return_exceptions=True)):
+            raise error
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=4)
+        assert rig.entries(cls=Scripted) == [1, 2, 3, -1, -2, -3, 1, -1, 2, -2]
+
+
+def test_a_cancelled_task_that_has_undone_its_call_elsewhere_is_stopped_before_it_goes_on():
+    errors, shipped = [ConnectionError()], []
+
+    async def handle(number, total):
+        if number == 1 and errors:
+            await asyncio.sleep(0.2)
+            raise errors.pop()
+        if number == 2:
+            await total.add(100)
+            try:
+                await asyncio.sleep(0.4)
+                shipped.append(number)
+            except BaseException:
+                await rig.world["a"].system.entities(Scripted)["refunds"].add(100)
+                raise
+
+    with projecting(in_tasks(handle)) as (rig, handles):
+        rig.world.run_for(s=3)
+        assert (rig.entries("refunds", Scripted), shipped) == ([100], [])
+        assert "[stop " in rig.world.run(handles[-1].status(), node="a").error
+
+
 def test_a_task_that_is_cancelled_without_a_clean_up_keeps_its_replies():
     errors = [ConnectionError()]
 
