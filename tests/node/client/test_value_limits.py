@@ -113,6 +113,10 @@ class Track(Entity[int], name="value-limits.track"):
     def pages(self, count: int) -> list[Page]:
         return [Page(times=[ZONED] * 10)] * count
 
+    @query
+    def untyped(self, count: int) -> Any:
+        return Upload(amounts=[Decimal(1)] * count)
+
     def pre_start(self) -> None:
         STARTS.append(self)
 
@@ -144,13 +148,15 @@ def test_a_member_turns_no_reply_with_too_many_values_into_json(world, monkeypat
     client = world.client("web")
     track = client.entities("value-limits.track")["1"]
 
-    def pages(count):
-        call = JsonCall("pages", json.dumps({"count": count}), "key")
+    def pages(count, method="pages"):
+        call = JsonCall(method, json.dumps({"count": count}), "key")
         return json.loads(world.run(track.ask(call, 5), node="web"))
 
     STARTS.clear()
     with pytest.raises(ActorFailedError, match=r"has run.* 1000 values.* Client"):
         pages(6)
+    with pytest.raises(ActorFailedError, match="1000 values"):
+        pages(70, "untyped")
     assert len(pages(4)) == 4
     assert len(world.run(client.entities(Track)["1"].pages(6), node="web")) == 6
     assert len(STARTS) == 1

@@ -27,6 +27,7 @@ from pydantic import (
 )
 
 from node import DomainError, Entity, command, message
+from node.methods.constraints import check_of
 from node.testkit import World
 from node.web import router
 from tests.node.methods.hosted import hosted
@@ -398,3 +399,14 @@ def test_a_field_that_only_pydantic_understands_stops_no_call(kind, value):
         assert host.run(host.proxy.file(model(item=value, line=Line(2)))) == 2
         with pytest.raises(DomainError, match=r"line\.count"):
             host.run(host.proxy.file(model(item=value, line=Line(0))))
+
+
+def test_a_check_calls_no_factory_of_the_application():
+    serials = [1]
+
+    @dataclass
+    class Ticket:
+        serial: int = Field(default_factory=serials.pop, gt=0)
+
+    check_of(Ticket, "")
+    assert serials == [1]

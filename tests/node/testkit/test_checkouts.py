@@ -167,10 +167,14 @@ def test_the_tests_own_checkout_keeps_its_patches(tmp_path, monkeypatch):
         assert [add(world, world.deploy(each)) for each in (source, "shop.app")] == [5, 10]
 
 
-@pytest.mark.parametrize(("step", "added"), [(1, 5), (10, 10)], ids=["same", "changed"])
-def test_an_installed_copy_of_a_checkout_keeps_its_patches(step, added, tmp_path, monkeypatch):
-    for folder, each in (("site-packages", 1), ("repository/src", step)):
-        write(tmp_path / folder, each)
+@pytest.mark.parametrize(
+    ("step", "new", "added"),
+    [(1, {}, 5), (10, {}, 10), (1, {"rates": ""}, 1)],
+    ids=["same", "changed", "new module"],
+)
+def test_an_installed_copy_of_a_checkout_keeps_its_patches(step, new, added, tmp_path, monkeypatch):
+    write(tmp_path / "site-packages", 1)
+    write(tmp_path / "repository/src", step, **new)
     (tmp_path / "repository/.git").mkdir()
     (tmp_path / "repository/tests").mkdir()
     (source := tmp_path / "repository/tests/v1.py").write_text(APP.format(package="shop."))

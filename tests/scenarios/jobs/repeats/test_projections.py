@@ -141,6 +141,27 @@ def test_a_task_that_is_cancelled_without_a_clean_up_keeps_its_replies():
         assert rig.entries(cls=Scripted) == [1, 2, 3, 1]
 
 
+def test_an_entry_that_has_got_over_an_exception_keeps_its_replies():
+    errors = [ConnectionError()]
+
+    async def fail():
+        raise KeyError
+
+    async def handle(number, total):
+        try:
+            await (asyncio.create_task(fail()) if number == 2 else fail())
+        except KeyError:
+            with in_retry("repeat"):
+                await total.add(number)
+        await asyncio.sleep(number / 5)
+        if errors:
+            raise errors.pop()
+
+    with projecting(in_tasks(handle)) as (rig, _):
+        rig.world.run_for(s=3)
+        assert sorted(rig.entries(cls=Scripted)) == [1, 1, 2, 3]
+
+
 def test_an_entry_cannot_change_its_call_after_a_later_one_has_raised():
     runs = []
 

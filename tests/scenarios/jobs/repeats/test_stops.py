@@ -88,7 +88,7 @@ def test_in_retry_refuses_another_action_and_is_no_decorator():
 
 def test_a_block_that_two_handlers_share_ends_for_each():
     async def body(actor):
-        with block:
+        with block, block:
             await asyncio.sleep(1)
         await fee_and_tax(mails.setdefault(actor.context.entity_id, Mail()))(actor)
 
