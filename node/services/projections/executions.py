@@ -183,18 +183,19 @@ class _PageExecution(Execution):
 
 
 class _EntryExecution(Repeatable):
-    __slots__ = ("_is_stored", "_page", "_tasks")
+    __slots__ = ("_is_lost", "_is_stored", "_page", "_tasks")
 
     def __init__(self, owner: Executions, page: _PageExecution, origin: bytes) -> None:
         super().__init__(owner.executor, owner.name, origin)
         self._page = page
+        self._is_lost = False  # the retry makes the calls that its tasks have yet to make
         self._is_stored: asyncio.Future[bool] | None = None
         # Each of its tasks, and the last exception during which that has called a command.
         self._tasks: dict[asyncio.Task[Any], BaseException | None] = {}
 
     @property
     def is_superseded(self) -> bool:
-        return self._page.is_interrupted
+        return self._is_lost or self._page.is_interrupted
 
     def started(self, item: Any, when: float | None) -> None:
         if when is None and not self.has_ended:
@@ -240,6 +241,7 @@ class _EntryExecution(Repeatable):
 
     def lose_commit(self) -> None:
         """Store the log of an entry whose page has failed elsewhere."""
+        self._is_lost = True
         if self.log is not None:
             self.log.lost_its_commit()
             self._store_log()

@@ -141,6 +141,23 @@ def test_a_task_that_is_cancelled_without_a_clean_up_keeps_its_replies():
         assert rig.entries(cls=Scripted) == [1, 2, 3, 1]
 
 
+def test_a_task_that_outlives_its_failed_page_leaves_its_calls_to_the_retry():
+    errors = [ConnectionError()]
+
+    async def handle(number, total):
+        await asyncio.sleep(number / 5)
+        if errors:
+            raise errors.pop()
+        await total.add(number)
+
+    async def handler(page, total):
+        await asyncio.gather(*[asyncio.create_task(handle(int(e.entity_id), total)) for e in page])
+
+    with projecting(handler) as (rig, _):
+        rig.world.run_for(s=4)
+        assert (rig.entries(cls=Scripted), rig.warned("TaskGroup")) == ([1, 2, 3], 1)
+
+
 def test_an_entry_that_has_got_over_an_exception_keeps_its_replies():
     errors = [ConnectionError()]
 
