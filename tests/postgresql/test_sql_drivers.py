@@ -272,10 +272,11 @@ async def test_steps_commit_with_each_driver_and_a_failure_commits_nothing(serve
 
 
 @pytest.mark.linux("other systems lack tcp_user_timeout")
-@pytest.mark.parametrize(("own_ms", "step_ms"), [("0", "5000"), ("60000", "60000")])
+@pytest.mark.parametrize("own_ms", ["0", "60000"])
 async def test_the_server_ends_the_transaction_of_a_step_whose_machine_is_silent(
-    server, cluster, stack, own_ms, step_ms
+    server, cluster, stack, own_ms
 ):
+    """A `tcp_user_timeout` would also end a function that reads a large `COPY` slowly."""
     connection = await connect(stack, server.url())
     await connection.execute(f"SET tcp_user_timeout = {own_ms}")
 
@@ -285,11 +286,11 @@ async def test_the_server_ends_the_transaction_of_a_step_whose_machine_is_silent
             yield connection
 
     async def settings(connection) -> list[str]:
-        names = "user_timeout", "keepalives_idle", "keepalives_interval"
+        names = "user_timeout", "keepalives_idle", "keepalives_interval", "keepalives_count"
         return [await connection.fetchval(f"SHOW tcp_{each}") for each in names]
 
     before = await settings(connection)
-    expected = [step_ms, *(["2", "1"] if own_ms == "0" else before[1:])]
+    expected = ["0", "2", "1", "3"] if own_ms == "0" else before
     async with member(server.url(), cluster=cluster) as system:
         found = await billed(system, lambda run: run.transaction("a", begin, settings))
     assert (found, await settings(connection)) == (str(expected), before)

@@ -51,10 +51,10 @@ _DURABLY = (
     "THEN set_config('synchronous_commit', 'on', true) END"
 )
 # By default, the server would keep a lost machine's locks for over two hours. A timeout for idle
-# transactions would also end slow functions.
+# transactions would also end slow functions, and `tcp_user_timeout` slow readers of a stream.
 _WHILE_REACHABLE = (
     ", CASE WHEN current_setting('tcp_user_timeout') = '0' "
-    "THEN set_config('tcp_user_timeout', '5000', true) "
+    "THEN set_config('tcp_keepalives_count', '3', true) "
     "|| set_config('tcp_keepalives_idle', '2', true) "
     "|| set_config('tcp_keepalives_interval', '1', true) END"
 )
