@@ -209,8 +209,9 @@ def _time_limit(name: str, given: Any) -> datetime | float:
 
 
 def _is_block(value: object) -> bool:
-    """Many context managers can be called, because they are decorators too."""
-    return isinstance(value, ContextDecorator | AsyncContextDecorator)
+    """Some context managers can be called: decorators, and the connections of `sqlite3`."""
+    is_decorator = isinstance(value, ContextDecorator | AsyncContextDecorator)
+    return is_decorator or type(value).__module__ == "sqlite3"
 
 
 def _check_branches(branches: Sequence[object]) -> None:

@@ -427,6 +427,7 @@ def test_a_misuse_fails_the_job_and_names_the_remedy(books, begin, function, rem
     [
         (lambda books, run: run.transaction("a", books.begin, roll_back), "use a savepoint"),
         (lambda books, run: run.transaction("a", books.begin(), write), "needs two functions"),
+        (lambda books, run: run.transaction("a", books.database, write), "needs two functions"),
         (lambda books, run: run.transaction("a", books.begin, lambda c: awaiting(c)), "async def"),
         (lambda books, run: run.transaction("a", books.begin, lambda c: [write(c), c]), "result"),
     ],
