@@ -102,6 +102,8 @@ class _Run:
     ) -> None:
         self._attempt = attempt
         self._step = cast(Step, EXECUTION.get())
+        self._task = cast(asyncio.Task[Any], asyncio.current_task())
+        self._cancels_before = self._task.cancelling()
         self._begin = begin
         self._call: Callable[[Any], Any] = lambda sql: function(sql, *args, **kwargs)
         layers = function.func, inspect.unwrap(function.func), type(function.func).__call__
@@ -139,13 +141,17 @@ class _Run:
         runtime.loop.call_later(LATE_S, self._check_hold, context=runtime.context.copy())
 
     def _check_hold(self) -> None:
-        """A timeout need not cancel the step: its task may only poll, or await something else."""
+        """A timeout need not cancel the step: its task may only poll, or await something else.
+
+        The function may suppress a cancellation or put it off, so the hold outlasts it.
+        """
         attempt, label = self._attempt, self._step.label
         if self._is_cancelled or not attempt.is_running() or label not in attempt.waits.awaited:
             self._is_cancelled = True
-        elif attempt.order.is_busy or attempt.timers.is_firing(label):
+        elif self._is_in_function or attempt.order.is_busy or attempt.timers.is_firing(label):
             self._check_hold_soon()
         else:
+            self._is_cancelled = self._task.cancelling() > self._cancels_before
             self._is_held = False
 
     async def _may_commit(self) -> bool:

@@ -7,6 +7,7 @@ import sqlite3
 from dataclasses import dataclass
 from functools import partial
 
+import anyio
 import pytest
 
 from node import ActorFailedError, DomainError, SqlOutbox
@@ -377,6 +378,30 @@ def test_a_timeout_that_does_not_cancel_a_step_lets_it_commit(books, how):
 
     assert books.run(script) == "(1, 1)"
     assert books.invoices() == [1]
+
+
+@pytest.mark.parametrize("how", ["suppressed", "shielded"])
+def test_a_function_that_outlives_its_cancellation_commits_nothing(books, how):
+    """Covers I-1965."""
+
+    async def slow(connection):
+        with anyio.CancelScope(shield=True), contextlib.suppress(asyncio.CancelledError):
+            await asyncio.sleep(7)
+        if how == "suppressed":
+            await asyncio.sleep(1)
+        return write(connection)
+
+    async def script(run):
+        step = partial(run.transaction, "invoice", slow_to_confirm(books), slow)
+        with contextlib.suppress(TimeoutError):
+            if how == "suppressed":
+                return await asyncio.wait_for(step(), 5)
+            with anyio.fail_after(5):
+                return await step()
+        return "late"
+
+    assert books.run(script) == "late"
+    assert books.invoices() == []
 
 
 def commit(connection):
