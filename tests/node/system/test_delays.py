@@ -119,6 +119,14 @@ async def test_a_handler_that_blocks_is_named_also_amid_delays(work, starve):
     assert await is_named(starve, work)
 
 
+async def test_a_wait_during_a_collection_is_excused_only_once(tmp_path, monkeypatch):
+    """Covers I-2110."""
+    path = tmp_path / "schedstat"
+    path.write_text("0 0 0\n")
+    monkeypatch.setattr(delays, "SCHEDSTAT", str(path))
+    assert await is_named(collect, lambda: path.write_text(f"0 {LONG_S * 1e9:.0f} 0\n"), sleep)
+
+
 @pytest.mark.parametrize("content", [None, "", "0 0 0\n", "no figures\n"])
 async def test_a_system_without_the_schedulers_figures_names_blocks(content, tmp_path, monkeypatch):
     path = tmp_path / "schedstat"
