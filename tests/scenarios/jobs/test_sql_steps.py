@@ -361,6 +361,22 @@ def test_a_function_that_ends_while_its_timeout_is_stored_commits_nothing(books)
     assert books.invoices() == []
 
 
+def test_a_step_gives_up_if_its_timeout_takes_long_to_store(books):
+    """Covers I-1965."""
+    world = books.world
+
+    async def slow(connection):
+        await asyncio.sleep(5.1)
+        return write(connection)
+
+    app.script = lambda run: asyncio.wait_for(run.transaction("a", slow_to_confirm(books), slow), 5)
+    world.run(world.system().entities(Order)["1"].begin())
+    world.run_for(s=4.9)
+    world.journal_faults("a").unavailable = True
+    world.run_for(s=6)
+    assert books.invoices() == []
+
+
 @pytest.mark.parametrize("how", ["polling", "another step"])
 def test_a_timeout_that_does_not_cancel_a_step_lets_it_commit(books, how):
     async def slow(connection):
@@ -402,6 +418,29 @@ def test_a_function_that_outlives_its_cancellation_commits_nothing(books, how):
 
     assert books.run(script) == "late"
     assert books.invoices() == []
+
+
+def test_a_clean_up_commits_while_its_canceller_polls(books):
+    async def slow(connection):
+        await asyncio.sleep(2.2)
+        return write(connection)
+
+    async def worker(run):
+        try:
+            await asyncio.Event().wait()
+        finally:
+            await run.transaction("refund", slow_to_confirm(books), slow)
+
+    async def script(run):
+        async with asyncio.TaskGroup() as tasks:
+            task = tasks.create_task(worker(run))
+            await asyncio.sleep(1)
+            task.cancel()
+            await asyncio.wait([task], timeout=1)
+        return task.cancelled()
+
+    assert books.run(script) == "True"
+    assert books.invoices() == [1]
 
 
 def commit(connection):

@@ -356,6 +356,16 @@ def test_a_reminder_that_was_only_starved_is_not_blamed(method, tmp_path, monkey
         assert app.blocks > 2
 
 
+def test_earlier_delays_excuse_no_plain_reminder(tmp_path, monkeypatch, capsys):
+    """Covers I-2111."""
+    with running() as world:
+        world.system("a").runtime.excuse_delays(lambda: 1000.0)
+        call(world, "remind", "raises")
+        world.run_for(s=70)
+        (row,) = Operator(world, "a", tmp_path, monkeypatch, capsys).items()
+        assert "blocked the event loop" in str(row["error"])
+
+
 def test_a_reminder_that_blocks_and_commits_runs_once():
     with running() as world:
         call(world, "remind", "returns")
