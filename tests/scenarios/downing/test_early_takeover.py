@@ -5,7 +5,7 @@ import contextlib
 import pytest
 
 from node import Actor
-from tests.scenarios.downing.meters import ClosingMeter, Meter, Meters
+from tests.scenarios.downing.meters import ClosingMeter, Meter, Meters, Reader
 from tests.support.marks import slow_after_first, slow_after_first_row
 
 FAULTS = {
@@ -24,6 +24,30 @@ def test_entities_move_within_five_seconds(fault, seed, nodes):
     """Covers I-1870."""
     with Meters(seed, nodes) as world:
         FAULTS[fault](world)
+        assert world.until_moved() < 5.0
+
+
+def test_a_joiner_with_the_lowest_address_does_not_slow_the_takeover():
+    """Covers I-1870."""
+    with Meters(nodes=4) as world:
+        world.leave("a")
+        world.run_for(s=3)
+        world.host = "c"
+        world.meter = next(each.subject for each in world.log.running() if each.node == "c")
+        world.spawn(Reader, world.regions["b"][world.meter], node="b")
+        world.run_for(s=1)
+        world.began = world.now
+        world.crash("c", silent=True)
+        world.start("a")
+        assert world.until_moved() < 5.0
+
+
+@pytest.mark.slow
+def test_a_new_leader_dials_the_member_that_was_lost_before_the_old_one():
+    with Meters(nodes=5) as world:
+        world.crash("b", silent=True)
+        world.run_for(s=1.5)
+        world.crash("a", silent=True)
         assert world.until_moved() < 5.0
 
 
