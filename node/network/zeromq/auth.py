@@ -1,12 +1,12 @@
 """The ZAP authenticator (ZeroMQ RFC 27) of one lane.
 
 libzmq sends a request after a client has proven its secret key, and holds the connection until the
-reply. The reply comes from the event loop. While that is blocked, only keys that have a connection
-are admitted (`sharing`), and other processes dial again after `handshake_s`.
+reply. The reply comes from the event loop. While that is blocked, a thread admits the trusted keys
+(`sharing`), and other processes dial again after `handshake_s`.
 """
 
 import asyncio
-from collections.abc import Callable, Container
+from collections.abc import Callable
 
 import zmq
 
@@ -77,10 +77,10 @@ class Authenticator:
         return _admission(request_id, key)
 
     @staticmethod
-    def admit(message: list[bytes], user_ids: Container[str]) -> list[bytes] | None:
-        """Return the reply that admits one of these keys, or None for any other request."""
+    def admit(message: list[bytes], trusts: Callable[[bytes], bool]) -> list[bytes] | None:
+        """Return the reply that admits a trusted key, or None for any other request."""
         route, request = _split(message)
-        is_known = _is_curve(request) and request[6].hex() in user_ids
+        is_known = _is_curve(request) and trusts(request[6])
         return [*route, *_admission(request[1], request[6])] if is_known else None
 
 

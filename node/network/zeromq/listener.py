@@ -312,10 +312,6 @@ class Listener:
         """Return whether a connection of this peer is accepted. Any thread may ask."""
         return (peer, self._self_uid) in self._current
 
-    def user_ids(self) -> set[str]:
-        """Return the keys of the accepted connections. Any thread may ask."""
-        return {each.user_id for each in list(self._introduced.values())}
-
     def identity_of(self, routing_id: bytes) -> Identity | None:
         """Return the identity of a connection, if it is accepted. Any thread may ask."""
         connection = self._introduced.get(routing_id)

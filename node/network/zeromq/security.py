@@ -163,7 +163,10 @@ class Security:
         return not self._shared.keys or (self._book.trusts(key) and not self._shared.trusts(key))
 
     def trusts(self, key: bytes) -> bool:
-        """Return whether a connection may be opened with this key, at least by a client."""
+        """Return whether a connection may be opened with this key, at least by a client.
+
+        Any thread may ask.
+        """
         return self._is_members(key) or self._is_clients(key)
 
     def _is_members(self, key: bytes) -> bool:

@@ -27,12 +27,13 @@ import zmq
 
 from gossip.membership import NodeId
 from node.network.transport.client_links import CLIENT_DATA, CLIENT_HELLO
+from node.network.transport.lanes import Lane
 
 if TYPE_CHECKING:
     from node.network.transport.outbox import ControlOutbox
-    from node.network.zeromq.auth import Authenticator
     from node.network.zeromq.links import Links
     from node.network.zeromq.listener import Identity, Listener
+    from node.network.zeromq.security import Security
 
 UNREAD_BYTES_MAX = 32 * 1024 * 1024
 _LOCK_S = 0.02
@@ -171,12 +172,13 @@ class SharedLane:
         loop: asyncio.AbstractEventLoop,
         listener: Listener,
         links: Links[ControlOutbox],
-        authenticator: Authenticator | None,
+        security: Security | None,
     ) -> None:
         self._loop = loop
         self._listener = listener
         self._links = links
-        self._authenticator = authenticator
+        self._security = security
+        self._authenticator = None if security is None else security.authenticators[Lane.CONTROL]
         self._redialled: dict[bytes, Identity] = {}  # by routing id; the loop has no Hello yet
         self._is_waking = False
 
@@ -190,7 +192,7 @@ class SharedLane:
         found: list[tuple[NodeId | None, bytes]] = []
         try:
             # A newcomer may wait for its admission, or among the frames that no longer fit.
-            if not self._admit_again(has_time) or socket.is_full:
+            if not self._admit_trusted(has_time) or socket.is_full:
                 found.append((None, b""))
             while has_time() and (parts := socket.read_ahead()) is not None:
                 if len(parts) == 2 and not parts[1].bytes.startswith((CLIENT_HELLO, CLIENT_DATA)):
@@ -199,12 +201,17 @@ class SharedLane:
             self._wake_loop()
         return found
 
-    def _admit_again(self, has_time: Callable[[], bool]) -> bool:
-        """Let known peers redial, as they do after a pause. False if another process waits."""
-        authenticator = self._authenticator
-        if authenticator is None or (socket := _shared(authenticator.socket)) is None:
+    def _admit_trusted(self, has_time: Callable[[], bool]) -> bool:
+        """Admit the trusted keys, as the loop would. False if a process with another one waits.
+
+        Peers redial after a pause, and only its first frame tells a client from a newcomer.
+        """
+        security, authenticator = self._security, self._authenticator
+        if security is None or authenticator is None:
             return True
-        admit = functools.partial(authenticator.admit, user_ids=self._listener.user_ids())
+        if (socket := _shared(authenticator.socket)) is None:
+            return True
+        admit = functools.partial(authenticator.admit, trusts=security.trusts)
         while has_time() and socket.read_ahead(admit) is not None:
             pass
         return not socket.has_unread

@@ -403,9 +403,7 @@ class ZmqTransport:
     def side_lane(self) -> SharedLane:
         """Return the control lane for the use of one other thread. Call `open` first."""
         assert self._control is not None, "open comes before side_lane"
-        security = self._security
-        authenticator = None if security is None else security.authenticators[Lane.CONTROL]
-        return SharedLane(self._loop, self._listeners[Lane.CONTROL], self._control, authenticator)
+        return SharedLane(self._loop, self._listeners[Lane.CONTROL], self._control, self._security)
 
     def keep_links(self, peers: Iterable[NodeId]) -> None:
         """Keep control links with heartbeats open to exactly these peers."""

@@ -6,7 +6,7 @@ import threading
 import pytest
 
 from gossip.membership import NodeId
-from node.network.transport.client_links import CLIENT_DATA
+from node.network.transport.client_links import CLIENT_DATA, CLIENT_HELLO
 from node.network.transport.lanes import Lane
 from node.network.zeromq import sharing
 from tests.node.network.zeromq.secure_stage import KeyedStage, say, stranger
@@ -139,7 +139,7 @@ async def test_the_loop_may_run_between_any_two_calls_of_the_thread():
 
 
 @pytest.mark.parametrize("is_known", [True, False])
-async def test_the_thread_admits_only_a_key_that_has_a_connection(tmp_path, is_known):
+async def test_the_thread_names_only_a_process_whose_key_has_a_connection(tmp_path, is_known):
     """Covers I-1875."""
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
@@ -149,11 +149,23 @@ async def test_the_thread_admits_only_a_key_that_has_a_connection(tmp_path, is_k
         dealer, _ = stage.dealer(a.id.port, own=b.keys.pair, server=a.transport.public_key)
         say(dealer, hello(b.id, meant_uid=a.id.uid, link_number=99))
         say(dealer, b"again")
-        assert read(lane, 1 + is_known)[-1] == ((b.id, b"again") if is_known else (None, b""))
+        assert read(lane, 2)[-1] == (b.id if is_known else None, b"again")
         await a.inbox.until(lambda: (b.id, b"again") in a.inbox.control)
 
 
+async def test_a_client_with_a_trusted_key_is_not_taken_for_a_newcomer(tmp_path):
+    """A sole member stops renewing its record for a newcomer, and then exits."""
+    async with KeyedStage(tmp_path) as stage:
+        a, b = await stage.pair()
+        lane = a.transport.side_lane()
+        dealer, _ = stage.dealer(a.id.port, own=b.keys.pair, server=a.transport.public_key)
+        for frame in (CLIENT_HELLO, CLIENT_DATA, b"of no client"):
+            say(dealer, frame)
+        assert read(lane, 1) == [(None, b"of no client")]
+
+
 async def test_an_unknown_key_does_not_keep_a_known_one_waiting(tmp_path):
+    """Covers I-1875."""
     async with KeyedStage(tmp_path) as stage:
         a, b = await stage.pair()
         await linked(a, b)
