@@ -259,3 +259,21 @@ def test_a_failed_member_restarts_although_a_thread_outlasts_its_leave(supervise
     (tmp_path / "blip").touch()
     two.wait("it has ended", lambda: "exit_code=13 starts_again" in two.log.read_text())
     assert "exit_code=13 starts_again=True" in two.log.read_text()
+
+
+class Slowpoke(Actor):
+    async def post_stop(self, _reason):
+        await asyncio.sleep(3 * PATIENCE_S)
+
+
+def with_slow_stop(system):
+    system.cluster.singleton.start(type_name="slowpoke", actor=Slowpoke, lease=False)
+
+
+def test_a_leave_that_times_out_is_not_undone(supervised):  # noqa: F811
+    one = supervised(1, "--app", f"{__name__}:with_slow_stop", "--shutdown-timeout-s", "1")
+    one.wait("it runs", lambda: one.ask(0, "/singletons")[0]["state"] == "running")
+    os.kill(one.pid(0), signal.SIGTERM)
+    one.wait("it has ended", lambda: "starts_again" in one.log.read_text())
+    assert "starts_again=False" in one.log.read_text()
+    assert one.process.wait(PATIENCE_S) == 70
