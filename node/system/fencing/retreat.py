@@ -5,9 +5,12 @@ itself, which is long after the takeover. A leased singleton can wait for its le
 A call that has begun in a thread goes on: an exit would let one stall of the network end everyone.
 """
 
+import functools
+
 from node.actors.actor import Actor
 from node.actors.cell import Cell
 from node.actors.gating.threads import root_of
+from node.actors.parts import Executor
 from node.actors.runtime import Runtime
 from node.placement.singletons import PREFIX
 from node.placement.singletons.fenced_exit import is_unfenced
@@ -29,11 +32,18 @@ def retreat(runtime: Runtime, leases: SingletonLeases) -> None:
     for root in roots:
         root.lifecycle.retreat()
 
-    def give_up_commits() -> None:
-        """Cleanup follows an instance's commits, and the journal may be cut off too."""
+    def give_up(executor: Executor) -> None:
         if not runtime.gate.is_open_now:
-            for executor in executors:
-                executor.give_up()
+            executor.give_up()
+        runtime.looked_at = runtime.clock()  # the pump's time slice depends on it
+
+    def give_up_commits() -> None:
+        """Cleanup follows an instance's commits, and the journal may be cut off too.
+
+        Each gets a turn of its own, or self-fencing would take all that cleanup for one block.
+        """
+        for executor in executors:
+            runtime.ready(functools.partial(give_up, executor))
 
     delay_s = COMMITS_SHARE * runtime.gate.grace_s
     runtime.loop.call_later(delay_s, give_up_commits, context=runtime.context.copy())

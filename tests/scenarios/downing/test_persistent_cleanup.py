@@ -78,3 +78,45 @@ def test_a_job_keeps_its_attempt_if_the_journal_replies():
         world.run_for(s=5)
         world.heal_all()
         world.run(camera.upload.result("film", timeout_s=60), node="web")
+
+
+class SlowCamera(Entity[int], name="cleanup.slow_camera"):
+    def __init__(self, _camera_id, close):
+        self.close = close
+
+    @command
+    def count_frames(self) -> None:
+        self.context.timers.every("frame", 0.5, self.count_frame.message())
+
+    @command
+    def count_frame(self) -> None:
+        self.state += 1
+
+    def post_stop(self, _reason):
+        self.close()
+
+
+def test_the_event_loop_runs_between_the_cleanups_that_waited_for_the_journal():
+    """Self-fencing would take them for one long block, and end the member."""
+    events = []
+
+    def close():
+        events.append("close")
+        asyncio.get_running_loop().call_soon(events.append, "loop")
+
+    def setup(system):
+        system.host(SlowCamera, close)
+
+    with World(seed=1, nodes="a b c", settings=SETTINGS, setup=setup) as world:
+        cameras = world.until_all_up().client("web").entities(SlowCamera)
+        for number in range(12):
+            world.run(cameras[str(number)].count_frames(), node="web")
+        events.clear()
+        runtime = world.system("a").runtime
+        clock = runtime.clock
+        runtime.clock = lambda: clock() + 0.02 * events.count("close")  # each one takes that long
+        world.cut("a")
+        world.journal_faults("a").unavailable = True
+        world.run_for(s=4.5)
+        assert events.count("close") > 1
+        assert events == ["close", "loop"] * events.count("close")
