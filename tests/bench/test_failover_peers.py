@@ -16,7 +16,7 @@ from bench import __main__ as main
 from bench.failover.contest import acts, trial
 from bench.failover.contest.acts import Act, count_late, gap_s
 from bench.failover.contest.caller import Caller
-from bench.failover.contest.command import Tally, order_of, with_kept_rows
+from bench.failover.contest.command import Tally, groups_of, order_of, with_kept_rows
 from bench.failover.contest.deployment import Deployment
 from bench.failover.contest.lane import Plan
 from bench.failover.contest.results import COSTS, SIDECAR_COSTS, Results
@@ -120,6 +120,15 @@ def test_equally_slow_contestants_take_turns_to_go_first() -> None:
     names = ["tenure", "tenure-sidecar", "restate"]
     assert order_of(names, 0) == ["restate", "tenure", "tenure-sidecar"]
     assert order_of(names, 1) == ["restate", "tenure-sidecar", "tenure"]
+
+
+def test_each_contestant_is_in_one_small_group() -> None:
+    names = list(CONTESTANTS)
+    assert groups_of(names[:5]) == [names[:5]]
+    for count in range(6, len(names) + 1):
+        groups = groups_of(names[:count])
+        assert sorted(name for group in groups for name in group) == sorted(names[:count])
+        assert {len(group) for group in groups} <= {3, 4, 5}
 
 
 def test_a_call_that_counts_twice_is_an_error() -> None:

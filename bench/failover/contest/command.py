@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import math
 import shutil
 import subprocess
 import sys
@@ -28,6 +29,7 @@ from bench.reporting.report import Metric, Row, Samples
 
 NAME = "failover-peers"
 STAGGER_S = 1.5  # The contestants' first faults lie this far apart, so that restarts seldom meet.
+GROUP_MAX = 5  # With more contestants at once, the gaps on two cores measure the wait for a CPU.
 SIZES: flags.Sizes = {
     "rounds": (3, 1, "rounds, each with new replicas and stores"),
     "idle-s": (10.0, 2.0, "seconds over which the idle CPU time is measured"),
@@ -118,6 +120,12 @@ def _versions(pythons: Mapping[str, str]) -> dict[str, str]:
     }
 
 
+def groups_of(names: Sequence[str]) -> list[Sequence[str]]:
+    """Deal the contestants into groups, which spreads the costly variants of tenure."""
+    count = math.ceil(len(names) / GROUP_MAX)
+    return [names[first::count] for first in range(count)]
+
+
 def order_of(names: Sequence[str], number: int) -> list[str]:
     """Return the order of the first faults in a round, with the slowest contestant first.
 
@@ -132,11 +140,13 @@ def _measure(
 ) -> list[Row]:
     def plans_of(number: int) -> list[list[Plan]]:
         phase = (number + 0.5) / rounds
-        plans = [
-            Plan(name, pythons[name], steps[name], phase, idle_s, place * STAGGER_S)
-            for place, name in enumerate(order_of(list(steps), number))
+        return [
+            [
+                Plan(name, pythons[name], steps[name], phase, idle_s, place * STAGGER_S)
+                for place, name in enumerate(order_of(group, number))
+            ]
+            for group in groups_of(list(steps))
         ]
-        return [plans]
 
     return run_rounds(Tally(steps, rounds), rounds, plans_of)
 
