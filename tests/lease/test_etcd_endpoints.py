@@ -93,7 +93,12 @@ async def test_a_member_with_another_list_joins_and_takes_over(tmp_path):
             seeds = [f"127.0.0.1:{ports[0]}"]
             system = await stack.enter_async_context(
                 ActorSystem(
-                    port=port, data_port=data_port, seeds=seeds, found=url == short, lease=url
+                    cluster_name="shop",
+                    port=port,
+                    data_port=data_port,
+                    seeds=seeds,
+                    found=url == short,
+                    lease=url,
                 )
             )
             # On the second member this happens before the join.
