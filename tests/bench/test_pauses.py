@@ -8,6 +8,7 @@ from bench.harness.cluster import Cluster, LoopbackNetwork
 from bench.harness.ports import free_ports
 
 FLAGS = ["--protection=downing", "--preset=local", "--contact-s=2", "--down-after-s=3"]
+FLAGS += ["--no-self-fencing"]  # It would end the resumed host before the interrupted step goes on.
 
 pytestmark = [pytest.mark.slow, pytest.mark.linux("the benchmarks read /proc")]
 
