@@ -83,7 +83,8 @@ class Release:
             is_current = status.get("observedGeneration") == deployment["metadata"]["generation"]
             return cluster_of(self.members()) if is_current and counts == {wanted} else None
 
-        return until("the rollout", settled)
+        # A rollout replaces one Pod at a time.
+        return until("the rollout", settled, stages=max(1, len(self.pods())))
 
     def key(self) -> str:
         return base64.b64decode(self.api.must("GET", KEY)["data"]["cluster.key"]).decode()

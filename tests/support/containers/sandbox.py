@@ -198,9 +198,9 @@ def http_get(url: str, timeout_s: float = 5.0) -> tuple[int, bytes]:
         return 0, b""
 
 
-def until(what: str, condition: Callable[[], T]) -> T:
-    """Return the first true result of `condition`, or fail after `PATIENCE_S`."""
-    give_up_at = time.monotonic() + PATIENCE_S
+def until(what: str, condition: Callable[[], T], stages: int = 1) -> T:
+    """Return the first true result of `condition`, or fail after `PATIENCE_S` for each stage."""
+    give_up_at = time.monotonic() + stages * PATIENCE_S
     while not (result := condition()):
         assert time.monotonic() < give_up_at, f"timed out waiting for {what}"
         time.sleep(0.25)
