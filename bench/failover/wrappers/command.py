@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import itertools
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -20,6 +21,7 @@ from bench.reporting.pages import Page
 
 NAME = "one-instance"
 STAGGER_S = 1.5  # The lanes' faults lie about this far apart, so that hand-overs seldom meet.
+FAULTS_AT_ONCE = 4  # With more, a hand-over on two slow cores waits for other lanes' restarts.
 PAGE = Page(
     f"{NAME}.md",
     "One instance of a program",
@@ -78,7 +80,8 @@ def run(arguments: argparse.Namespace) -> int:
 
         # The idle lanes run first, because the other lanes' processes would lower their PSS.
         # The longest faults are the last of `FAULTS`, and begin first.
-        return [lanes([IDLE]), lanes(faults[::-1])]
+        groups = itertools.batched(faults[::-1], FAULTS_AT_ONCE, strict=False)
+        return [lanes([IDLE]), *map(lanes, groups)]
 
     steps = {name: [IDLE, *faults] for name in names}
     rows = run_rounds(Tally(steps, rounds, metrics_of), rounds, plans_of)
