@@ -107,7 +107,8 @@ HARMLESS = {
         stall("task", "work", 12),
     ),
     "a long collection": ({}, stall("task", "gil", 8)),
-    "a long collection in a leader": ({"subjects": "leader"}, stall("task", "gil", 8)),
+    # A leader stops 12.5 s after its last renewal, which can be 5 s old when the stall begins.
+    "a long collection in a leader": ({"subjects": "leader"}, stall("task", "gil", 5)),
     "a long collection in an embedded member": ({"embedded": True}, stall("task", "gil", 8)),
     "a short pause in a handler": ({}, stall("handler", "work", 4), during(3, "paused", 0)),
     "a pause in a handler": ({}, stall("handler", "work", 6), during(5, "paused", 0)),
