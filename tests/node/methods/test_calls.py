@@ -55,7 +55,7 @@ def test_each_call_counts_once_when_a_host_is_lost_between_commit_and_reply(prot
                 assert await purses[name].add(1) == count
                 if (name, count) == ("0", 10):
                     world.cut("a", to="web")  # it commits the next calls, and cannot reply
-                    world.after(0.05, lambda: world.crash("a", silent=True))
+                    world.after(1, lambda: world.crash("a", silent=True))
             await log.note(name)
             return await purses[name].total()
 
