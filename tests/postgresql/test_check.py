@@ -11,7 +11,7 @@ import pytest
 
 from bench.harness.processes import ROOT
 from lease import from_url
-from node import ActorSystem, Settings
+from node import ActorSystem
 from node.journal import postgresql_tables as journal_tables
 from node.management.checklist import replication
 from node.management.server import reserve, start_management
@@ -100,13 +100,14 @@ def test_old_tables_fail_with_the_setup_script_and_stay_unchanged(url, schema, s
 
 
 def test_the_lease_store_is_asked_for_the_last_journal(url, schema, sql, tmp_path, capsys):
-    flags = ("--found", "--lease", url, "--journal", f"sqlite://{tmp_path}/j.db")
+    journal = f"sqlite://{tmp_path}/j.db"
+    flags = ("--found", "--cluster-name=shop", "--lease", url, "--journal", journal)
     assert shows(check(capsys, *flags)["journal"], "skipped", "can be created")
     assert objects_in(sql, schema) == []
 
     async def remember():
         store = from_url(url)
-        await save_in_lease_store(store, Settings().cluster_name, LastJournal("lost", "sqlite:x"))
+        await save_in_lease_store(store, "shop", LastJournal("lost", "sqlite:x"))
         await store.close()
 
     asyncio.run(remember())
